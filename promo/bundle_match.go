@@ -77,6 +77,9 @@ type surplus []int64
 // countBundles returns the largest number of bundles that the lots can fill.
 func (d *Discount) countBundles(lots []lot) (count int64, spare surplus) {
 	count = cmp.Or(d.AggregatedQuantityLimit, coupon.AmountMax) / d.unitsPerBundle()
+	if d.limitsUnits {
+		count = min(count, d.unitsMax/d.unitsPerBundle())
+	}
 	spare = make(surplus, 1<<len(d.bundle))
 	var demand [1 << bundleItemsMax]int64
 	for set := 1; set < len(spare); set++ {

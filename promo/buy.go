@@ -133,5 +133,8 @@ func (d *Discount) Demand() string {
 	for i := range d.Scopes {
 		needs = append(needs, "an item of "+d.Scopes[i].describe())
 	}
+	if len(needs) == 0 { // a unit limit needs items to count
+		needs = append(needs, "an item of "+describeTargets(nil))
+	}
 	return "The order must have " + strings.Join(needs, " and ")
 }

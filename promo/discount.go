@@ -45,6 +45,10 @@ type Discount struct {
 	// lines of one product as one line, and all shipping lines as one shipment.
 	mergesLines bool
 
+	// limitsUnits and unitsMax are set by AtMostUnits, and are not stored.
+	limitsUnits bool
+	unitsMax    int64
+
 	AmountOff   int64          // Amount: minor units, 1 to coupon.AmountMax
 	PercentOff  coupon.Percent // Percent: above 0, at most coupon.PercentMax
 	FixedAmount int64          // Fixed: minor units, 0 = free
@@ -125,5 +129,5 @@ func (d *Discount) numbers() [numericFields]numericField {
 // purchase requirements do. A whole-order discount does not: Voucherify redeems it without one, and
 // integrations rely on applying it themselves.
 func (d *Discount) NeedsOrder() bool {
-	return d.Effect != ApplyToOrder || d.Buy.Quantity > 0 || len(d.Scopes) > 0
+	return d.Effect != ApplyToOrder || d.Buy.Quantity > 0 || len(d.Scopes) > 0 || d.limitsUnits
 }

@@ -26,6 +26,9 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 		}
 		r.limitUnits(d.AggregatedQuantityLimit)
 	}
+	if d.limitsUnits {
+		d.capParts(r)
+	}
 	if d.Effect == ApplyToOrder {
 		d = d.asPartsDiscount(r)
 	}

@@ -26,7 +26,7 @@ func (r *Result) shares() []int64 {
 
 // recomputed re-evaluates the codes on the retained items. No card pays more than it did.
 func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
-	retained := retainedAmounts{make([]int64, len(sold.Lines)+1), make([]int64, len(s.Steps))}
+	retained := retainedAmounts{make([]int64, len(sold.Lines)+1), make([]int64, len(s.Steps)), make([]int64, len(s.Steps))}
 	order, some := s.retainedOrder(sold, returned)
 	if !some {
 		return retained
@@ -50,6 +50,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 				unwanted = again.returnedFreeCost(step, returned)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
+			retained.units[i] = again.CountUnits(step.Discount)
 			outcome = again.DiscountAtMost(step.Discount, limit, step.Lines)
 		} else {
 			outcome = again.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})

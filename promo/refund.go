@@ -139,7 +139,10 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 
 // retainedAmounts holds the amounts for retained items: the customer's payment per line, followed by the
 // unitemized amount, and each code's share.
-type retainedAmounts struct{ lines, steps []int64 }
+type retainedAmounts struct {
+	lines, steps []int64
+	units        []int64 // that each step with a unit limit discounts; Recompute only
+}
 
 // computeRefund refunds the amount paid, less earlier refunds and the retained amounts. A line whose
 // price rose reduces the others' refund.
@@ -188,7 +191,7 @@ func (s *Sale) absorbShortfall(f *Refund, unpaid int64) {
 
 // prorateRetained prorates each line and each code's share to the retained units.
 func (s *Sale) prorateRetained(sold *Result, returned *Refund) retainedAmounts {
-	retained := retainedAmounts{sold.amountsDue(), make([]int64, len(s.Steps))}
+	retained := retainedAmounts{lines: sold.amountsDue(), steps: make([]int64, len(s.Steps))}
 	for i := range sold.Lines {
 		retained.lines[i] -= partOf(retained.lines[i], returned.Units[i], &sold.Lines[i])
 	}

@@ -16,8 +16,13 @@ func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 	if times == 0 {
 		return coupon.OrderRules
 	}
+	left := d.unitsMax
 	for i := range units {
 		wanted, ok := coupon.MulAmount(units[i].UnitOff, times)
+		if d.limitsUnits {
+			wanted = min(wanted, left)
+			left -= wanted
+		}
 		if ok {
 			wanted, spare = d.freeOrderedUnits(&units[i], o, r, wanted, spare)
 			ok = wanted == 0 || units[i].isUnitemizedShipping(o, r) || units[i].add(o, r, wanted)
@@ -70,7 +75,7 @@ func (d *Discount) freeOrderedUnits(u *FreeUnits, o *Order, r *Result, wanted, s
 		r.sortParts(o)
 		r.sortByUnitPrice(false)
 	}
-	everyParcel := d.mergesLines && isShipping(u.UnitType)
+	everyParcel := d.mergesLines && isShipping(u.UnitType) && !d.limitsUnits
 	for i := range r.parts {
 		line, it := &r.Lines[r.parts[i].line], r.item(o, r.parts[i].line)
 		units := r.parts[i].units

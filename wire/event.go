@@ -162,7 +162,7 @@ type EventData struct {
 	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // the amount to refund for returned items
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // the amount to charge after an order change; negative for a refund
 	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // the amount already spent from a canceled gift card
-	Measure       string     `json:"measure,omitempty"`         // the budget's measure: redemptions, discount_amount, gift_amount or order_amount
+	Measure       string     `json:"measure,omitempty"`         // the budget's measure: redemptions, discount_amount, gift_amount, order_amount, units or customers
 	// Debt is the card's debt after the change.
 	Debt       Opt[int64] `json:"debt,omitzero"`
 	DebtChange Opt[int64] `json:"debt_change,omitzero"` // the change in debt; negative for a repayment

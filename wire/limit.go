@@ -14,6 +14,12 @@ type CampaignLimit struct {
 	DiscountAmount Opt[int64] `json:"discount_amount,omitzero"`
 	GiftAmount     Opt[int64] `json:"gift_amount,omitzero"`
 	OrderAmount    Opt[int64] `json:"order_amount,omitzero"`
+	// Units caps the discounted units. An order with more gets the discount on those that remain.
+	Units Opt[int64] `json:"units,omitzero"`
+	// Customers caps the distinct customers.
+	Customers Opt[int64] `json:"customers,omitzero"`
+	// DurationInMonths ends a customer's discount this many months after the day of their first use.
+	DurationInMonths Opt[int64] `json:"duration_in_months,omitzero"`
 	// BranchID overrides a ScopePerBranch limit for one store. It may be NoBranch.
 	BranchID string `json:"branch_id,omitempty" max:"255"`
 }
@@ -58,6 +64,9 @@ const (
 	MeasureDiscountAmount = "discount_amount" // minor units taken off orders
 	MeasureGiftAmount     = "gift_amount"     // minor units taken from gift cards
 	MeasureOrderAmount    = "order_amount"    // order totals before discounts, in minor units
+	MeasureUnits          = "units"
+	MeasureCustomers      = "customers"
+	MeasureMonths         = "duration_in_months"
 )
 
 // Limit periods, in the campaign's time zone. Weeks start on Monday.

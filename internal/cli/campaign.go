@@ -75,10 +75,17 @@ func showCampaign(t *table, m *wire.Campaign, currency string) {
 // per_campaign a day".
 func limitText(l *wire.CampaignLimit, used wire.Opt[int64], currency string) string {
 	amount := func(n int64) string { return money(n, currency) }
+	count := func(n int64) string { return strconv.FormatInt(n, 10) }
 	limit, format, of := l.DiscountAmount, amount, "off orders"
 	switch {
 	case l.Redemptions.Set:
-		limit, format, of = l.Redemptions, func(n int64) string { return strconv.FormatInt(n, 10) }, "redemptions"
+		limit, format, of = l.Redemptions, count, "redemptions"
+	case l.Units.Set:
+		limit, format, of = l.Units, count, "units"
+	case l.Customers.Set:
+		limit, format, of = l.Customers, count, "customers"
+	case l.DurationInMonths.Set:
+		limit, format, of = l.DurationInMonths, count, "months from the first use"
 	case l.GiftAmount.Set:
 		limit, of = l.GiftAmount, "from gift cards"
 	case l.OrderAmount.Set:

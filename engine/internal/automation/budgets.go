@@ -55,8 +55,12 @@ func measureOf(l *wire.LimitUsage) (measure string, limit int64) {
 		measure = wire.MeasureGiftAmount
 	case l.OrderAmount.Set:
 		measure = wire.MeasureOrderAmount
+	case l.Units.Set:
+		measure = wire.MeasureUnits
+	case l.Customers.Set:
+		measure = wire.MeasureCustomers
 	}
-	return measure, cmp.Or(l.Redemptions.Value, l.DiscountAmount.Value, l.GiftAmount.Value, l.OrderAmount.Value)
+	return measure, cmp.Or(l.Redemptions.Value, l.DiscountAmount.Value, l.GiftAmount.Value, l.OrderAmount.Value, l.Units.Value, l.Customers.Value)
 }
 
 // eachBudget visits the budgets with an unreported threshold, passing the action name.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -85,7 +86,7 @@ func (p *project) budgetMails(d *recordedAction) (letters []*core.Email, err err
 		return nil, err
 	}
 	number := func(language string, n int64) string {
-		if d.Text == wire.MeasureRedemptions {
+		if !domain.IsAmount(d.Text) {
 			return strconv.FormatInt(n, 10)
 		}
 		return p.core.Languages.Forms(language).Money(in, n)

@@ -7,9 +7,14 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
+
+// monthsMax bounds duration_in_months to a century.
+const monthsMax = 1200
 
 // compileTerms validates a campaign's limits and reservation settings. It rejects measures that
 // codes of voucherType never consume.
@@ -64,11 +69,20 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	case w.Scope != wire.ScopePerIdentifier && w.Identifier != "":
 		return bad(".identifier", "is only allowed with "+wire.ScopePerIdentifier)
 	case out.Measure == "":
-		return bad("", "must have one of redemptions, discount_amount, gift_amount and order_amount")
+		return bad("", "must have one of redemptions, discount_amount, gift_amount, order_amount, units, customers and duration_in_months")
 	case out.Measure == wire.MeasureGiftAmount && voucherType != wire.VoucherGift,
 		out.Measure == wire.MeasureDiscountAmount && voucherType != wire.VoucherDiscount,
+		domain.Measures[out.Measure] >= shard.MeasureUnits && voucherType != wire.VoucherDiscount,
 		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
 		return bad("."+out.Measure, "does not apply to codes of type "+voucherType)
+	case out.Measure == wire.MeasureCustomers && w.Scope != wire.ScopePerCampaign && w.Scope != wire.ScopePerCode:
+		return bad(".scope", "must be per_campaign or per_code to count customers")
+	case out.Measure == wire.MeasureMonths && w.Scope != wire.ScopePerCustomerPerCampaign && w.Scope != wire.ScopePerCustomerPerCode:
+		return bad(".scope", "must be per_customer_per_campaign or per_customer_per_code for a duration")
+	case out.Measure == wire.MeasureMonths && out.Most > monthsMax:
+		return bad("."+out.Measure, fmt.Sprintf("must be from 1 to %d", monthsMax))
+	case (out.Measure == wire.MeasureCustomers || out.Measure == wire.MeasureMonths) && w.Period != "":
+		return bad(".period", "is not allowed with customers or duration_in_months, which never reset")
 	}
 	if err := svc.compileBranchLimit(c, path, w, &out); err != nil {
 		return out, err
@@ -77,6 +91,9 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	if len(svc.core.Shards) > 1 && !perCode {
 		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
 			"cannot span shards: with several shards, limits must be per code or per customer and code")
+	}
+	if domain.Measures[out.Measure] >= shard.MeasureUnits { // fail before a campaign is saved without its tiers
+		return out, svc.core.CheckWrite(c, catalog.Format4)
 	}
 	return out, nil
 }

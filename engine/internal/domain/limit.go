@@ -36,30 +36,36 @@ func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *Limit {
 	return &Limit{Limit: l, Within: within, date: date}
 }
 
-// Scopes and measures map API names to shard values.
+// Scopes and Measures map API names to shard values.
 var Scopes = map[string]shard.Scope{
 	wire.ScopePerCode: shard.ScopeCode, wire.ScopePerCampaign: shard.ScopeCampaign, wire.ScopePerIdentifier: shard.ScopeIdentifier,
 	wire.ScopePerCustomerPerCode: shard.ScopeCustomer, wire.ScopePerCustomerPerCampaign: shard.ScopeCustomerCampaign,
 	wire.ScopePerBranch: shard.ScopeIdentifier, // the shard treats a store as an identifier
 }
 
-var measures = map[string]shard.Measure{
+var Measures = map[string]shard.Measure{
 	wire.MeasureRedemptions: shard.MeasureUses, wire.MeasureDiscountAmount: shard.MeasureDiscount,
 	wire.MeasureGiftAmount: shard.MeasureCredits, wire.MeasureOrderAmount: shard.MeasureOrder,
+	wire.MeasureUnits: shard.MeasureUnits, wire.MeasureCustomers: shard.MeasureCustomers, wire.MeasureMonths: shard.MeasureDuration,
+}
+
+// IsAmount reports whether a limit's measure is money.
+func IsAmount(measure string) bool {
+	return measure == wire.MeasureDiscountAmount || measure == wire.MeasureGiftAmount || measure == wire.MeasureOrderAmount
 }
 
 // UsageFor describes how a redemption of the code consumes l. subject is the identifier value, if
 // any.
 func (svc *Service) UsageFor(l *Limit, v *shard.CodeView, subject string) shard.Take {
-	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: measures[l.Measure], Scope: Scopes[l.Scope],
+	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: Measures[l.Measure], Scope: Scopes[l.Scope],
 		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
 		Limit:      l.Most, Until: l.Within.Until}
 }
 
 // counterKey returns the key of a limit's counter. Zero selects the campaign's lifetime counters,
-// which include usage from before the limit but no order amounts.
+// which include usage from before the limit, but only uses, discounts and card payments.
 func (svc *Service) counterKey(l *Limit, v *shard.CodeView, subject string) coupon.Hash {
-	if l.Scope == wire.ScopePerCampaign && l.Period == "" && l.Measure != wire.MeasureOrderAmount {
+	if l.Scope == wire.ScopePerCampaign && l.Period == "" && Measures[l.Measure] <= shard.MeasureCredits {
 		return coupon.Hash{}
 	}
 	b := binary.LittleEndian.AppendUint32([]byte("scrip/1/meter"), v.Campaign)

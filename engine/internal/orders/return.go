@@ -214,7 +214,11 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 		return nil, err
 	}
 	s.Order.Coin = r.coin()
-	sale := promo.Sale{Order: s.OrderOrNil(), Steps: s.Steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
+	steps, err := r.limitedSteps()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	sale := promo.Sale{Order: s.OrderOrNil(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
 	back, decline := sale.Refund(units, r.Req.Rest, policy)
 	switch decline {
 	case coupon.OK:
@@ -242,7 +246,11 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	return q, r.attachArchived(q, back.Steps)
+	if err := r.attachArchived(q, back.Steps); err != nil {
+		return nil, err
+	}
+	r.retainUnits(q, &sale, &back)
+	return q, nil
 }
 
 // attachArchived adds the child rollbacks, with any archived records that the shard needs.

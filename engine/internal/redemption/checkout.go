@@ -191,6 +191,9 @@ func (co *Checkout) needsClockTick() bool {
 	}
 	for i := range co.Evaluation.Parts {
 		p := &co.Evaluation.Parts[i]
+		if p.units.blocked && co.expiredLocally(&shard.Check{Outcome: coupon.LockedBySession}, p.Look.Now) {
+			return true
+		}
 		opened := (p.check.Outcome == coupon.VoucherNotActiveNow || p.check.Outcome == p.violation.outcome) && p.Look.Now < p.from
 		ended := p.check.Outcome == coupon.PointsExceeded && p.Look.View.EndedByClock
 		if p.check.Refuses && (opened || ended || co.expiredLocally(&p.check, p.Look.Now)) {

@@ -108,6 +108,9 @@ func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	if p.isRuleLimit(reply.Take) {
 		return false, nil // another branch of the rule may still allow the code
 	}
+	if reply.Take > 0 && p.units.counted {
+		return false, nil // fewer units may remain
+	}
 	p.check, p.failedLimit = check, reply.Take
 	return true, nil
 }

@@ -101,7 +101,7 @@ func (ev *Evaluation) evaluateCode(p *Part) {
 	v, f := &p.Look.View, &p.facts
 	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.usages}
 	p.use.BasisMask, p.use.BasisVersion = p.basis(domain.DefaultsOf(ev.Project))
-	p.converted = false
+	p.converted, p.units = false, unitGrant{}
 	if p.previous != nil {
 		ev.evaluateRetained(p)
 		return
@@ -214,7 +214,7 @@ func (ev *Evaluation) applyDiscount(p *Part) coupon.Outcome {
 			return coupon.CurrencyMismatch
 		}
 	}
-	decline := ev.Stack.Discount(d)
+	decline := ev.Stack.Discount(ev.limitUnits(p, d))
 	if decline == coupon.OK && ev.req.Sold {
 		decline = ev.applyReportedAmount(p)
 	}
@@ -338,9 +338,10 @@ func (ev *Evaluation) Declined() (*shard.Check, *Part) {
 	return nil, nil
 }
 
+// anyOmitted reports whether the evaluation withholds a code or units, which the shard cannot recheck.
 func (ev *Evaluation) anyOmitted() bool {
 	for _, p := range ev.sorted {
-		if p.check.Refuses {
+		if p.check.Refuses || p.units.partial {
 			return true
 		}
 	}

@@ -59,6 +59,7 @@ type Part struct {
 	before           orderAmounts      // of the order before this code, if it has rules
 	converted        bool              // the discount has several currencies, and one was selected
 	maxPayment       int64             // the most that a card may pay; see balanceDue
+	units            unitGrant
 
 	use         shard.Part    // what the command takes from the code
 	check       shard.Check   // why the code is declined, if it is

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -79,7 +80,7 @@ func (ev *Evaluation) explainCode(p *Part) wire.ExplainedRedeemable {
 				continue // reported with its rule
 			}
 			one.Name = checks[i].Outcome.String() + "_" + strings.Trim(l.Scope+"_"+l.Period, "_")
-			if l.Measure != wire.MeasureRedemptions {
+			if domain.IsAmount(l.Measure) {
 				one.Actual = strconv.FormatInt(checks[i].Actual, 10) + " taken"
 				one.Unit, one.ActualNumber, one.WantedNumber = wire.UnitAmount, wire.Some(checks[i].Actual), wire.Some(l.Most)
 				one.Wanted = "at most " + strconv.FormatInt(l.Most, 10) + " with " + strconv.FormatInt(p.usages[i-own].Cost(&p.use), 10) + " more"

@@ -28,7 +28,7 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	zone := ld.ZoneOf(p.Campaign)
 	for i := range own {
 		l, subject := &own[i], ""
-		if ld.assume.AnyCustomer && byCustomer(l) || ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier {
+		if ld.assume.AnyCustomer && (byCustomer(l) || l.Measure == wire.MeasureCustomers) || ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier {
 			continue
 		}
 		if l.Scope == wire.ScopePerBranch {
@@ -56,6 +56,8 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	}
 	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages)
 	ld.loadReservedCounters(p)
+	ld.loadReservedUnits(p)
+	ld.resolveDurations(p, zone)
 }
 
 func (ld *loader) addLimit(p *Redeemable, l *domain.Limit, subject string) {
@@ -70,10 +72,7 @@ func (ld *loader) loadCounters(meters []shard.MeterView, campaign uint32, takes 
 	meters = state.LookTakes(meters, campaign, takes, customer.ID, ld.session.name)
 	for _, id := range state.Apart(customer.ID, customer.Guests) {
 		for i, m := range state.LookTakes(nil, campaign, takes, id, ld.session.name) {
-			if takes[i].ByCustomer {
-				meters[i].Used += m.Used
-				meters[i].Reserved += m.Reserved
-			}
+			meters[i] = takes[i].Combine(meters[i], m)
 		}
 	}
 	return meters
@@ -128,6 +127,7 @@ func (ev *Evaluation) renderDecline(p *Part, c *shard.Check) *wire.Error {
 		switch {
 		case c.Outcome == coupon.MissingCustomer:
 			e.Details = "The campaign has a per-customer limit. Send customer with an id, source_id, email or phone"
+		case l.Measure == wire.MeasureMonths: // the details have the expiration
 		case c.Wanted != 0:
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + describeUsage(l)
 		}
@@ -138,8 +138,13 @@ func (ev *Evaluation) renderDecline(p *Part, c *shard.Check) *wire.Error {
 
 // describeUsage identifies a limit in a decline message.
 func describeUsage(l *domain.Limit) (text string) {
-	if text = " used"; l.Measure == wire.MeasureRedemptions {
+	switch text = " used"; l.Measure {
+	case wire.MeasureRedemptions:
 		text = " redemptions used"
+	case wire.MeasureUnits:
+		text = " units used"
+	case wire.MeasureCustomers:
+		return " customers already use this offer"
 	}
 	switch l.Scope {
 	case wire.ScopePerCampaign:

@@ -21,7 +21,7 @@ func IsUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
 
 // assumeMinCost gives a use without an order a minimum cost, so that it fails an exhausted budget.
 func (ev *Evaluation) assumeMinCost(p *Part, use *shard.Part) {
-	use.Order = 1
+	use.Order, use.Units = 1, 1
 	if d, ok := ev.discountOf(p); ok {
 		use.Applied = d.MinCost()
 	}

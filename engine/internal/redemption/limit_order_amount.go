@@ -68,11 +68,11 @@ func (ev *Evaluation) withAdded(p *Part, result *promo.Result) []byte {
 	return shard.AppendDetail(p.use.Details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
 }
 
-// countOrderOnce skips the order amount if a preceding code already counts it.
+// countOrderOnce skips the order amount or customer if a preceding code already counts it.
 func (ev *Evaluation) countOrderOnce(p *Part) {
 	for i := range p.usages {
 		t := &p.usages[i]
-		t.Again = t.Measure == shard.MeasureOrder &&
+		t.Again = (t.Measure == shard.MeasureOrder || t.Measure == shard.MeasureCustomers) &&
 			slices.ContainsFunc(ev.chosen, func(before *Part) bool { return t.IsAmong(before.usages) })
 	}
 }

@@ -26,7 +26,7 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	if co.Group == nil || o == nil || wire.Unnamed(o.SourceID) || IsAnonymous(co.Call) {
 		return false, nil
 	}
-	if co.readOnly && !slices.ContainsFunc(co.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses || p.paymentRank() != 0 }) {
+	if co.readOnly && !slices.ContainsFunc(co.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses || p.units.partial || p.paymentRank() != 0 }) {
 		return false, nil
 	}
 	redeemed, err := co.Service.RedemptionsBySourceID(ctx, co.Call, co.Project, []byte(o.SourceID))
@@ -39,7 +39,11 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
 		for i := range co.Codes {
 			if v := &co.Codes[i].Look.View; active && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
-				co.excludeRedemption(&co.Codes[i], red, back)
+				units, err := HeldUnits(co.Group, red)
+				if err != nil {
+					return err
+				}
+				co.excludeRedemption(&co.Codes[i], red, back, units)
 				own = true
 			}
 		}
@@ -48,10 +52,10 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	return own, domain.WireError(co.Call, err)
 }
 
-// excludeRedemption subtracts one redemption, of which back was rolled back.
-func (ld *loader) excludeRedemption(p *Redeemable, red *shard.Record, back int64) {
+// excludeRedemption subtracts one redemption, of which back was rolled back and units remain.
+func (ld *loader) excludeRedemption(p *Redeemable, red *shard.Record, back, units int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
-	ld.excludeFromLimits(p, red, back, false)
+	ld.excludeFromLimits(p, red, back, units, false)
 	p.own = ownUse{true, p.own.credits + max(red.Gift-red.CreditsFor(back), 0)}
 }
 
@@ -68,6 +72,9 @@ func (p *Part) needsCommit() bool { return !p.own.active || p.use.Gift > p.own.c
 // increase.
 func (p *Part) proposed() shard.Part {
 	use := p.use
+	if p.units.counted {
+		use.Details = shard.AppendUnits(use.Details, use.Units)
+	}
 	if more := use.Gift - p.own.credits; p.own.active {
 		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
 	}
@@ -104,10 +111,17 @@ func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int
 
 // excludeFromLimits subtracts red from the limits of p, which may be a different code. counted means that
 // the order amount was already subtracted for a sibling.
-func (ld *loader) excludeFromLimits(p *Redeemable, red *shard.Record, back int64, counted bool) {
+func (ld *loader) excludeFromLimits(p *Redeemable, red *shard.Record, back, units int64, counted bool) {
+	customer := p.facts.Customer
+	if ld.Group.State.Lead(red.Customer) == customer {
+		customer = red.Customer // a merge leaves usage under the old ID
+	}
 	shard.EachTake(red, back, func(meter coupon.Hash, m shard.Measure, n int64) {
+		if m == shard.MeasureUnits {
+			n = units
+		}
 		for i := range p.usages {
-			if p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer) == meter && !(counted && m == shard.MeasureOrder) {
+			if p.usages[i].MeterKey(p.Look.View.Campaign, customer) == meter && !(counted && m == shard.MeasureOrder) {
 				p.counters[i].Used -= n
 			}
 		}

@@ -34,6 +34,7 @@ type Redeemable struct {
 	closed            bool   // a schedule is closed
 	wrongStore        bool   // the campaign is restricted to other stores
 	missingIdentifier string // an identifier that a limit needs and the request lacks
+	reservedUnits     int64  // see loadReservedUnits
 	pin               TriedPIN
 
 	previous *activeRedemption    // in an order change: the order's current use of the code

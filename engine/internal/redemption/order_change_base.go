@@ -27,6 +27,7 @@ type activeRedemption struct {
 	discount    *promo.Discount // original terms; nil for cards or if not stored
 	remaining   int64           // credits or discount not rolled back
 	points      int64           // still spent for remaining, in a payment with points
+	units       int64           // see HeldUnits
 	lines       []lineDiscount
 	countsOrder bool // a limit counts the order amount, so budgets are checked again
 	capped      bool // the original terms are unknown, so the amount cannot grow
@@ -88,6 +89,9 @@ func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 			}
 			one.countsOrder, one.imported = one.rec.CountsOrder(), one.rec.IsPast()
 			one.remaining = sold.Remaining[k]
+			if one.units, err = HeldUnits(on.Group, &one.rec); err != nil {
+				return domain.HistoryError(c, err)
+			}
 			if one.first, one.since, err = OriginalRedemption(on.Group, &one.rec); err != nil {
 				return domain.HistoryError(c, err)
 			}

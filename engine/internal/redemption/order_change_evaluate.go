@@ -28,7 +28,7 @@ func (ld *loader) excludeReplacedUsage() {
 			counted := slices.ContainsFunc(ld.replaces.previous[:k], func(before activeRedemption) bool {
 				return before.rec.Ref != (coupon.ID{}) && before.rec.Ref == w.rec.Ref && before.rec.Campaign == w.rec.Campaign
 			})
-			ld.excludeFromLimits(p, &w.rec, back, counted)
+			ld.excludeFromLimits(p, &w.rec, back, w.units, counted)
 			if v := &p.Look.View; v.Found && w.isOf(v.Slot, v.Ordinal) {
 				if ld.excludeFromCode(v, &w.rec, back); w.imported && w.isCard() {
 					v.Balance += w.remaining // only an order change refunds an imported payment
@@ -44,6 +44,7 @@ func (p *Redeemable) retain(w *activeRedemption) {
 	if p.previous != nil {
 		p.previous.remaining += w.remaining
 		p.previous.points += w.points
+		p.previous.units = min(p.previous.units+w.units, Uncounted)
 		p.previous.addLines(w.lines)
 		p.previous.countsOrder, p.previous.imported = p.previous.countsOrder || w.countsOrder, p.previous.imported && w.imported
 		return
@@ -122,7 +123,7 @@ func (ev *Evaluation) discountByTerms(p *Part) {
 	if p.previous.capped {
 		maximum = p.previous.remaining
 	}
-	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(d, maximum, ev.previousLineDiscounts(p)) != coupon.OK {
+	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, ev.previousLineDiscounts(p)) != coupon.OK {
 		ev.Stack.Nothing(p.discount)
 	}
 }
@@ -167,20 +168,22 @@ func (ev *Evaluation) meetsOriginalRules(p *Part) bool {
 func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 	ofOrder := !p.previous.imported && (p.countsOrder(false) || p.previous.countsOrder)
 	hasStep := len(ev.Stack.Steps()) > steps
-	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.previous.remaining && !ofOrder && p.facts.Evaluated == coupon.OK {
+	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.previous.remaining && p.use.Units <= p.previous.units && !ofOrder && p.facts.Evaluated == coupon.OK {
 		p.keepUsage()
 		return
 	}
 	var takes []shard.Take
 	var found []shard.MeterView
 	for i := range p.usages {
-		if p.usages[i].Measure == shard.MeasureUses && !p.previous.imported {
+		if m := p.usages[i].Measure; (m == shard.MeasureUses || enrolls(m)) && !p.previous.imported {
 			continue
 		}
 		one := p.counters[i]
 		one.Used += ev.pendingUsage[p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
 		takes, found = append(takes, p.usages[i]), append(found, one)
-		takes[len(takes)-1].Limit = p.limits[i].Most
+		if p.usages[i].Measure != shard.MeasureDuration {
+			takes[len(takes)-1].Limit = p.limits[i].Most
+		}
 	}
 	p.use.Takes = takes
 	switch {
@@ -189,6 +192,8 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 		return
 	case !p.exists:
 		p.check = shard.Check{Outcome: coupon.NotFound, Refuses: true}
+	case p.durationEnded():
+		p.check = shard.Check{Outcome: coupon.VoucherExpired, Refuses: true}
 	case p.closed && p.facts.Evaluated == coupon.OK:
 		p.facts.Evaluated = coupon.VoucherNotActiveNow
 	}
@@ -207,7 +212,7 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 	if p.previous.isCard() {
 		ev.payAtMost(p, p.previous.remaining)
 	} else {
-		if ev.Stack.DiscountAtMost(p.discount, p.previous.remaining, ev.previousLineDiscounts(p)) != coupon.OK {
+		if ev.Stack.DiscountAtMost(ev.limitToPreviousUnits(p), p.previous.remaining, ev.previousLineDiscounts(p)) != coupon.OK {
 			ev.Stack.Nothing(p.discount)
 		}
 		if ev.req.Sold && !ev.Stack.AsGiven(min(p.previous.remaining, p.use.Applied), nil) {
@@ -240,5 +245,9 @@ func (p *Part) limitIndex(some []shard.Take, take uint8) uint8 {
 // keepUsage preserves the code's counted usage regardless of its current state.
 func (p *Part) keepUsage() {
 	p.check, p.failedLimit = shard.Check{}, 0
+	p.units.counted = p.previous.units != Uncounted
+	if !p.units.counted {
+		p.use.Units = 0
+	}
 	p.use.Keeps, p.use.Takes, p.use.BasisMask, p.use.BasisVersion = true, nil, 0, 0
 }

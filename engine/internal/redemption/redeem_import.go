@@ -134,9 +134,9 @@ func (ev *Evaluation) importedUsage(p *Part) []shard.Take {
 	limits, takes := p.limits[:0], p.usages[:0]
 	for i, l := range p.limits {
 		t := p.usages[i]
-		ofPerson := t.ByCustomer && ev.Customer.EffectiveID() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != promo.IdentifierAccessKey
+		ofPerson := (t.ByCustomer || enrolls(t.Measure)) && ev.Customer.EffectiveID() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != promo.IdentifierAccessKey
 		counts := l.Period == "" || ev.req.CreatedAt != 0 && l.Within.Until > ev.Now
-		if ofPerson && counts && t.Measure == shard.MeasureUses {
+		if ofPerson && counts && (t.Measure == shard.MeasureUses || enrolls(t.Measure)) {
 			limits, takes = append(limits, l), append(takes, t)
 		}
 	}

@@ -30,7 +30,7 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 		}
 		v := &p.Look.View
 		q := shard.TakeOver{Project: v.Project, Ordinal: v.Ordinal, Session: co.session.name, Customer: co.Customer.ID}
-		if p.check.Refuses && p.failedLimit > 0 { // a campaign limit, shared with its other codes
+		if p.check.Refuses && p.failedLimit > 0 || p.units.blocked { // a campaign limit, shared with its other codes
 			q.Campaign = v.Campaign
 		}
 		if !co.Group.State.CanTakeOver(v.Slot, &q) {
@@ -48,12 +48,12 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 	return nil
 }
 
-// isBlockedByReservation reports whether reservations block a code or leave a card too little for the order.
+// isBlockedByReservation reports whether reservations block a code or leave it too little for the order.
 func (ev *Evaluation) isBlockedByReservation(p *Part) bool {
 	if p.check.Refuses {
 		return p.check.Outcome == coupon.LockedBySession
 	}
-	return ev.quote && p.skip == "" && p.Look.View.ReservedBalance > 0 && p.use.Gift < p.use.GiftMax
+	return p.skip == "" && (p.units.blocked || ev.quote && p.Look.View.ReservedBalance > 0 && p.use.Gift < p.use.GiftMax)
 }
 
 // markPaying marks the reservation as being paid. No takeovers happen until every node supports

@@ -174,6 +174,8 @@ func (val validation) render(out *wire.ValidationResponse) error {
 				Object: p.object(), Order: order, Result: val.Evaluation.renderResult(p), Metadata: val.Evaluation.renderMetadata(p)}
 			if val.Evaluation.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
+			} else if p.units.partial {
+				verdict.Notice = someUnitsAtFullPrice
 			} else if val.Evaluation.leavesParcel(p) {
 				verdict.Notice = parcelCharged
 			}

@@ -3,6 +3,8 @@ package redemption
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +16,7 @@ func (ev *Evaluation) limitsForShopper(p *Part) (all []wire.TermsLimit, opaque b
 	v := &p.Look.View
 	add := func(l wire.TermsLimit) {
 		switch {
-		case l.Measure == wire.MeasureGiftAmount && v.InPoints():
+		case l.Measure == wire.MeasureGiftAmount && v.InPoints(), domain.Measures[l.Measure] >= shard.MeasureUnits:
 			opaque = true
 		// not consumed by this code
 		case l.Measure == wire.MeasureGiftAmount && !v.IsGift, l.Measure == wire.MeasureDiscountAmount && v.IsGift && !v.InPoints():

@@ -121,9 +121,10 @@ type limitMeasure struct {
 	Most *wire.Opt[int64]
 }
 
-func LimitMeasures(w *wire.CampaignLimit) [4]limitMeasure {
+func LimitMeasures(w *wire.CampaignLimit) [7]limitMeasure {
 	return [...]limitMeasure{{wire.MeasureRedemptions, &w.Redemptions},
-		{wire.MeasureDiscountAmount, &w.DiscountAmount}, {wire.MeasureGiftAmount, &w.GiftAmount}, {wire.MeasureOrderAmount, &w.OrderAmount}}
+		{wire.MeasureDiscountAmount, &w.DiscountAmount}, {wire.MeasureGiftAmount, &w.GiftAmount}, {wire.MeasureOrderAmount, &w.OrderAmount},
+		{wire.MeasureUnits, &w.Units}, {wire.MeasureCustomers, &w.Customers}, {wire.MeasureMonths, &w.DurationInMonths}}
 }
 
 func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +23,7 @@ func (s *overviewBuilder) limitDeclines(ctx context.Context, r *progress) bool {
 		var from int64
 		for i := range r.limits {
 			l := &r.limits[i]
-			if (l.measure == wire.MeasureRedemptions) != (key == wire.KeyQuantityExceeded) {
+			if domain.IsAmount(l.measure) == (key == wire.KeyQuantityExceeded) {
 				continue
 			}
 			if from = max(from, l.from); least == nil || l.Free() < least.Free() {
@@ -46,14 +47,14 @@ func (s *overviewBuilder) limitDeclines(ctx context.Context, r *progress) bool {
 func (s *overviewBuilder) reservationsDecline(ctx context.Context, r *progress) bool {
 	var least *measuredLimit
 	// may be a code's limit
-	limits := append(slices.Clip(r.limits), measuredLimit{Allowance: r.Uses, measure: wire.MeasureRedemptions})
+	limits := append(slices.Clip(r.limits), measuredLimit{Allowance: r.Uses, measure: r.usesMeasure})
 	for i := range limits {
 		switch l := &limits[i]; {
 		case l.Allowance == nil || l.Locked == 0:
 		case l.AllReserved && l.Period == "":
 			r.blockedBy(l)
 			return true
-		case (l.AllReserved || l.measure != wire.MeasureRedemptions) && (least == nil || l.Free() < least.Free()):
+		case (l.AllReserved || domain.IsAmount(l.measure)) && (least == nil || l.Free() < least.Free()):
 			least = l
 		}
 	}
@@ -70,8 +71,8 @@ const reservedMillis = 15 * minuteMillis
 
 // blockedBy shows l as the row's blocking limit.
 func (r *progress) blockedBy(l *measuredLimit) {
-	if l.Refuses = true; l.measure == wire.MeasureRedemptions {
-		r.Uses = l.Allowance
+	if l.Refuses = true; !domain.IsAmount(l.measure) {
+		r.Uses, r.usesMeasure = l.Allowance, l.measure
 	} else {
 		r.Budget, r.measure = l.Allowance, l.measure
 	}

@@ -46,7 +46,9 @@ func (s *overviewBuilder) forecastAfter(r *progress, stored *catalog.Campaign) e
 		r.recent.HandedOut += b.HandedOut
 		r.recent.Issued += b.Issued
 	}
-	forecastLimit(r.Uses, taken[wire.MeasureRedemptions], r.recent.Redemptions, from, until, m.End)
+	if r.usesMeasure == wire.MeasureRedemptions { // the views have no rate of units or new customers
+		forecastLimit(r.Uses, taken[wire.MeasureRedemptions], r.recent.Redemptions, from, until, m.End)
+	}
 	forecastLimit(r.Budget, taken[r.measure], r.recent.Redemptions, from, until, m.End)
 	if former && r.measure == wire.MeasureDiscountAmount && r.Budget.Period == "" && !r.Budget.TooEarly {
 		r.Budget.FormerDiscount = true

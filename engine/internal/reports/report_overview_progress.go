@@ -55,13 +55,14 @@ type overviewBuilder struct {
 // progress is an overview row under construction.
 type progress struct {
 	wire.CampaignProgress
-	campaign *catalog.Campaign
-	sortKey  [4]int64
-	codes    int64
-	limits   []measuredLimit // campaign-wide
-	measure  string          // of Budget
-	counted  bool            // count has run
-	recent   *views.Bucket   // last seven days; set by survey.pace
+	campaign    *catalog.Campaign
+	sortKey     [4]int64
+	codes       int64
+	limits      []measuredLimit // campaign-wide
+	measure     string          // of Budget
+	usesMeasure string          // of Uses
+	counted     bool            // count has run
+	recent      *views.Bucket   // last seven days; set by survey.pace
 }
 
 // measuredLimit is a limit with its measure and the start of its period.
@@ -225,9 +226,9 @@ func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 		return float64(a.Free()) / float64(a.Limit)
 	}
 	switch {
-	case measure == wire.MeasureRedemptions && (r.Uses == nil || free(a) < free(r.Uses)):
-		r.Uses = a
-	case measure != wire.MeasureRedemptions && (r.Budget == nil || free(a) < free(r.Budget)):
+	case !domain.IsAmount(measure) && (r.Uses == nil || free(a) < free(r.Uses)):
+		r.Uses, r.usesMeasure = a, measure
+	case domain.IsAmount(measure) && (r.Budget == nil || free(a) < free(r.Budget)):
 		r.Budget, r.measure = a, measure
 	}
 }

@@ -60,7 +60,7 @@ func (svc *Service) withinLimits(p *catalog.Project, campaign *catalog.Campaign,
 			continue
 		}
 		switch l.Measure {
-		case wire.MeasureRedemptions:
+		case wire.MeasureRedemptions, wire.MeasureUnits: // a use that costs anything takes a unit
 			uses.lower(saturatingMul(l.Most, periods))
 		case wire.MeasureDiscountAmount:
 			budget.lower(saturatingMul(l.Most, periods))

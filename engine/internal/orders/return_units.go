@@ -1,0 +1,38 @@
+package orders
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// limitedSteps returns the sale's steps, each limited to the units that its redemption still holds.
+func (r *ItemReturn) limitedSteps() ([]promo.Step, error) {
+	steps := slices.Clone(r.Sold.Steps)
+	for i := range r.Sold.Children {
+		held, err := redemption.HeldUnits(r.Group, &r.Sold.Children[i])
+		if err != nil {
+			return nil, err
+		}
+		if held != redemption.Uncounted && steps[i].Discount != nil {
+			steps[i].Discount = steps[i].Discount.AtMostUnits(held)
+		}
+	}
+	return steps, nil
+}
+
+// retainUnits records the units that each redemption holds after the return. The shard releases the rest.
+func (r *ItemReturn) retainUnits(q *shard.Reversal, sale *promo.Sale, back *promo.Refund) {
+	for i := range q.Children {
+		units, counted := r.Sold.Children[i].Units()
+		if !counted {
+			continue
+		}
+		if sale.Steps[i].Discount != nil {
+			units = sale.RetainedUnits(i, units, back, policyOf(r.Req))
+		}
+		q.Children[i].Details = shard.AppendUnits(q.Children[i].Details, units)
+	}
+}

@@ -1,0 +1,201 @@
+package redemption_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const everyItemFree = `{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_ITEMS"}`
+
+// limitedSale is a campaign with limits and the unlimited code SALE.
+type limitedSale struct {
+	*bootstraptest.World
+	t *testing.T
+}
+
+func newLimitedSale(t *testing.T, discount, limits string) limitedSale {
+	s := limitedSale{bootstraptest.New(t, 1), t}
+	s.Campaign(`{"name":"sale","limits":[` + limits + `],"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + discount + `,"redemption":{"quantity":null}}}`)
+	s.Add("sale", "SALE", `{}`)
+	return s
+}
+
+// saleItems returns order items for pairs of quantity and price. A product's ID is its price.
+func saleItems(pairs ...int64) string {
+	var items []string
+	for i := 0; i < len(pairs); i += 2 {
+		items = append(items, fmt.Sprintf(`{"quantity":%d,"price":%d,"product_id":"p%[2]d"}`, pairs[i], pairs[i+1]))
+	}
+	return `"items":[` + strings.Join(items, ",") + `]`
+}
+
+func saleCart(customer string, pairs ...int64) string {
+	return `,"customer":{"source_id":"` + customer + `"},"order":{` + saleItems(pairs...) + `}`
+}
+
+func saleSession(key string) string { return `,"session":{"type":"LOCK","key":"` + key + `"}` }
+
+func (s limitedSale) buy(cart string, discount int64) *wire.Redemption {
+	s.t.Helper()
+	r := s.Redeem("SALE", cart)
+	if r.Order.TotalDiscountAmount != discount {
+		s.t.Fatalf("%s: discount %d, want %d", cart, r.Order.TotalDiscountAmount, discount)
+	}
+	return r
+}
+
+func (s limitedSale) change(r *wire.Redemption, discount int64, pairs ...int64) {
+	s.t.Helper()
+	var out wire.RedeemResponse
+	req := bootstraptest.Decode[wire.OrderChange](s.t, `{"order":{`+saleItems(pairs...)+`}}`)
+	s.OK(s.Redemption.ChangeOrder(s.t.Context(), s.Keyed(fmt.Sprint("change-", s.Keys.Add(1))), r.Order.ID, req, &out))
+	if out.Order.TotalDiscountAmount != discount {
+		s.t.Fatalf("change to %v: discount %d, want %d", pairs, out.Order.TotalDiscountAmount, discount)
+	}
+}
+
+func (s limitedSale) returnOne(r *wire.Redemption, line int64, policy string) {
+	s.t.Helper()
+	_, err := s.Orders.Return(s.t.Context(), s.Call, r.ID, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{Line: wire.Some(line)}}})
+	s.OK(err)
+}
+
+func (s limitedSale) rollBack(r *wire.Redemption) {
+	s.t.Helper()
+	_, err := s.Orders.Rollback(s.t.Context(), s.Call, r.ID, new(wire.RollbackRequest))
+	s.OK(err)
+}
+
+func (s limitedSale) restartFromSnapshot() {
+	_, err := s.Core.Shards[0].Log.Snapshot(s.t.Context())
+	s.OK(err)
+	s.Close()
+	s.Open()
+}
+
+// wantUsage checks the first campaign-wide limit.
+func (s limitedSale) wantUsage(used, reserved int64) {
+	s.t.Helper()
+	summary, err := s.Reports.CampaignSummary(s.t.Context(), s.Call, "sale")
+	s.OK(err)
+	if l := summary.Limits[0]; l.Used != used || l.Locked != reserved {
+		s.t.Fatalf("%d used and %d reserved, want %d and %d", l.Used, l.Locked, used, reserved)
+	}
+}
+
+func TestUnitLimitSpansOrders(t *testing.T) {
+	s := newLimitedSale(t, everyItemFree, `{"scope":"per_code","units":3}`)
+	s.buy(saleCart("a", 2, 2000), 4000)
+	s.buy(saleCart("b", 1, 5000), 5000)
+	s.Call.Languages = "en"
+	e := s.Declined("SALE", saleCart("c", 1, 2000), wire.KeyQuantityExceeded)
+	if e.LimitMeasure != wire.MeasureUnits || e.LimitScope != wire.ScopePerCode || e.ShopperMessage == "" {
+		t.Errorf("%+v", e)
+	}
+}
+
+func TestUnitLimitByDiscountType(t *testing.T) {
+	t.Parallel()
+	// The cart has three units at 30.00 and one at 10.00, which is then returned.
+	for name, c := range map[string]struct {
+		discount, policy string
+		off, retained    int64
+	}{
+		"cheapest first": {everyItemFree, wire.PolicyKeep, 4000, 1},
+		"recomputed":     {everyItemFree, wire.PolicyRecompute, 4000, 2},
+		"sale price":     {`{"type":"FIXED","fixed_amount":2500,"effect":"APPLY_TO_ITEMS"}`, wire.PolicyKeep, 1000, 2},
+		"whole order":    {`{"type":"PERCENT","percent_off":10}`, wire.PolicyKeep, 400, 1},
+		"bundle":         {`{"type":"AMOUNT","amount_off":500,"bundle":[{"quantity":2}]}`, wire.PolicyKeep, 500, 2},
+		"free units":     {`{"type":"UNIT","unit_off":3,"unit_type":"p1000","effect":"ADD_MISSING_ITEMS"}`, wire.PolicyKeep, 2000, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newLimitedSale(t, c.discount, `{"scope":"per_campaign","units":2}`)
+			r := s.buy(saleCart("a", 3, 3000, 1, 1000), c.off)
+			s.wantUsage(2, 0)
+			s.returnOne(r, 1, c.policy)
+			s.wantUsage(c.retained, 0)
+		})
+	}
+}
+
+func TestUnitLimitReservations(t *testing.T) {
+	s := newLimitedSale(t, everyItemFree, `{"scope":"per_campaign","units":3,"period":"month"}`)
+	first := s.buy(saleCart("a", 1, 100), 100)
+	s.Validate("SALE", saleCart("b", 1, 100)+saleSession("phone"))
+	cart := saleCart("b", 3, 100) + saleSession("laptop") // takes over the phone's unit
+	if v := s.Validate("SALE", cart); v.Order.TotalDiscountAmount != 200 || v.Redeemables[0].Notice == "" {
+		t.Fatalf("%+v", v)
+	}
+	s.restartFromSnapshot()
+	s.wantUsage(1, 2)
+	s.Declined("SALE", saleCart("c", 1, 100), wire.KeyLockedBySession)
+	s.rollBack(first)
+	s.buy(cart, 200) // as quoted
+	s.wantUsage(2, 0)
+}
+
+func TestUnitLimitOfPromotion(t *testing.T) {
+	w := bootstraptest.New(t, 1)
+	tier := `{"name":"%s","action":{"discount":` + everyItemFree + `},"limits":[{"scope":"per_customer_per_code","units":2}]}`
+	tiers := w.Campaign(`{"name":"sale","campaign_type":"PROMOTION","limits":[{"scope":"per_campaign","units":3}],
+		"promotion":{"tiers":[` + fmt.Sprintf(tier, "one") + "," + fmt.Sprintf(tier, "two") + `]}}`).Promotion.Tiers
+	req := bootstraptest.Request(t, "replaced", saleCart("a", 1, 100, 1, 200, 2, 400))
+	req.Redeemables = []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tiers[0].ID}, {Object: wire.ObjectPromotionTier, ID: tiers[1].ID}}
+	var out wire.RedeemResponse
+	w.OK(w.Redemption.Redeem(t.Context(), w.Call, req, &out))
+	if out.Order.TotalAmount != 400 {
+		t.Errorf("total %d, want 400", out.Order.TotalAmount)
+	}
+	s := limitedSale{w, t}
+	s.wantUsage(3, 0)
+	s.returnOne(&out.Redemptions[0], 0, wire.PolicyKeep)
+	s.wantUsage(2, 0)
+}
+
+func TestUnitLimitsMatchModel(t *testing.T) {
+	const total, perCustomer, price = 7, 3, 6000
+	s := newLimitedSale(t, everyItemFree, `{"scope":"per_campaign","units":7},{"scope":"per_customer_per_campaign","units":3}`)
+	rng := bootstraptest.Seeded(t)
+	var orders [8]struct { // orders 2k and 2k+1 have the same customer
+		redemption      *wire.Redemption
+		quantity, units int64
+	}
+	var used int64
+	for step := range 150 {
+		i, quantity := rng.IntN(len(orders)), 1+rng.Int64N(4)
+		o := &orders[i]
+		used -= o.units
+		granted := min(quantity, total-used, perCustomer-orders[i^1].units)
+		cart := saleCart(fmt.Sprint("c", i/2), quantity, price)
+		switch action := rng.IntN(5); {
+		case o.redemption == nil && granted == 0:
+			s.Declined("SALE", cart, wire.KeyQuantityExceeded)
+		case o.redemption == nil:
+			if action < 2 {
+				cart += saleSession(fmt.Sprint("s", step))
+				s.Validate("SALE", cart)
+				s.wantUsage(used, granted)
+			}
+			o.redemption, o.quantity, o.units = s.buy(cart, granted*price), quantity, granted
+		case action == 0 || o.quantity == 0:
+			s.rollBack(o.redemption)
+			o.redemption, o.units = nil, 0
+		case action < 3:
+			s.change(o.redemption, granted*price, quantity, price)
+			o.quantity, o.units = quantity, granted
+		default:
+			s.returnOne(o.redemption, 0, []string{wire.PolicyKeep, wire.PolicyRecompute}[action-3])
+			o.quantity--
+			o.units = min(o.units, o.quantity)
+		}
+		used += o.units
+		s.wantUsage(used, 0)
+		if step%40 == 39 {
+			s.ArchiveEarly()
+		}
+	}
+}

@@ -1,0 +1,98 @@
+package promo
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// AtMostUnits returns a copy of d that discounts at most n units. A whole-order discount then
+// applies to those units as if they were the entire order.
+func (d *Discount) AtMostUnits(n int64) *Discount {
+	limited := *d
+	limited.limitsUnits, limited.unitsMax = true, n
+	return &limited
+}
+
+// capParts reduces the selected parts to unitsMax units. Like AggregatedQuantityLimit, it prefers
+// the cheapest. Units that already cost no more than a fixed price do not consume the limit.
+func (d *Discount) capParts(r *Result) {
+	r.parts = slices.DeleteFunc(r.parts, func(p part) bool {
+		return d.unitsMax == 0 || p.units == 0 || d.Effect.onItems() && p.cost == p.costAt(d.FixedAmount)
+	})
+	slices.SortStableFunc(r.parts, func(a, b part) int {
+		if d.Effect == ApplyToMostExpensive {
+			a, b = b, a
+		}
+		return comparePrices(&Line{Amount: a.cost, Quantity: a.units}, &Line{Amount: b.cost, Quantity: b.units})
+	})
+	r.limitUnits(d.unitsMax)
+}
+
+// CountUnits returns the number of units that d would discount as the next step, or 0 if d does not
+// come from AtMostUnits. It leaves the stack unchanged.
+func (s *Stack) CountUnits(d *Discount) (total int64) {
+	for _, n := range s.unitsByLine(d) {
+		total = sumUnits(total, n)
+	}
+	return total
+}
+
+func (s *Stack) unitsByLine(d *Discount) []int64 {
+	if !d.limitsUnits || s.order == nil || s.outcome != coupon.OK {
+		return nil
+	}
+	before, r := s.begin(), &s.result
+	defer s.restore(&before)
+	r.earlier = s.steps
+	if d.forOrder(s.order).apply(s.order, r) != coupon.OK {
+		return nil
+	}
+	var step Step
+	step.record(&before, r, s.lines)
+	units := make([]int64, len(r.Lines))
+	if d.Kind == Unit {
+		for _, u := range step.Units {
+			units[u.Line] = u.Free
+		}
+		return units
+	}
+	for _, p := range r.parts {
+		if step.Lines[p.line] > 0 {
+			units[p.line] += p.units
+		}
+	}
+	return units
+}
+
+// RetainedUnits returns how many of a step's discounted units the customer keeps after f, a result
+// of s.Refund. The step discounted redeemed units at the sale, and its discount must be limited by
+// AtMostUnits to those that remained before f. A line's full-price units count as returned first.
+func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy) int64 {
+	returned, own := s.Refunded, &s.Steps[step]
+	returned.Add(f)
+	held := own.Discount.unitsMax
+	var sold Result
+	switch {
+	case s.Order == nil || Replay(s.Order, s.Steps, &sold) != coupon.OK:
+		return held
+	case returned.IsAll(&sold), own.Taken() > 0 && returned.Steps[step] >= own.Taken():
+		return 0
+	case policy == Recompute:
+		return s.recomputed(&sold, &returned).units[step]
+	}
+	order := *s.Order
+	order.Items = slices.Clone(order.Items)
+	SetRoles(order.Items, own.Discount.Roles)
+	var again Stack
+	again.Start(&order)
+	for i := range step {
+		again.Repeat(&s.Steps[i], true)
+	}
+	units := again.unitsByLine(own.Discount.AtMostUnits(redeemed))
+	for line := range sold.Lines {
+		n := at(units, line)
+		held -= min(n, s.Refunded.Left(&sold, line)) - min(n, returned.Left(&sold, line))
+	}
+	return max(held, 0)
+}
