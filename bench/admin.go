@@ -41,6 +41,8 @@ type Listed struct {
 	// Status is SUCCEEDED or ROLLED_BACK.
 	Status string
 	Amount int64
+
+	discount int64
 }
 
 const listPage = 100

@@ -121,6 +121,9 @@ func listed(entry *wire.RedemptionEntry) Listed {
 	}
 	r := entry.Redemption
 	l := Listed{ID: r.ID, Status: r.Status, Amount: r.Amount.Value}
+	if r.Order != nil {
+		l.discount = r.Order.TotalDiscountAmount
+	}
 	if r.Voucher != nil {
 		l.Code = r.Voucher.Code
 	}

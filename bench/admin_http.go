@@ -94,7 +94,7 @@ func (a *httpAdmin) SomeCode(ctx context.Context, campaign string) (code string,
 	})
 }
 
-// Uses uses a custom parser because the audit needs only five fields from millions of entries.
+// Uses uses a custom parser because the audit needs only a few fields from millions of entries.
 func (a *httpAdmin) Uses(ctx context.Context, campaign, cursor string, each func(Listed)) (string, error) {
 	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPage)}}
 	if cursor != "" {
@@ -166,6 +166,17 @@ func (l *Listed) decode(d *jx.Decoder) error {
 				return err
 			}
 			return d.Skip()
+		case "order":
+			if d.Next() != jx.Object {
+				return d.Skip()
+			}
+			return d.ObjBytes(func(d *jx.Decoder, name []byte) (err error) {
+				if string(name) == "total_discount_amount" {
+					l.discount, err = d.Int64()
+					return err
+				}
+				return d.Skip()
+			})
 		case "voucher":
 			return d.ObjBytes(func(d *jx.Decoder, name []byte) (err error) {
 				if string(name) == "code" {

@@ -58,10 +58,11 @@ type auditor struct {
 }
 
 type storedRedemption struct {
-	id     uint64
-	code   uint64
-	amount int64
-	undone bool
+	id       uint64
+	code     uint64
+	amount   int64
+	discount int64
+	undone   bool
 }
 
 // audit returns an error only if the target cannot be queried. Violations are in the result.
@@ -151,7 +152,7 @@ func (a *auditor) addEntry(set *Set, l *Listed) {
 		a.addViolation("redemption %s in %s uses %q, which is not one of its codes", l.ID, set.Campaign, l.Code)
 		return
 	}
-	f := storedRedemption{id: hashText(l.ID), code: code, amount: l.Amount, undone: l.Status == "ROLLED_BACK"}
+	f := storedRedemption{id: hashText(l.ID), code: code, amount: l.Amount, discount: l.discount, undone: l.Status == "ROLLED_BACK"}
 	if f.undone {
 		a.RolledBack++
 	}

@@ -118,6 +118,11 @@ func (a *auditor) checkLimits() {
 			a.addViolation("P2: %s gave %d, of a balance of %d", a.shape.Codes.Code(s.code), s.amount, set.Balance)
 		}
 	}
+	for _, set := range a.sets {
+		if set.units.total > 0 {
+			a.checkUnits(set)
+		}
+	}
 	if int64(len(a.rolledBack)) != a.RolledBack {
 		a.addViolation("%d rollbacks were acknowledged or settled, and %d redemptions are listed as rolled back", len(a.rolledBack), a.RolledBack)
 	}

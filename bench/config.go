@@ -40,6 +40,8 @@ type Config struct {
 	Codes uint64
 	// Limit is the redemption limit of the flash sale code.
 	Limit int64
+	// Units, if positive, makes Limit count units, of which each customer gets at most this many.
+	Units int64
 	// Crowd is the number of customers per available redemption.
 	Crowd int64
 	// People and Within are a flash sale's customer count and arrival window. Zero selects the
@@ -85,6 +87,9 @@ func (c *Config) check() error {
 	}
 	if c.OrdersFile != "" && c.Scenario != scenarioOrders {
 		errs = append(errs, fmt.Errorf("orders file: %s cannot replay one; use the orders scenario", c.Scenario))
+	}
+	if c.Units < 0 || c.Units > 0 && (c.Scenario != "flash-sale" || c.Codes > 1 || c.Units > c.Limit) {
+		errs = append(errs, errors.New("units: must be from 1 to the limit, in a flash-sale with one code"))
 	}
 	if c.Zipf != 0 && c.Zipf <= 1 {
 		errs = append(errs, errors.New("zipf: the exponent must be above 1"))

@@ -13,6 +13,7 @@ import (
 type flashSale struct {
 	uses   int64 // of all codes together
 	codes  uint64
+	units  unitSale
 	people int64
 	within time.Duration
 	sets   []*Set
@@ -28,6 +29,9 @@ func newFlashSale(c *Config) *flashSale {
 	s := &flashSale{uses: c.Limit, codes: 1, people: c.People, within: c.Within}
 	if c.Codes > 1 {
 		s.codes, s.uses = c.Codes, int64(c.Codes)
+	}
+	if c.Units > 0 {
+		s.units, s.uses = unitSale{c.Limit, c.Units}, (c.Limit+c.Units-1)/c.Units
 	}
 	if s.people == 0 {
 		s.people = s.uses * c.Crowd
@@ -50,7 +54,10 @@ func (s *flashSale) prepare(ctx context.Context, b *bench) error {
 	settings.WarmUp, settings.Duration, settings.Codes = 0, s.within.Seconds(), s.codes
 	for run := range b.Runs {
 		set := b.newSet(fmt.Sprintf("flash-%d", run+1), s.codes)
-		set.Limit = s.uses / int64(s.codes)
+		set.units = s.units
+		if s.units.total == 0 {
+			set.Limit = s.uses / int64(s.codes)
+		}
 		s.sets = append(s.sets, set)
 	}
 	return b.fill(ctx, s.sets...)
@@ -66,6 +73,9 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 	load.Duration = 2*s.within + time.Second
 	shape := b.shape()
 	shape.Customers = true
+	if s.units.total > 0 {
+		shape.orders = s.units.orders()
+	}
 	var comers, codes Counter
 	result, err := b.runPhase(ctx, &phase{
 		label: "flash-sale", load: load, shape: shape, sets: []*Set{set},

@@ -21,6 +21,7 @@ type Set struct {
 	Balance int64
 
 	oncePerCustomer bool
+	units           unitSale // zero unless the campaign limits units
 }
 
 // importCodes keeps an upload within the server's size and time limits.
@@ -41,6 +42,9 @@ func (s *Set) campaign() *wire.CampaignCreate {
 	}
 	if s.oncePerCustomer {
 		voucher.Redemption.PerCustomer = wire.Some[int64](1)
+	}
+	if s.units.total > 0 {
+		s.units.configure(req)
 	}
 	return req
 }

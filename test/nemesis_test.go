@@ -164,6 +164,7 @@ type load struct {
 	imported  int
 	edited    int
 	raced     uint64
+	sales     uint64
 }
 
 // The load is light: the machine of a test has few processors, and several nodes.
@@ -192,6 +193,7 @@ func (c *cluster) begin(seed uint64) *load {
 	}
 	l.witnesses = witness(ctx, once, l.c, seed)
 	l.over.Go(func() { l.orderRaces(ctx, seed) })
+	l.over.Go(func() { l.unitSales(ctx, seed) })
 	l.over.Go(func() { l.edits(ctx) })
 	l.over.Go(func() { l.imports(ctx) })
 	return l
@@ -228,6 +230,16 @@ func (l *load) orderRaces(ctx context.Context, seed uint64) {
 	}
 	if err != nil {
 		l.run.problem("order race: %w", err)
+	}
+}
+
+// unitSales runs one small sale with unit and customer limits after another.
+func (l *load) unitSales(ctx context.Context, seed uint64) {
+	for ; l.pause(500 * time.Millisecond); l.sales++ {
+		if err := orderrace.RunSale(ctx, l.c, seed+l.sales); err != nil {
+			l.run.problem("unit sale: %w", err)
+			return
+		}
 	}
 }
 
@@ -299,8 +311,8 @@ func (s *strikes) finish() {
 			t.Error(err)
 		}
 	}
-	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports, %d order races; witnesses: %v on %d codes",
-		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced, l.witnesses.sorts, l.witnesses.subject.Load()+1)
+	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports, %d order races, %d unit sales; witnesses: %v on %d codes",
+		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced, l.sales, l.witnesses.sorts, l.witnesses.subject.Load()+1)
 	began := time.Now()
 	auditBooks(t, l.c, l.stock.all(), history)
 	l.orders.audit(t, l.c)

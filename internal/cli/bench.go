@@ -42,6 +42,7 @@ type benchCmd struct {
 
 	Codes     uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
 	Limit     int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
+	Units     int64              `help:"Make --limit count units in flash-sale, at most N per customer." placeholder:"N"`
 	Crowd     int64              `help:"Customers per available use in flash-sale." default:"10"`
 	People    int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
 	Within    time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
@@ -126,7 +127,7 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 		c.Seed = rand.Uint64() >> 1
 	}
 	config := &bench.Config{
-		Scenario: c.Scenario, Runs: c.Runs, Codes: c.Codes, Limit: c.Limit, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
+		Scenario: c.Scenario, Runs: c.Runs, Codes: c.Codes, Limit: c.Limit, Units: c.Units, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
 		BatchSize: c.BatchSize, Balance: c.Balance, Shares: shares, Full: c.Full, Portable: c.Portable, Seed: c.Seed, Version: a.version,
 		Load: bench.Load{
 			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
