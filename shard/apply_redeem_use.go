@@ -269,7 +269,7 @@ func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	}
 }
 
-// countCode updates the code's counts and indexes the receipt.
+// countCode updates the code's counts, debits a gift card's balance and indexes the receipt.
 func (s *Shard) countCode(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	if v.Limit == 1 && !row.has(flagExtra) {
 		s.saveUndo(slot, tableCodes, v.Ordinal, row)

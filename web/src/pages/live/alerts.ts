@@ -122,7 +122,7 @@ export function useCampaignEditors() {
   return !usePermission()('offers', 'change') ? g.marketing : member.role === 'marketer' ? g.you : g.youOrMarketing
 }
 
-/** What a campaign needs, as a line of the first page. Where somebody has asked for that already, the line is her request's. */
+/** A campaign's alert on the home page. A pending request for the same change replaces it. */
 export function useCampaignAlert() {
   const title = useCampaignTitle()
   const { t } = useText()
