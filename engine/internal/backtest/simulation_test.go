@@ -137,3 +137,12 @@ func TestLedgerDiscardsRecords(t *testing.T) {
 		t.Errorf("%d of %d records were discarded: %v, %v", archived, l.LastSeq(), err, codeErr)
 	}
 }
+
+func TestUnitAndCustomerLimits(t *testing.T) {
+	w := newWorld(t)
+	const onTea = `{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"tea"}]}`
+	b := w.backtest(w.draft(onTea, `,"limits":[{"scope":"per_campaign","units":6}]`), `{}`, fiveOrders)
+	w.equal("cost of six units", b.Report.GrossCost, 1500)
+	b = w.backtest(w.draft(tenPercent, `,"limits":[{"scope":"per_campaign","customers":2}]`), `{}`, fiveOrders)
+	w.equal("two customers", w.outcomes(b.ID), "1000 500 missing_customer 2000 quantity_exceeded")
+}
