@@ -39,6 +39,11 @@ async function settings(page) {
     await page.getByRole('radio', { name }).check()
     expect(`evaluation ${version} was not saved`, (await save(page)).evaluation === version)
   }
+  await go(page, 'Combinations')
+  for (const [name, rule] of [['Apply in order', 'FIRST'], ['Apply the best deal', 'BEST_DEAL']]) {
+    await page.getByRole('radio', { name }).check()
+    expect(`${rule} was not saved`, ((await save(page)).stacking_rules.conflict_rule ?? 'FIRST') === rule)
+  }
   await go(page, 'Audit log')
   await page.getByRole('cell', { name: /^Settings updated\./ }).first().waitFor()
 }

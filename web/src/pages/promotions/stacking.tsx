@@ -15,11 +15,11 @@ import { readCount } from '../offers/form'
 import '../offers/offers.css'
 
 type Rules = Project['stacking_rules']
-type Form = { mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; cards: 'LAST' | 'REQUESTED_ORDER' }
+type Form = { conflict: NonNullable<Rules['conflict_rule']>; mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; cards: 'LAST' | 'REQUESTED_ORDER' }
 
 const formOf = (r: Rules): Form => ({
   mode: r.redeemables_application_mode, sort: r.redeemables_sorting_rule, order: r.category_hierarchy ?? [], most: String(r.applicable_redeemables_limit), each: String(r.applicable_redeemables_per_category_limit),
-  exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, cards: r.gift_cards ?? 'REQUESTED_ORDER',
+  exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, cards: r.gift_cards ?? 'REQUESTED_ORDER', conflict: r.conflict_rule ?? 'FIRST',
 })
 
 const upTo30 = (typed: string) => { const n = readCount(typed); return n && n <= 30 ? n : undefined }
@@ -49,6 +49,7 @@ function Edit({ rules }: { rules: Rules }) {
     save.mutate({ stacking_rules: {
       redeemables_application_mode: form.mode, redeemables_sorting_rule: form.sort, category_hierarchy: form.order, applicable_redeemables_limit: most, applicable_redeemables_per_category_limit: each,
       exclusive_categories: form.exclusive, joint_categories: form.joint, redeemables_no_effect_rule: form.effect, gift_cards: form.cards,
+      ...(form.conflict !== formOf(rules).conflict && { conflict_rule: form.conflict }), // older clusters reject the field
     } })
   }
   const summary = <Sentences form={form} most={most ?? rules.applicable_redeemables_limit} />
@@ -63,6 +64,8 @@ function Edit({ rules }: { rules: Rules }) {
         {form.exclusive.length > 0 && <TagsInput label={t.p.joint} description={t.p.separate} value={form.joint} onChange={(joint) => set({ joint })} acceptValueOnBlur />}
       </SettingsSection>
       <SettingsSection id="conflicts" title={t.p.sections.conflicts}>
+        <Choice label={t.p.conflict} value={form.conflict} onChange={(conflict) => set({ conflict })}
+          options={[{ value: 'BEST_DEAL', label: t.p.conflictBest, help: t.p.conflictBestHelp }, { value: 'FIRST', label: t.p.conflictFirst }]} />
         <Choice label={t.p.refused} value={form.mode} onChange={(mode) => set({ mode })} options={[{ value: 'ALL', label: t.p.refusedAll }, { value: 'PARTIAL', label: t.p.refusedSome }]} />
         <Choice label={t.p.effect} value={form.effect} onChange={(effect) => set({ effect })} options={[{ value: 'SKIP', label: t.p.effectSkip }, { value: 'REDEEM_ANYWAY', label: t.p.effectUse }]} />
       </SettingsSection>
@@ -118,6 +121,7 @@ function Sentences({ form, most }: { form: Form; most: number }) {
       <li>{s.most(most)}</li>
       <li>{form.mode === 'ALL' ? s.all : s.some}</li>
       <li>{form.sort === 'CATEGORY_HIERARCHY' && form.order.length > 0 ? s.category(form.order.join(', ')) : s.asked}</li>
+      {form.conflict === 'BEST_DEAL' && <li>{s.best}</li>}
       {exclusive && <li>{form.joint.length > 0 ? s.exclusiveBut(exclusive, list.format(form.joint)) : s.exclusive(exclusive)}</li>}
     </ul>
   )
