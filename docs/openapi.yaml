@@ -1357,12 +1357,13 @@ paths:
     get:
       operationId: getCampaignReport
       tags: [Reports]
-      summary: Retrieve a daily campaign report
+      summary: Retrieve a campaign report
       description: 'Days are in the project''s time zone. Totals match an export of the same days. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
-        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day. By default, the report covers 30 days.'}
-        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, inclusive. Defaults to today. The maximum range is 400 days.'}
+        - {name: from, in: query, schema: {type: string}, description: 'The first day, such as `2027-01-31`. For minutes and hours it can be an RFC 3339 timestamp, which is rounded down. By default, the report has 30 rows.'}
+        - {name: to, in: query, schema: {type: string}, description: 'The last day, inclusive. For minutes and hours it can be an exclusive timestamp, which is rounded up. Defaults to now.'}
+        - {name: interval, in: query, schema: {type: string, enum: [minute, hour, day, month], default: day}, description: 'The period of each row. A report has at most 400 rows. The first and last month can be partial.'}
       responses:
         '200':
           description: Success.
@@ -10233,11 +10234,12 @@ components:
         last_week: {type: integer, description: 'The count for the full day last week.'}
         last_week_so_far: {type: integer, description: 'For today, last week''s count up to the same minute.'}
     CampaignReport:
-      description: 'Precomputed daily statistics for a campaign. Amounts are in minor units of the project''s currency.'
+      description: 'Precomputed statistics for a campaign. Amounts are in minor units of the project''s currency.'
       type: object
       required: [as_of, campaign_id, currency, days, from, object, refusals_since, time_zone, to, total]
       properties:
         object: {type: string, const: campaign_report}
+        interval: {type: string, enum: [minute, hour, month], description: 'The period of each row. Omitted for days.'}
         campaign_id: {type: string}
         from: {type: string, format: date}
         to: {type: string, format: date}
@@ -10245,17 +10247,18 @@ components:
         currency: {type: string}
         gift_currency: {type: string, description: 'The currency of `gift_amount` and `gift_returned_amount`, if the campaign''s cards differ from the project''s currency.'}
         other_gift_amounts: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'Payments by cards in any other currency over the period, net of refunds. Not included in other fields.'}
-        days: {type: array, items: {$ref: '#/components/schemas/ReportDay'}, description: 'One entry per day, including days without activity.'}
+        days: {type: array, items: {$ref: '#/components/schemas/ReportDay'}, description: 'One row per interval, including those without activity.'}
         total: {$ref: '#/components/schemas/ReportSums'}
         refusals_since: {type: string, format: date-time, description: 'The earliest time for which decline counts are complete.'}
         missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
         as_of: {type: string, format: date-time}
     ReportDay:
-      description: The totals for one day.
+      description: The totals for one interval.
       type: object
       required: [date, discount_amount, discount_returned_amount, gift_amount, gift_returned_amount, handed_out_count, issued_count, order_amount, order_returned_amount, redeemed_count, refused_count, rolled_back_count]
       properties:
         date: {type: string, format: date}
+        start: {type: string, format: date-time, description: 'The start of the minute or hour. Omitted for days and months.'}
         issued_count: {type: integer, description: 'The number of codes created.'}
         handed_out_count: {type: integer, description: 'The number of codes assigned to customers.'}
         redeemed_count: {type: integer}

@@ -9,7 +9,7 @@ import (
 // campaignReport handles GET /v1/campaigns/{campaignId}/report.
 func campaignReport(x *exchange) error {
 	q := x.query()
-	days := engine.ReportQuery{From: q.text("from"), To: q.text("to")}
+	days := engine.ReportQuery{From: q.text("from"), To: q.text("to"), Interval: q.text("interval")}
 	return handleNestedQuery(x, q, days, x.server.engine.CampaignReport)
 }
 

@@ -1,6 +1,6 @@
 package wire
 
-// ReportDaysMax is how many days one report has at most.
+// ReportDaysMax is the maximum number of rows in a report.
 const ReportDaysMax = 400
 
 // CampaignReport is the response to GET /v1/campaigns/{id}/report: daily counters in the project's
@@ -16,7 +16,9 @@ type CampaignReport struct {
 	GiftCurrency string `json:"gift_currency,omitempty"`
 	// OtherGifts holds net card spend in other currencies, which no other field includes.
 	OtherGifts []CurrencyAmount `json:"other_gift_amounts,omitempty"`
-	// Days covers every day from From to To, including empty ones.
+	// Interval is minute, hour or month, or empty for days.
+	Interval string `json:"interval,omitempty"`
+	// Days covers every interval from From to To, including empty ones.
 	Days  []ReportDay `json:"days"`
 	Total ReportSums  `json:"total"`
 	// RefusalsSince is the earliest time with complete decline counts.
@@ -26,9 +28,10 @@ type CampaignReport struct {
 	AsOf         Time     `json:"as_of"`
 }
 
-// ReportDay is one day.
+// ReportDay holds the totals of one interval, a day by default.
 type ReportDay struct {
-	Date string `json:"date"`
+	Date  string `json:"date"`
+	Start Time   `json:"start,omitzero"` // set for minutes and hours
 	ReportSums
 }
 

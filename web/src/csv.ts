@@ -21,7 +21,7 @@ export const csvOf = (rows: Cell[][]) => rows.map((row) => row.map(formatCell).j
 export const saveTable = (name: string, rows: Cell[][]) => saveFile(name, new Blob([csvOf(rows)], { type: 'text/csv' }))
 
 type Sums = Readonly<Record<string, number>>
-type Report = { currency: string; gift_currency?: string; days: readonly ({ date: string } & object)[]; total: object }
+type Report = { currency: string; gift_currency?: string; days: readonly ({ date: string; start?: string } & object)[]; total: object }
 
 /** The numbers of a campaign by day. Amounts are in the units of their currency: people read them. */
 export function tableOf(report: Report): Cell[][] {
@@ -32,5 +32,5 @@ export function tableOf(report: Report): Cell[][] {
     const n = (sums as Sums)[name] ?? 0
     return name.endsWith('_amount') ? decimal(n, name.startsWith('gift_') ? ofCards : report.currency) : n
   })
-  return [['date', ...names, 'currency', ...own.map(() => 'gift_currency')], ...report.days.map((d) => [d.date, ...cells(d), report.currency, ...own]), ['total', ...cells(report.total), report.currency, ...own]]
+  return [['date', ...names, 'currency', ...own.map(() => 'gift_currency')], ...report.days.map((d) => [d.start ?? d.date, ...cells(d), report.currency, ...own]), ['total', ...cells(report.total), report.currency, ...own]]
 }

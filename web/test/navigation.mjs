@@ -1,4 +1,4 @@
-// The menu, page search, settings sections and phone filters.
+// The menu, page search, settings sections, chart ranges and phone filters.
 import { address, asks, examine, expect, go, opened, owner, settler, test } from './browser.mjs'
 
 async function menu(page) {
@@ -48,6 +48,32 @@ async function settings(page) {
   await page.getByRole('cell', { name: /^Settings updated\./ }).first().waitFor()
 }
 
+async function chart(page) {
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } }
+  const { id } = await asks(page, 'POST', '/v1/campaigns', { name: 'Lunch hour', voucher, expiration_date: new Date(Date.now() + 3_600_000).toISOString() })
+  await asks(page, 'POST', `/v1/campaigns/${id}/vouchers/LUNCH-5`, {})
+  await asks(page, 'POST', '/v1/vouchers/LUNCH-5/redemption', { order: { amount: 4000 } })
+  await page.goto(`${address}/console/campaigns/${id}`)
+  const shows = async (name) => {
+    await page.getByRole('heading', { name }).waitFor()
+    await page.locator('figcaption').getByText('1 redeemed').waitFor()
+  }
+  await shows('Activity by minute')
+  await page.getByLabel('Date range').selectOption('Custom')
+  await shows('Hourly activity')
+  await examine(page, 'custom range')
+  const applyFrom = async (date) => {
+    await page.getByLabel('From', { exact: true }).fill(date)
+    await page.getByRole('button', { name: 'Apply' }).click()
+  }
+  await applyFrom('2999-01-01')
+  await page.getByText('The end must be after the start.').waitFor()
+  await applyFrom('2020-01-01')
+  await shows('Monthly activity')
+  await page.reload()
+  await shows('Monthly activity')
+}
+
 async function phone(page) {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.getByRole('button', { name: 'Menu' }).click()
@@ -65,5 +91,5 @@ async function phone(page) {
 
 await test(async () => {
   const page = await owner({ viewport: { width: 1366, height: 680 } })
-  for (const step of [menu, search, settings, phone]) await step(page)
+  for (const step of [menu, search, settings, chart, phone]) await step(page)
 })

@@ -20,7 +20,12 @@ const reportDays = 30
 
 // ReportQuery selects the dates From through To, such as 2027-01-31, in the project's time zone. To
 // defaults to today, and From to a span of 30 days.
-type ReportQuery struct{ From, To string }
+type ReportQuery struct {
+	From, To string
+	// Interval is the row length of a campaign report: minute, hour, day (the default) or month.
+	// For minutes and hours, From and To may be RFC 3339 timestamps; To is then exclusive.
+	Interval string
+}
 
 // CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
 func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
@@ -30,7 +35,7 @@ func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string,
 	}
 	p := domain.ProjectOf(&c, svc.core.Catalog.View())
 	zone := svc.domain.ZoneOf(p, new(catalog.Campaign)) // the project's, even if the campaign has its own
-	edges, err := svc.daysOf(&c, &q, zone)
+	edges, err := svc.reportEdges(&c, &q, zone)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +53,7 @@ func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string,
 		return nil, err
 	}
 	out := &wire.CampaignReport{Object: "campaign_report", CampaignID: campaign.ID, From: q.From, To: q.To, TimeZone: zone.String(),
-		Currency: p.Currency, OtherGifts: gifts.others, AsOf: wire.Time(asOf), Days: make([]wire.ReportDay, len(days))}
+		Interval: q.Interval, Currency: p.Currency, OtherGifts: gifts.others, AsOf: wire.Time(asOf), Days: make([]wire.ReportDay, len(days))}
 	if campaign.Voucher.Type == wire.VoucherGift && gifts.currency != p.Currency {
 		out.GiftCurrency = gifts.currency
 	}
@@ -60,6 +65,9 @@ func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string,
 		out.Days[i] = wire.ReportDay{Date: dateOf(edges[i], zone), ReportSums: wire.ReportSums{Issued: d.Issued, HandedOut: d.HandedOut,
 			Redeemed: d.Redemptions, RolledBack: d.RolledBack, DiscountAmount: d.Discount, DiscountReturned: d.DiscountBack,
 			GiftAmount: d.Gift, GiftReturned: d.GiftBack, OrderAmount: d.Order, OrderReturned: d.OrderBack}}
+		if q.step() != 0 {
+			out.Days[i].Start = wire.Time(edges[i])
+		}
 	}
 	if err := svc.addDeclines(ctx, &c, campaign, edges, out); err != nil {
 		return nil, err
@@ -114,30 +122,30 @@ func (svc *Service) parseDay(c *core.Call, field, name string, zone *time.Locati
 	return day, nil
 }
 
-// declineQueryDays bounds the days per hourly query, so that 30 reasons and two operations fit the
-// row limit.
-const declineQueryDays = 6
+// declineQuerySteps bounds the steps per query, so that 30 reasons and two operations fit the row
+// limit.
+const declineQuerySteps = 144
 
-// addDeclines counts each day's declines. It uses hourly steps, or shorter ones if local midnight
-// is not on the hour.
+// addDeclines counts each row's declines, in the longest step that divides an hour and every edge.
 func (svc *Service) addDeclines(ctx context.Context, c *core.Call, campaign *catalog.Campaign, edges []int64, out *wire.CampaignReport) error {
-	step := int64(60)
+	const minute = 60_000
+	step := int64(60 * minute)
 	for _, at := range edges {
-		for at/60_000%step != 0 {
-			step = max(1, step/2)
+		for rest := at - at%minute; rest != 0; { // greatest common divisor
+			step, rest = rest, step%rest
 		}
 	}
 	now := svc.core.Clock.UnixMilli()
 	retainedSince := now - refusals.RetentionDays*24*time.Hour.Milliseconds()
 	out.RefusalsSince = wire.Time(retainedSince)
-	chunk := max(1, int(declineQueryDays*step/60))
-	for i := 0; i < len(edges)-1; i += chunk {
-		until := min(i+chunk, len(edges)-1)
-		if edges[until] < retainedSince || edges[i] > now {
+	chunk, end := declineQuerySteps*step, edges[len(edges)-1]
+	for from := edges[0]; from < end && from <= now; from += chunk {
+		until := min(from+chunk, end)
+		if until < retainedSince {
 			continue
 		}
 		found, missing, err := svc.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: campaign.Project, Campaign: campaign.Ordinal, ByCampaign: true,
-			StepMinutes: uint32(step), From: edges[i], Until: edges[until]})
+			StepMinutes: uint32(step / minute), From: from, Until: until})
 		switch {
 		case errors.Is(err, refusals.ErrTooManyRows):
 			return core.Field(c, wire.KeyQueryTooLarge, "from", "There are too many decline reasons in this period: choose a shorter range")

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
+import { useReportLabels } from './report-labels'
 
 type Report = components['schemas']['CampaignReport']
 
@@ -11,21 +12,14 @@ export function roundStep(least: number) {
   return ([1, 2, 5].find((n) => n * power >= least) ?? 10) * power
 }
 
-/** Days as the report names them: the server has found out where they begin. */
-export function useDay(weekday: boolean) {
-  const { locale } = useText()
-  const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'short', ...(weekday && { weekday: 'short' }) })
-  return (date: string) => day.format(new Date(`${date}T12:00:00Z`))
-}
-
 /** So many days are named below the bars; on a phone every second of them. */
 const namedMax = 7
 
 /** Redeemed above the line, refused below it. The line above the chart reads out the day under the pointer. */
-export function DaysChart({ report }: { report: Report }) {
+export function ActivityChart({ report }: { report: Report }) {
   const { t, locale } = useText()
   const f = useFormat()
-  const [long, short] = [useDay(true), useDay(false)]
+  const { long, short, period } = useReportLabels(report)
   const [at, setAt] = useState<number>()
   const { days } = report
   const count = new Intl.NumberFormat(locale, { notation: 'compact' })
@@ -33,13 +27,14 @@ export function DaysChart({ report }: { report: Report }) {
   const rise = roundStep((up + down) / 4)
   const [above, below] = [Math.ceil(up / rise), Math.ceil(down / rise)] // no bar passes the last line
   const part = (n: number) => `${(100 * n) / ((above + below) * rise)}%`
-  const every = Math.ceil(days.length / namedMax)
+  const gap = Math.ceil(days.length / namedMax)
+  const every = report.interval === 'minute' ? roundStep(gap) : gap
   const day = at === undefined ? undefined : days[at]
   const shown = day ?? report.total
   return (
     <figure className="chart">
       <figcaption className="legend tab">
-        <span className="strong">{day ? long(day.date) : t.o.toToday(long(report.from))}</span>
+        <span className="strong">{day ? long(day) : period}</span>
         <span><i className="key" />{t.o.nRedeemed(f.count(shown.redeemed_count))}</span>
         <span><i className="key refused" />{t.o.nRefused(f.count(shown.refused_count))}</span>
         {report.total.discount_amount + report.total.discount_returned_amount > 0 && <span>{t.o.netDiscount(f.money(shown.discount_amount - shown.discount_returned_amount, report.currency))} {shown.discount_returned_amount > 0 && t.o.afterReturns}</span>}
@@ -47,12 +42,12 @@ export function DaysChart({ report }: { report: Report }) {
       <div className="plot" aria-hidden="true" onPointerLeave={() => setAt(undefined)}>
         {Array.from({ length: above + below + 1 }, (_, i) => <p key={i} style={{ top: part(i * rise) }}><span>{count.format(Math.abs(above - i) * rise)}</span></p>)}
         {days.map((d, i) => {
-          const ago = days.length - 1 - i
+          const offset = d.start ? i : days.length - 1 - i // times count from the first bar, dates from the last
           return (
-            <div key={d.date} onPointerEnter={() => setAt(i)}>
+            <div key={d.start ?? d.date} onPointerEnter={() => setAt(i)}>
               <i style={{ bottom: part(below * rise), height: part(d.redeemed_count) }} />
               <i className="refused" style={{ top: part(above * rise), height: part(d.refused_count) }} />
-              {ago % every === 0 && <span className={(ago / every) % 2 ? 'hide-s' : undefined}>{ago === 0 ? t.o.today : short(d.date)}</span>}
+              {offset % every === 0 && <span className={(offset / every) % 2 ? 'hide-s' : undefined}>{short(d)}</span>}
             </div>
           )
         })}
