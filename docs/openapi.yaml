@@ -10052,6 +10052,7 @@ components:
         locked: {type: integer, description: 'The reserved part of the limit. Only the part that is neither used nor reserved is available.'}
         used_up: {type: boolean, description: 'Whether the remainder is too small for one use: zero, or less than a fixed discount amount.'}
         all_reserved: {type: boolean, description: 'Whether reservations leave too little for one use, although the limit is not used up.'}
+        from: {type: string, format: date-time, description: 'The start of the period.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
         branch_id: {type: string, maxLength: 255, description: 'For `per_branch`, the store for which this value overrides the general limit. `brn_none` covers redemptions without a store.'}
     GenerateRequest:

@@ -35,7 +35,8 @@ type LimitUsage struct {
 	// AllReserved reports that the limit is not used up, but its unreserved part cannot cover one
 	// use.
 	AllReserved bool `json:"all_reserved,omitempty"`
-	// Until is the end of the period.
+	// From and Until are the start and end of the period.
+	From  Time `json:"from,omitzero"`
 	Until Time `json:"until,omitzero"`
 }
 

@@ -1,3 +1,4 @@
+import { coins } from './api/constants'
 import { timeFormat, timeOfDay } from './clock'
 import { unusualDigits } from './currency-digits'
 import { endsDay, wallAt } from './zone'
@@ -85,9 +86,6 @@ export function readInteger(typed: string): number | undefined {
 
 /** Currencies in which nobody pays with less than one, though the server counts hundredths (Unicode CLDR, currencyData). */
 const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LBP MGA MMK MNT MUR NOK PKR RSD SEK SLL SOS SYP TWD TZS UZS YER'.split(' '))
-
-/** The smallest amount that people pay, where it is more than the smallest unit: coupon/currency.go (Coin). */
-export const coins: Readonly<Record<string, number>> = { HUF: 100, TWD: 100 }
 
 /** Reports an amount that nobody can pay in a project that keeps such money whole. */
 export const isBelowCoin = (minor: number, currency: string, evaluation: number | undefined) => (evaluation ?? 1) >= 2 && minor % (coins[currency] ?? 1) !== 0

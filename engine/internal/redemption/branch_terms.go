@@ -92,7 +92,7 @@ func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *domain.Limit, subje
 	out := wire.LimitUsage{CampaignLimit: render.Limit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: IsUsedUp(c, l.Measure, l.Most, m.Used)}
 	out.AllReserved = !out.UsedUp && IsUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)
 	if l.Within.Until != coupon.ForEver {
-		out.Until = wire.Time(l.Within.Until)
+		out.From, out.Until = wire.Time(l.Within.From), wire.Time(l.Within.Until)
 	}
 	return out
 }

@@ -2,6 +2,7 @@ import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
+import { sessionsPerCustomerMax } from '../../api/constants'
 import * as projects from '../../api/projects'
 import type { components } from '../../api/schema'
 import { LeaveGuard } from '../../leave-guard'
@@ -113,7 +114,7 @@ function Edit({ project }: { project: Project }) {
     e.preventDefault()
     const sessions = readCount(form.sessions)
     // A number that was there already is no whole number of days, perhaps: it stays as long as nobody touches it.
-    const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > 1000) && { sessions: t.u.badSessions }),
+    const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > sessionsPerCustomerMax) && { sessions: t.u.badSessions }),
       ...(Object.values<unknown>(releases).includes(undefined) && { releases: true }),
       ...(form.sales && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
       ...(form.goodwill && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }

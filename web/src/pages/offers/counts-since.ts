@@ -6,17 +6,13 @@ import type { components } from '../../api/schema'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { measureOf, webShop } from '../branches/limit-scope'
-import { day, useRelativeTime } from '../live/relative-time'
+import { useRelativeTime } from '../live/relative-time'
 
 type Limit = components['schemas']['CampaignLimit']
 type Usage = components['schemas']['LimitUsage']
 
-/** When the period of a limit began, but for a change of the clocks. */
-export function periodBegin({ period, until }: Usage) {
-  if (!period || !until) return 0
-  const end = Date.parse(until)
-  return end - day * { day: 1, week: 7, month: new Date(end - 2 * day).getUTCDate() + 1 }[period]
-}
+/** Returns the start of a limit's current period, or 0 if it has none. */
+export const periodBegin = ({ from }: Usage) => (from ? Date.parse(from) : 0)
 
 /** Whether a campaign was redeemed: only then it matters from when a limit counts. */
 export const useWasUsed = (c: Campaign) => Boolean(useQuery(campaigns.summary(c.id)).data?.redemptions.total_succeeded)

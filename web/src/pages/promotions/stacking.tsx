@@ -2,6 +2,7 @@ import { Button, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
+import { redeemablesMax } from '../../api/constants'
 import * as projects from '../../api/projects'
 import { LeaveGuard } from '../../leave-guard'
 import { TagsInput } from '../../dropdowns'
@@ -22,7 +23,10 @@ const formOf = (r: Rules): Form => ({
   exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, cards: r.gift_cards ?? 'REQUESTED_ORDER', conflict: r.conflict_rule ?? 'FIRST',
 })
 
-const upTo30 = (typed: string) => { const n = readCount(typed); return n && n <= 30 ? n : undefined }
+function readLimit(typed: string) {
+  const limit = readCount(typed)
+  return limit && limit <= redeemablesMax ? limit : undefined
+}
 
 /** What happens when an order has several codes. */
 export function Stacking() {
@@ -36,7 +40,7 @@ function Edit({ rules }: { rules: Rules }) {
   const may = usePermission()
   const [form, setForm] = useState(() => formOf(rules))
   const [checked, setChecked] = useState(false)
-  const [most, each] = [upTo30(form.most), upTo30(form.each)]
+  const [most, each] = [readLimit(form.most), readLimit(form.each)]
   const save = useMutation(projects.save)
   const set = (changes: Partial<Form>) => {
     setForm({ ...form, ...changes })
