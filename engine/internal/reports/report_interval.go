@@ -39,7 +39,7 @@ func (svc *Service) reportEdges(c *core.Call, q *ReportQuery, zone *time.Locatio
 		return svc.daysOf(c, q, zone)
 	}
 	if q.step() == 0 && q.Interval != "month" {
-		return nil, core.Field(c, wire.KeyInvalidQueryParams, "interval", fmt.Sprintf("must be one of %s", "minute, hour, day, month"))
+		return nil, core.Field(c, wire.KeyInvalidQueryParams, "interval", "must be minute, hour, day or month")
 	}
 	last, err := svc.parseBound(c, q, "to", q.To, zone, svc.core.Clock.UnixMilli()+1)
 	if err != nil {

@@ -22,7 +22,8 @@ export function useReportLabels({ interval, time_zone: zone, from, to, days }: R
   const year = from.slice(0, 4) === today.slice(0, 4) ? undefined : 'numeric'
   if (interval === 'minute' || interval === 'hour') {
     const long = time({ ...dayMonth, year })
-    const [first = { date: from }, last = { date: to }] = [days[0], days.at(-1)]
+    const first: Row = days[0] ?? { date: from }
+    const last: Row = days.at(-1) ?? { date: to }
     const end = Date.parse(last.start ?? last.date) + (interval === 'hour' ? 3_600_000 : 60_000)
     const period = t.closing.period(long(first), long({ date: to, start: new Date(end).toISOString() }))
     return { long, short: time(interval === 'hour' && from !== to ? { weekday: 'short' } : {}), period }

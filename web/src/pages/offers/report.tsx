@@ -1,7 +1,7 @@
 import { Button, NativeSelect, SegmentedControl } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
-import * as campaigns from '../../api/campaigns'
+import * as reports from '../../api/reports'
 import type { Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
 import { saveTable, tableOf } from '../../csv'
@@ -28,7 +28,7 @@ export function DayByDay({ campaign }: { campaign: Campaign }) {
   const presets = presetsOf(campaign, f.zone, Date.now())
   const preset = ([place.range as Preset, 'sale'] as const).find((name) => presets.has(name)) ?? 'all'
   const custom = parseCustom(place.range, f.zone)
-  const report = useQuery(campaigns.report(campaign.id, custom?.range ?? presets.get(preset)))
+  const report = useQuery(reports.campaign(campaign.id, custom?.range ?? presets.get(preset)))
   const r = report.data
   const set = (changes: { range?: string; as?: string }) => void navigate({ search: { ...place, ...changes }, replace: true, resetScroll: false })
   const names = { ...t.report.ranges, '7d': t.o.days(7), '30d': t.o.days(30), all: t.o.fromStart }

@@ -155,6 +155,7 @@ export const forms: Record<string, string> = {
   'must be a date such as 2027-01-31': 'muss ein Tag wie 2027-01-31 sein',
   'must be a date, or a timestamp such as 2027-01-31T18:00:00Z': 'muss ein Datum oder ein Zeitstempel wie 2027-01-31T18:00:00Z sein',
   'A report can have at most {} rows: choose a shorter range or a longer interval': 'Ein Bericht hat höchstens {1} Zeilen: Wählen Sie einen kürzeren Zeitraum oder ein längeres Intervall',
+  'must be minute, hour, day or month': 'muss minute, hour, day oder month sein',
   'must not be after to': 'darf nicht nach dem Ende liegen',
   'must not be before from': 'darf nicht vor dem Anfang liegen',
   'A report can cover at most {} days: choose a shorter range': 'Ein Bericht hat höchstens {1} Tage: Wählen Sie weniger',
