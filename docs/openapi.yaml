@@ -7703,7 +7703,7 @@ components:
         field: {type: string, description: 'The path of the invalid request field.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
         limit_period: {$ref: '#/components/schemas/LimitPeriod'}
-        limit_measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount], description: 'The quantity that the limit measures. Omitted for usage limits.'}
+        limit_measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount, units, customers, duration_in_months], description: 'The quantity that the limit measures. Omitted for usage limits.'}
         validation_rule_id: {type: string, description: 'The ID of the validation rule that failed. *Scrip extension.*'}
         rule_key: {type: string, description: 'The key of the failed condition within the validation rule. *Scrip extension.*'}
         shopper_message: {type: string, description: 'A customer-facing explanation of the decline, localized by `Accept-Language`. Omitted if the request lacks that header. *Scrip extension.*'}
@@ -10024,7 +10024,7 @@ components:
         codes: {type: array, maxItems: 100000, items: {type: string, maxLength: 1024}, description: 'Voucher codes.'}
         metadata: {type: object}
     CampaignLimit:
-      description: 'A usage or budget limit. Set one of `redemptions`, `discount_amount`, `gift_amount` or `order_amount`. A limit is identified by its scope, identifier, period and measure, so changing its value does not reset its usage. *Scrip extension.*'
+      description: 'A usage or budget limit. Set one of `redemptions`, `discount_amount`, `gift_amount`, `order_amount`, `units`, `customers` or `duration_in_months`. A limit is identified by its scope, identifier, period and measure, so changing its value does not reset its usage. *Scrip extension.*'
       type: object
       required: [scope]
       properties:
@@ -10035,6 +10035,9 @@ components:
         discount_amount: {type: integer, minimum: 1, description: 'The maximum total discount, in minor units.'}
         gift_amount: {type: integer, minimum: 1, description: 'The maximum total charged to gift cards, in minor units.'}
         order_amount: {type: integer, minimum: 1, description: 'The maximum total order amount before discounts, in minor units.'}
+        units: {type: integer, minimum: 1, description: 'The maximum number of discounted units. An order with more gets the discount on those that remain.'}
+        customers: {type: integer, minimum: 1, description: 'The maximum number of distinct customers, for `per_campaign` or `per_code`.'}
+        duration_in_months: {type: integer, minimum: 1, description: 'The months, at most 1,200, for which the discount applies, from the day of a customer''s first use. Needs a per-customer scope.'}
         branch_id: {type: string, maxLength: 255, description: 'For `per_branch`, the store for which this value overrides the general limit. `brn_none` covers redemptions without a store.'}
     LimitUsage:
       description: 'The usage of a limit in the current period. *Scrip extension.*'
@@ -10048,6 +10051,9 @@ components:
         discount_amount: {type: integer, minimum: 1, description: 'The maximum total discount, in minor units.'}
         gift_amount: {type: integer, minimum: 1, description: 'The maximum total charged to gift cards, in minor units.'}
         order_amount: {type: integer, minimum: 1, description: 'The maximum total order amount before discounts, in minor units.'}
+        units: {type: integer, minimum: 1, description: 'The maximum number of discounted units. An order with more gets the discount on those that remain.'}
+        customers: {type: integer, minimum: 1, description: 'The maximum number of distinct customers, for `per_campaign` or `per_code`.'}
+        duration_in_months: {type: integer, minimum: 1, description: 'The months, at most 1,200, for which the discount applies, from the day of a customer''s first use. Needs a per-customer scope.'}
         used: {type: integer}
         locked: {type: integer, description: 'The reserved part of the limit. Only the part that is neither used nor reserved is available.'}
         used_up: {type: boolean, description: 'Whether the remainder is too small for one use: zero, or less than a fixed discount amount.'}
@@ -12308,7 +12314,7 @@ components:
         ends_at: {type: string, format: date-time, description: 'When the code, balance or points expire.'}
         percent: {type: integer, description: 'The budget threshold reached: 50, 80 or 100.'}
         limit: {type: integer, description: 'The total budget.'}
-        measure: {type: string, description: 'The budget''s measure: `redemptions`, `discount_amount`, `gift_amount` or `order_amount`.'}
+        measure: {type: string, description: 'The budget''s measure: `redemptions`, `discount_amount`, `gift_amount`, `order_amount`, `units` or `customers`.'}
         debt: {type: integer, description: 'The debt of the card after this entry. A credit to a card with debt is followed by an entry that repays it.'}
         debt_change: {type: integer, description: 'How much debt this entry added. Negative for a repayment.'}
     ExplainResponse:
