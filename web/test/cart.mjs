@@ -41,7 +41,7 @@ async function till(olga) {
   await line('size 31').getByText(/96\.00/).waitFor()
   await tim.getByLabel('Product, code or customer').fill('woolly <')
   await button('Look up').press('Enter')
-  await button(/^Woolly <b>socks/).and(tim.locator(':focus')).press('Enter')
+  await button(/Woolly <b>socks/).and(tim.locator('.lines button')).first().waitFor() // Enter adds the only match
   await scan(tim, 'BOOTS-9HWD')
   await line('Trail boots').getByText(/−.*17\.98/).waitFor()
   await scan(tim, 'CARD-3TVA')
@@ -78,7 +78,7 @@ async function till(olga) {
   for (const [text, shown] of [['4001234567890', button(/^Add it to the .*50\.00$/)], ['BOOTS-9HWD', tim.getByLabel(/^How much of .*50\.00 is/)]]) {
     await scan(tim, 'CARD-3TVA')
     await tim.getByLabel('Sale total').fill('50')
-    await tim.getByRole('heading', { name: 'Partial payment' }).waitFor()
+    await tim.getByText('Balance due').waitFor()
     await tim.getByLabel('Sale total').click()
     await scan(tim, text, Array(text.length + 1).fill(0.065))
     await shown.waitFor()
@@ -148,7 +148,7 @@ async function till(olga) {
   await button('Calculate discount').click()
   await tim.getByText('First orders only. This customer has ordered before').waitFor()
   await button('Continue without it').click()
-  await tim.getByRole('heading', { name: 'Partial payment' }).waitFor()
+  await tim.getByRole('heading', { name: 'Valid' }).waitFor()
   await button('Not now').click()
 
   // Who has only a sum is asked for the part that counts.

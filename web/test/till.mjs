@@ -268,7 +268,8 @@ await test(async () => {
   await tim.getByLabel('Sale total').and(tim.locator(':focus')).waitFor()
   await tim.keyboard.type('42,50', { delay: 100 }) // as a hand does: quicker keys are a scanner's
   await tim.getByText('7.50').waitFor()
-  await tim.getByRole('heading', { name: 'Partial payment' }).waitFor()
+  await tim.getByRole('heading', { name: 'Valid' }).waitFor()
+  await tim.getByText('Balance due').waitFor()
   await examine(tim, 'partly')
   await tim.keyboard.press('Enter')
   await tim.getByRole('button', { name: 'Redeem' }).and(tim.locator(':focus')).waitFor()

@@ -22,7 +22,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
   const { basket, step, pricing } = sale
   const lines = linesOf(basket, basket.parts.length > 0 ? t.cart.other : t.sumAlone)
   const cost = costOf(basket)
-  const offs = step.at === 'answer' && step.fresh && step.answer.is === 'worth' ? step.answer.worth.lines : step.at === 'done' ? step.last.lines : undefined
+  const offs = step.at === 'answer' && step.fresh && step.answer.is === 'worth' ? step.answer.worth.lines : step.at === 'done' ? step.last.lines : step.at === 'ready' && !step.lookup ? step.automatic?.lines : undefined
   const fixed = isClosed(step) || step.at === 'acting' || basket.lines.length === 0
   const shown = all || collections.length <= buttonsMax ? collections : collections.slice(0, buttonsMax - 1)
   return (

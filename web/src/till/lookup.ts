@@ -1,4 +1,4 @@
-import { api, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
+import { api, ignoreNotFound, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
 import { isFreeShipping, type Requirement } from '../cart/labels'
 import type { Customer } from './customer'
@@ -14,6 +14,8 @@ export type Use = { code: string; voucher: Voucher; off?: number | undefined }
 /** What the codes of a sale would do together. */
 export type Valuation = {
   uses: Use[]
+  /** The automatic discounts that the server has added. */
+  promotions: { name: string; off: number }[]
   body: Request
   /** What all take off, and what is left to pay. */
   off?: number | undefined
@@ -119,14 +121,34 @@ async function beforeTheSum(known: Known[], customer: Customer | undefined): Pro
   return last.is === 'worth' ? { is: 'needs', what: 'sum', code: last.code, voucher: last.voucher, needs: [] } : last
 }
 
+/** Validates a sale together with the automatic discounts that the server selects for it. */
+async function validateSale(sale: Request) {
+  // A node that has not been upgraded lacks this route, and then no campaign can be enabled for stores.
+  const selected = sale.order && (await unwrap(api.POST('/v1/till/promotions', { body: sale })).catch(ignoreNotFound))
+  const tiers = selected?.promotions ?? []
+  const redeemables = [...tiers.map(({ id }) => ({ object: 'promotion_tier' as const, id })), ...sale.redeemables]
+  const body: Request = { ...sale, redeemables, ...(redeemables.length > 1 && { options: { application_mode: 'ALL' } }) }
+  const answer = redeemables.length > 0 ? await unwrap(api.POST('/v1/validations', { body })) : undefined
+  const [results, order] = [answer?.redeemables ?? [], answer?.order]
+  const promotions = tiers.map(({ id, name }) => ({ name, off: offOf(results.find((v) => v.id === id)) }))
+  const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : undefined
+  const items = answer?.order && 'items' in answer.order ? answer.order.items : undefined
+  return { results, totals: { promotions, body, off, toPay: order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+}
+
+/** Prices a cart without codes. It returns undefined if no automatic discount applies. */
+export async function lookUpAutomatic(order: NonNullable<Request['order']>, customer: Customer | undefined): Promise<Valuation | undefined> {
+  const { totals } = await validateSale({ redeemables: [], order, ...(customer && { customer }) })
+  return totals.toPay === undefined ? undefined : { ...totals, uses: [] }
+}
+
 async function together(known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
   const who = saleCustomer(known, customer)
-  const body: Request = { redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: who }), ...(known.length > 1 && { options: { application_mode: 'ALL' } }) }
-  const answer = await unwrap(api.POST('/v1/validations', { body }))
-  const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
+  const { results, totals } = await validateSale({ redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: who }) })
+  const verdicts = known.map((k, i) => ({ ...k, verdict: results.find((v) => v.id === k.voucher.code) ?? results[totals.promotions.length + i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
   if (stops) {
-    const no = await refusal(stops, stops.verdict, body)
+    const no = await refusal(stops, stops.verdict, totals.body)
     const supposed = no.is === 'refused' && !customer && !stops.voucher.holder_id && isOfCustomer(no.error)
     return supposed ? { ...no, holderOf: known.find((k) => k.voucher.holder_id)?.code } : no
   }
@@ -135,9 +157,7 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
   if (idle) return { is: 'refused', ...idle, error: own(isFreeShipping(idle.voucher.discount) ? 'no_shipping' : 'no_effect') }
   const { code, voucher } = known[known.length - 1] as Known
-  const off = answer.order ? (answer.order.initial_amount ?? answer.order.amount) - answer.order.total_amount : undefined
-  const items = answer.order && 'items' in answer.order ? answer.order.items : undefined
-  return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+  return { is: 'worth', code, voucher, worth: { ...totals, uses } }
 }
 
 /** What the customer pays less. An article that the code adds was not in the cart. */
@@ -156,7 +176,8 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   const { code, voucher } = one
   const [hasOrder, hasCustomer] = [body.order !== undefined, body.customer !== undefined]
   const error = verdict?.result.error
-  if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
+  const conflict = body.redeemables.some((r) => r.object === 'promotion_tier') ? 'not_with_discounts' : 'not_together'
+  if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : conflict) }
   const pin = lacksPIN(one, error)
   if (pin) return pin
   if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own(voucher.gift?.balance === 0 ? 'gift_amount_exceeded' : 'anothers') }

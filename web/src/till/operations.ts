@@ -15,8 +15,9 @@ export type Operation = {
   /** Where it is done, whatever the till sells for by then. What an older page has kept has none. */
   place?: Place | undefined
   key: string
+  /** Empty if the sale has only automatic discounts. */
   code: string
-  /** The other codes of the sale: all are used, or none. */
+  /** The other codes. It is set, even if empty, whenever the sale has a parent redemption. */
   also?: string[] | undefined
   off: number
   /** What a code gives that is redeemed without a sum. */
@@ -54,7 +55,7 @@ const requestTimeout = 10_000
 export const retryDelay = 3000
 const changes = new EventTarget()
 
-export const codesOf = ({ also = [], code }: Pick<Operation, 'also' | 'code'>) => [...also, code]
+export const codesOf = ({ also = [], code }: Pick<Operation, 'also' | 'code'>) => [...also, code].filter(Boolean)
 
 export const newKey = () => `till-${crypto.randomUUID()}`
 

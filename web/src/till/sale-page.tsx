@@ -17,6 +17,7 @@ import { Result } from './result'
 import { Refunds, Returns } from './returns'
 import { useSale, type Selling } from './sale'
 import { listenToScanner, type Settle } from './scanner'
+import { AutomaticDiscounts } from './automatic'
 import { Bill } from './bill'
 import { ScanResult } from './scan-result'
 import { Sign } from './sign'
@@ -199,12 +200,16 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
   const cardsLeft = useCardsLeft(format)
   switch (step.at) {
     case 'ready':
+      if (step.automatic) {
+        return <>{sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}<AutomaticDiscounts sale={sale} valuation={step.automatic} pending={step.lookup === 'pending'} format={format} /></>
+      }
       return (
         <>
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {online
             ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}</Result>
             : <Result tone="plain" sign="offline" title={t.noNetwork}>{t.noCodesNow}</Result>}
+          {online && step.lookup === 'failed' && <p className="aside" role="status">{t.automaticFailed} <button type="button" onClick={() => sale.again()}>{t.askNow}</button></p>}
           {(!online || basket.undone) && <Bill toPay={costOf(basket)} label={basket.unread?.length ? t.sumSoFar : t.toPay} format={format} />}
           {basket.undone && isBegun(basket) && <p className="hint">{t.cartStays}</p>}
           {isBegun(basket) && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}

@@ -11,7 +11,7 @@ import { useDrafts } from './drafts'
 import { saveBasket, loadBasket } from './storage'
 import { afterReturn, type LastSale, type Return } from './last-sale'
 import { useAbandoned } from './abandoned'
-import { lookUp, resolveCode, type Reward } from './lookup'
+import { lookUp, lookUpAutomatic, resolveCode, type Reward, type Valuation } from './lookup'
 import type { Settle } from './scanner'
 import { play } from './sound'
 import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
@@ -62,13 +62,26 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     play('refused')
   }
 
+  const showAutomatic = async (b: Basket) => {
+    const [mine, now, order] = [turn.current, stepNow.current, orderFor(b, t.cart.other)]
+    if (!order) return setStep({ at: 'ready' })
+    setStep({ at: 'ready', automatic: now.at === 'ready' ? now.automatic : undefined, lookup: 'pending' })
+    try {
+      const automatic = await lookUpAutomatic(order, b.customer)
+      if (mine === turn.current) setStep({ at: 'ready', automatic })
+    } catch (e) {
+      if (e instanceof RequestError && e.status === 401) onSignedOut()
+      else if (mine === turn.current) setStep({ at: 'ready', lookup: 'failed' })
+    }
+  }
+
   /** Takes the basket as it is now, and asks what its codes do for it. A sum that is being typed is asked about once it is whole. */
   const show = async (b: Basket, quietly = false, typed = false) => {
     const mine = ++turn.current
     const [now, code] = [stepNow.current, b.codes.at(-1)?.code]
     setBasket(b)
     if (!isSum(b)) setUnadded(undefined)
-    if (code === undefined) return setStep({ at: 'ready' })
+    if (code === undefined) return void showAutomatic(b)
     setStep(now.at === 'answer' && (quietly || !canValidate(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
     if (typed) await keys.over()
     if (mine !== turn.current || (typed && !canValidate(b.sum))) return
@@ -106,7 +119,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       setStep({ at: 'unsettled', act })
     } else if (outcome.is === 'refused') {
       play('refused')
-      const code = act.also?.find((one) => one.toUpperCase() === outcome.error?.resource_id?.toUpperCase()) ?? act.code
+      const ofPromotion = act.body?.redeemables.some((r) => r.object === 'promotion_tier' && r.id === outcome.error?.resource_id)
+      const code = ofPromotion ? '' : act.also?.find((one) => one.toUpperCase() === outcome.error?.resource_id?.toUpperCase()) ?? act.code
       setStep({ at: 'answer', fresh: true, answer: { is: 'refused', code, error: outcome.error } })
     } else if (act.kind === 'undo') {
       play('valid')
@@ -226,6 +240,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const [code, alike] = [await resolveCode(text), named(found, text)]
     // Only the very text counts as scanned, and so needs no PIN.
     if (code !== undefined || alike.length === 0) return hold(code ?? text, scanned && (code ?? text) === text)
+    if (alike[0] && alike.length === 1 && !scanned) return add(alike[0])
     setChoices(alike)
     await show(open(), true)
   }
@@ -266,6 +281,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** Asks about the code that is shown once more, now perhaps with its PIN. */
   const again = (pin?: string, quietly = false) => {
     const [now, b] = [stepNow.current, basketNow.current]
+    if (now.at === 'ready') return void show(b, true)
     if (now.at !== 'answer') return
     const { answer } = now
     const unread = (b.unread ?? []).filter((one) => one.cost === costOf(b)) // of the others she may have typed the price
@@ -274,7 +290,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   }
 
   // What failed for want of a network is asked again when that is back.
-  const failed = step.at === 'answer' && step.fresh && step.answer.is === 'failed'
+  const failed = step.at === 'ready' ? step.lookup === 'failed' : step.at === 'answer' && step.fresh && step.answer.is === 'failed'
   useEffect(() => {
     if (!failed) return
     const back = () => again(undefined, true)
@@ -296,6 +312,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const cartLacks = pricing ? t.priceFirst(pricing.name) : basket.unread?.length ? t.unreadFirst : undefined
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: LastSale) => one.place?.project === place.project
+  const redeemSale = ({ uses, body, off }: Valuation, code = '', discount?: Operation['discount']) => {
+    if (cartLacks) return
+    const also = uses.map((u) => u.code).filter((one) => one !== code)
+    void run({ kind: 'redeem', place, key: newKey(), code, ...(body.redeemables.length > 1 && { also }), off: off ?? 0, ...(off === undefined && { discount }), body, at: Date.now() })
+  }
   return {
     doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
     step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks,
@@ -330,16 +351,15 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       void show({ ...basket, parts, earlier: undefined })
     },
     redeem: () => {
-      if (step.at !== 'answer' || !step.fresh || scans.current.waiting > 0) return
+      if (scans.current.waiting > 0) return
+      if (step.at === 'ready' && step.automatic && !step.lookup) return redeemSale(step.automatic)
+      if (step.at !== 'answer' || !step.fresh) return
       const { answer } = step
       if (answer.is === 'points' && answer.chosen) {
         const { code, voucher, chosen } = answer
         return void run({ kind: 'redeem', place, key: newKey(), code, off: 0, reward: { ...chosen, card: voucher.id }, ...(voucher.has_pin && { given: basket.codes.find((c) => c.code === code)?.given }), at: Date.now() })
       }
-      if (answer.is !== 'worth' || cartLacks) return
-      const { code, worth } = answer
-      const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
-      void run({ kind: 'redeem', place, key: newKey(), code, ...(also.length > 0 && { also }), off: worth.off ?? 0, ...(worth.off === undefined && { discount: answer.voucher.discount ?? undefined }), body: worth.body, at: Date.now() })
+      if (answer.is === 'worth') redeemSale(answer.worth, answer.code, answer.voucher.discount ?? undefined)
     },
     /** Shows what a reward costs. A press on the main button spends the points. */
     choose: (chosen: Reward) => {

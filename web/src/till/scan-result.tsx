@@ -13,7 +13,7 @@ import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
 import { undoFor, type Selling } from './sale'
-import { tail, useCardsLeft, type Format } from './spent'
+import { promotionRows, tail, useCardsLeft, type Format } from './spent'
 import { isUnknown, type Lookup } from './step'
 import { canValidate, readSum, amountError } from './amount'
 import { useText } from './text'
@@ -66,9 +66,9 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {answer.coveredBy
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
-            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
+            : <Result tone="bad" sign="no" title={code ? t.refused : t.automaticDeclined} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
         </>,
-        <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
+        <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{!code ? t.recalculate : goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
     case 'blank':
       return <BlankCard key={code} card={answer.voucher} draft={drafts.of(`amount ${code}`)} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
@@ -88,14 +88,14 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
         <>{held}<Part key={ask.first.id} draft={drafts.of(`part ${ask.first.id}`)} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} /></>)
     }
     case 'worth': {
-      const { uses, off, toPay } = answer.worth
+      const { uses, promotions, off, toPay } = answer.worth
       const taken = off ? format.money(off) : undefined
-      const rows = uses.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
+      const rows = uses.length + promotions.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...promotionRows(promotions, format), ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
       const first = sale.cartLacks
       return screen(<Valid answer={answer} format={format} />, (
         <>
           <Parts sale={sale} format={format} />
-          <Bill rows={rows} toPay={toPay} label={first ? t.sumSoFar : uses.length > 1 ? t.stillToPay : t.toPay} format={format} />
+          <Bill rows={rows} toPay={toPay} label={first ? t.sumSoFar : uses.length > 1 || answer.voucher.gift ? t.stillToPay : t.toPay} format={format} />
           <div className="thumb">{first ? <p className="aside" role="status">{first}</p> : <Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : taken ? t.redeemWhat(taken) : t.redeem} onPress={sale.redeem} />}{leave}</div>
         </>
       ))
@@ -110,13 +110,12 @@ function Valid({ answer: { code, voucher, worth }, format }: { answer: Of<'worth
   const cardsLeft = useCardsLeft(format)
   const { gift } = voucher
   const off = worth.uses.find((u) => u.code === code)?.off
-  const partly = worth.uses.some((u) => u.voucher.gift) && (worth.toPay ?? 0) > 0
   const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
   const cards = worth.uses.flatMap((u) => (u.voucher.gift && u.off !== undefined ? [{ code: u.code, amount: u.off, left: (u.voucher.gift.balance ?? 0) - u.off }] : []))
   const [only] = cards.length === 1 ? cards : []
   const ofCard = also.length > 0 ? (only?.left === 0 ? t.paysLast(format.money(only.amount)) : cardsLeft(cards)) : gift && off !== undefined && (off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
   return (
-    <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
+    <Result tone="shown" sign="yes" title={t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
       {also.length > 0 && Boolean(worth.off) && `${also.length > 1 ? t.together : t.bothTogether} `}
       {worth.off === undefined && voucher.discount?.type === 'PERCENT' && `${t.noSumNoCount} `}
       {ofCard && also.length > 0 ? <>{ofCard} {t.notYet}</> : <>{t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}</>}

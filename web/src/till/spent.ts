@@ -19,5 +19,7 @@ export function useCardsLeft(format: Format) {
     cards.flatMap(({ code, left }) => (left === undefined ? [] : [left > 0 ? t.leftOn(format.money(left, currency), tail(code)) : t.noneLeftOn(tail(code))])).join(' ')
 }
 
+export const promotionRows = (promotions: { name: string; off: number }[], format: Format) => promotions.map(({ name, off }) => ({ what: name, much: `−${format.money(off)}` }))
+
 /** A code as the till shows it: others look at the screen, too. */
 export const tail = (code: string) => `•••• ${code.slice(-4)}`

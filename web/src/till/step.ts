@@ -1,13 +1,13 @@
 // Where a sale stands.
 import { pendingOperations, type Operation } from './operations'
 import type { LastSale } from './last-sale'
-import type { LookupResult } from './lookup'
+import type { LookupResult, Valuation } from './lookup'
 import type { Failure } from './failure'
 
 /** What was asked about the codes. Only a fresh answer is to the cart as it is now. */
 export type Lookup = { at: 'answer'; answer: LookupResult | { is: 'failed'; code: string; trouble: Failure; /** Nobody knows yet whether the text is a code or an article. */ unread: boolean }; fresh: boolean }
 export type Step =
-  | { at: 'ready' }
+  | { at: 'ready'; /** The automatic discounts of a cart without codes. */ automatic?: Valuation | undefined; lookup?: 'pending' | 'failed' }
   | { at: 'looking'; code: string }
   | Lookup
   | { at: 'acting'; act: Operation; sent: boolean; asking: boolean; late: boolean }

@@ -18,6 +18,7 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
   const [asking, setAsking] = useState(false)
   const [said, setSaid] = useState('')
   const { redemption } = act
+  const subject = act.code ? tail(act.code) : t.automatic
   const giveBack = async () => {
     setAsking(true)
     setSaid('')
@@ -28,7 +29,7 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
   const copy = (id: string) => void navigator.clipboard.writeText(id).then(() => setSaid(t.copied), () => undefined) // it is there to read
   return (
     <section className="notice" role="alert">
-      <h2>{redemption ? t.notGivenBack(tail(act.code)) : t.perhapsUsed(tail(act.code))}</h2>
+      <h2>{redemption ? t.notGivenBack(subject) : t.perhapsUsed(subject)}</h2>
       <p>{[spent(act), format.time(new Date(act.at).toISOString()), nameOf(act.place?.project)].filter(Boolean).join(' · ')}</p>
       <p>{redemption ? t.notGivenBackWhy : t.perhapsUsedWhy}</p>
       {redemption && <p className="mono">{redemption}</p>}
