@@ -62,6 +62,8 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 	}
 }
 
+func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") }
+
 // consoleMax ends a browser that hangs.
 const consoleMax = 15 * time.Minute
 

@@ -21,6 +21,7 @@ export function useBenefitLabel() {
     if (v?.loyalty_card) return t.loyaltyCard
     const d = v?.discount
     if (!d) return ''
+    if (d.bundle?.length) return t.wizard.perBundle(d.type === 'FIXED' ? money(d.fixed_amount, d.currency) : t.off(d.type === 'AMOUNT' ? money(d.amount_off, d.currency) : percent(d.percent_off ?? 0)))
     switch (d.type) {
       case 'PERCENT': {
         if (d.percent_off === 100 && d.effect === 'APPLY_TO_CHEAPEST' && d.aggregated_quantity_limit === 1 && !d.amount_limit) return d.buy?.quantity ? ((d.buy.repeat ?? 1) > 1 ? t.oneFreeInEvery : t.oneFreeOf)(d.buy.quantity) : t.oneFree

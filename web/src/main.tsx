@@ -59,7 +59,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/support/redemption'), 'Redemption') }),
     createRoute({ getParentRoute: () => inside, path: '/customers', component: lazyRouteComponent(() => import('./pages/support/customers'), 'Customers'), validateSearch: texts('q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/support/customer'), 'Customer') }),
-    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/support/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor')(s) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/support/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor', 'tab', 'q')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
     createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/support/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
     createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/support/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),

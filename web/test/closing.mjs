@@ -175,7 +175,7 @@ async function listsKeepTheirPages(olga, campaign) {
     await olga.goBack()
     for (const list of lists) await list.getByRole('button', { name: first }).waitFor()
   }
-  await olga.goto(`${address}/console/gift-cards`)
+  await olga.goto(`${address}/console/gift-cards?tab=report`)
   await turn([section('Cards with a balance')])
   await olga.getByRole('button', { name: 'This month' }).click()
   await olga.getByRole('button', { name: 'First page' }).waitFor({ state: 'detached' })

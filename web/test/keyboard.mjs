@@ -64,8 +64,9 @@ async function plans(mia) {
   }
   await press('link', 'Campaigns')
   await press('link', 'New campaign')
-  await focused('textbox', 'Campaign name')
+  await focused('radio', 'Amount off order')
   await mia.keyboard.press('Enter')
+  await focused('textbox', 'Campaign name')
   await heard(mia, 'Enter a campaign name.')
   await mia.keyboard.type('Winter shoes')
   await step(2)

@@ -43,7 +43,7 @@ await test(async () => {
 
     await olga.goto(`${address}/console/p/${id}/codes/CARD-${currency}`)
     await says(rest, olga.getByRole('columnheader', { name: 'Balance' }))
-    await olga.goto(`${address}/console/p/${id}/gift-cards`)
+    await olga.goto(`${address}/console/p/${id}/gift-cards?tab=report`)
     await says(rest, olga.getByRole('rowheader', { name: 'Closing balance' }))
     const paid = full - left
     const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sale', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: paid } }, limits: [{ scope: 'per_campaign', discount_amount: full }] }, id)

@@ -280,7 +280,7 @@ await test(async () => {
   await examine(olga, 'card')
 
   // A day is typed digit by digit, and counts when the field is left. The first key of a page leads past the menu.
-  await olga.goto(`${address}/console/gift-cards`)
+  await olga.goto(`${address}/console/gift-cards?tab=report`)
   await olga.getByLabel('From', { exact: true }).focus()
   await olga.keyboard.type('10102025')
   await olga.keyboard.press('Tab')
@@ -304,7 +304,7 @@ await test(async () => {
   // What breaks a page is no silence of the server, and leaves the others.
   const broken = await olga.context().newPage() // its console may complain
   await broken.route('**/v1/liability*', (route) => route.fulfill({ json: { data: null } }))
-  await broken.goto(`${address}/console/gift-cards`)
+  await broken.goto(`${address}/console/gift-cards?tab=report`)
   await broken.getByText('This page ran into an error').waitFor()
   await broken.getByRole('link', { name: 'Orders' }).first().click()
   await broken.getByRole('heading', { name: 'Orders' }).waitFor()

@@ -4,7 +4,7 @@ import { address, asks, expect, owner, settler, test } from './browser.mjs'
 /** A name that is typed, and not chosen from the list. */
 async function names(olga) {
   const settled = settler(olga)
-  await olga.goto(`${address}/console/gift-cards`)
+  await olga.goto(`${address}/console/gift-cards?tab=report`)
   await olga.getByRole('combobox', { name: 'Campaign' }).fill('gift-cards ')
   await olga.getByRole('option', { name: 'gift-cards' }).waitFor()
   await settled()

@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, readOnly, type Key } from './mutation'
-import { api, unwrap } from './client'
+import { api, ignoreNotFound, unwrap } from './client'
 import type { components } from './schema'
 
 type Update = components['schemas']['CampaignUpdate']
@@ -57,5 +57,8 @@ export const preflight = (id: string, { codes, changes, orders, first }: { codes
 
 /** A campaign to begin another one from. */
 export const copySource = readOnly((id: string) => read(id))
+/** The server rejects this if the campaign has been launched meanwhile. */
+export const removeDraft = (campaignId: string) => unwrap(api.DELETE('/v1/campaigns/{campaignId}', { params: { path: { campaignId }, query: { draft_only: true } } })).catch(ignoreNotFound)
+export const deleteDraft = (id: string) => change(() => removeDraft(id), keys.lists(), ['campaigns', 'overview'], 'promotions', 'requests')
 export const save = (id: string) => change((body: Update) => unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(id), body })), 'campaigns', 'promotions', 'requests')
 export const setEnabled = (id: string, on: boolean) => change(() => unwrap(api.POST(on ? '/v1/campaigns/{campaignId}/enable' : '/v1/campaigns/{campaignId}/disable', at(id))), 'campaigns', 'promotions', 'requests')

@@ -1,6 +1,6 @@
-import { changesOf, codesOf, createOf, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
+import { changesOf, codesOf, createOf, discountPatch, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
 import { reopened, unansweredIn } from '../pages/offers/unanswered'
-import { read as readCampaign } from './campaigns'
+import { read as readCampaign, removeDraft } from './campaigns'
 import { withoutWaiting, change, quiet } from './mutation'
 import { api, unwrap, RequestError, type Campaign } from './client'
 
@@ -83,7 +83,7 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
   const rules = rulesIn(form)
   let now = saved
   if (saved && kindOf(saved.body) !== kindOf(body)) {
-    await unwrap(api.DELETE('/v1/campaigns/{campaignId}', path(saved.id)))
+    await removeDraft(saved.id)
     now = undefined
   }
   if (!now) {
@@ -95,7 +95,8 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
   const changes = changesOf(now.body, body, newRules)
   if (JSON.stringify(extra) !== JSON.stringify(now.extra)) await note(now.id, extra)
   if (Object.keys(changes).length > 0) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))
-  const action = body.promotion?.tiers?.[0]?.action
+  const [was, discount] = [now.body, body].map((one) => one.promotion?.tiers?.[0]?.action?.discount)
+  const action = discount && { discount: discountPatch(was, discount) }
   if (action && now.tier && JSON.stringify(now.body.promotion) !== JSON.stringify(body.promotion)) {
     await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, banner: body.name, action } }))
   }

@@ -1,6 +1,7 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import type { Key } from './mutation'
+import { withoutWaiting, type Key } from './mutation'
 import { api, unwrap, omitEmpty } from './client'
+import type { components } from './schema'
 
 type Query = { from: string; to: string; campaign: string }
 
@@ -20,6 +21,8 @@ export const liability = (asked: Query) => queryOptions({
     return { ...await read({ ...asked, from: asked.from < to ? asked.from : to, to }), to, as_of: whole.as_of, final: false }
   },
 })
+
+export const issue = (key: string) => withoutWaiting((body: components['schemas']['VoucherCreate']) => unwrap(api.POST('/v1/vouchers', { headers: { 'Idempotency-Key': key }, body })), 'codes', 'gift-cards')
 
 type Closing = Omit<Query, 'from'>
 

@@ -28,7 +28,7 @@ export type Per = (typeof pers)[keyof typeof pers]
 
 /** Nothing for a discount that is no amount off products. */
 export const perOf = (d: Discount | null | undefined) =>
-  (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+  (d?.type === 'AMOUNT' && !d.bundle?.length ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
 /** Words in the language of t. Amounts of needs are in the currency, or else in the project's. A list names so many goods, and counts the rest. */
 export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShown = 3) {

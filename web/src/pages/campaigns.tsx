@@ -28,7 +28,7 @@ export function Campaigns() {
   const may = usePermission()
   const place = useSearch({ from: '/in/campaigns' })
   const { q, page } = place
-  const [state, kind] = [states.find((s) => s === place.state), kinds.find((k) => k === place.kind)]
+  const [state, kind] = [[...states, 'archived' as const].find((s) => s === place.state), kinds.find((k) => k === place.kind)]
   const navigate = useNavigate({ from: '/campaigns' })
   const go = (next: Partial<typeof place>) => void navigate({ search: { ...place, page: 1, ...next } })
   const [more, setMore] = useState(false) // on a phone the rarer buttons wait behind one
@@ -77,7 +77,8 @@ function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | u
   const chip = (state: string | undefined, name: string, n: number | undefined) => (
     <Link key={name} className={n === 0 && state !== place.state ? 'hide-s' : undefined} to="/campaigns" search={{ ...place, page: 1, state }} activeOptions={{ explicitUndefined: true }}>{name} <span>{n !== undefined && f.count(n)}</span></Link>
   )
-  return <div className="chips" role="group" aria-label={t.state}>{chip(undefined, t.going.all, counts && states.reduce((sum, s) => sum + counts[s], 0))}{states.map((s) => chip(s, s === 'draft' ? t.o.draft : t[s], counts?.[s]))}</div>
+  return <div className="chips" role="group" aria-label={t.state}>{chip(undefined, t.going.all, counts && states.reduce((sum, s) => sum + counts[s], 0))}{states.map((s) => chip(s, s === 'draft' ? t.o.draft : t[s], counts?.[s]))}
+    {(Boolean(counts?.archived) || place.state === 'archived') && chip('archived', t.wizard.archived, counts?.archived ?? 0)}</div>
 }
 
 /** Codes that work so often and no more are a limit, also while the server has no sum of them. */
@@ -100,8 +101,8 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
         {!rows && <Loading columns={6} />}
         {rows?.map((p) => (
           <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
-            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
-            <td className="a2"><StatusBadge state={p.state} /><span className="sub">{dates(p)}</span></td>
+            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [p.campaign.display_name, offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
+            <td className="a2"><StatusBadge state={p.state} word={p.campaign.archived ? t.wizard.archived : undefined} /><span className="sub">{dates(p)}</span></td>
             <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
             <td className="taken-of" data-l={g.uses}>{p.uses ? <LimitUsage of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
             <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <LimitUsage of={p.budget} write={f.wholeMoney} /> : '–'}</td>

@@ -20,6 +20,7 @@ import { de as branches } from './branches'
 import { de as closing } from './accounting'
 import { de as pins } from './pins'
 import { de as planning } from './planning'
+import { de as wizard } from './wizard'
 import { de as roles } from './roles'
 import { plural } from './plural'
 import { de as service } from './support'
@@ -50,6 +51,7 @@ export const de: Text = {
   ...branches,
   ...roles,
   plan: planning,
+  wizard,
   o: offersText,
   cart,
   tried,

@@ -20,6 +20,7 @@ import { en as branches } from './branches'
 import { en as closing } from './accounting'
 import { en as pins } from './pins'
 import { en as planning } from './planning'
+import { en as wizard } from './wizard'
 import { en as roles } from './roles'
 import { plural } from './plural'
 import { en as live } from './live'
@@ -49,6 +50,7 @@ export const en = {
   ...branches,
   ...roles,
   plan: planning,
+  wizard,
   o: offersText,
   cart,
   tried,

@@ -15,6 +15,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useDeadlines } from '../live/alerts'
 import { Facts } from './facts'
+import { ApprovalStacking } from './stacking'
 import { useExportCodes } from './export-count'
 import { isReady, DownloadExport } from './exports'
 import { useFulfilled } from './fulfilled'
@@ -86,6 +87,7 @@ function PendingApproval({ request: r, also, rivals, deadline, first, tell }: { 
       <header><h2 id={r.id}><Subject request={r} /></h2><span className={deadline ? 'state warn' : 'state'}>{deadline ?? t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
+      <ApprovalStacking request={r} />
       {balance !== undefined && <Note tone="warn">{t.rq.otherBalance(f.money(balance, r.currency))}</Note>}
       {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}
       {following.length > 0 && <p className="dim">{t.rq.follows(subjects(...following))}</p>}

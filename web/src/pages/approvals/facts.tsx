@@ -13,11 +13,11 @@ import { useBenefitLabel } from '../../benefit'
 import { Failed } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { endOf, wallAt } from '../../zone'
+import { endOf, wallAt, type Wall } from '../../zone'
 import { useLimitLabels } from '../offers/limit-labels'
 import { usePlainRules } from '../offers/plain-rules'
 import { useRelativeTime } from '../live/relative-time'
-import { useDateTimeLabel } from '../offers/summary'
+import { cityOf, useDateTimeLabel } from '../offers/summary'
 import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
 import { useNames } from '../support/orders'
@@ -37,14 +37,15 @@ function useValue(r: Approval) {
   const f = useFormat()
   const gives = useBenefitLabel()
   const offer = useOffer()
-  const when = useDateTimeLabel()
+  const dateTime = useDateTimeLabel()
+  const when = (wall: Wall) => `${dateTime(wall)} (${cityOf(f.zone)})`
   const rule = useRuleSentence()
   const plain = usePlainRules()
   const hasLimits = Boolean(changeOf(r, 'limits'))
   const limits = useLimitLabels(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
   const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
-  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere }
+  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no }
   return (field: string, value: unknown): string => {
     if (value === undefined) return isBulkChange(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
     if (value === 'as_before' && isBulkChange(r)) return t.rq.asBefore
@@ -90,6 +91,7 @@ export function Facts({ request: r }: { request: Approval }) {
           {whole || ['rule', 'goodwill', 'reason'].includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
       ))}
+      {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
       {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
       {now && starts(r) && <Terms campaign={now} />}
       {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}

@@ -14,7 +14,7 @@ import { useText } from '../../text'
 import { useCountsSince, useWasUsed } from '../offers/counts-since'
 import { versionOf, ReloadedNotice } from '../offers/reloaded'
 import { Outdates } from '../approvals/outdates'
-import { maximumOf, webShop } from './limit-scope'
+import { isMoneyLimit, maximumOf, webShop } from './limit-scope'
 import { useLowBudgets } from './low-budget'
 
 type Limit = components['schemas']['CampaignLimit']
@@ -34,7 +34,7 @@ export function InBranches({ campaign: c, sought }: { campaign: Campaign; sought
   const top = useOpensHere(sought && budgets.isFetchedAfterMount)
   if (!all.data?.length) return all.error && <Failed error={all.error} again={() => void all.refetch()} />
   const taken = (l: components['schemas']['LimitUsage']) => {
-    const shown = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
+    const shown = isMoneyLimit(l) ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
     return `${t.br.usedOf(shown(l.used + l.locked), shown(maximumOf(l)))} ${l.period ? t.o.periods[l.period] : ''}`
   }
   return (

@@ -9,12 +9,14 @@ type Limit = components['schemas']['CampaignLimit']
 /** What a limit calls all that is redeemed in no branch. */
 export const webShop = 'brn_none'
 
-const measures = ['redemptions', 'discount_amount', 'gift_amount', 'order_amount'] as const
+const measures = ['redemptions', 'discount_amount', 'gift_amount', 'order_amount', 'units', 'customers', 'duration_in_months'] as const
 
 export const measureOf = (l: Limit) => measures.find((m) => l[m] !== undefined)
 
 /** The number of a limit. */
-export const maximumOf = (l: Limit) => l.redemptions ?? l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0
+export const maximumOf = (l: Limit) => l[measureOf(l) ?? 'redemptions'] ?? 0
+
+export const isMoneyLimit = (l: Limit) => (l.discount_amount ?? l.gift_amount ?? l.order_amount) !== undefined
 
 /** A limit for each branch holds for the web shop, too, unless that has one of its own. */
 export const bindsWebShop = (l: Limit, all: Limit[]) =>

@@ -1,6 +1,6 @@
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { maximumOf } from '../branches/limit-scope'
+import { isMoneyLimit, maximumOf } from '../branches/limit-scope'
 
 type Live = components['schemas']['CampaignLive']
 type Summary = components['schemas']['CampaignSummary']
@@ -14,7 +14,7 @@ export const usesOf = (s: Summary) => s.redemptions.total_succeeded - s.redempti
 export function budgetOf({ summary, code_uses: codes }: Live): Budget | undefined {
   const all = [...(summary.limits ?? []), ...(codes ? [{ ...codes, scope: 'per_campaign' as const, redemptions: codes.limit }] : [])].map((l): Budget => {
     const whole = maximumOf(l)
-    return { used: l.used, reserved: l.locked, whole, free: Math.max(0, whole - l.used - l.locked), money: l.redemptions === undefined, usedUp: Boolean(l.used_up), allReserved: Boolean(l.all_reserved), closed: 'codes_closed' in l, period: l.period }
+    return { used: l.used, reserved: l.locked, whole, free: Math.max(0, whole - l.used - l.locked), money: isMoneyLimit(l), usedUp: Boolean(l.used_up), allReserved: Boolean(l.all_reserved), closed: 'codes_closed' in l, period: l.period }
   })
   return all.sort((a, b) => Number(b.usedUp) - Number(a.usedUp) || Number(b.allReserved) - Number(a.allReserved) || a.free / a.whole - b.free / b.whole)[0]
 }

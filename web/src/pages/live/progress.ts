@@ -21,7 +21,7 @@ export function tightest(p: Progress) {
 /** The change that sets the limit which tightest has found: one of the campaign, or the uses of its code for everybody. Others cannot be raised. */
 export function raised(p: Progress, next: number): Update | undefined {
   const [a, c] = [tightest(p), p.campaign]
-  const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions'] as const)
+  const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions', 'units', 'customers'] as const)
   const [found] = (c.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && limit.period === a?.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))
   const limits = found && { limits: (c.limits ?? []).map((l) => (l === found.limit ? { ...l, [found.measure]: next } : l)) }
   const isOfCode = a && !a.money && !a.period && hasSharedCode(c) && c.voucher?.redemption?.quantity === a.limit

@@ -16,6 +16,7 @@ import { Failed, Note, PageHead, Section, stateOf, StatusBadge } from '../../par
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { InBranches } from '../branches/campaign'
+import { isMoneyLimit, maximumOf } from '../branches/limit-scope'
 import { usesOf } from '../live/budget'
 import { useRemedy } from '../live/progress'
 import { usePendingFix, useApprovalAlert, useCampaignProblem } from '../live/alerts'
@@ -27,6 +28,8 @@ import { isPlain } from './form'
 import { History, LastChanges } from './history'
 import { Codes, Assignments, Redemptions, Declines, DeclineReasons } from './lists'
 import { useSharedCode } from './own-code'
+import { CampaignActions, DeleteDraft } from './lifecycle'
+import { ProgramTerms } from './program'
 import { Raise } from './raise'
 import { DayByDay } from './report'
 import { cityOf } from './summary'
@@ -67,8 +70,9 @@ export function Campaign() {
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} />}
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} word={c.archived ? t.wizard.archived : undefined} />}
         lead={<Lead c={c} />}>
+        {['running', 'scheduled'].includes(stateOf(c)) && <Button variant="default" renderRoot={(props) => <Link to="/live/$id" params={{ id: c.id }} {...props} />}>{t.wizard.liveView}</Button>}
         {may('offers', 'change') && (
           <>
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
@@ -76,6 +80,8 @@ export function Campaign() {
               : stateOf(c) === 'ended' && !draft ? null
               : c.active === false ? <ActionButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} question={before.on} change={turn(c, true)} /> : <ActionButton label={t.pause} question={`${t.pauseSure} ${before.off}`} change={turn(c, false)} />}
             {!draft && <Button variant="default" onClick={() => void edit()}>{t.o.edit}</Button>}
+            {draft && <DeleteDraft id={c.id} name={c.name} />}
+            <CampaignActions campaign={c} />
           </>
         )}
       </PageHead>
@@ -134,7 +140,8 @@ function Lead({ c }: { c: Shown }) {
   const isAhead = c.creation_status === 'DRAFT' || Date.parse(c.start_date ?? '') > Date.now()
   const dates = useDates()(isAhead ? c.start_date : undefined, c.expiration_date)
   if (conditions.pending) return '…'
-  const terms = [offer(c), conditions.of(rulesOf(c)), c.exclusive && t.o.s.alone, places, isAhead && c.vouchers_count > 1 && t.plan.codes(c.vouchers_count), dates && t.o.s.inZone(dates, cityOf(f.zone))].filter(Boolean).join(', ')
+  const channel = c.campaign_type === 'PROMOTION' && (c.in_store ? t.wizard.alsoInStores : !places && t.wizard.onlineOnly)
+  const terms = [offer(c), conditions.of(rulesOf(c)), channel, c.exclusive && t.o.s.alone, places, isAhead && c.vouchers_count > 1 && t.plan.codes(c.vouchers_count), dates && t.o.s.inZone(dates, cityOf(f.zone))].filter(Boolean).join(', ')
   return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
 }
 
@@ -192,8 +199,9 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
           {may('redemptions') && <DeclineReasons campaign={c} linked />}
         </div>
         <div>
-          {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
-          <Terms c={c} uses={limits.filter((l) => l.redemptions !== undefined)} codes={s?.vouchers.total} />
+          <ProgramTerms campaign={c} />
+          {limits.filter(isMoneyLimit).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
+          <Terms c={c} uses={limits.filter((l) => !isMoneyLimit(l))} codes={s?.vouchers.total} />
           <InBranches campaign={c} sought={toBranches} />
           {may('audit', 'own') && <LastChanges campaign={c.id} />}
         </div>
@@ -254,13 +262,13 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
   const since = useCountsSince(c)
   const { shared, error } = useSharedCode(c)
   const limits = c.voucher?.redemption
-  const person = limits?.per_customer ?? c.limits?.find((l) => l.scope === 'per_customer_per_campaign' && !l.period)?.redemptions
+  const person = limits?.per_customer ?? c.limits?.find((l) => l.scope === 'per_customer_per_campaign' && !l.period && l.redemptions)?.redemptions
   const d = termsOf(c).discount
   const cap = d?.aggregated_amount_limit || (d?.effect === 'APPLY_TO_ORDER' && d.amount_limit)
   return (
     <Section title={t.limits}>
       <dl className="sums">
-        {uses.map((l, i) => <div key={i}><dt>{t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(l.redemptions))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}{since(l) && <span className="sub">{since(l)}</span>}</dd></div>)}
+        {uses.map((l, i) => <div key={i}><dt>{l.units ? t.wizard.unitsSold : l.customers ? t.wizard.customers : t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(maximumOf(l)))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}{since(l) && <span className="sub">{since(l)}</span>}</dd></div>)}
         {c.voucher && <div><dt>{t.usesCode}</dt><dd>{limits?.quantity == null ? t.unlimited : t.uses(limits.quantity)}{c.vouchers_count > 1 && <span className="sub">{t.going.unlessOwn}</span>}</dd></div>}
         {cap ? <div><dt>{t.o.eachOrder}</dt><dd>{t.atMost(f.money(cap, d?.currency))}</dd></div> : null}
         <div><dt>{t.usesCustomer}</dt><dd>{person == null ? t.unlimited : t.uses(person)}</dd></div>

@@ -10,6 +10,7 @@ import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
+import { CurrencyAmounts } from './currency-amounts'
 import { minimumOrderOf, type Form } from './form'
 import type { StepProps } from './problems'
 
@@ -20,9 +21,9 @@ export function useCommonRules() {
   const known = useQuery(rules.all)
   const plain = usePlainRules()
   const make = useMutation(quiet(rules.create))
-  const withRule = async (form: Form, name: string, field: string, conditions: Record<string, unknown[]>) => {
-    const says = (r: { rules: object }) => JSON.stringify(Object.values(r.rules).filter((one) => typeof one === 'object').map((one) => [one.name, one.conditions]))
-    const wanted = { name, rules: { 1: { name: field, conditions } } }
+  const withRule = async (form: Form, name: string, field: string, conditions: Record<string, unknown[]>, amounts?: object[]) => {
+    const says = (r: { rules: object }) => JSON.stringify(Object.values(r.rules).filter((one) => typeof one === 'object').map((one) => [one.name, one.conditions, one.amounts]))
+    const wanted = { name, rules: { 1: { name: field, conditions, amounts } } }
     const rule = known.data?.data.find((r) => r.name === name && says(r) === says(wanted)) ?? (await make.mutateAsync(wanted).catch(() => undefined))
     return rule && [...new Set([...form.rules, rule.id])]
   }
@@ -33,7 +34,14 @@ export function useCommonRules() {
     /** The form in which a least order that was typed has become a rule. Whatever saves a form asks for this first. */
     settled: async (form: Form): Promise<Form | undefined> => {
       const least = f.amount(minimumOrderOf(form))
-      if (!least) return form
+      if (!least || form.minimums.some((row) => !f.amount(row.amount, row.currency))) return form
+      if (form.minimums.length > 0) {
+        const others = form.minimums.map(({ currency, amount }) => ({ currency, minimum: f.amount(amount, currency) }))
+        const name = t.o.ruleFrom([f.money(least), ...others.map((one) => f.money(one.minimum, one.currency))].join(' / '))
+        const amounts = others.map(({ currency, minimum }) => ({ currency, conditions: { $more_than_or_equal: [minimum] } }))
+        const ids = await withRule(form, name, 'order.amount', { $more_than_or_equal: [least] }, amounts)
+        return ids && { ...form, rules: ids, least: '', minimums: [] }
+      }
       const same = plain.find((r) => r.least === least && r.shown === t.o.ruleFrom(f.money(least)))
       const ids = same ? [...new Set([...form.rules, same.id])] : await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
       return ids && { ...form, rules: ids, least: '' }
@@ -75,6 +83,7 @@ export function Conditions({ form, wrong, set }: StepProps) {
     <>
       <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={choose} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
       <MinimumOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
+      <CurrencyAmounts label={t.wizard.addMinimum} help={t.wizard.minimumsHelp(f.currency)} rows={form.minimums} error={wrong.minimums} onChange={(minimums) => set({ minimums, least, rules: others })} />
       <Button variant="default" onClick={() => void common.firstOrder(form).then(takeFirst)}>{t.o.firstOrder}</Button>
       <span className="hidden" aria-live="polite">{pressed && form.rules.includes(pressed) && t.chosen(t.o.firstOrder)}</span>
       {error && <Failed error={error} />}

@@ -22,7 +22,8 @@ import { problemsOf, type Problems } from './problems'
 import { versionOf } from './reloaded'
 import { useSummary } from './summary'
 import { Spent, useSpent } from './spent'
-import { ValueStep, LimitsStep, NameForCustomers, EligibilityStep } from './steps'
+import { OfferLimits, ValueStep } from './value-step'
+import { LimitsStep, NameForCustomers, EligibilityStep } from './steps'
 import { AffectedCodes } from './affected-codes'
 import { Unsaved } from './unsaved'
 
@@ -97,7 +98,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       <form ref={body} noValidate onSubmit={(e) => { e.preventDefault(); void check(form) }}>
         <div className="fields">
           <NameForCustomers {...step} />
-          {campaign.campaign_type !== 'PROMOTION' && <ValueStep {...step} />}
+          {campaign.campaign_type === 'PROMOTION' ? <OfferLimits {...step} /> : <ValueStep {...step} />}
           <EligibilityStep {...step} begun={begun} />
           <Spent value={spent}><LimitsStep {...step} /></Spent>
           {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}

@@ -1,8 +1,13 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
 import { readInteger, type Formats } from '../../formats'
+import { shippingUnit } from '../../benefit'
 import { perOf } from '../../cart/labels'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
+import {
+  amountEffects, blankOffer, bundleOf, buyGetDiscount, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
+  perUnitEffect, readPercent, setsPrice, toTargets, type CurrencyAmount, type OfferFields, type OfferType,
+} from './offer-types'
 
 type Schemas = components['schemas']
 type Limit = Schemas['CampaignLimit']
@@ -13,11 +18,8 @@ export type Update = Schemas['CampaignUpdate']
 export type Kind = 'each' | 'shared' | 'promotion' | 'cards'
 export const kinds: Kind[] = ['each', 'shared', 'promotion', 'cards']
 
-/** The effects of an amount off certain products. The form offers "line" only to a campaign that has it. */
-const effects = { order: 'APPLY_TO_ITEMS_PROPORTIONALLY', piece: 'APPLY_TO_ITEMS_BY_QUANTITY', line: 'APPLY_TO_ITEMS' } as const
-
 /** What somebody has chosen and typed. Texts stay as they were typed, so that going back loses nothing. */
-export type Form = {
+export type Form = OfferFields & {
   name: string
   shownAs: string // to customers
   shownIn: Record<string, string> // the same, by language
@@ -27,11 +29,13 @@ export type Form = {
   capped: '' | 'no' | 'yes'
   cap: string
   products: '' | 'all' | 'some'
-  targets: string[] // "product prod_…", "products_collection pc_…"
-  per: keyof typeof effects
+  values: CurrencyAmount[] // the discount in other currencies
+  currency: string // of the main value, if there are others
+  per: keyof typeof amountEffects
   who: '' | 'all' | 'some'
   rules: string[]
   least: string // an order's, until it has become one of the rules
+  minimums: CurrencyAmount[] // the same in other currencies
   begins: '' | 'now' | 'at'
   start: Wall
   ends: '' | 'never' | 'at'
@@ -44,6 +48,7 @@ export type Form = {
   budgeted: '' | 'no' | 'yes'
   budget: string
   exclusive: boolean
+  inStore: boolean
   count: string // of codes
   text: string // of the shared code
   prefix: string
@@ -51,7 +56,8 @@ export type Form = {
 }
 
 export const blank: Form = {
-  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], per: 'order', who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
+  ...blankOffer, values: [], currency: '', minimums: [], inStore: false,
+  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', per: 'order', who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', inAll: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
 
@@ -64,9 +70,8 @@ export function readDiscount(form: Pick<Form, 'off' | 'unit'>, amount: Amount): 
   const isPercent = /%|percent|prozent/i.test(typed)
   if (!isPercent && !form.unit && /^[\d.,\s]+$/.test(typed)) return 'unit'
   if (isPercent || (form.unit === 'percent' && /^[\d.,\s]+$/.test(typed))) {
-    const found = /^(\d{1,3})(?:[.,](\d{1,2}))?$/.exec(typed.replace(/%|percent|prozent|\s/gi, ''))
-    const percent = found ? Number(`${found[1]}.${found[2] ?? 0}`) : 0
-    return percent > 0 && percent <= 100 ? { percent } : undefined
+    const percent = readPercent(typed)
+    return percent ? { percent } : undefined
   }
   const money = amount(typed)
   return money ? { money } : undefined
@@ -80,13 +85,13 @@ export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'ye
 /** How often the form takes an amount off certain products; nothing for another discount. */
 export function perIn(form: Form, amount: Amount) {
   const off = readDiscount(form, amount)
-  return form.kind !== 'cards' && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
+  return hasScope(form) && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
 }
 
 /** Whether a larger order gets more, so that an upper limit makes sense. */
 export function grows(form: Form, amount: Amount): boolean {
   const off = readDiscount(form, amount)
-  return form.kind !== 'cards' && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
+  return hasScope(form) && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
 }
 
 export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
@@ -94,7 +99,7 @@ export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && f
 /** The most that one use takes off, if anything bounds it. */
 export function maxDiscountOf(form: Form, amount: Amount) {
   const off = readDiscount(form, amount)
-  return !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
+  return hasScope(form) && !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
 }
 
 /** The limit of uses of the whole campaign. */
@@ -109,17 +114,37 @@ export function readPrefix(typed: string): string {
   return letters && `${letters}-`
 }
 
-function discountOf(form: Form, amount: Amount): Discount | undefined {
-  const off = readDiscount(form, amount)
-  if (!off || off === 'unit') return undefined
-  const onItems = form.products === 'some'
-  const more = {
-    effect: onItems ? effects[perIn(form, amount) ?? 'line'] : ('APPLY_TO_ORDER' as const),
-    ...(onItems && { applicable_to: form.targets.map((t) => ({ object: t.split(' ')[0] as 'product' | 'products_collection', id: t.split(' ')[1] ?? '' })) }),
+/** The amount that earns loyalty points: one major unit of the currency. */
+export const spendUnit = (amount: Amount) => amount('1') ?? 1
+
+/** Whether the value is an uncapped amount or a price, which can be set per currency. */
+export function hasFixedValue(form: Form, amount: Amount): boolean {
+  const off = hasDiscountValue(form) && !isProgram(form.offer) && readDiscount(form, amount)
+  return setsPrice(form) || (typeof off === 'object' && 'money' in off && !readCap(form, amount))
+}
+
+function valueOf(form: Form, amount: Amount): Discount | undefined {
+  const others = (field: 'fixed_amount' | 'amount_off') => form.values.length > 0 && hasFixedValue(form, amount) &&
+    { currency: form.currency, amounts: form.values.map((row) => ({ currency: row.currency, [field]: amount(row.amount, row.currency) })) }
+  if (setsPrice(form)) {
+    const price = amount(form.price)
+    return price ? { type: 'FIXED', fixed_amount: price, ...others('fixed_amount') } : undefined
   }
+  const off = hasDiscountValue(form) && readDiscount(form, amount)
+  if (typeof off !== 'object') return undefined
+  return 'money' in off ? { type: 'AMOUNT', amount_off: off.money, ...others('amount_off') } : { type: 'PERCENT', percent_off: off.percent }
+}
+
+export function discountOf(form: Form, amount: Amount): Discount | undefined {
+  if (form.offer === 'shipping') return { type: 'UNIT', unit_off: 1, unit_type: shippingUnit, effect: 'ADD_MISSING_ITEMS' }
+  if (form.offer === 'buyGet') return buyGetDiscount(form)
+  const value = valueOf(form, amount)
+  if (!value) return undefined
+  if (form.offer === 'bundle') return { ...value, effect: 'APPLY_TO_ITEMS', bundle: bundleOf(form.bundle) }
+  if (form.offer === 'flash') return { ...value, effect: perUnitEffect(value), applicable_to: toTargets(form.targets) }
   const cap = readCap(form, amount)
-  if ('money' in off) return { type: 'AMOUNT', amount_off: off.money, ...(cap && { aggregated_amount_limit: cap }), ...more }
-  return { type: 'PERCENT', percent_off: off.percent, ...(cap && (onItems ? { aggregated_amount_limit: cap } : { amount_limit: cap })), ...more }
+  if (form.products !== 'some') return { ...value, ...(cap && { amount_limit: cap }), effect: 'APPLY_TO_ORDER' }
+  return { ...value, ...(cap && { aggregated_amount_limit: cap }), effect: amountEffects[perIn(form, amount) ?? 'line'], applicable_to: toTargets(form.targets) }
 }
 
 function limitsOf(form: Form, amount: Amount): Limit[] {
@@ -129,6 +154,7 @@ function limitsOf(form: Form, amount: Amount): Limit[] {
   const uses = readTotalUses(form)
   return [
     ...others,
+    ...offerLimits(form),
     ...(person && form.kind !== 'cards' ? [{ scope: 'per_customer_per_campaign' as const, redemptions: person }] : []),
     ...(uses ? [{ scope: 'per_campaign' as const, redemptions: uses }] : []),
     ...(budget && form.kind !== 'cards' ? [{ scope: 'per_campaign' as const, discount_amount: budget }] : []),
@@ -136,6 +162,15 @@ function limitsOf(form: Form, amount: Amount): Limit[] {
 }
 
 export const codesOf = (form: Form) => (form.kind === 'shared' ? 1 : form.kind === 'promotion' ? 0 : (readCount(form.count) ?? 0))
+
+export function namesOf(form: Form) {
+  const shownIn = Object.keys(form.shownIn).sort().map((tag) => [tag, form.shownIn[tag]?.trim()]).filter(([, name]) => name)
+  return {
+    name: form.name.trim(),
+    ...(form.shownAs.trim() && { display_name: form.shownAs.trim() }),
+    ...(shownIn.length > 0 && { display_names: Object.fromEntries(shownIn) }),
+  }
+}
 
 /** The body of POST /v1/campaigns that makes the draft. */
 export function createOf(form: Form, zone: string, amount: Amount): Create {
@@ -149,13 +184,11 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
   const { limits: _, voucher: more, ...rest } = form.rest
   const held = more?.holder_only ? { holder_only: true } : {}
   const person = more?.redemption?.per_customer
-  const shownIn = Object.keys(form.shownIn).sort().map((tag) => [tag, form.shownIn[tag]?.trim()]).filter(([, name]) => name)
   return {
     ...rest,
-    name: form.name.trim(),
+    ...namesOf(form),
     draft: true,
-    ...(form.shownAs.trim() && { display_name: form.shownAs.trim() }),
-    ...(shownIn.length > 0 && { display_names: Object.fromEntries(shownIn) }),
+    ...(form.kind === 'promotion' && form.inStore && { in_store: true }),
     ...(form.kind === 'promotion' && discount
       ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), banner: form.name.trim(), action: { discount } }] } }
       : form.kind === 'cards'
@@ -171,6 +204,14 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
 
 const differ = (a: unknown, b: unknown) => JSON.stringify(a ?? null) !== JSON.stringify(b ?? null)
 
+const clearable = ['amount_limit', 'aggregated_amount_limit', 'aggregated_quantity_limit', 'applicable_to', 'buy', 'bundle', 'amounts'] as const
+
+/** An update that keeps the type is merged into the stored discount, so removed fields must be null. */
+export function discountPatch(was: Discount | undefined, now: Discount): Discount {
+  const removed = clearable.filter((field) => was?.type === now.type && (was[field] || field === 'aggregated_amount_limit' || (field === 'amount_limit' && now.type === 'PERCENT')))
+  return { ...Object.fromEntries(removed.map((field) => [field, null])), ...now }
+}
+
 /** Only what was changed since the last save, so that nothing else moves. */
 export function changesOf(was: Create, now: Create, rules: string[] | undefined): Update {
   const out: Update = {}
@@ -181,12 +222,12 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
   if (differ(was.expiration_date, now.expiration_date)) out.expiration_date = now.expiration_date ?? null
   if (differ(was.limits, now.limits)) out.limits = now.limits ?? null
   if (differ(was.exclusive, now.exclusive)) out.exclusive = now.exclusive ?? null
+  if (differ(was.in_store, now.in_store)) out.in_store = now.in_store ?? null
   if (rules) out.validation_rules = rules.length ? rules : null
   if (now.voucher && differ(was.voucher, now.voucher)) {
-    // What the discount does not say any more has to be cleared by name.
     const d = now.voucher.discount
     const voucher = { ...now.voucher, code_config: now.voucher.code_config ?? { pattern: '############' } }
-    out.voucher = d ? { ...voucher, discount: { ...(d.type === 'PERCENT' && { amount_limit: null }), aggregated_amount_limit: null, applicable_to: null, ...d } as Discount } : voucher
+    out.voucher = d ? { ...voucher, discount: discountPatch(was.voucher?.discount, d) } : voucher
   }
   return out
 }
@@ -203,25 +244,18 @@ function restOf(c: Campaign): Partial<Create> {
   const { description, category, time_zone, session_ttl_max, public_codes, ask_pin, branch_ids, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing } = c
   const all = { description, category, metadata, time_zone, session_ttl_max, public_codes, ask_pin, branch_ids, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing }
   const set = Object.fromEntries(Object.entries(all).filter(([, v]) => v && JSON.stringify(v) !== '{}')) as Partial<Create>
-  const limits = (c.limits ?? []).filter((l) => !isAsked(l, c))
+  const limits = (c.limits ?? []).filter((l) => !isAsked(l, c) && !limitFieldOf(offerTypeOf(c), l))
   const v = c.voucher
   const person = v?.redemption?.per_customer
   return { ...set, ...(limits.length > 0 && { limits }), ...(v && { voucher: { type: v.type, ...(v.holder_only && { holder_only: true }), ...(person && { redemption: { per_customer: person } }) } }) }
 }
 
-/** Whether the form can say all that the campaign gives. */
-export function isPlain(c: Campaign): boolean {
-  if (c.campaign_type === 'LOYALTY_PROGRAM' || c.campaign_type === 'REFERRAL_PROGRAM') return false
-  const tiers = c.promotion?.tiers
-  const d = tiers?.[0]?.action?.discount ?? c.voucher?.discount
-  if (!d) return Boolean(c.voucher?.gift)
-  const onItems = d.type === 'PERCENT' ? d.effect === 'APPLY_TO_ITEMS' : Boolean(d.applicable_to?.length) && Object.values(effects).some((e) => e === d.effect)
-  const plain = (d.type === 'PERCENT' || d.type === 'AMOUNT') && (!d.effect || d.effect === 'APPLY_TO_ORDER' || onItems)
-  return plain && (tiers?.length ?? 1) === 1 && !d.buy && !d.amounts?.length && !d.aggregated_quantity_limit
-}
+/** Whether the form can edit the campaign without losing part of its discount. */
+export const isPlain = (c: Campaign) => offerTypeOf(c) !== undefined
 
 /** The form of a campaign that is there: to go on with a draft, to edit, or to begin from a copy. */
-export function formOf(c: Campaign, { zone, typed, field, point }: Formats): Form {
+export function formOf(c: Campaign, formats: Formats): Form {
+  const { zone, typed, field, point } = formats
   const tier = c.promotion?.tiers?.[0]
   const d = tier?.action?.discount ?? c.voucher?.discount
   const limit = (scope: string, measure: keyof Limit) => c.limits?.find((l) => l.scope === scope && !l.period && l[measure])?.[measure] as number | undefined
@@ -236,15 +270,17 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
   const pattern = c.voucher?.code_config?.pattern ?? ''
   return {
     ...blank,
+    ...offerFieldsOf(c, formats),
     name: c.name,
     shownAs: c.display_name ?? '',
     shownIn: c.display_names ?? {},
     kind: c.campaign_type === 'PROMOTION' ? 'promotion' : c.voucher?.gift ? 'cards' : 'each',
-    off: c.voucher?.gift ? bare(c.voucher.gift.amount) : d?.percent_off ? `${String(d.percent_off).replace('.', point)} %` : d?.amount_off ? typed(d.amount_off) : '',
+    off: c.voucher?.gift ? bare(c.voucher.gift.amount) : d?.percent_off ? `${String(d.percent_off).replace('.', point)} %` : d?.amount_off ? typed(d.amount_off, d.amounts?.length ? d.currency : undefined) : '',
     capped: cap ? 'yes' : 'no',
     cap: bare(cap),
     products: d?.applicable_to?.length ? 'some' : 'all',
-    targets: (d?.applicable_to ?? []).map((t) => `${t.object ?? 'product'} ${t.id ?? t.source_id}`),
+    values: (d?.amounts ?? []).map((a) => ({ currency: a.currency, amount: field(a.amount_off ?? a.fixed_amount ?? 0, a.currency) })),
+    currency: d?.currency ?? '',
     per: per === 'piece' || per === 'line' ? per : 'order',
     who: rules.length ? 'some' : 'all',
     rules,
@@ -260,13 +296,26 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
     budgeted: budget ? 'yes' : 'no',
     budget: bare(budget),
     exclusive: c.exclusive ?? false,
+    inStore: c.in_store ?? false,
     prefix: /^(.+)-#+$/.exec(pattern)?.[1] ?? '',
     rest: restOf(c),
   }
 }
 
+/** The form after selecting another offer type. */
+export function withOffer(form: Form, offer: OfferType): Form {
+  const kind = offer === 'cards' ? 'cards' : form.kind === 'cards' ? 'each' : form.kind
+  return withKind({ ...form, offer, values: [], products: offer === 'products' ? 'some' : 'all' }, kind)
+}
+
+/** A subscription's code defaults to unlimited uses, because each renewal redeems it. */
+export const withKind = (form: Form, kind: Kind): Form => ({ ...form, kind, uses: form.offer === 'subscription' ? 'ever' : usesAs(kind, form) })
+
+/** Completes a form from browser storage, which may predate offer types. */
+export const restored = (base: Form, stored: Partial<Form>): Form => ({ ...base, ...stored, ...(stored.kind === 'cards' && { offer: 'cards' }) })
+
 /** How often a code works, once the form is of another kind. What was said of all uses together does not hold for each code, nor the other way round. */
-export function usesAs(kind: Kind, { uses, kind: was }: Pick<Form, 'uses' | 'kind'>): Form['uses'] {
+function usesAs(kind: Kind, { uses, kind: was }: Pick<Form, 'uses' | 'kind'>): Form['uses'] {
   if (kind === 'each') return uses && 'once'
   return (was === 'each' || uses === 'once') && kind !== 'cards' ? '' : uses
 }

@@ -16,7 +16,7 @@ import { blank, type Form } from './form'
 import { problemsOf, type Problems } from './problems'
 import { useSummary } from './summary'
 import { SharedCodeInput } from './shared-code'
-import { DiscountField } from './steps'
+import { DiscountField } from './value-step'
 import './offers.css'
 
 const begun: Form = { ...blank, kind: 'shared', capped: 'no', ends: 'never', uses: 'ever', person: 'ever', personSome: '1', budgeted: 'no' }

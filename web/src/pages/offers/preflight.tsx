@@ -126,7 +126,7 @@ function Carts({ found, asked, onAlone }: { found: PreflightResult; asked: Prefl
 const namedMax = 2
 
 /** The offers with which it adds up, and the cart of which they leave the least. */
-function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone: () => void }) {
+export function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone?: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
   const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: c.amount - m.together_amount }])))
@@ -134,7 +134,7 @@ function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; 
   if (!worst) return null
   const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // first those of the table
   const named = new Intl.ListFormat(locale).format([...names.slice(0, namedMax), ...(names.length > namedMax ? [t.cart.others(names.length - namedMax)] : [])])
-  return <Note tone="warn" action={<Button variant="default" onClick={onAlone}>{t.o.onlyThis}</Button>}><b>{t.o.addsUp(named)}</b> {t.o.addsUpCart(worst.name, f.money(worst.worth), f.money(worst.pays))}</Note>
+  return <Note tone="warn" action={onAlone && <Button variant="default" onClick={onAlone}>{t.o.onlyThis}</Button>}><b>{t.o.addsUp(named)}</b> {t.o.addsUpCart(worst.name, f.money(worst.worth), f.money(worst.pays))}</Note>
 }
 
 /** So many lines of a cart are named. */

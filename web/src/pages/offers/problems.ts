@@ -1,13 +1,35 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { grows, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
+import { grows, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
+import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type CurrencyAmount } from './offer-types'
 
 export type Problems = Partial<Record<keyof Form, string>>
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
 /** A checkout takes a code as it is written, and nobody hears a blank. */
 export const hasBlank = (code: string) => /\s/.test(code.trim())
+
+const countFields = [
+  { offer: 'buyGet', required: ['buyQuantity', 'getQuantity'], optional: [] },
+  { offer: 'flash', required: ['units'], optional: ['unitsPerCustomer'] },
+  { offer: 'subscription', required: ['months'], optional: ['subscribers'] },
+  { offer: 'loyalty', required: ['points', 'rewardPoints'], optional: [] },
+] as const
+
+/** Missing or unreadable quantities and products. The server validates the resulting offer. */
+function offerProblems(form: Form, { wizard: w }: Text): Problems {
+  const out: Problems = {}
+  const { offer } = form
+  const counts = countFields.find((one) => one.offer === offer)
+  for (const field of counts?.required ?? []) if (!readCount(form[field])) out[field] = w.badQuantity
+  for (const field of counts?.optional ?? []) if (form[field].trim() && !readCount(form[field])) out[field] = w.badQuantity
+  if ((offer === 'buyGet' || offer === 'flash') && form.targets.length === 0) out.targets = w.needsProducts
+  if (offer === 'buyGet' && form.getFrom === 'other' && form.getTargets.length === 0) out.getTargets = w.needsProducts
+  if (offer === 'buyGet' && !readPercent(form.getPercent)) out.getPercent = w.badPercent
+  if (offer === 'bundle' && form.bundle.some((row) => !readCount(row.quantity) || row.targets.length === 0)) out.bundle = w.needsProducts
+  return out
+}
 
 /** What is missing or wrong in a step, by the field. An empty field is never "everything". Only a campaign that has begun may have an end that is past. */
 export function problemsOf(step: number, form: Form, t: Text, { zone, amount, notMoney }: Formats, begun = false): Problems {
@@ -20,10 +42,19 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
   const cards = form.kind === 'cards'
   if (step === 1) say(!form.name.trim(), 'name', o.needsName)
   if (step === 2 && cards) say(!amount(form.off), 'off', noMoney(form.off))
-  if (step === 2 && !cards) {
+  const incomplete = (rows: CurrencyAmount[]) => rows.some((row) => !amount(row.amount, row.currency))
+  if (step === 2) {
+    Object.assign(out, offerProblems(form, t))
+    say(setsPrice(form) && !amount(form.price), 'price', noMoney(form.price))
+    say(isProgram(form.offer) && !amount(form.reward), 'reward', noMoney(form.reward))
+    say(hasFixedValue(form, amount) && incomplete(form.values), 'values', o.badMoney)
+  }
+  if (step === 2 && hasDiscountValue(form)) {
     const off = readDiscount(form, amount)
     say(!off, 'off', notMoney(form.off, o.badOff, t.otherMoney))
     say(off === 'unit', 'unit', o.unanswered(o.percentOrMoney(form.off.trim())))
+  }
+  if (step === 2 && hasScope(form)) {
     if (grows(form, amount)) {
       say(!form.capped, 'capped', o.unanswered(o.cap))
       say(form.capped === 'yes' && !amount(form.cap), 'cap', noMoney(form.cap))
@@ -37,6 +68,8 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     say(!form.who, 'who', o.unanswered(o.whoGets))
     say(form.who === 'some' && form.rules.length === 0 && !minimumOrderOf(form), 'rules', o.conditionsNone)
     say(Boolean(minimumOrderOf(form)) && !amount(form.least), 'least', noMoney(form.least))
+    say(form.who === 'some' && form.minimums.length > 0 && !minimumOrderOf(form), 'least', o.needsAmount)
+    say(form.who === 'some' && incomplete(form.minimums), 'minimums', o.badMoney)
     say(!form.begins, 'begins', o.unanswered(o.begins))
     say(!start, 'start', o.badDay)
     say(!form.ends, 'ends', o.unanswered(o.endsWhen))

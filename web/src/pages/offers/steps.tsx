@@ -1,35 +1,29 @@
-import { Button, Checkbox, SegmentedControl, TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
-import { useRef, useState } from 'react'
-import * as collections from '../../api/collections'
-import * as products from '../../api/products'
-import { MultiSelect } from '../../dropdowns'
+import { Checkbox, SegmentedControl, TextInput } from '@mantine/core'
+import { useState } from 'react'
 import { useFormat } from '../../format'
-import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useProductLookup } from '../rules/sentence'
 import { languages } from '../../text/i18n'
 import { UnitInput } from '../../unit-input'
-import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
 import { useFormWarnings } from './warnings'
 import { Choice, FieldWarning, DateTimeField } from './fields'
-import { grows, kinds, perIn, readDiscount, readPrefix, usesAs, type Form } from './form'
+import { kinds, readPrefix, withKind } from './form'
+import { isProgram } from './offer-types'
 import { BudgetCoverage, OtherLimits, TotalUses } from './limit-fields'
 import { hasBlank, type StepProps } from './problems'
 import { SharedCodeInput } from './shared-code'
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const may = usePermission()
-  const cards = may('balances', 'change')
+  const inStore = <Checkbox label={t.wizard.inStore} description={t.wizard.inStoreHelp} checked={form.inStore} onChange={(e) => set({ inStore: e.currentTarget.checked })} />
   return (
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />
       <NameForCustomers form={form} wrong={wrong} set={set} />
-      <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ kind, uses: usesAs(kind, form) })}
-        options={kinds.map((value) => ({ value, label: t.o.kindNames[value], help: value === 'cards' && !cards ? t.o.noCards : t.o.kindHelp[value], disabled: value === 'cards' && !cards }))} />
+      {form.offer !== 'cards' && !isProgram(form.offer) && (
+        <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set(withKind(form, kind))}
+          options={kinds.filter((kind) => kind !== 'cards').map((value) => ({ value, label: t.o.kindNames[value], help: t.o.kindHelp[value], more: value === 'promotion' && inStore }))} />
+      )}
     </>
   )
 }
@@ -49,65 +43,6 @@ export function NameForCustomers({ form, set }: StepProps) {
           onChange={(e) => set({ shownIn: { ...form.shownIn, [tag]: e.currentTarget.value } })} />)}
       </details>
     </div>
-  )
-}
-
-/** A percentage or an amount. A number without a unit is asked about. */
-export function DiscountField({ form, wrong, set }: StepProps) {
-  const { t } = useText()
-  const f = useFormat()
-  return (
-    <>
-      <TextInput label={t.o.takesOff} description={t.o.takesOffHelp(f.money(f.amount('5') ?? 500))} value={form.off} error={wrong.off} onChange={(e) => set({ off: e.currentTarget.value, unit: '' })} />
-      {(readDiscount(form, f.amount) === 'unit' || form.unit) && (
-        <Choice label={t.o.percentOrMoney(form.off.trim())} value={form.unit} error={wrong.unit} onChange={(unit) => set({ unit })}
-          options={[{ value: 'percent', label: t.o.percentUnit }, { value: 'money', label: t.o.moneyUnit(f.currency) }]} />
-      )}
-    </>
-  )
-}
-
-export function ValueStep({ form, wrong, set }: StepProps) {
-  const { t } = useText()
-  const f = useFormat()
-  const [pers] = useState<Form['per'][]>(form.per === 'line' ? ['order', 'piece', 'line'] : ['order', 'piece'])
-  if (form.kind === 'cards') return <UnitInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" unit={f.currency} onChange={(e) => set({ off: e.currentTarget.value })} />
-  return (
-    <>
-      <DiscountField form={form} wrong={wrong} set={set} />
-      <Choice label={t.o.products} value={form.products} error={wrong.products} onChange={(products) => set({ products })}
-        options={[{ value: 'all', label: t.o.productsAll }, { value: 'some', label: t.o.productsSome, more: <Products form={form} wrong={wrong} set={set} /> }]} />
-      {perIn(form, f.amount) && <Choice label={t.o.per} value={form.per} onChange={(per) => set({ per })} options={pers.map((value) => ({ value, label: t.o.perNames[value], help: t.o.perHelp[value] }))} />}
-      {grows(form, f.amount) && (
-        <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
-          { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capField} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
-          { value: 'no', label: t.o.capNo },
-        ]} />
-      )}
-    </>
-  )
-}
-
-/** Products and collections, found by a part of their name. */
-function Products({ form, wrong, set }: StepProps) {
-  const { t } = useText()
-  const [text, setText] = useState('')
-  const [collects, setCollects] = useState(false)
-  const found = useQuery(products.found(text))
-  const sets = useQuery(collections.all)
-  const names = useProductLookup()
-  const seen = useRef(new Map<string, string>()) // what is chosen keeps its name while another is looked for
-  const known = new Map(form.targets.map((id) => [id, seen.current.get(id) ?? names.get(id.split(' ')[1] ?? '') ?? (found.isPending || sets.isPending ? '…' : (id.split(' ')[1] ?? id))]))
-  for (const c of sets.data?.data ?? []) known.set(`products_collection ${c.id}`, c.name)
-  for (const p of found.data?.products ?? []) for (const to of [known, seen.current]) to.set(`product ${p.id}`, p.name || p.source_id || p.id)
-  if (found.data?.total === 0 && !text && sets.data?.data.length === 0) return <p className="dim">{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
-  return (
-    <>
-      <MultiSelect label={t.o.productsPick} searchable value={form.targets} error={wrong.targets} searchValue={text} onSearchChange={setText} onChange={(targets) => set({ targets })}
-        data={[...known].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
-      <Button variant="default" onClick={() => setCollects(true)}>{t.plan.newCollection}</Button>
-      {collects && <NewCollection close={() => setCollects(false)} made={(c) => set({ targets: [...form.targets, `products_collection ${c.id}`] })} />}
-    </>
   )
 }
 

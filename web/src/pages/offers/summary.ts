@@ -1,8 +1,11 @@
+import type { Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { codesOf, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
-import { useConditions, useDates, useProductNames } from './terms'
+import { codesOf, discountOf, spendUnit, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
+import { useLimitLabels } from './limit-labels'
+import { hasScope, isProgram, offerLimits } from './offer-types'
+import { useConditions, useDates, useOffer, useProductNames } from './terms'
 
 /** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
 export function useDateTimeLabel() {
@@ -19,6 +22,8 @@ function useParts() {
   const names = useProductNames()
   const conditions = useConditions()
   const dates = useDates()
+  const offer = useOffer()
+  const limits = useLimitLabels(false)
   const s = t.o.s
   return (form: Form) => {
     const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readDiscount(form, f.amount)
@@ -29,10 +34,16 @@ function useParts() {
     const least = f.amount(minimumOrderOf(form))
     const person = form.person === 'some' && readCount(form.personSome)
     const isSome = form.kind !== 'cards' && form.products === 'some'
+    const worth = isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : ''
+    const goods = isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : s.all
+    const discount = discountOf(form, f.amount)
+    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && s.off(worth, goods) : offer({ voucher: { discount } } as Campaign)
+    const others = discount?.amounts?.map((a) => f.money(a.amount_off ?? a.fixed_amount, a.currency)).join(' / ')
     return {
       pending: conditions.pending && (isSome || form.who === 'some'),
-      worth: isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : '',
-      goods: isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : '',
+      worth,
+      benefit: benefit && joined(others ? `${benefit} (${others})` : benefit, ...offerLimits(form).map((l) => limits([l], false))),
+      channel: form.kind === 'promotion' && (form.inStore ? t.wizard.alsoInStores : t.wizard.onlineOnly),
       per: per && s.per[per],
       inAll: inAll && s.inAll(inAll),
       cap: cap && s.cap(f.money(cap)),
@@ -55,10 +66,16 @@ export function useSummary() {
   const s = t.o.s
   return (form: Form): string => {
     const p = partsOf(form)
-    if (!p.worth) return ''
+    if (isProgram(form.offer)) {
+      const [reward, points, price] = [f.amount(form.reward), readCount(form.points), readCount(form.rewardPoints)]
+      if (!reward) return ''
+      if (form.offer === 'referral') return p.worth && t.wizard.referralSummary(p.worth, f.money(reward))
+      return points && price ? t.wizard.loyaltySummary(f.money(reward), f.money(Math.ceil(price / points) * spendUnit(f.amount))) : ''
+    }
+    if (!p.benefit) return ''
     if (p.pending) return '…'
     const isCards = form.kind === 'cards'
-    return `${joined(isCards ? s.card(p.worth) : s.off(p.worth, p.goods || s.all), p.per, p.cap, p.who, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+    return `${joined(p.benefit, p.per, p.cap, p.who, p.channel, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
       p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
   }
 }
@@ -74,8 +91,8 @@ export function useAnswers() {
     const often = form.kind === 'each' ? (uses ? t.plan.usesEach(uses) : t.plan.anyUsesEach) : uses ? t.plan.usesAll(uses) : !p.inAll && t.plan.anyUses
     const prefix = readPrefix(form.prefix)
     return [
-      t.o.kindNames[form.kind],
-      p.pending ? '…' : joined(form.kind === 'cards' ? t.o.s.card(p.worth) : t.o.s.off(p.worth, p.goods || t.o.s.all), p.per, p.cap),
+      [t.wizard.types[form.offer], form.offer !== 'cards' && !isProgram(form.offer) && joined(t.o.kindNames[form.kind], p.channel)].filter(Boolean).join(' · '),
+      p.pending ? '…' : joined(p.benefit, p.per, p.cap),
       p.pending ? '…' : joined(p.who, p.dates, form.ends === 'never' && t.o.s.open),
       (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,
       form.kind === 'shared' ? form.text.trim() : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),

@@ -32,7 +32,7 @@ export function Templates({ name, take, copy }: { name: string; take: (form: For
     season: { kind: 'shared', off: '20 %', capped: 'no', uses: 'ever', person: 'ever', ends: 'at' },
     sorry: { kind: 'each', off: f.typed(500), uses: 'once', person: 'ever', budgeted: 'no', ends: 'never', count: '100' },
     cart: { kind: 'promotion', off: '10 %', capped: 'no', uses: 'ever', person: 'ever', ends: 'at' },
-    cards: { kind: 'cards', off: f.field(2500), ends: 'never', count: '100' },
+    cards: { offer: 'cards', kind: 'cards', off: f.field(2500), ends: 'never', count: '100' },
   }
   const begin = (one: (typeof names)[number]) => {
     former.reset()

@@ -1,5 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { isFirst, isMinimumOrder } from './plain-rules'
+import { useLimitLabels } from './limit-labels'
+import { readBuyGet } from './offer-types'
 import type { Create } from './form'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
@@ -13,6 +15,7 @@ import { useRelativeTime } from '../live/relative-time'
 import { linesOf } from '../rules/conditions'
 import { useProductLookup, useProductsPending, useLineSentence } from '../rules/sentence'
 
+type Discount = components['schemas']['Discount']
 type Assignment = components['schemas']['RuleAssignment']
 
 /** So many products are named: more are counted. */
@@ -26,17 +29,45 @@ export const rulesOf = (c: Campaign) =>
   ([...(c.validation_rules_assignments?.data ?? []), ...(tierOf(c)?.validation_rule_assignments?.data ?? [])] as unknown as Assignment[]).map((a) => a.rule_id) // the description leaves them open
 
 /** Products and collections by their names, or by their number. */
-export function useProductNames() {
+export function useProductNames(type: Intl.ListFormatType = 'conjunction') {
   const { t, locale } = useText()
   const goods = useProductLookup()
   return (targets: { id?: string | undefined; source_id?: string | undefined }[]) => {
     const names = targets.map((one) => goods.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
-    return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale).format(names) : t.o.s.some(targets.length)
+    return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale, { type }).format(names) : t.o.s.some(targets.length)
   }
 }
 
-/** What a campaign gives, and on which products. */
+/** Describes a buy X get Y offer, a bundle or a unit price. It returns '' for other discounts. */
+function useDealLabel() {
+  const { t } = useText()
+  const f = useFormat()
+  const names = useProductNames('disjunction')
+  const w = t.wizard
+  const units = (quantity: number, of: Discount['applicable_to']) => `${f.count(quantity)} × ${names(of ?? []) || w.anyProduct}`
+  return (d: Discount): string => {
+    const value = d.type === 'PERCENT' ? f.percent(d.percent_off ?? 0) : f.money(d.amount_off ?? d.fixed_amount, d.currency)
+    const deal = readBuyGet(d)
+    if (deal?.of.length) {
+      const [buy, get] = [units(deal.buy, deal.of), deal.other ? units(deal.get, deal.other) : f.count(deal.get)]
+      return [d.percent_off === 100 ? w.buyGetFree(buy, get) : w.buyGetOff(buy, get, value), deal.once && t.o.s.per.order].filter(Boolean).join(', ')
+    }
+    if (!d.bundle?.length) return d.type === 'FIXED' && d.effect === 'APPLY_TO_ITEMS' && d.applicable_to?.length ? w.unitPrice(names(d.applicable_to), value) : ''
+    const [items = '', required] = [false, true].map((fullPrice) => d.bundle?.filter((item) => Boolean(item.full_price) === fullPrice).map((item) => units(item.quantity, item.of)).join(' + '))
+    const caps = [d.aggregated_quantity_limit && w.unitCount(d.aggregated_quantity_limit), d.aggregated_amount_limit && f.money(d.aggregated_amount_limit, d.currency)]
+    return [d.type === 'FIXED' ? w.bundleFor(items, value) : w.bundleOff(value, items), required && w.boughtWith(required), ...caps.map((cap) => cap && t.o.s.cap(cap))].filter(Boolean).join(', ')
+  }
+}
+
+/** Describes a campaign's benefit, with its unit and subscription limits. */
 export function useOffer() {
+  const benefit = useCampaignBenefit()
+  const limits = useLimitLabels(false)
+  return (c: Campaign) => [benefit(c), ...(c.limits ?? []).filter((l) => !l.branch_id && (l.units ?? l.customers ?? l.duration_in_months)).map((l) => limits([l], false))].join(', ')
+}
+
+function useCampaignBenefit() {
+  const dealLabel = useDealLabel()
   const { t } = useText()
   const f = useFormat()
   const gives = useBenefitLabel()
@@ -45,6 +76,8 @@ export function useOffer() {
     const terms = termsOf(c)
     const d = terms.discount
     if (!d) return gives(terms)
+    const deal = dealLabel(d)
+    if (deal) return deal
     const goods = names(d.applicable_to ?? [])
     const per = perOf(d)
     const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0, ...(per && { effect: 'APPLY_TO_ORDER' }) } })

@@ -4,7 +4,7 @@ import { IconCheck, IconCode } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
-import { one } from '../../api/campaigns'
+import { deleteDraft, one } from '../../api/campaigns'
 import { withAnnouncement } from '../../api/mutation'
 import { isDuplicate, type Campaign } from '../../api/client'
 import { isSaved, save, savedOf, start, inProgress, unsaved, withMetadata, type Saved } from '../../api/drafts'
@@ -15,14 +15,19 @@ import { instantOf } from '../../zone'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
 import { useFocusInvalid } from './fields'
-import { blank, codesOf, createOf, formOf, minimumOrderOf, type Form } from './form'
+import { blank, codesOf, createOf, formOf, minimumOrderOf, restored, type Form } from './form'
+import { DeleteDraft } from './lifecycle'
+import { OfferPicker } from './offer-picker'
+import { isProgram } from './offer-types'
+import { useCreateProgram } from './program'
 import { Review } from './review'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
 import { useAnswers, useSummary, useDateTimeLabel } from './summary'
 import { useStep } from './step'
-import { CodesStep, ValueStep, KindStep, LimitsStep, EligibilityStep } from './steps'
+import { CodesStep, KindStep, LimitsStep, EligibilityStep } from './steps'
 import { Templates } from './templates'
+import { ValueStep } from './value-step'
 import { CampaignApprovals, useApprovalLabels } from '../approvals/campaign'
 import './offers.css'
 
@@ -43,7 +48,7 @@ export function NewCampaign() {
   if (named && !c) return null
   if (!c) {
     const { handed, ...kept } = unsaved.read()
-    return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name) && !handed} />
+    return <Wizard first={restored(blank, kept)} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
   const there = formOf(c, f)
   if (draft) return <Wizard first={{ ...withMetadata(there, c), ...inProgress.read(c) }} stored={savedOf(c, createOf(withMetadata(there, c), f.zone, f.amount), there.rules)} offered={false} />
@@ -78,7 +83,10 @@ function Wizard({ first, stored, offered }: Props) {
   const problems = (at: number) => problemsOf(at, form, t, f)
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
   const open = questions.find((at) => !isDone(at) || (at === 3 && minimumOrderOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
-  const at = useStep(saved ? open : Math.min(open, last - 1), saved?.id) // only a draft can be checked
+  // A program consists of several objects, so it is created in one step and has no draft to review.
+  const program = isProgram(form.offer)
+  const stepNames = program ? [...t.o.stepNames.slice(0, 1), t.wizard.rewards] : t.o.stepNames
+  const at = useStep(Math.min(open, stepNames.length, saved ? last : last - 1), saved?.id) // only a draft can be checked
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
     setForm(next)
@@ -96,6 +104,20 @@ function Wizard({ first, stored, offered }: Props) {
     setAgain(false)
     void navigate({ search: { step: 1, draft: '', from: '' } })
   }
+  const showNameTaken = async (e: Error) => {
+    if (!isDuplicate(e)) return
+    await navigate({ search: { step: 1, draft, from: '' } })
+    setWrong({ name: t.o.nameTaken })
+  }
+  const newProgram = useCreateProgram(showNameTaken)
+  const discard = useMutation({
+    ...deleteDraft(saved?.id ?? ''),
+    onSuccess: () => {
+      setSaved(undefined)
+      unsaved.keep(form)
+      return navigate({ search: { step: 2, draft: '', from: '' } })
+    },
+  })
   const keep = useMutation({
     ...save,
     onSuccess: (now, asked) => {
@@ -103,11 +125,7 @@ function Wizard({ first, stored, offered }: Props) {
       inProgress.keep(now, asked.form)
       unsaved.forget()
     },
-    onError: async (e) => {
-      if (!isDuplicate(e)) return
-      await navigate({ search: { step: 1, draft, from: '' } })
-      setWrong({ name: t.o.nameTaken })
-    },
+    onError: showNameTaken,
   })
   const begin = useMutation({
     ...withAnnouncement(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
@@ -127,6 +145,8 @@ function Wizard({ first, stored, offered }: Props) {
   const go = async (next: number) => {
     const found = problems(at)
     if (next > at && Object.keys(found).length > 0) return setWrong(found)
+    if (program && saved) return discard.mutate() // the draft is of the previous offer type
+    if (program) return next > stepNames.length ? newProgram.create(form) : navigate({ search: { step: next, draft: '', from: '' } })
     const whole = await common.settled(form)
     if (!whole) return undefined // the page says what was refused
     if (whole !== form) set(whole)
@@ -157,15 +177,16 @@ function Wizard({ first, stored, offered }: Props) {
   return (
     <>
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StatusBadge state="draft" />} lead={sentence(form)}>
-        {isDone(1) && isDone(2) && <Button variant="default" className="hide-s" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
+        {saved && <DeleteDraft id={saved.id} name={saved.body.name} />}
+        {!program && isDone(1) && isDone(2) && <Button variant="default" className="hide-s" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
       {again && !saved && <Note action={<Button variant="default" onClick={anew}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
       {saved && <CampaignApprovals campaign={saved.id} />}
       <div className="wizard">
         <nav aria-label={t.o.steps}>
           <ol className="steps">
-            {t.o.stepNames.map((name, i) => {
-              const done = i + 1 < last && isDone(i + 1) && i + 1 < open
+            {stepNames.map((name, i) => {
+              const done = i + 1 < stepNames.length && isDone(i + 1) && i + 1 < open
               return (
                 <li key={name}>
                   <button type="button" disabled={i + 1 > open} aria-current={i + 1 === at ? 'step' : undefined} onClick={() => void go(i + 1)}>
@@ -176,19 +197,28 @@ function Wizard({ first, stored, offered }: Props) {
               )
             })}
           </ol>
-          <p className="stepnow" id="step" aria-live="polite">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
+          <p className="stepnow" id="step" aria-live="polite">{t.o.stepOf(at, stepNames.length)}: {stepNames[at - 1]}</p>
           <p className="saved" role="status"><span>{saved ? t.o.savedAt(f.clock(saved.at)) : form.name && t.o.keptHere}</span>{saved && unkept && form !== first && at < last && <span className="sub">{t.plan.notInDraft}</span>}</p>
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
-          {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
-          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Review form={form} go={(step) => void go(step)} /></Preflight>}
+          {Fields && (
+            <div className="fields">
+              {at === 1 && <OfferPicker form={form} wrong={wrong} set={set} />}
+              {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
+              <Fields form={form} wrong={wrong} set={set} />
+              {program && at > 1 && asking && <Note>{t.wizard.programApproval}</Note>}
+            </div>
+          )}
+          {!Fields && <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Review form={form} go={(step) => void go(step)} /></Preflight>}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
+          {newProgram.error && !isDuplicate(newProgram.error) && <Failed error={newProgram.error} />}
+          {discard.error && <Failed error={discard.error} />}
           {common.error && <Failed error={common.error} />}
           {begin.error && !(form.kind === 'shared' && isDuplicate(begin.error)) && <Failed error={begin.error} kept={t.plan.draftKept} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />
-            {at < last && <Button type="submit" loading={keep.isPending || common.pending}>{t.o.nextStep}</Button>}
+            {at < last && <Button type="submit" loading={keep.isPending || common.pending || discard.isPending || newProgram.isPending}>{at < stepNames.length ? t.o.nextStep : asking ? t.o.keepDraft : t.o.startNow}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
             {at === last && <Button loading={begin.isPending} disabled={!saved || behind || keep.isPending || keep.isError} onClick={launch}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
           </footer>

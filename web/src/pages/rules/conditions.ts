@@ -32,7 +32,7 @@ export type Line = { subject: Subject; operator: string; values: string[] }
 /** What a refused customer is told, by language. */
 export type Message = { message?: string; messages?: Record<string, string> }
 
-type Stored = { name?: string; conditions?: Record<string, unknown[]>; error?: Message; rules?: object; property?: string }
+type Stored = { name?: string; conditions?: Record<string, unknown[]>; error?: Message; rules?: object; property?: string; amounts?: { currency: string; conditions?: Record<string, unknown[]> }[] }
 
 const isSubject = (name: string | undefined): name is Subject => name !== undefined && name in subjects
 
@@ -51,7 +51,7 @@ export function linesOf(rules: object, typed: (minor: number) => string): Line[]
   if (joined && joined !== all.map(([key]) => key.toLowerCase()).join(' and ')) return undefined
   const lines = all.map(([, r]): Line | undefined => {
     const [first, ...more] = Object.entries(r.conditions ?? {})
-    if (!isSubject(r.name) || !first || more.length > 0 || (r.error && all.length > 1) || r.rules || r.property) return undefined
+    if (!isSubject(r.name) || !first || more.length > 0 || (r.error && all.length > 1) || r.rules || r.property || r.amounts?.length) return undefined
     const [operator, values] = first
     const kind = kindOf(r.name)
     if (!operatorsOf(r.name).includes(operator) || !Array.isArray(values) || values.some((v) => typeof v === 'object')) return undefined
@@ -85,6 +85,7 @@ export const messageOf = (rule: { rules: object; error?: Message }): Message => 
 
 /** A rule that the form cannot say, line by line in the words of the API. */
 export const rawOf = (rules: object) => ({
-  lines: entries(rules).map(([key, r]) => ({ key, text: [r.name, r.property, ...Object.entries(r.conditions ?? {}).map(([o, v]) => `${o.slice(1).replaceAll('_', ' ')} ${Array.isArray(v) ? v.join(', ') : String(v)}`)].filter(Boolean).join(' ') })),
+  lines: entries(rules).map(([key, r]) => ({ key, text: [r.name, r.property, ...Object.entries(r.conditions ?? {}).map(([o, v]) => `${o.slice(1).replaceAll('_', ' ')} ${Array.isArray(v) ? v.join(', ') : String(v)}`),
+    ...(r.amounts ?? []).map((a) => `(${a.currency} ${Object.values(a.conditions ?? {}).join(', ')})`)].filter(Boolean).join(' ') })),
   logic: String((rules as { logic?: string }).logic ?? ''),
 })

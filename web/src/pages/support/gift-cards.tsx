@@ -1,3 +1,4 @@
+import { Tabs } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { one, withCards } from '../../api/campaigns'
@@ -10,9 +11,34 @@ import { LiabilityCards } from './liability-cards'
 import { LocalizedExports, RawExports, liabilityIn } from './liability-exports'
 import { CampaignPick } from './parts'
 import { usePeriod } from './period'
+import { GiftCardList } from './gift-card-list'
+import { IssueGiftCard } from './issue-gift-card'
+import '../offers/offers.css'
+
+/** Users who issue cards start at the list. Other users, and links with report parameters, start at the report. */
+export function GiftCards() {
+  const { t } = useText()
+  const may = usePermission()
+  const search = useSearch({ from: '/in/gift-cards' })
+  const navigate = useNavigate({ from: '/gift-cards' })
+  const mayIssue = may('balances', 'change')
+  const showsList = search.tab ? search.tab === 'cards' : mayIssue && !(search.from || search.until || search.campaign || search.cursor)
+  return (
+    <>
+      <PageHead title={t.giftCards}>{mayIssue && <IssueGiftCard />}</PageHead>
+      {may('codes') && may('liability') ? (
+        <Tabs value={showsList ? 'cards' : 'report'} onChange={(tab) => void navigate({ search: { ...search, tab: tab ?? undefined, cursor: undefined } })} keepMounted={false} className="tabs">
+          <Tabs.List aria-label={t.giftCards}><Tabs.Tab value="cards">{t.wizard.cardsTab}</Tabs.Tab><Tabs.Tab value="report">{t.wizard.reportTab}</Tabs.Tab></Tabs.List>
+          <Tabs.Panel value="cards"><GiftCardList /></Tabs.Panel>
+          <Tabs.Panel value="report"><LiabilityReport /></Tabs.Panel>
+        </Tabs>
+      ) : <LiabilityReport />}
+    </>
+  )
+}
 
 /** What is owed on gift cards, and what changed it: opening and movements are closing. */
-export function GiftCards() {
+function LiabilityReport() {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
@@ -21,7 +47,7 @@ export function GiftCards() {
   const { campaign } = asked
   const set = (change: Partial<typeof asked>, replace = false) => {
     if (period && change.from === period.from && change.until === period.until) void owed.refetch() // she asks what is owed now
-    void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
+    void navigate({ search: { ...asked, tab: 'report', cursor: undefined, ...change }, replace })
   }
   const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
@@ -34,7 +60,7 @@ export function GiftCards() {
   const moreGoodwill = issuedAsCredit(of?.owed.origins).map(({ amount, currency }) => t.closing.moreGoodwill(f.money(amount, currency))).join(' ')
   return (
     <>
-      <PageHead title={t.giftCards} lead={t.desk.owedLead}>{period && <LocalizedExports period={period} campaign={campaign} name={name} />}</PageHead>
+      <div className="head"><p className="dim">{t.desk.owedLead}</p><div className="acts">{period && <LocalizedExports period={period} campaign={campaign} name={name} />}</div></div>
       {fields}
       <p className="in-short" role="status">
         {!period ? none : of && (final ? t.closing.wasOwed : t.closing.isOwed)(name ? `${name}, ${period.name}` : period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}

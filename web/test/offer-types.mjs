@@ -1,0 +1,265 @@
+// Creates each offer type in the console, redeems it and checks the total.
+import assert from 'node:assert/strict'
+import { address, asks, examine, opened, owner, person, scan, test } from './browser.mjs'
+
+const prices = { camera: 40000, lens: 10000, film: 500 }
+let page
+let orders = 0
+
+const api = (method, path, body) => asks(page, method, `/v1/${path}`, body)
+const press = (name, within = page) => within.getByRole('button', { name, exact: true }).click()
+const choose = (name) => page.getByRole('radio', { name, exact: true }).check()
+const fill = (name, text, within = page) => within.getByRole('textbox', { name }).fill(text)
+const group = (name) => page.getByRole('group', { name, exact: true })
+const cart = (quantities) => ({ items: Object.entries(quantities).map(([id, quantity]) => ({ source_id: id, related_object: 'product', quantity, price: prices[id] })) })
+const request = (code, order, customer = 'ann') => ({ redeemables: [{ object: 'voucher', id: code }], customer: { source_id: customer }, order: { source_id: `offer-${++orders}`, ...order } })
+const total = async (...sale) => (await api('POST', 'redemptions', request(...sale))).order.total_amount
+const declineOf = async (body) => (await api('POST', 'validations', body)).redeemables[0].result.error?.key
+
+async function pick(product, within = page) {
+  await within.getByRole('combobox', { name: 'Products and collections' }).click()
+  await page.getByRole('option', { name: `Test ${product}` }).click()
+  await page.keyboard.press('Escape')
+}
+
+async function next(step) {
+  await press('Next')
+  await page.getByRole('form', { name: `Step ${step} of` }).waitFor()
+}
+
+async function begin(type, name) {
+  await page.getByRole('link', { name: 'Campaigns', exact: true }).first().click()
+  await page.getByRole('link', { name: 'New campaign' }).click()
+  await choose(type)
+  await fill('Campaign name', name)
+}
+
+async function launch() {
+  await press('Start now')
+  await page.getByRole('heading', { name: /Active$/, level: 1 }).waitFor()
+}
+
+/** Creates a discount whose shared code is its name, or an automatic one. */
+async function create(type, name, { value, eligibility, automatic = false }) {
+  await begin(type, name)
+  await choose(automatic ? 'Automatic discount' : 'Shared code')
+  await next(2)
+  await value?.()
+  await next(3)
+  await eligibility?.()
+  await choose('Run until stopped')
+  await next(4)
+  for (const option of ['Unlimited', 'No customer limit', 'No budget']) await choose(option)
+  await next(5)
+  if (!automatic) await fill('Discount code', name)
+  await next(6)
+  const summary = await page.locator('.head h1 + p').innerText()
+  await launch()
+  // The form must read the stored campaign back as the same offer.
+  await press('Edit')
+  await page.locator('.settings').getByText(summary, { exact: true }).waitFor()
+}
+
+async function act(action, prepare) {
+  await press('Actions')
+  await page.getByRole('menuitem', { name: action }).click()
+  const dialog = await opened(page)
+  await prepare?.(dialog)
+  await press(action, dialog)
+  await dialog.waitFor({ state: 'detached' })
+}
+
+/** Polls a list until a background worker has added a matching code. */
+async function issuedCode(campaign, matches = () => true) {
+  for (let attempt = 0; attempt < 2000; attempt++) {
+    const code = (await api('GET', `vouchers?campaign=${encodeURIComponent(campaign)}`)).vouchers.find(matches)?.code
+    if (code) return code
+    await new Promise((done) => setTimeout(done, 50))
+  }
+  throw new Error(`no code in ${campaign}`)
+}
+
+async function discounts() {
+  await create('Amount off order', 'ORDER', {
+    value: async () => {
+      await fill('Discount value', '$5')
+      await press('Add a value in another currency')
+      await fill('Amount in EUR', '4')
+    },
+    eligibility: async () => {
+      await choose('Customers who meet all conditions')
+      await fill('Minimum purchase amount', '50')
+      await press('Add a minimum in another currency')
+      await fill('Amount in EUR', '60')
+    },
+  })
+  assert.equal(await total('ORDER', { amount: 5000 }), 4500)
+  assert.equal(await total('ORDER', { amount: 6000, currency: 'EUR' }), 5600)
+  assert.equal(await declineOf(request('ORDER', { amount: 5999, currency: 'EUR' })), 'order_rules_violated')
+
+  await create('Free shipping', 'SHIPPING', {})
+  assert.equal(await total('SHIPPING', { items: [...cart({ lens: 1 }).items, { product_id: 'prod_5h1pp1ng', quantity: 1, price: 700 }] }), 10000)
+
+  await create('Buy X get Y', 'THREE', { value: async () => {
+    await fill('Quantity', '2', group('Customer buys'))
+    await pick('film')
+  } })
+  assert.equal(await total('THREE', cart({ film: 7 })), 2500)
+  await choose('Other products')
+  await pick('lens', group('Customer gets'))
+  await fill('Discount value', '50')
+  await page.locator('.settings [type=submit]').click()
+  await press('Save')
+  await page.locator('.note.ok').waitFor()
+  assert.equal(await total('THREE', cart({ film: 3, lens: 2 })), 16500)
+
+  await create('Bundle', 'BUNDLE', { value: async () => {
+    await fill('Quantity', '3')
+    await pick('film')
+    await press('Add item')
+    await pick('lens', group('Item 2'))
+    await fill('Price per bundle', '99')
+  } })
+  assert.equal(await total('BUNDLE', cart({ film: 7, lens: 2 })), 20300)
+
+  await create('Flash sale', 'FLASH', { value: async () => {
+    await fill('Sale price per unit', '60')
+    await pick('lens')
+    await fill('Units on sale', '3')
+    await fill('Units per customer', '2')
+  } })
+  assert.equal(await total('FLASH', cart({ lens: 3 })), 22000)
+  assert.equal(await total('FLASH', cart({ lens: 2 }), 'bob'), 16000)
+
+  await create('Subscription discount', 'MONTHLY', { value: async () => {
+    await fill('Discount value', '$3')
+    await fill('Duration in months', '3')
+    await fill('Subscriber limit', '1')
+  } })
+  assert.deepEqual([await total('MONTHLY', { amount: 1000 }), await total('MONTHLY', { amount: 1000 })], [700, 700])
+  assert.equal(await declineOf(request('MONTHLY', { amount: 1000 }, 'bob')), 'quantity_exceeded')
+  assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), dry: true, now: new Date(Date.now() + 100 * 86_400_000).toISOString() }), 'voucher_expired')
+}
+
+async function programs() {
+  await begin('Loyalty program', 'Club')
+  await examine(page, 'offer types')
+  await next(2)
+  await fill('Points per reward', '100')
+  await fill('Reward value', '5')
+  await launch()
+  await api('POST', 'orders', { source_id: 'earns', customer: { source_id: 'cat' }, amount: 12000, status: 'PAID' })
+  const card = await issuedCode('Club', (v) => v.loyalty_card.balance === 120)
+  const { data: [{ reward }] } = await api('GET', `loyalties/members/${card}/rewards`)
+  const bought = await api('POST', `loyalties/members/${card}/redemption`, { reward: { id: reward.id } })
+  assert.deepEqual([bought.amount, await total(bought.reward.voucher.code, { amount: 2000 }, 'cat')], [100, 1500])
+
+  await begin('Referral program', 'Invite')
+  await next(2)
+  await fill('Discount value', '10%')
+  await fill('Reward value', '7')
+  await launch()
+  const { voucher } = await api('POST', 'publications', { campaign: 'Invite', customer: { source_id: 'cat' } })
+  assert.equal(await total(voucher.code, { amount: 2000 }, 'dan'), 1800)
+  assert.equal(await total(await issuedCode('Invite (rewards)'), { amount: 2000 }, 'cat'), 1300)
+}
+
+/** Returns the code of a single card worth 50.00. */
+async function giftCards() {
+  await begin('Gift cards', 'Batch')
+  await next(2)
+  await fill('Value per card', '25')
+  await next(3)
+  await choose('Run until stopped')
+  await next(4)
+  await next(5)
+  await fill('Number of codes', '1')
+  await next(6)
+  await launch()
+  assert.equal(await total(await issuedCode('Batch'), { amount: 4000 }), 1500)
+
+  await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
+  await press('Issue gift card')
+  const dialog = await opened(page)
+  await fill('Initial value', '50')
+  await press('Issue gift card', dialog)
+  const code = await dialog.getByRole('textbox', { name: 'Code' }).inputValue()
+  await page.keyboard.press('Escape')
+  await page.getByRole('row', { name: code }).getByText('50.00').waitFor()
+  return code
+}
+
+async function pointOfSale(card) {
+  await create('Amount off products', 'Cameras', { automatic: true, value: async () => {
+    await fill('Discount value', '20%')
+    await pick('camera')
+    await choose('No maximum')
+  } })
+  assert.deepEqual((await api('POST', 'till/promotions', { order: cart({ camera: 1 }) })).promotions, [])
+  await act('Enable in stores')
+
+  const till = await page.context().newPage()
+  const due = (amount) => till.locator('#to-pay').getByText(amount).waitFor()
+  await till.goto(`${address}/till/`)
+  await press('Continue without a scanner', till)
+  await till.locator('form.code input').fill('Test camera')
+  await till.keyboard.press('Enter')
+  await due('320.00')
+  const redeemAndUndo = async (amount) => {
+    await press(/^Redeem/, till)
+    await till.locator('.result.done').waitFor()
+    await due(amount)
+    await press(/^Undo/, till)
+    await due('400.00')
+  }
+  await redeemAndUndo('320.00')
+  await scan(till, card)
+  await till.getByRole('heading', { name: 'Valid' }).waitFor()
+  await redeemAndUndo('270.00')
+  assert.equal((await api('GET', `vouchers/${card}`)).gift.balance, 5000)
+  const { redemptions } = await api('GET', 'campaigns/Cameras/summary')
+  assert.deepEqual([redemptions.total_succeeded, redemptions.total_rolled_back], [2, 2])
+  await till.close()
+}
+
+async function lifecycle() {
+  await act('Rename', (dialog) => fill('Campaign name', 'Old cameras', dialog))
+  await act('End now')
+  assert.deepEqual((await api('POST', 'till/promotions', { order: cart({ camera: 1 }) })).promotions, [])
+  await act('Archive')
+
+  await begin('Free shipping', 'Abandoned')
+  await next(2)
+  await press('Delete draft')
+  await press('Delete draft', await opened(page))
+  await page.getByRole('link', { name: 'Archived 1' }).click()
+  await page.getByRole('link', { name: 'Old cameras' }).waitFor()
+  const listed = (await api('GET', 'overview/campaigns?limit=100')).data.map((row) => row.campaign.name)
+  assert.deepEqual(listed.filter((name) => ['Abandoned', 'Old cameras', 'Batch'].includes(name)), ['Batch'])
+}
+
+async function approval() {
+  const { token } = await asks(page, 'POST', '/staff/v1/members', { email: 'ravi@shop.example', name: 'Ravi', role: 'admin' })
+  const approver = await person()
+  await approver.goto(`${address}/console/welcome#${token}`)
+  await approver.getByLabel('New password').fill('another good password')
+  await approver.keyboard.press('Enter')
+  await approver.getByRole('navigation', { name: 'Pages' }).first().waitFor()
+  await api('PUT', 'project', { releases: { campaigns: true } })
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 30 } }
+  await api('POST', 'campaigns', { name: 'Pending', draft: true, expiration_date: '2099-01-01T12:00:00Z', voucher })
+  await page.request.post(`${address}/v1/campaigns/Pending/enable`, { headers: { 'X-Scrip-Console': '1', 'X-Scrip-Ask': 'Launch' } })
+  await approver.goto(`${address}/console/requests`)
+  for (const text of ['Immediately', /2099.*\(UTC\)/, /combines with/i]) await approver.getByText(text).waitFor()
+}
+
+await test(async () => {
+  page = await owner()
+  for (const [id, price] of Object.entries(prices)) await api('POST', 'products', { source_id: id, name: `Test ${id}`, price })
+  await page.reload()
+  await pointOfSale(await giftCards())
+  await lifecycle()
+  await programs()
+  await discounts()
+  await approval()
+})
