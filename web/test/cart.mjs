@@ -70,7 +70,7 @@ async function till(olga) {
   expect('not all is undone', (await voucher('CARD-3TVA')).gift.balance === 1840 && (await voucher('BOOTS-9HWD')).redemption.redeemed_quantity === 0)
   await tim.getByRole('status').filter({ hasText: /^Current total.*108\.90$/ }).waitFor()
   await scan(tim, 'CARD-3TVA') // joins what she has kept
-  await tim.getByRole('status').filter({ hasText: /^Amount due.*90\.50$/ }).waitFor()
+  await tim.getByRole('status').filter({ hasText: /^Balance due.*90\.50$/ }).waitFor()
   await button('Remove card').click()
   await button('Clear cart').click()
 
@@ -84,7 +84,7 @@ async function till(olga) {
     await shown.waitFor()
     if (text === '4001234567890') {
       await shown.click()
-      await tim.getByRole('status').filter({ hasText: /^Amount due.*121\.50$/ }).waitFor()
+      await tim.getByRole('status').filter({ hasText: /^Balance due.*121\.50$/ }).waitFor()
     }
     await tim.reload()
     await button('Start new sale').click()

@@ -291,7 +291,7 @@ await test(async () => {
   await sum.blur()
   await sum.focus()
   await tim.getByText('This amount is ambiguous.').waitFor()
-  expect('a sum from before can be redeemed', (await redeem.count()) === 0 && (await tim.getByText('Amount due').count()) === 0)
+  expect('a sum from before can be redeemed', (await redeem.count()) === 0 && (await tim.getByText(/(Amount|Balance) due/).count()) === 0)
   await examine(tim, 'unclear sum')
   await scan(tim, 'CARD-10') // changes nothing
   await tim.getByText('This amount is ambiguous.').waitFor()
