@@ -260,7 +260,7 @@ await test(async () => {
   const shown = new Intl.NumberFormat('de-DE', { style: 'currency', currency: 'USD' }).format(closing / 100)
   const row = await fritz.getByRole('row', { name: /^Endbestand/ }).first().innerText()
   expect(`the page says ${row}, and the file ${shown}`, row.replace(/\s/g, ' ').includes(shown.replace(/\s/g, ' ')))
-  await fritz.getByRole('link', { name: 'Rabattkosten' }).click()
+  await go(fritz, 'Rabattkosten')
   await fritz.getByRole('row', { name: /^bell-week/ }).waitFor()
   await examine(fritz, 'cost of discounts')
   const costs = await saved('Exportieren')
@@ -268,7 +268,7 @@ await test(async () => {
   expect(`the costs do not add up: ${costs}`, costs.slice(1, costs.indexOf('')).reduce((sum, line) => sum + cost(line), 0) === cost(costs.find((line) => line.startsWith('Summe;'))))
   await fritz.getByRole('link', { name: 'bell-week' }).click()
   await fritz.getByRole('row', { name: /Erstattet/ }).first().waitFor()
-  await fritz.getByRole('link', { name: 'Filialen', exact: true }).click()
+  await go(fritz, 'Filialen')
   await fritz.getByRole('rowheader').getByRole('link').click() // of all that was redeemed in no branch
   await fritz.getByRole('cell', { name: /^…ONCE/ }).first().waitFor()
   await fritz.getByRole('combobox', { name: 'Filiale' }).press('h')
@@ -295,7 +295,7 @@ await test(async () => {
 
   // What a shop gave for a code that nobody knows is listed until somebody has dealt with it.
   await asks(olga, 'POST', '/v1/redemptions', { sold: true, redeemables: [{ object: 'voucher', id: 'NEVER-MADE', given: { amount: 600 } }], order: { source_id: 'away-1', amount: 6000 } })
-  await olga.getByRole('link', { name: 'Over-limit sales' }).click()
+  await go(olga, 'Over-limit sales')
   await olga.getByRole('row', { name: /away-1.*Code not found.*6\.00/ }).waitFor()
   await examine(olga, 'beyond-limit')
   await olga.getByRole('button', { name: 'Mark as resolved' }).click()

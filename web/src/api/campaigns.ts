@@ -35,13 +35,6 @@ export const read = (id: string, signal: AbortSignal | null = null) => unwrap(ap
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => read(id, signal) })
 export const summary = (id: string) => queryOptions({ queryKey: keys.one(id, 'summary'), queryFn: async ({ signal }) =>
   await unwrap(api.GET('/v1/campaigns/{campaignId}/summary', { signal, params: { ...at(id).params, query: { defaults: 'scrip' } } })) as components['schemas']['CampaignSummary'] })
-/** The figures of each day from one on. */
-export const report = (campaignId: string, from: string) => queryOptions({
-  queryKey: keys.one(campaignId, 'report', from),
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns/{campaignId}/report', { signal, params: { path: { campaignId }, query: { from } } })),
-  placeholderData: keepPreviousData,
-  refetchInterval: 10_000,
-})
 /** A sale as it goes. The server looks as often: together they are late by a second at most. */
 export const live = (id: string) => queryOptions({
   queryKey: keys.one(id, 'live'),

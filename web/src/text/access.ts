@@ -100,7 +100,7 @@ export const en = {
     additional_info: 'note', attributes: 'attributes', filter: 'conditions', properties: 'fields', allow_defined_only: 'defined fields only',
     unit_off: 'free items', aggregated_quantity_limit: 'items per order', quantity_limit: 'maximum items', validity_day_of_week: 'days of the week', message: 'message',
     discount: 'discount', definition: 'conditions', schedule: 'schedule', exclusive_categories: 'exclusive categories', joint_categories: 'always combinable categories',
-    applicable_redeemables_limit: 'maximum combined codes', applicable_redeemables_per_category_limit: 'codes per category', redeemables_application_mode: 'if a code is declined', redeemables_sorting_rule: 'application order',
+    applicable_redeemables_limit: 'maximum combined codes', applicable_redeemables_per_category_limit: 'codes per category', redeemables_application_mode: 'if a code is declined', conflict_rule: 'conflicting discounts', redeemables_sorting_rule: 'application order',
   } as Record<string, string>,
   auditValues: {
     DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'automatic discount', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
@@ -114,7 +114,7 @@ export const en = {
     ADD_MISSING_ITEMS: 'missing items', ADD_NEW_ITEMS: 'additional items', ALL: 'decline all',
     PARTIAL: 'apply the others', REQUESTED_ORDER: 'in the order entered', CATEGORY_HIERARCHY: 'by category', REDEEM_ANYWAY: 'redeemed', address: 'exact address',
     mailbox: 'same mailbox', mail: 'email', header: 'idempotency key', tracking_id: 'tracking ID', 'order.source_id': 'order number',
-    scrip: 'Scrip', voucherify: 'Voucherify',
+    BEST_DEAL: 'best deal', FIRST: 'in order', scrip: 'Scrip', voucherify: 'Voucherify',
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaign', voucher: 'Code', vouchers: 'Multiple codes', validation_rule: 'Rule', promotion_tier: 'Automatic discount', product: 'Product', segment: 'Segment',
@@ -290,7 +290,7 @@ export const de: typeof en = {
     additional_info: 'Bemerkung', attributes: 'Merkmale', filter: 'Bedingungen', properties: 'Felder', allow_defined_only: 'keine anderen Felder',
     unit_off: 'Gratisartikel', aggregated_quantity_limit: 'Artikel je Bestellung', quantity_limit: 'maximale Artikelzahl', validity_day_of_week: 'Wochentage', message: 'Meldung',
     discount: 'Rabatt', definition: 'Bedingungen', schedule: 'Zeitplan', exclusive_categories: 'exklusive Kategorien', joint_categories: 'immer kombinierbare Kategorien',
-    applicable_redeemables_limit: 'Codes, die zusammen gelten', applicable_redeemables_per_category_limit: 'Codes einer Kategorie', redeemables_application_mode: 'wenn ein Code abgelehnt wird', redeemables_sorting_rule: 'Reihenfolge der Codes',
+    applicable_redeemables_limit: 'Codes, die zusammen gelten', applicable_redeemables_per_category_limit: 'Codes einer Kategorie', redeemables_application_mode: 'wenn ein Code abgelehnt wird', conflict_rule: 'nicht kombinierbare Rabatte', redeemables_sorting_rule: 'Reihenfolge der Codes',
   },
   auditValues: {
     DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'automatischer Rabatt', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
@@ -304,7 +304,7 @@ export const de: typeof en = {
     ADD_MISSING_ITEMS: 'fehlende Artikel', ADD_NEW_ITEMS: 'zusätzliche Artikel', ALL: 'gilt keiner',
     PARTIAL: 'gelten die anderen', REQUESTED_ORDER: 'wie angefragt', CATEGORY_HIERARCHY: 'nach Kategorie', REDEEM_ANYWAY: 'wird eingelöst', address: 'exakte Adresse',
     mailbox: 'nach Postfach', mail: 'E-Mail', header: 'Idempotenzschlüssel', tracking_id: 'der Tracking-ID', 'order.source_id': 'der Bestellnummer',
-    scrip: 'Scrip', voucherify: 'Voucherify',
+    BEST_DEAL: 'günstigster Preis', FIRST: 'der Reihe nach', scrip: 'Scrip', voucherify: 'Voucherify',
   },
   auditAreas: {
     campaign: 'Kampagne', voucher: 'Code', vouchers: 'Mehrere Codes', validation_rule: 'Regel', promotion_tier: 'Automatischer Rabatt', product: 'Produkt', segment: 'Segment',

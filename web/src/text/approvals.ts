@@ -181,7 +181,7 @@ export const en = {
     keepNeedsCampaign: 'These codes may be assigned to customers, now or later, or appear in other exports. To reserve codes, select a campaign first.',
     make: 'Create export',
 
-    settings: 'Require approval for',
+    settings: 'Required approvals',
     settingsHelp: 'Another owner or admin must approve. Redeeming, rolling back, pausing and disabling never need approval. Resuming and bulk enabling may.',
     needsTwo: 'Approvals require two owners or admins. Invite another on the Team page.',
     acceptFirst: (oneOf: string) => `Approvals require two owners or admins. ${oneOf} must accept their invitation first.`,
@@ -397,7 +397,7 @@ export const de: typeof en = {
     keepNeedsCampaign: 'Kunden können die Codes dieser Datei bereits haben oder noch bekommen, und sie können in anderen Dateien stehen. Um Codes für eine Datei zu reservieren, wählen Sie zuerst eine Kampagne.',
     make: 'Export erstellen',
 
-    settings: 'Freigabe erforderlich für',
+    settings: 'Freigabepflicht',
     settingsHelp: 'Ein anderer Inhaber oder Admin gibt frei. Einlösen, Zurücknehmen, Pausieren und Deaktivieren sind immer ohne Freigabe möglich. Fortsetzen und das Aktivieren vieler Codes können eine erfordern.',
     needsTwo: 'Dafür braucht es zwei Inhaber oder Admins. Laden Sie auf der Seite Team jemanden ein.',
     acceptFirst: (oneOf) => `Dafür braucht es zwei Inhaber oder Admins. ${oneOf} muss erst die Einladung annehmen.`,

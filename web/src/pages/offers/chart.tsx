@@ -14,6 +14,7 @@ export function roundStep(least: number) {
 
 /** So many days are named below the bars; on a phone every second of them. */
 const namedMax = 7
+const hourlyNamedMax = 5 // these labels include the weekday
 
 /** Redeemed above the line, refused below it. The line above the chart reads out the day under the pointer. */
 export function ActivityChart({ report }: { report: Report }) {
@@ -27,7 +28,7 @@ export function ActivityChart({ report }: { report: Report }) {
   const rise = roundStep((up + down) / 4)
   const [above, below] = [Math.ceil(up / rise), Math.ceil(down / rise)] // no bar passes the last line
   const part = (n: number) => `${(100 * n) / ((above + below) * rise)}%`
-  const gap = Math.ceil(days.length / namedMax)
+  const gap = Math.ceil(days.length / (report.interval === 'hour' ? hourlyNamedMax : namedMax))
   const every = report.interval === 'minute' ? roundStep(gap) : gap
   const day = at === undefined ? undefined : days[at]
   const shown = day ?? report.total
