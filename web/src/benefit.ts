@@ -6,13 +6,13 @@ import { unhandled } from './unhandled'
 
 type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'> & { redemption?: object | undefined }
 
-/** The product that every project knows as shipping. */
+/** The built-in shipping product. */
 export const shippingUnit = 'prod_5h1pp1ng'
 
-/** A card in a list may say what it has spent in place of what it has left. */
+/** A listed card may report its spent amount instead of its balance. */
 const spentOf = ({ redemption: r }: Terms) => (r && 'redeemed_amount' in r ? Number(r.redeemed_amount ?? 0) : 0)
 
-/** What a code or a campaign gives, in a few words. */
+/** Returns a short label for the benefit of a code or campaign. */
 export function useBenefitLabel() {
   const { t } = useText()
   const { money, percent } = useFormat()

@@ -3,10 +3,10 @@ import { saveFile } from './save'
 
 export type Cell = string | number
 
-/** A text that a spreadsheet would run has an apostrophe in front; a plain number is none. wire/csv_sheet.go has the same rule. */
+/** Prefixes formulas, but not plain numbers, with an apostrophe. Must match wire/csv_sheet.go. */
 export function escapeFormula(text: string): string {
   const isNumber = /^-?(0|[1-9]\d*)(\.\d+)?$/.test(text) && text.replace(/\D/g, '').length <= 15
-  const within = text.replace(/([;\r\n])([ "]*[=+\-@\t'])/g, "$1'$2") // where a spreadsheet that expects semicolons begins a cell
+  const within = text.replace(/([;\r\n])([ "]*[=+\-@\t'])/g, "$1'$2") // cell starts in semicolon-separated locales
   return (/^[=+\-@\t\r']/.test(text) && !isNumber) || within !== text ? `'${within}` : text
 }
 
@@ -17,13 +17,12 @@ const formatCell = (cell: Cell) => {
 
 export const csvOf = (rows: Cell[][]) => rows.map((row) => row.map(formatCell).join(',') + '\r\n').join('')
 
-/** Saves a table for a spreadsheet. */
 export const saveTable = (name: string, rows: Cell[][]) => saveFile(name, new Blob([csvOf(rows)], { type: 'text/csv' }))
 
 type Sums = Readonly<Record<string, number>>
 type Report = { currency: string; gift_currency?: string; days: readonly ({ date: string; start?: string } & object)[]; total: object }
 
-/** The numbers of a campaign by day. Amounts are in the units of their currency: people read them. */
+/** Converts a campaign report to rows, with amounts in major units. */
 export function tableOf(report: Report): Cell[][] {
   const names = Object.keys(report.total)
   const ofCards = report.gift_currency ?? report.currency // cards may have a currency of their own

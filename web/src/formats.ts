@@ -3,26 +3,26 @@ import { timeFormat, timeOfDay } from './clock'
 import { unusualDigits } from './currency-digits'
 import { endsDay, wallAt } from './zone'
 
-/** How many digits a currency has behind its point: amounts are in its smallest unit. */
+/** Returns a currency's number of decimals. Amounts are in minor units. */
 const digitsOf = (currency: string) => unusualDigits[currency] ?? 2
 
-/** An amount with the digits of its currency, made of its own digits: no figure is rounded. */
+/** Converts minor units to a decimal string without rounding. */
 export function decimal(minor: number, currency: string): Intl.StringNumericLiteral {
   const digits = digitsOf(currency)
   const text = String(Math.abs(minor)).padStart(digits + 1, '0')
   return ((minor < 0 ? '-' : '') + (digits ? `${text.slice(0, -digits)}.${text.slice(-digits)}` : text)) as Intl.StringNumericLiteral
 }
 
-/** Writes money with as many digits as the server counts, whatever the browser thinks of the currency. */
+/** Formats money with the server's number of decimals, which may differ from the browser's. */
 export function moneyFormat(locale: string, currency: string) {
   const digits = digitsOf(currency)
   return new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits })
 }
 
-/** Time zones to choose from; a name that this browser does not know is among them if it is chosen already. */
+/** Lists time zones, including the current one even if the browser does not know it. */
 export const zones = (chosen: string) => [...new Set(['UTC', chosen, ...Intl.supportedValuesOf('timeZone')])]
 
-/** Figures and times as somebody reads them, in a project's currency and zone. */
+/** Returns formatters for a locale and a project's currency and time zone. */
 export function formats(locale: string, project: { currency?: string | null; time_zone?: string } | undefined) {
   const currency = project?.currency ?? 'USD'
   const zone = project?.time_zone || 'UTC'
@@ -39,16 +39,16 @@ export function formats(locale: string, project: { currency?: string | null; tim
   const field = (minor: number, in_: string = currency) => decimal(minor, in_).replace('.', point)
   return {
     zone,
-    /** The sign before the cents, in a field. */
+    /** The decimal separator for inputs. */
     point,
     currency,
     count: (n: number | undefined) => count.format(n ?? 0),
     percent: (n: number) => percent.format(n / 100),
     money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)).replace('-', '−'),
-    /** Without its cents, for a list in which they decide nothing. */
+    /** Truncates to major units. */
     wholeMoney: (minor: number) => new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: 0, maximumFractionDigits: 0, roundingMode: 'trunc' }).format(decimal(minor, currency)),
     time: (at: string | undefined | null) => (at ? time(new Date(at)) : ''),
-    /** A time as people say it: "today 09:53", and without the year if it is this one. */
+    /** A relative time such as "today 09:53". Omits the current year. */
     near: (at: string | number | undefined, now = Date.now()) => {
       if (!at) return ''
       const then = new Date(at)
@@ -62,38 +62,38 @@ export function formats(locale: string, project: { currency?: string | null; tim
     seconds: (at: number | string | undefined) => (at ? seconds(new Date(at)) : ''),
     tenths: (n: number) => tenths.format(n),
     day: (at: string | undefined | null) => (at ? day.format(new Date(at)) : ''),
-    /** The last day on which something holds that ends then: an end at midnight is the day before. */
+    /** The last valid date. An expiration at midnight belongs to the previous day. */
     lastDay,
-    /** Until when something holds: its last day, with the time if that day does not count whole. */
+    /** Formats an expiration, with the time unless it is the end of a day. */
     end: (end: string) => (endsDay(Date.parse(end), zone) ? lastDay(end) : time(new Date(end))),
-    /** An amount as the viewer types it into a field that shows the currency, and into one that does not. */
+    /** Formats an amount for an input. typed appends the currency. */
     field,
     typed: (minor: number, in_: string = currency) => `${field(minor, in_)} ${in_}`,
-    /** The smallest units of what somebody has typed, or nothing where it could mean two things. "5,000" is what the page itself would mean by it. */
+    /** Parses an amount into minor units, or returns undefined if it is ambiguous. "5,000" follows the locale. */
     amount: (typed: string, in_: string = currency): number | undefined => readAmount(typed, in_, thousands),
-    /** Why it is no amount: the text for that, or that money is in another currency here. */
+    /** Selects the error message for an invalid amount. */
     notMoney: (typed: string, unclear: string, other: (currency: string) => string, in_: string = currency) => (isOtherCurrency(typed, in_) ? other(in_) : unclear),
   }
 }
 
 export type Formats = ReturnType<typeof formats>
 
-/** A whole number, with or without signs between its thousands. */
+/** Parses an integer with optional thousands separators. */
 export function readInteger(typed: string): number | undefined {
   const digits = typed.trim().replace(/^[1-9]\d{0,2}([.,\s’']\d{3})+$/, (all) => all.replace(/\D/g, ''))
   return /^\d{1,9}$/.test(digits) ? Number(digits) : undefined
 }
 
-/** Currencies in which nobody pays with less than one, though the server counts hundredths (Unicode CLDR, currencyData). */
+/** Currencies with minor units but no cash fractions (Unicode CLDR, currencyData). */
 const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LBP MGA MMK MNT MUR NOK PKR RSD SEK SLL SOS SYP TWD TZS UZS YER'.split(' '))
 
-/** Reports an amount that nobody can pay in a project that keeps such money whole. */
+/** Reports whether an amount is not payable in a project that rounds to coins. */
 export const isBelowCoin = (minor: number, currency: string, evaluation: number | undefined) => (evaluation ?? 1) >= 2 && minor % (coins[currency] ?? 1) !== 0
 
-/** Signs that people type and no browser knows. */
+/** Common currency abbreviations missing from Intl. */
 const moreMarks: Readonly<Record<string, string[]>> = { CHF: ['fr', 'sfr'], INR: ['rs'], TRY: ['tl'] }
 
-/** What stands beside an amount of a currency: EUR, €, Euro; HUF, Ft, forint. */
+/** Returns a currency's symbols and names: EUR, €, Euro; HUF, Ft, forint. */
 function marksOf(currency: string): Set<string> {
   const marks = new Set(moreMarks[currency])
   for (const locale of ['en', 'de'])
@@ -107,7 +107,7 @@ function marksOf(currency: string): Set<string> {
   return marks
 }
 
-/** Parts an amount from the signs beside it. */
+/** Splits input into its number and currency marks. */
 function partsOf(typed: string): { number: string; marks: string[] } {
   const text = typed.normalize('NFKC').trim()
   const number = /\d(?:.*\d)?/s.exec(text)?.[0] ?? ''
@@ -116,23 +116,24 @@ function partsOf(typed: string): { number: string; marks: string[] } {
   return { number, marks: marks.filter(Boolean) }
 }
 
-/** Currencies whose names and letters people type in other countries, too. */
+/** Currencies whose names are also recognized in other countries. */
 const wellKnown = 'USD EUR GBP CHF HUF SEK PLN CZK RON TRY JPY INR'.split(' ')
 
 const isOfMoney = (mark: string) => /\p{Sc}/u.test(mark) || Intl.supportedValuesOf('currency').includes(mark.toUpperCase()) || wellKnown.some((one) => marksOf(one).has(mark.toLowerCase()))
 
-/** Reports a text such as "1.500", whose sign could part thousands or cents. */
+/** Reports input such as "1.500", whose separator could be for thousands or decimals. */
 export const isAmbiguousAmount = (typed: string) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(partsOf(typed).number)
 
-/** Reports an amount with a sign of another currency beside it: "12 $" where money is in euros. */
+/** Reports whether input names another currency, such as "12 $" in a euro project. */
 export function isOtherCurrency(typed: string, currency: string): boolean {
   const { number, marks } = partsOf(typed)
   return number !== '' && marks.some((mark) => /^[\p{L}\p{Sc}][\p{L}\p{Sc}. ]*$/u.test(mark) && !marksOf(currency).has(mark.toLowerCase()) && isOfMoney(mark))
 }
 
 /**
- * Reads "49.90", "49,90", "1,234.56", "1.234,56", "€ 50" and "1 500 Ft" in the smallest unit. "1.500" could be one
- * and a half or fifteen hundred, and is nothing, but where nobody pays with less than one, or its sign is known to part thousands.
+ * Parses "49.90", "49,90", "1,234.56", "1.234,56", "€ 50" and "1 500 Ft" into minor units. "1.500"
+ * is rejected as ambiguous unless the currency has no cash fractions or the separator is
+ * partsThousands.
  */
 export function readAmount(typed: string, currency: string, partsThousands?: string): number | undefined {
   const { number, marks } = partsOf(typed)

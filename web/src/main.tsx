@@ -26,13 +26,13 @@ import { theme } from './theme'
 const text = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? String(value) : '')
 const number = (value: unknown) => Math.max(1, Math.floor(Number(value)) || 1)
 
-/** Reads texts out of the address. What is not there is empty. */
+/** Reads string search parameters, defaulting to ''. */
 const texts = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name])])) as Record<K, string>
 
-/** The same for the pages of lists. A first page leaves nothing in the address. */
+/** Reads cursor parameters. The first page is omitted from the URL. */
 const pages = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name]) || undefined])) as { [name in K]?: string | undefined }
 
-// What a page shows is in the address: a link or the back button brings it back.
+// View state lives in the URL, so links and Back restore it.
 const top = createRootRoute({ component: Outlet, notFoundComponent: NotFound, errorComponent: PageError })
 const inside = createRoute({ getParentRoute: () => top, id: 'in', component: () => <SignedIn><Shell /></SignedIn> })
 const routes = top.addChildren([
@@ -85,7 +85,7 @@ const routes = top.addChildren([
   ]),
 ])
 
-/** An error inside a page leaves the way to the others. */
+/** Contains a page error so that navigation keeps working. */
 function PageError({ error, reset }: ErrorComponentProps) {
   return <Failed error={error} again={reset} />
 }
@@ -106,10 +106,10 @@ declare module '@tanstack/react-router' {
 refetchOnReturn()
 deferBlurDuringPress()
 const begins = guardDoubleSubmit()
-queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // a question changes nothing
+queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // ignore read-only requests
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name=csp-nonce]')?.content ?? ''
-setNonce(nonce) // for what dialogs do to the page behind them
+setNonce(nonce) // for the styles that dialogs inject
 const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place for the console')
 if (!toLastProject()) createRoot(host).render(

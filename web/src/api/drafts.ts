@@ -4,13 +4,13 @@ import { read as readCampaign, removeDraft } from './campaigns'
 import { withoutWaiting, change, quiet } from './mutation'
 import { api, unwrap, RequestError, type Campaign } from './client'
 
-/** What the server has of a wizard's form. */
-export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number; /** Tells whether somebody has changed it since. */ stamp: string }
+/** The saved state of a wizard form. */
+export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number; /** Detects concurrent edits. */ stamp: string }
 
 const path = (campaignId: string) => ({ params: { path: { campaignId } } })
 
-// How many codes there are going to be, the text of a shared one, and which questions are open are no part of a
-// campaign: they stand in the metadata of the draft until it starts, for colleagues, too.
+// Form state that is not part of a campaign. It is stored in the draft's metadata until launch, so
+// other users see it.
 type Extra = Pick<Form, 'kind' | 'count' | 'text'> & { unanswered: string }
 const unsavedName = 'scrip-draft'
 
@@ -20,7 +20,6 @@ function extraOf(c: Campaign): Partial<Extra> {
   return { ...(known && { kind: known }), ...(typeof count === 'string' && { count }), ...(typeof text === 'string' && { text }), unanswered: typeof unanswered === 'string' ? unanswered : '' }
 }
 
-/** The form of a draft with what is noted at it. */
 export function withMetadata(form: Form, c: Campaign): Form {
   const { unanswered = '', ...more } = extraOf(c)
   return reopened({ ...form, ...more }, unanswered)
@@ -31,13 +30,13 @@ function read(storage: Storage, name: string): object {
     const value: unknown = JSON.parse(storage.getItem(name) ?? '{}')
     return typeof value === 'object' && value ? value : {}
   } catch {
-    return {} // somebody else's text: there is nothing to offer
+    return {} // not our JSON, so there is nothing to restore
   }
 }
 
 export const unsaved = {
   read: () => read(localStorage, unsavedName) as Partial<Form> & { handed?: true },
-  /** From the short form to the wizard: she goes on with it, and has not left it. */
+  /** Passes the quick form to the wizard without marking it abandoned. */
   hand: (form: Form) => localStorage.setItem(unsavedName, JSON.stringify({ ...form, handed: true })),
   keep: (form: Form) => localStorage.setItem(unsavedName, JSON.stringify(form)),
   forget: () => localStorage.removeItem(unsavedName),
@@ -45,7 +44,7 @@ export const unsaved = {
 
 const stampOf = (c: Campaign) => c.updated_at ?? c.created_at
 
-/** The form of a draft as it stands in this tab, with the answers of a step that is not saved. It holds until somebody else changes the draft. */
+/** This tab's unsaved edits to a draft. They are discarded if another user changes it. */
 export const inProgress = {
   read: (c: Campaign): Partial<Form> => {
     const kept = read(sessionStorage, `${unsavedName}-${c.id}`) as { stamp?: string; form?: Partial<Form> }
@@ -58,9 +57,9 @@ const kindOf = (b: Create) => b.campaign_type ?? b.voucher?.type
 
 export const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({ id: c.id, body, rules, tier: c.promotion?.tiers?.[0]?.id, extra: extraOf(c), at: Date.parse(stampOf(c)), stamp: stampOf(c) })
 
-/** Notes at the draft what is going to be made of it. A project may allow no such metadata: then this form alone knows it. */
+/** Stores Extra in the draft. If the project's schema rejects the metadata, only the form retains it. */
 async function note(id: string, extra: Extra | null): Promise<void> {
-  const metadata = { [draftKey]: extra } as unknown as Record<string, never> // the description leaves open what metadata have
+  const metadata = { [draftKey]: extra } as unknown as Record<string, never> // the OpenAPI schema leaves metadata untyped
   try {
     await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(id), body: { metadata } }))
   } catch (e) {
@@ -73,11 +72,11 @@ type SaveRequest = { form: Form; saved: Saved | undefined; zone: string; amount:
 const rulesIn = (form: Form) => (form.who === 'some' ? form.rules : [])
 const extraIn = (form: Form, amount: Amount): Extra => ({ kind: form.kind, count: form.count, text: form.text, unanswered: unansweredIn(form, amount) })
 
-/** Whether the draft has all that the form says. A step that was left without Next has not got there. */
+/** Reports whether the draft matches the form. A step is saved only by Next. */
 export const isSaved = ({ form, saved, zone, amount }: SaveRequest) =>
   JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form, amount)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
 
-/** Saves the form as a draft: only what was changed. Another kind of campaign is another draft. */
+/** Saves the changed fields. Changing the campaign type creates a new draft. */
 async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Saved> {
   const body = createOf(form, zone, amount)
   const rules = rulesIn(form)
@@ -105,7 +104,7 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
 
 export const save = quiet(withoutWaiting(saveDraft, 'campaigns', 'promotions', 'preflight'))
 
-/** The key has a second press make no second lot. */
+/** The idempotency key prevents a second batch. */
 async function generateCodes(form: Form, id: string): Promise<void> {
   const count = codesOf(form)
   const header = { 'Idempotency-Key': `wizard-${id}-${count}` }
@@ -124,13 +123,13 @@ async function enable(id: string): Promise<void> {
   await unwrap(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
 }
 
-/** Makes the codes and switches the campaign on. */
+/** Generates the codes and enables the campaign. */
 export const start = change(async ({ form, id }: { form: Form; id: string }): Promise<void> => {
   await generateCodes(form, id)
   await enable(id)
 }, 'campaigns', 'codes', 'promotions')
 
-/** A draft with its one code, in one go. A code that is refused leaves no draft behind, whose name would be in the way. */
+/** Creates a draft with one code. If the code is rejected, the draft is deleted to free its name. */
 export const withCode = quiet(withoutWaiting(async (asked: Omit<SaveRequest, 'saved'>): Promise<string> => {
   const { id } = await saveDraft({ ...asked, saved: undefined })
   try {

@@ -8,8 +8,8 @@ type Query = { from: string; to: string; campaign: string }
 const keys = { owed: (asked: Query): Key => ['gift-cards', asked], cards: (asked: object): Key => ['gift-cards', 'cards', asked] }
 
 /**
- * What is owed on gift cards at two instants, and what has changed it between them. A period that is not over is asked for again, up to
- * now: so the answer has a `to` that is past, and the cards of that instant have its sum whenever they are read.
+ * Opening and closing liability, and the movements between. An unfinished period is refetched up to
+ * now, so that `to` is in the past and later card queries add up to the same total.
  */
 export const liability = (asked: Query) => queryOptions({
   queryKey: keys.owed(asked),
@@ -26,10 +26,10 @@ export const issue = (key: string) => withoutWaiting((body: components['schemas'
 
 type Closing = Omit<Query, 'from'>
 
-/** A page of the cards that had money at an instant. */
+/** A page of cards with a balance at the closing time. */
 export const cards = (asked: Closing & { cursor: string }) => queryOptions({ queryKey: keys.cards(asked), queryFn: ({ signal }) => unwrap(api.GET('/v1/liability/cards', { signal, params: { query: omitEmpty({ ...asked, limit: 25 }) } })), placeholderData: keepPreviousData })
 
-/** The file of all of them. */
+/** All such cards as a file. */
 export const file = (asked: Closing) => unwrap(api.GET('/v1/liability/cards.csv', { params: { query: { ...omitEmpty(asked), for: 'spreadsheet' } }, parseAs: 'blob' }))
-/** The same as text, of which a page makes a file in its language. */
+/** All such cards as text, for a localized export. */
 export const table = (asked: Closing) => unwrap(api.GET('/v1/liability/cards.csv', { params: { query: omitEmpty(asked) }, parseAs: 'text' }))

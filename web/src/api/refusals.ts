@@ -8,7 +8,7 @@ type Query = NonNullable<operations['listRefusals']['parameters']['query']>
 const keys = { list: (query: Query): Key => ['refusals', 'list', query], counts: (campaign: string, since: string): Key => ['refusals', 'counts', campaign, since] }
 
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => unwrap(api.GET('/v1/refusals', { signal, params: { query: { with_validations: true, ...omitEmpty(query) } } })) })
-/** The first instant from which counts have nothing of before this one: they are kept by the minute. */
+/** Rounds up to a whole minute, the resolution of decline counts. */
 export const countedFrom = (at: number) => new Date(Math.ceil(at / 60_000) * 60_000).toISOString()
-/** How often codes of a campaign were refused, by the reason. */
+/** A campaign's decline counts by cause. */
 export const counts = (campaign: string, since = '') => queryOptions({ queryKey: keys.counts(campaign, since), queryFn: ({ signal }) => unwrap(api.GET('/v1/refusals/counts', { signal, params: { query: { campaign, by: 'cause', ...(since && { 'created_at[after]': since }) } } })), refetchInterval: 5000 })

@@ -1,4 +1,4 @@
-// What a code is for, what it needs, and what a sale lacks for it, in words: for the till, the console and customers alike.
+// Labels for a code's scope, requirements and shortfalls, shared by the POS, console and portal.
 import type { components } from '../api/schema'
 import type { CartText } from '../text/cart'
 import { unhandled } from '../unhandled'
@@ -15,22 +15,25 @@ const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
 
 export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
 export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && isShipping(d.unit_type)
-/** The most that a discount takes off: all lines together, or else the order or each line. */
+/** The discount's cap: across all lines if set, otherwise per order or line. */
 export const capOf = (d: Discount | null | undefined) => d?.aggregated_amount_limit || (d?.type === 'PERCENT' && d.amount_limit) || undefined
 export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
 
-/** How often an amount off products is taken in one order, by the effect of the discount. */
+/** How often a product amount applies per order, by effect. */
 const pers = {
   APPLY_TO_ITEMS_PROPORTIONALLY: 'order', APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY: 'order', APPLY_TO_ITEMS_BY_QUANTITY: 'piece',
   APPLY_TO_ITEMS: 'line', APPLY_TO_EVERY: 'line', APPLY_TO_CHEAPEST: 'cheapest', APPLY_TO_MOST_EXPENSIVE: 'dearest',
 } as const
 export type Per = (typeof pers)[keyof typeof pers]
 
-/** Nothing for a discount that is no amount off products. */
+/** Defined only for amounts off products. */
 export const perOf = (d: Discount | null | undefined) =>
   (d?.type === 'AMOUNT' && !d.bundle?.length ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
-/** Words in the language of t. Amounts of needs are in the currency, or else in the project's. A list names so many goods, and counts the rest. */
+/**
+ * Builds labels in t's language. currency defaults to the project's. Long product lists are
+ * truncated with a count.
+ */
 export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShown = 3) {
   const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
   const names = (goods: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
@@ -80,7 +83,7 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShow
     return of ? `${said} (${names(of)})` : said
   }
 
-  /** What is missing, and of what: "€12.00 more", "of Winter shoes". */
+  /** A shortfall and its subject: "€12.00 more", "of Winter shoes". */
   const missing = (n: Requirement): [much: string, of?: string] => {
     switch (n.kind) {
       case 'amount':
@@ -106,7 +109,7 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShow
     names, gives, need, missing, measure,
     /** "€12.00 more of Winter shoes and a known customer" */
     lacks: (needs: Requirement[]) => list('conjunction', needs.map((n) => missing(n).join(' '))),
-    /** What a code is for and what it needs, one short sentence each: "For Winter shoes only", "From €60.00", "For the first order". */
+    /** One phrase per condition: "For Winter shoes only", "From €60.00", "For the first order". */
     conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs' | 'branches' | 'units'>) => [...new Set([
       ...(terms.branches ? [t.onlyAt(names(terms.branches.map((name) => ({ name })), 'conjunction'))] : []),
       ...(terms.for ? [t.onlyFor(names(terms.for, 'conjunction'))] : []),

@@ -67,7 +67,7 @@ export const en = {
   auditOlder: 'Older',
   auditYes: 'yes',
   auditNo: 'no',
-  /** What a field is called, by the last word of its name in the API. */
+  /** Field labels by the last segment of the API name. */
   auditFields: {
     active: 'active', amount_limit: 'maximum discount', amount_off: 'amount off', balance: 'balance', codes: 'codes', currency: 'currency', discount_amount: 'discount limit', expiration_date: 'expires', fixed_amount: 'fixed price',
     gift_amount: 'initial value', goodwill_a_day: 'daily store credit limit', card_sales_a_day: 'daily gift card sales limit', holder_id: 'assigned to', name: 'name', per_customer: 'uses per customer', percent_off: 'percentage off', points: 'points', price: 'price', quantity: 'uses', role: 'role',
@@ -120,13 +120,13 @@ export const en = {
     campaign: 'Campaign', voucher: 'Code', vouchers: 'Multiple codes', validation_rule: 'Rule', promotion_tier: 'Automatic discount', product: 'Product', segment: 'Segment',
     customer: 'Customer', project: 'Settings', key: 'API key', staff_member: 'Team member', staff_session: 'Session', mail_text: 'Email template', automations: 'Automations', branch: 'Store', till: 'Register', job: 'Job', request: 'Approval', kept_codes: 'Reserved codes', code_list: 'Code list', pin_list: 'PIN list',
   } as Record<string, string>,
-  /** What the log has, and nobody looks for. */
+  /** Resource types that are not offered as filters. */
   auditOthers: {
     cluster: 'Cluster', node: 'Server', sku: 'Variant', product_collection: 'Collection', former_collection: 'Collection', members: 'List members', category: 'Category', metadata_schema: 'Metadata schema',
     promotion_stack: 'Discount stack', reward: 'Reward', reward_assignment: 'Reward', earning_rule: 'Earning rule', loyalty_tier: 'Loyalty tier', voucher_terms: 'Code terms',
     referral: 'Referral', referee: 'Referral', earnings: 'Points', export: 'Export', backup: 'Backup', webhook: 'Webhook', sink: 'Event queue', source: 'Command queue', import_answer: 'Import mapping',
   } as Record<string, string>,
-  /** An event of the API, as campaign.updated. */
+  /** Describes an event such as campaign.updated. */
   auditHappened: (area: string, deed: string) => `${area} ${deed}:`,
   auditDeeds: {
     created: 'created', updated: 'updated', deleted: 'deleted', enabled: 'enabled', disabled: 'disabled', finished: 'finished', revoked: 'revoked', rotated: 'rotated', balance_changed: 'balance adjusted', balances_ended: 'balances expired', put: 'updated', published: 'assigned', exported: 'exported', page_link_created: 'portal link created', token_created: 'portal token created', pin_set: 'PIN set', pin_removed: 'PIN removed', pin_wait_ended: 'PIN unlocked',

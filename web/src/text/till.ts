@@ -229,7 +229,7 @@ export const en = {
   testScanner: 'Test scanner',
 
   errors: errors.en,
-  /** Why a code is refused, by the key of the error. */
+  /** Decline reasons by error key. */
   reasons: {
     not_found: 'Code not found',
     pin_required: 'A PIN is required',

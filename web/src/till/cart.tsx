@@ -11,10 +11,10 @@ import { isClosed } from './step'
 import { readSum, amountError } from './amount'
 import { useText } from './text'
 
-/** So many buttons for collections fit beside "Other". The others are behind one more. */
+/** Collection buttons that fit beside "Other". The rest are collapsed. */
 const buttonsMax = 11
 
-/** What is sold, and what the codes take off each line. On a phone it is one row until somebody opens it. */
+/** The cart with per-line discounts. Collapsed to one row on phones. */
 export function Cart({ sale, collections, format, onPriced }: { sale: Selling; collections: Collection[]; format: Format; onPriced: () => void }) {
   const { t } = useText()
   const [open, setOpen] = useState(false)
@@ -41,12 +41,12 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
           </li>
         ))}
       </ul>
-      {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role={basket.lines.length > 0 ? 'status' : undefined /* a sum alone changes with each key */}>{t.cart.cart} <b>{format.money(cost)}</b>{basket.lines.length > 0 && <span className="unseen">, {t.cart.articles(unitsOf(lines))}. {sale.added && t.added(sale.added)}</span>}</p>}
+      {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role={basket.lines.length > 0 ? 'status' : undefined /* a typed total changes with each key */}>{t.cart.cart} <b>{format.money(cost)}</b>{basket.lines.length > 0 && <span className="unseen">, {t.cart.articles(unitsOf(lines))}. {sale.added && t.added(sale.added)}</span>}</p>}
       {pricing ? <Price key={keyOf(pricing)} article={pricing} draft={sale.drafts.of(priceOf(pricing))} format={format} done={(priced) => {
         sale.drafts.set(priceOf(pricing), '')
         if (priced) sale.add(priced)
         else sale.stopPricing()
-        if (basket.codes.length > 0) setOpen(false) // on a phone their answer is below it
+        if (basket.codes.length > 0) setOpen(false) // reveals the result on phones
         onPriced()
       }} /> : (
         <div className="quick" role="group" aria-labelledby="quick">
@@ -59,7 +59,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
   )
 }
 
-/** Asks what something costs that has no price of its own. */
+/** Prompts for an unpriced item's price. */
 function Price({ article, draft, format, done }: { article: CartItem; draft: Draft; format: Format; done: (priced?: CartItem) => void }) {
   const { t } = useText()
   const { text } = draft

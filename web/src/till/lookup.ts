@@ -9,51 +9,50 @@ type Schemas = components['schemas']
 type Request = Schemas['RedeemRequest']
 type Verdict = Schemas['ValidationResponse']['redeemables'][number]
 
-/** What a code does for a sale; it takes nothing off where no sum is known. */
+/** A code's effect on a sale. It has no discount until the total is known. */
 export type Use = { code: string; voucher: Voucher; off?: number | undefined }
-/** What the codes of a sale would do together. */
+/** The combined effect of a sale's codes. */
 export type Valuation = {
   uses: Use[]
   /** The automatic discounts that the server has added. */
   promotions: { name: string; off: number }[]
   body: Request
-  /** What all take off, and what is left to pay. */
+  /** The total discount and amount due. */
   off?: number | undefined
   toPay?: number | undefined
-  /** What they take off each line. */
+  /** The discount per line. */
   lines: number[]
 }
-/** How a code has come: a scanner or the camera has read it, or it was typed, and then perhaps its PIN. */
+/** Whether a code was scanned, or typed with an optional PIN. */
 export type EntryMethod = { scanned?: boolean | undefined; pin?: string | undefined }
 export type Held = { code: string; given: EntryMethod }
-/** What a card's points buy. */
 export type Reward = { id: string; name: string; points: number }
-/** An answer is about the code that stands in the way of the sale, or else about the last one. */
-export type LookupResult = { /** The codes of the sale, where all were found. */ held?: Use[] } & (
+/** A result describes the code that blocks the sale, or else the last code. */
+export type LookupResult = { /** The sale's codes, if all were found. */ held?: Use[] } & (
   | { is: 'worth'; code: string; voucher: Voucher; worth: Valuation }
   | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher; needs: Requirement[] }
   | { is: 'lacks'; code: string; voucher: Voucher; needs: Requirement[] }
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The shop's own words for it. */ said?: string | undefined; usedAt?: string; /** The code whose holder was taken for the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The rule's custom message. */ said?: string | undefined; usedAt?: string; /** The code whose owner is assumed to be the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
 )
 type Known = Held & { voucher: Voucher }
 
-/** What the points of a card are enough for, the cheapest first. */
+/** Returns the affordable rewards, cheapest first. */
 async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
   const list = await unwrap(api.GET('/v1/loyalties/members/{memberId}/rewards', { params: { path: { memberId }, query: { affordable_only: true, limit: 100 } } }))
   return list.data.map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
 }
 
-/** The code that somebody means by a text, whatever its blanks and dashes. Of two it could be, none is taken. */
+/** Resolves a code regardless of spaces and dashes. Ambiguous input matches nothing. */
 export async function resolveCode(text: string): Promise<string | undefined> {
   const { data } = await unwrap(api.POST('/v1/find', { body: { text } }))
   const codes = data.flatMap((f) => (f.object === 'voucher' && f.by === 'code' && f.code ? [f.code] : []))
   return codes.length === 1 ? codes[0] : codes.find((code) => code.toUpperCase() === text.toUpperCase())
 }
 
-/** Asks what the codes, of which there is at least one, would do. It uses nothing. */
+/** Validates one or more codes without redeeming them. */
 export async function lookUp(codes: Held[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
   const known: Known[] = []
   let code = ''
@@ -74,7 +73,10 @@ export async function lookUp(codes: Held[], order: Request['order'], customer: C
   }
 }
 
-/** While an earlier code waits for something, the one that came last is not judged. It is refused at once if it is over. */
+/**
+ * While an earlier code needs input, the latest is not evaluated, but a permanent decline is shown
+ * immediately.
+ */
 async function refusedBehind(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined) {
   const last = known.slice(-1)
   if ((answer.is !== 'needs' && answer.is !== 'lacks') || answer.code === last[0]?.code) return undefined
@@ -82,7 +84,7 @@ async function refusedBehind(answer: LookupResult, known: Known[], order: Reques
   return alone.is === 'refused' ? alone : undefined
 }
 
-/** A good code takes nothing off if the others leave nothing to pay. Its balance is told, so its PIN comes first. */
+/** Handles a valid code when the others cover the total. This reveals its balance, so the PIN is checked first. */
 async function notNeeded(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult | undefined> {
   if (answer.is !== 'refused' || answer.error?.key !== 'no_effect' || known.length === 1) return undefined
   const who = saleCustomer(known, customer)
@@ -93,13 +95,13 @@ async function notNeeded(answer: LookupResult, known: Known[], order: Request['o
 
 const redeemable = ({ voucher, given }: Known) => ({ object: 'voucher' as const, id: voucher.code, ...(voucher.has_pin && given) })
 
-/** What stands against a card for its PIN. */
+/** Returns the result for a PIN error. */
 function lacksPIN({ code, voucher }: Known, error: ApiError | undefined): LookupResult | undefined {
   if (error?.key === 'pin_attempts_exceeded' || (error?.key === 'pin_required' && voucher.pin_wait_until)) return { is: 'refused', code, voucher, error: { ...error, key: 'pin_attempts_exceeded' } }
   return error?.key === 'pin_required' || error?.key === 'wrong_pin' ? { is: 'pin', code, voucher, wrong: error.key === 'wrong_pin' } : undefined
 }
 
-/** Cards that pay nothing of a sale. */
+/** Handles cards that do not pay toward a sale. */
 async function apart(one: Known): Promise<LookupResult | undefined> {
   const { code, voucher } = one
   if (voucher.loyalty_card) {
@@ -109,13 +111,13 @@ async function apart(one: Known): Promise<LookupResult | undefined> {
   return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
 }
 
-/** The sale is of the customer whom the till names. Without one, whoever shows a code that belongs to somebody is that customer. */
+/** Returns the entered customer, or else the owner of a presented code. */
 function saleCustomer(known: Known[], customer: Customer | undefined) {
   const id = known.find((k) => k.voucher.holder_id)?.voucher.holder_id
   return customer ?? (id ? { id } : undefined)
 }
 
-/** What several codes do together takes a sum. Until then the answer is about the one that came last. */
+/** Combining codes requires a total. Until then, the result describes the latest code. */
 async function beforeTheSum(known: Known[], customer: Customer | undefined): Promise<LookupResult> {
   const last = await together(known.slice(-1), undefined, saleCustomer(known, customer))
   return last.is === 'worth' ? { is: 'needs', what: 'sum', code: last.code, voucher: last.voucher, needs: [] } : last
@@ -153,14 +155,14 @@ async function together(known: Known[], order: Request['order'], customer: Custo
     return supposed ? { ...no, holderOf: known.find((k) => k.voucher.holder_id)?.code } : no
   }
   const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
-  // The server may let a code be used up for nothing. A free article is something, whatever it costs.
+  // The server may redeem a code with no effect. A free item counts as an effect at any price.
   const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
   if (idle) return { is: 'refused', ...idle, error: own(isFreeShipping(idle.voucher.discount) ? 'no_shipping' : 'no_effect') }
   const { code, voucher } = known[known.length - 1] as Known
   return { is: 'worth', code, voucher, worth: { ...totals, uses } }
 }
 
-/** What the customer pays less. An article that the code adds was not in the cart. */
+/** Returns the saving, excluding items that the code adds. */
 function offOf(verdict: Verdict | undefined) {
   const order = verdict?.order
   const added = order && verdict.result.discount?.type === 'UNIT' ? order.amount - (order.initial_amount ?? order.amount) : 0
@@ -169,7 +171,7 @@ function offOf(verdict: Verdict | undefined) {
 
 const explain = (one: Known, { order, customer }: Partial<Request> = {}) => unwrap(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }), ...(customer && { customer }) } }))
 
-/** That a code is for first orders, which the server tells a till only while nobody is named. */
+/** The server reveals a first-order condition to the POS only when no customer is given. */
 const firstOrderOf = async (one: Known) => (await explain(one)).terms?.needs?.filter((n) => n.kind === 'first_order') ?? []
 
 async function refusal(one: Known, verdict: Verdict | undefined, body: Request): Promise<LookupResult> {
@@ -183,13 +185,13 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own(voucher.gift?.balance === 0 ? 'gift_amount_exceeded' : 'anothers') }
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
   const ofCart = needs.filter((n) => n.kind !== 'customer')
-  if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
+  if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // a typed total has no shipping
   const asksWho = needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')
   const ofHer = asksWho ? await firstOrderOf(one) : []
   if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...ofCart.filter((n) => n.kind !== 'order'), ...ofHer] }
   if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: [...ofCart, ...ofHer] }
   if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
-  // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
+  // The server reports cart problems before limits, so check the code's own usage.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
   if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
   if (!(quantity && (used ?? 0) >= quantity && (error.lacks || error.key === 'quantity_exceeded'))) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
@@ -198,7 +200,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   return { is: 'refused', code, voucher, error, usedAt: last?.date }
 }
 
-/** What stands behind a refusal, and would stay with another cart. */
+/** Finds an underlying decline that applies to any cart. */
 async function behind(one: Known, error: ApiError, body: Request) {
   if (!isVague(error)) return undefined
   const [{ checks = [] }, first] = await Promise.all([explain(one, body), body.customer ? firstOrderOf(one) : []])

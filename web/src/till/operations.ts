@@ -3,16 +3,16 @@ import type { components } from '../api/schema'
 import type { EntryMethod, Reward } from './lookup'
 import { isFinal } from './failure'
 
-/** The project that something is sold for, and its money. */
+/** A sale's project and currency. */
 export type Place = { project: string; currency: string }
 
 /**
- * Something that is used or given back. It is written down before it is sent, and its key is that of
- * every attempt: whatever happens to the network or the page, it is done once.
+ * A redemption or rollback. It is persisted before sending and retried with one idempotency key, so
+ * it happens once despite network failures and reloads.
  */
 export type Operation = {
   kind: 'redeem' | 'undo'
-  /** Where it is done, whatever the till sells for by then. What an older page has kept has none. */
+  /** Fixed even if the POS switches project. Absent in operations stored by older versions. */
   place?: Place | undefined
   key: string
   /** Empty if the sale has only automatic discounts. */
@@ -20,36 +20,36 @@ export type Operation = {
   /** The other codes. It is set, even if empty, whenever the sale has a parent redemption. */
   also?: string[] | undefined
   off: number
-  /** What a code gives that is redeemed without a sum. */
+  /** The discount of a code redeemed without a total. */
   discount?: components['schemas']['Discount'] | undefined
-  /** Of a sale that is undone: what cards had paid, and what it costs without its codes. */
+  /** For an undo: the card payments, and the total without codes. */
   cards?: Paid[] | undefined
   cost?: number | undefined
   body?: components['schemas']['RedeemRequest']
-  /** Points of a card are spent for this. */
+  /** The reward bought with a card's points. */
   reward?: (Reward & { card: string }) | undefined
   given?: EntryMethod | undefined
   redemption?: string
-  /** An attempt was sent, and nobody knows what became of it. */
+  /** An attempt was sent and its outcome is unknown. */
   sent?: boolean | undefined
-  /** The sale went on without the code: if it was used, it is given back. */
+  /** The sale continued without the code, so any redemption must be rolled back. */
   left?: boolean | undefined
-  /** The till cannot settle it, and asks no more by itself. It stays until somebody confirms it, or gives it back. */
+  /** Automatic retries have stopped. It remains until a user confirms it or rolls it back. */
   unsettled?: boolean
   /** When it was redeemed. */
   at: number
 }
 
-export type Paid = { code: string; amount: number; /** What stays on the card. */ left?: number | undefined }
+export type Paid = { code: string; amount: number; /** The remaining balance. */ left?: number | undefined }
 type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
   | { is: 'done'; redemption?: Redeemed }
   | { is: 'refused'; error?: ApiError }
   | { is: 'unsettled' }
-  | { is: 'unknown'; /** Perhaps it was done. */ sent: boolean; signedOut: boolean }
+  | { is: 'unknown'; /** The outcome is unknown. */ sent: boolean; signedOut: boolean }
 
 const stored = 'scrip-till-acts'
-/** The server knows a key for a day at least. Later the same request would redeem again. */
+/** Idempotency keys last at least a day. A later retry could redeem again. */
 const keyLifetime = 23 * 3600_000
 const requestTimeout = 10_000
 export const retryDelay = 3000
@@ -59,10 +59,10 @@ export const codesOf = ({ also = [], code }: Pick<Operation, 'also' | 'code'>) =
 
 export const newKey = () => `till-${crypto.randomUUID()}`
 
-/** The acts as they are written down: another text means that one has changed. */
+/** The stored operations as text, for change detection. */
 export const serializedOperations = () => localStorage.getItem(stored)
 
-/** Calls back when an act has changed, here or in another window. */
+/** Subscribes to changes in this window and others. */
 export function onOperations(changed: () => void) {
   changes.addEventListener('change', changed)
   addEventListener('storage', changed)
@@ -73,12 +73,12 @@ export function onOperations(changed: () => void) {
 }
 
 const allOperations = () => JSON.parse(serializedOperations() ?? '[]') as Operation[]
-/** What the till asks about until it knows. */
+/** Operations that are retried until their outcome is known. */
 export const pendingOperations = () => allOperations().filter((a) => !a.unsettled)
-/** What only a person can settle, the oldest first. */
+/** Operations that need manual resolution, oldest first. */
 export const unsettledOperations = () => allOperations().filter((a) => a.unsettled).toSorted((a, b) => a.at - b.at)
 
-/** No PIN is written down. After the page was closed, an attempt without it still learns what was done. */
+/** PINs are never stored. A retry without one still returns the earlier outcome. */
 export const withoutPINs = (name: string, value: unknown) => (name === 'pin' ? undefined : value)
 
 function write(all: Operation[]) {
@@ -94,7 +94,7 @@ function put(act: Operation): Operation {
 
 const asStored = (act: Operation) => allOperations().find((a) => a.key === act.key) ?? act
 
-/** Writes an act down. That it was sent or left stays true. */
+/** Stores an operation. Its sent and left flags are never cleared. */
 export function persist(act: Operation): Operation {
   const { sent, left } = asStored(act)
   return put({ ...act, sent: act.sent || sent, left: act.left || left })
@@ -111,10 +111,10 @@ function unsettle(act: Operation): Outcome {
 
 const inProject = (id: string) => ({ onRequest: ({ request }: { request: Request }) => request.headers.set('X-Scrip-Project', id) })
 
-// These say nothing about an earlier attempt: whoever asks now may not redeem or has no PIN, or the key stands for something that was done.
+// Errors that do not rule out an earlier success: missing permission or PIN, or a reused key.
 const isInconclusive = ['forbidden', 'pin_required', 'idempotency_key_conflict']
 
-/** One attempt. It is refused only when the server has said that nothing was done. */
+/** Makes one attempt. It counts as declined only if the server confirms that nothing happened. */
 export async function attempt(act: Operation): Promise<Outcome> {
   const { sent: before = false } = persist(act)
   if (act.kind === 'redeem' && Date.now() - act.at >= keyLifetime) {
@@ -122,7 +122,7 @@ export async function attempt(act: Operation): Promise<Outcome> {
     forget(act)
     return { is: 'refused' }
   }
-  persist({ ...act, sent: true }) // the page may be closed before the answer
+  persist({ ...act, sent: true }) // the page may close before the response
   const headers = { 'Idempotency-Key': act.key }
   const signal = AbortSignal.timeout(requestTimeout)
   const middleware = act.place ? [inProject(act.place.project)] : []
@@ -159,13 +159,13 @@ export async function attempt(act: Operation): Promise<Outcome> {
   }
 }
 
-/** Looks after what was left at a sale: what turns out to be used is given back. */
+/** Resolves an abandoned operation, rolling it back if it succeeded. */
 export async function settle(act: Operation) {
   const outcome = await attempt(act)
   if (outcome.is === 'done' && outcome.redemption) await attempt(refunding(outcome.redemption, act))
 }
 
-/** Gives back what was used after the sale had gone on without it. */
+/** Builds the rollback of an abandoned redemption. */
 export const refunding = (redemption: Redeemed, act: Operation): Operation => ({ ...undoing(redemption.id, { ...act, off: redeemedAmount(redemption, act) }), left: true })
 
 export const redeemedAmount = (redemption: Redeemed | undefined, act: Operation) => {

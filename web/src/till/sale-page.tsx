@@ -28,20 +28,20 @@ import { useText } from './text'
 import { Undo, Undone } from './undo'
 import { SaleCustomer } from './customer-prompt'
 
-/** A hand has paused for so long, in milliseconds, before articles are looked for. */
+/** The product search debounce, in milliseconds. */
 const searchAfter = 300
 const choicesMax = 6
 
-/** The cart, and beside it the answer: a frame means "shown", a filled field "final". */
-export function Sale({ place, format, first, onSignedOut }: { place: Place; format: Format; /** What was entered before the page was there. It is handed over once. */ first: () => Entered | undefined; onSignedOut: () => void }) {
+/** The cart and result. Outlined results are previews; filled ones are final. */
+export function Sale({ place, format, first, onSignedOut }: { place: Place; format: Format; /** Input entered before mounting, returned only once. */ first: () => Entered | undefined; onSignedOut: () => void }) {
   const { t } = useText()
   const catalog = useCatalog(place.currency, useOnline())
   const sale = useSale(place, catalog, onSignedOut)
   const [camera, setCamera] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const soon = useRef(0)
-  const entered = useRef(false) // the articles that are listed were asked for with Enter
-  const beforeCamera = useRef('') // what stood in the field
+  const entered = useRef(false) // the listed items were requested with Enter
+  const beforeCamera = useRef('') // the field's text
   const scan = useRef(sale.scan)
   scan.current = sale.scan
   const clear = () => {
@@ -51,7 +51,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   const take = (text: string, scanned = true, settle?: Settle) => {
     clearTimeout(soon.current)
     entered.current = true
-    field.current?.blur() // the next key is for what is shown
+    field.current?.blur() // the next key acts on the result
     setCamera(false)
     scan.current(text, scanned, settle)
   }
@@ -79,7 +79,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     clearTimeout(soon.current)
     entered.current = false
     if (text.length < 2) return sale.setChoices([])
-    // Enter asks again, and says so if that fails.
+    // Enter repeats the search and reports any error.
     soon.current = setTimeout(() => void catalog.find(text).then((found) => field.current?.value.trim() === text && sale.setChoices(named(found, text)), () => undefined), searchAfter)
   }
   const wide = useMediaQuery('(min-width: 900px)')
@@ -127,7 +127,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   )
 }
 
-/** The texts that a scan may get into. The sum, too, outlives its field. */
+/** The inputs that a scan may type into. The total also outlives its field. */
 function withSumOf({ drafts, sumNow, typeSum }: Selling, format: Format) {
   return {
     get: (name: string) => (name === sumDraft ? sumNow() : drafts.get(name)),
@@ -138,7 +138,7 @@ function withSumOf({ drafts, sumNow, typeSum }: Selling, format: Format) {
   }
 }
 
-/** The scans to which no answer came. A single one is the result itself, while that is shown. */
+/** Unanswered scans. A single one is omitted while it is the displayed result. */
 function Unread({ sale }: { sale: Selling }) {
   const { t } = useText()
   const { step, basket: { unread = [] } } = sale
@@ -152,7 +152,7 @@ function Unread({ sale }: { sale: Selling }) {
   )
 }
 
-/** An article that may be in the sum already. */
+/** An item that the typed total may already include. */
 function Unadded({ sale, format }: { sale: Selling; format: Format }) {
   const { t } = useText()
   const article = sale.unadded
@@ -161,7 +161,7 @@ function Unadded({ sale, format }: { sale: Selling; format: Format }) {
   return <p className="aside" role="status">{t.notAdded(said)} <button type="button" onClick={() => sale.addOnTop(article)}>{t.addOnTop(format.money(costOf(sale.basket)))}</button></p>
 }
 
-/** A typed text that is no code stays in the field while it is refused: one letter may mend it. */
+/** Keeps an unknown typed code in the field for correction. */
 function useMisread({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
   const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
   useEffect(() => {
@@ -174,15 +174,15 @@ function useMisread({ step, basket }: Selling, field: RefObject<HTMLInputElement
   }, [text, field])
 }
 
-/** Gives the focus a place when what had it is gone. */
+/** Restores focus after the focused element is removed. */
 function useFocusRecovery(step: Step, lines: unknown) {
   const give = (to: string) => document.activeElement === document.body && document.querySelector<HTMLElement>(to)?.focus({ preventScroll: true })
-  // After a press it goes to the result, where a second Enter does nothing.
+  // After a press, focus the result, where a second Enter does nothing.
   const atRest = step.at === 'ready' || isOver(step) ? step.at : undefined
   useEffect(() => {
     if (atRest) give('.verdict h1')
   }, [atRest, lines])
-  // After an answer, such as a refusal, it goes to the way on.
+  // After a result such as a decline, focus the next action.
   useEffect(() => {
     if (step.at !== 'answer' || !step.fresh) return
     const soon = setTimeout(() => give('.verdict .thumb button'), focusAfter)

@@ -22,7 +22,7 @@ export const undoFor = 60_000
 
 const storedLast = 'scrip-till-last'
 
-/** A state that those who wait for the server read as it is now. */
+/** State with a ref, so that async callbacks read the current value. */
 function useCurrent<T>(first: () => T) {
   const [value, setValue] = useState(first)
   const now = useRef(value)
@@ -33,27 +33,27 @@ function useCurrent<T>(first: () => T) {
   return [value, now, set] as const
 }
 
-/** One sale after the other: a scan shows, a press redeems. */
+/** The sale state machine: a scan previews, and a press redeems. */
 export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void) {
   const { t } = useText()
   const [step, stepNow, setStep] = useCurrent(begin)
   const [basket, basketNow, setBasket] = useCurrent(() => loadBasket(place.project))
-  const [kept] = useState(basket) // as the page has found it
+  const [kept] = useState(basket) // as restored on load
   const [last, lastNow, setLast] = useCurrent<LastSale | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
   const { left, free, lookAgain, forgetFree } = useAbandoned()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
-  const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
-  const selling = useRef<string>(undefined) // the blank card that is activated, or may be
-  const [added, setAdded] = useState<string>() // the article that came last
-  const [unadded, setUnadded] = useState<CartItem>() // it came when the sale was a sum
+  const [unsold, setUnsold] = useState<string>() // a blank card displaced by the next scan
+  const selling = useRef<string>(undefined) // the blank card being activated
+  const [added, setAdded] = useState<string>() // the latest item
+  const [unadded, setUnadded] = useState<CartItem>() // an item scanned after a typed total
   const [pricing, setPricing] = useState<CartItem>()
   const [choices, setChoices] = useState<CartItem[]>([])
   const drafts = useDrafts()
   const doubts = useScanWarnings()
-  const keys = useTyping() // of the sum
-  const turn = useRef(0) // an answer to an earlier question is not shown
+  const keys = useTyping() // debounces the total
+  const turn = useRef(0) // discards stale responses
   const undoneBeside = useRef(false)
-  const scans = useRef({ waiting: 0, done: Promise.resolve() }) // each is read after the one before: none is lost
+  const scans = useRef({ waiting: 0, done: Promise.resolve() }) // scans are queued, so none is lost
 
   const fail = (e: unknown, code: string, unread = false) => {
     if (e instanceof RequestError && e.status === 401) return onSignedOut()
@@ -75,7 +75,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     }
   }
 
-  /** Takes the basket as it is now, and asks what its codes do for it. A sum that is being typed is asked about once it is whole. */
+  /** Sets the basket and validates its codes, waiting for a typed total to be complete. */
   const show = async (b: Basket, quietly = false, typed = false) => {
     const mine = ++turn.current
     const [now, code] = [stepNow.current, b.codes.at(-1)?.code]
@@ -98,7 +98,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const run = useCallback(async (act: Operation) => {
     const mine = ++turn.current
     const before = stepNow.current
-    if (!act.reward) { // points end no sale
+    if (!act.reward) { // spending points does not end the sale
       setPricing(undefined)
       drafts.forget()
       setUnadded(undefined)
@@ -106,7 +106,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     doubts.forget()
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
-    if (mine !== turn.current) { // she went on without the code
+    if (mine !== turn.current) { // the sale continued without the code
       if (outcome.is === 'done' && outcome.redemption) persist(refunding(outcome.redemption, act))
       return lookAgain()
     }
@@ -145,7 +145,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     localStorage.setItem(storedLast, JSON.stringify(next ?? null))
   }
 
-  // Who waits for an answer need not ask for it.
+  // Retry automatically while the outcome is unknown.
   const waiting = step.at === 'acting' && !step.asking ? step.act : undefined
   useEffect(() => {
     if (!waiting) return
@@ -159,8 +159,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   }, [waiting, run])
 
   /**
-   * The basket to go on with. After a redemption that is the next customer's; points that were spent end no sale, nor does Undo.
-   * A blank card is no part of it: once it is sold, it would pay. Nor is a text that is no code.
+   * Returns the basket to continue with: a new one after a redemption, but not after a reward or
+   * undo. Unknown codes are dropped, as are blank cards, which would pay once sold.
    */
   const open = (): Basket => {
     const now = stepNow.current
@@ -183,10 +183,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (stepNow.current.at === 'ready') void show(basketNow.current, true)
   }, [])
 
-  /** Reports a sum that stays when an article comes: one without a code is over. */
+  /** Reports whether the typed total survives an item scan. Without a code it is discarded. */
   const keepsSum = () => isSum(open()) && isBegun(open())
 
-  /** An article never comes on top of a sum, until somebody says so. */
+  /** An item is added to a typed total only after confirmation. */
   const add = (article: CartItem, by = 1) => {
     const { price } = article
     if (stepNow.current.at === 'acting') return
@@ -204,14 +204,14 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     void show({ ...b, lines: change(b.lines, { ...article, price }, by), sum: undefined, parts: [], scannedAt: Date.now() }, true)
   }
 
-  /** Makes lines of the sum, and adds the article to them. */
+  /** Converts the total to lines and adds the item. */
   const addOnTop = (article: CartItem) => {
     const b = open()
     void show({ ...b, lines: linesOf(b, t.sumAlone), sum: undefined, parts: [] }, true)
     add(article)
   }
 
-  /** A code joins the sale, before the sum or after it. It takes the place of one that was refused, or of a look at points, and of no other. */
+  /** Adds a code to the sale. It replaces only a declined code or a points lookup. */
   const hold = (code: string, scanned: boolean) => {
     const now = stepNow.current
     let b = current()
@@ -238,14 +238,14 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     }
     if (scanned && !text.includes(' ')) return hold(text, scanned)
     const [code, alike] = [await resolveCode(text), named(found, text)]
-    // Only the very text counts as scanned, and so needs no PIN.
+    // Only an exact match counts as scanned and skips the PIN.
     if (code !== undefined || alike.length === 0) return hold(code ?? text, scanned && (code ?? text) === text)
     if (alike[0] && alike.length === 1 && !scanned) return add(alike[0])
     setChoices(alike)
     await show(open(), true)
   }
 
-  /** Reports the very text of a code or an article. Neither question counts as a guess. */
+  /** Reports an exact code or item match. Neither lookup counts toward brute-force limits. */
   const knows = async (text: string) => {
     const [code, found] = await Promise.all([resolveCode(text), catalog.find(text)])
     return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
@@ -261,7 +261,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
     scans.current.done = scans.current.done.then(async () => {
-      if (waited && !basketNow.current.unread?.includes(waited)) return // it was read or taken out meanwhile
+      if (waited && !basketNow.current.unread?.includes(waited)) return // resolved or removed meanwhile
       doubts.note({})
       const one = await settle?.(knows, doubts.note)
       if (one?.doubt.cut) {
@@ -269,7 +269,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
         return show(open(), true)
       }
       await read(one?.text.trim() ?? text, one?.scanned ?? scanned)
-      setBasket(withoutUnread(basketNow.current, text)) // also if she has scanned it again herself
+      setBasket(withoutUnread(basketNow.current, text)) // also after a manual rescan
     }).catch((e: unknown) => {
       if (!waited) setBasket(withUnread(current(), text, scanned, Date.now()))
       fail(e, text, true)
@@ -278,18 +278,18 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
   const readAgain = (all: Unread[]) => all.forEach((one) => scan(one.text, one.scanned, undefined, one))
 
-  /** Asks about the code that is shown once more, now perhaps with its PIN. */
+  /** Revalidates the displayed code, optionally with a PIN. */
   const again = (pin?: string, quietly = false) => {
     const [now, b] = [stepNow.current, basketNow.current]
     if (now.at === 'ready') return void show(b, true)
     if (now.at !== 'answer') return
     const { answer } = now
-    const unread = (b.unread ?? []).filter((one) => one.cost === costOf(b)) // of the others she may have typed the price
+    const unread = (b.unread ?? []).filter((one) => one.cost === costOf(b)) // the others may have been priced manually
     if (answer.is === 'failed' && unread.length > 0) return readAgain(unread)
     void show({ ...b, codes: b.codes.map((c) => (pin && c.code === answer.code ? { ...c, given: { ...c.given, pin } } : c)) }, quietly)
   }
 
-  // What failed for want of a network is asked again when that is back.
+  // Retry network failures after reconnecting.
   const failed = step.at === 'ready' ? step.lookup === 'failed' : step.at === 'answer' && step.fresh && step.answer.is === 'failed'
   useEffect(() => {
     if (!failed) return
@@ -298,7 +298,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     return () => removeEventListener('online', back)
   }, [failed])
 
-  /** Begins with the next customer. */
+  /** Starts the next sale. */
   const next = () => {
     setPricing(undefined)
     drafts.forget()
@@ -308,9 +308,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setUnsold(undefined)
     void show(empty)
   }
-  /** What the cashier has to do before the cart is whole. */
+  /** The action needed to complete the cart. */
   const cartLacks = pricing ? t.priceFirst(pricing.name) : basket.unread?.length ? t.unreadFirst : undefined
-  /** Whether it was sold for the project that this till sells for now. */
+  /** Reports whether a sale belongs to the current project. */
   const isHere = (one: LastSale) => one.place?.project === place.project
   const redeemSale = ({ uses, body, off }: Valuation, code = '', discount?: Operation['discount']) => {
     if (cartLacks) return
@@ -324,17 +324,17 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const b = withoutUnread(basket, text)
       void show(isBegun(b) ? b : empty, true)
     },
-    /** The sale is from before the page was opened, and nobody has touched it since. */
+    /** The sale was restored on load and is unchanged. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
     unsold: basket.codes.some((c) => c.code === unsold) ? undefined : unsold,
-    /** Notes that a blank card is being activated, or with undefined that this was refused. */
+    /** Records the blank card being activated, or undefined after a rejection. */
     sells: (code: string | undefined) => {
       selling.current = code
       setUnsold((was) => (was === code ? undefined : was))
     },
     stopPricing: () => setPricing(undefined),
-    /** Goes on without a code. If another is to come in place of the only one, the sum waits for that. */
+    /** Removes a code. anotherComes keeps the total for its replacement. */
     drop: (code: string, anotherComes = false) => {
       const b = anotherComes ? reopened(basket) : without(basket, code)
       if (b.codes.length === 0) drafts.forget(pricing && priceOf(pricing))
@@ -373,11 +373,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (step.sent || step.asking) persist({ ...step.act, left: true })
       else forget(step.act)
       lookAgain()
-      const b = step.act.reward ? without(basket, step.act.code) : reopened(basket) // she has not paid yet
+      const b = step.act.reward ? without(basket, step.act.code) : reopened(basket) // the customer has not paid yet
       if (isBegun(b)) void show(b, true)
       else next()
     },
-    /** An article is back. The answer may come when the next sale has begun. */
+    /** Records a return. The response may arrive during the next sale. */
     returned: (of: LastSale, back: Return) => {
       if (lastNow.current?.redemption !== of.redemption) return
       const now = afterReturn(lastNow.current, back)
@@ -386,7 +386,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       setBasket({ ...basketNow.current, ...now.goods })
       setStep({ at: 'done', last: now })
     },
-    /** The goods of the sale are on the counter again, unless another sale is begun there. */
+    /** Restores the sale's items, unless another sale has started. */
     undo: (what: LastSale) => {
       const counter = step.at === 'answer' ? without(basket, step.answer.code) : open()
       undoneBeside.current = isBegun(counter)
@@ -400,5 +400,5 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
 export type Selling = ReturnType<typeof useSale>
 
-/** The name of the draft for an article's price. */
+/** The draft name for an item's price. */
 export const priceOf = (article: CartItem) => `price ${keyOf(article)}`

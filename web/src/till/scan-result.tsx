@@ -24,7 +24,7 @@ import { CustomerPrompt } from './customer-prompt'
 type ViewProps = { sale: Selling; format: Format }
 type Of<Is> = LookupResult & { is: Is }
 
-/** What a scan has shown. Nothing is used yet, and nothing can be before the answer is to the cart as it is. */
+/** Previews a scan. Redeeming is possible only when the result matches the current cart. */
 export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: ViewProps & { asked: Lookup; toField: () => void }) {
   const { t } = useText()
   const w = useLabels(format)
@@ -41,10 +41,10 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
   const all = answer.is === 'failed' ? [] : (answer.held ?? [])
   const lacksPIN = (u: Use) => u.voucher.has_pin && basket.codes.some((c) => c.code === u.code && !c.given.scanned && (!c.given.pin || answer.is === 'pin'))
   const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: lacksPIN(u) ? '' : (w.worth(u.voucher) ?? ''), drop: () => sale.drop(u.code) }))} />
-  /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
+  /** The total field keeps its position, and thus its focus, across results. */
   const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
   const asks = !sale.typesSum && canValidate(basket.sum)
-  if (!fresh && answer.is === 'refused') { // nothing good is said of it while the next text is read
+  if (!fresh && answer.is === 'refused') { // never shown as valid while the next input is checked
     return screen(<Result tone="plain" title={asks ? t.looking : t.sum}>{!asks && t.sumNeeded}</Result>, <div className="thumb">{leave}</div>, basket.sum ? field : null)
   }
   if (!fresh) {
@@ -103,7 +103,7 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
   }
 }
 
-/** The large amount is what all codes take off the sale. The sentence is about its gift cards, or else about its only code. */
+/** Shows the total discount, and describes the gift cards or the only code. */
 function Valid({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'>; format: Format }) {
   const { t } = useText()
   const w = useLabels(format)
@@ -123,7 +123,7 @@ function Valid({ answer: { code, voucher, worth }, format }: { answer: Of<'worth
   )
 }
 
-/** The code is good, and the cart lacks something. */
+/** A valid code whose cart requirement is not met. */
 function UnmetRequirement({ answer: { code, voucher, needs: [first, ...more] }, format }: { answer: Of<'lacks'>; format: Format }) {
   const { t } = useText()
   const w = useLabels(format)
@@ -132,7 +132,7 @@ function UnmetRequirement({ answer: { code, voucher, needs: [first, ...more] }, 
   return <Result tone="part" sign="sand" title={t.cart.notYet} worth={capital(much)} words code={code}>{rest && `${rest}. `}{t.thenGives(w.worth(voucher) ?? '')} {t.nothingTaken}</Result>
 }
 
-/** Who has only a sum says how much of it the code is for. */
+/** Prompts for the part of a typed total that a code applies to. */
 function Part({ draft, of, rest, format, give, leave }: { draft: Draft; of: string; rest: number; format: Format; give: (amount: number) => void; leave: ReactNode }) {
   const { t } = useText()
   const { text } = draft
@@ -158,7 +158,7 @@ function Part({ draft, of, rest, format, give, leave }: { draft: Draft; of: stri
   )
 }
 
-/** What was said of the sum, and a way to say it anew. */
+/** The entered subtotals, with a button to change them. */
 function Parts({ sale, format }: ViewProps) {
   const { t } = useText()
   const { parts } = sale.basket
@@ -166,7 +166,7 @@ function Parts({ sale, format }: ViewProps) {
   return <p className="parts"><span>{parts.map((p) => `${p.goods.name}: ${format.money(p.amount)}`).join(', ')}</span><button type="button" onClick={() => sale.setParts([])}>{t.changePart}</button></p>
 }
 
-/** A loyalty card: first what its points buy, then what is left of them. */
+/** A loyalty card's rewards, then its remaining points. */
 function Points({ sale, answer: { code, voucher, rewards, chosen }, leave, format }: ViewProps & { answer: Of<'points'>; leave: ReactNode }) {
   const { t } = useText()
   const balance = voucher.loyalty_card?.balance ?? 0
@@ -186,12 +186,12 @@ function Points({ sale, answer: { code, voucher, rewards, chosen }, leave, forma
   )
 }
 
-/** The button that uses the codes. */
+/** The redeem button. */
 function Press({ label, onPress }: { label: string; onPress: () => void }) {
   return <button ref={useFocusSoon<HTMLButtonElement>()} type="button" className="big" aria-describedby="to-pay" onClick={onPress}>{label}</button>
 }
 
-/** given: a part of the sum is asked for, so that the sum itself steps back. */
+/** given collapses the total while a subtotal is requested. */
 function Sum({ sale, fresh, given, format, focus }: ViewProps & { fresh: boolean; given: boolean; focus: boolean }) {
   const { t } = useText()
   const field = useRef<HTMLInputElement>(null)
@@ -204,7 +204,7 @@ function Sum({ sale, fresh, given, format, focus }: ViewProps & { fresh: boolean
     sale.endSum()
     const next = document.querySelector<HTMLElement>('form.part input, .thumb .big:not(.plain)')
     if (next) next.focus()
-    else if (!fresh && canValidate(sum)) field.current?.blur() // what comes takes the focus
+    else if (!fresh && canValidate(sum)) field.current?.blur() // the result takes focus
   }
   return (
     <form className={given ? 'sum given' : 'sum'} onSubmit={submit} onBlur={sale.endSum}>
@@ -218,7 +218,7 @@ function Sum({ sale, fresh, given, format, focus }: ViewProps & { fresh: boolean
   )
 }
 
-/** A card that comes just after Redeem may be for what that sale has left to pay. */
+/** A card scanned just after Redeem may be meant for that sale's balance due. */
 function RestOfLast({ sale, format }: ViewProps) {
   const { t } = useText()
   const { last, basket } = sale
@@ -233,11 +233,11 @@ function useLabels(format: Format) {
   return {
     ...w,
     need: (n: Requirement) => (n.kind === 'first_order' ? t.firstOnly : w.need(n)),
-    /** What a code gives, where there is no sum to take it off. */
+    /** A code's benefit when there is no total. */
     worth: ({ gift, discount }: Voucher) => (gift ? t.onCard(format.money(gift.balance, gift.currency)) : w.gives(discount) || undefined),
     nameOf: (v: Voucher) => (v.gift ? `${t.giftCard} ${tail(v.code)}` : (v.campaign ?? tail(v.code))),
     inCart: ({ needs }: Of<'lacks'>) => needs.flatMap((n) => (n.of && n.actual !== undefined ? [{ what: t.inCart(w.names(n.of)), much: w.measure(n, n.actual) }] : [])),
-    /** Why a code is refused, with the day where there is one. */
+    /** The decline reason, with its date if any. */
     refusal: ({ error, usedAt, voucher: v }: Of<'refused'>) => {
       if (usedAt) return t.usedAt(format.time(usedAt))
       if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.cart.endedAt(format.end(v.expiration_date))

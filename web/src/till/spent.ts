@@ -5,14 +5,14 @@ import { useText } from './text'
 
 export type Format = ReturnType<typeof formats>
 
-/** What a redemption took off, or the points that it cost; without a sum, what its code gives. */
+/** Describes a redemption's amount or points, or its benefit if there was no total. */
 export function useSpent(format: Format) {
   const { t } = useText()
   return ({ place, off, reward, discount }: Pick<Operation, 'place' | 'off' | 'reward' | 'discount'>) =>
     (reward ? `−${t.points(format.count(reward.points))}` : off > 0 ? `−${format.money(off, place?.currency)}` : cartLabels(t.cart, format).gives(discount) || undefined)
 }
 
-/** What stays on each gift card of a sale. */
+/** Describes each gift card's remaining balance. */
 export function useCardsLeft(format: Format) {
   const { t } = useText()
   return (cards: Paid[] = [], currency?: string) =>
@@ -21,5 +21,5 @@ export function useCardsLeft(format: Format) {
 
 export const promotionRows = (promotions: { name: string; off: number }[], format: Format) => promotions.map(({ name, off }) => ({ what: name, much: `−${format.money(off)}` }))
 
-/** A code as the till shows it: others look at the screen, too. */
+/** Masks a code against onlookers. */
 export const tail = (code: string) => `•••• ${code.slice(-4)}`

@@ -3,9 +3,9 @@ import { attempt, forget, onOperations, unsettledOperations, serializedOperation
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
 
-type ViewProps = { format: Format; /** Of the project, where there are several. */ nameOf: (project: string | undefined) => string | undefined; /** The server lets her roll back what others have redeemed. */ mayGiveBack: boolean }
+type ViewProps = { format: Format; /** Names the project if there are several. */ nameOf: (project: string | undefined) => string | undefined; /** The user may roll back others' redemptions. */ mayGiveBack: boolean }
 
-/** What this till could not give back, one after the other, until somebody has confirmed each. */
+/** Shows failed rollbacks one at a time until each is confirmed. */
 export function Unsettled(seen: ViewProps) {
   useSyncExternalStore(onOperations, serializedOperations)
   const [act, ...more] = unsettledOperations()
@@ -26,7 +26,7 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
     setAsking(false)
     if (outcome.is !== 'done') setSaid(outcome.is === 'unknown' ? t.giveBackUnknown : t.giveBackRefused)
   }
-  const copy = (id: string) => void navigator.clipboard.writeText(id).then(() => setSaid(t.copied), () => undefined) // it is there to read
+  const copy = (id: string) => void navigator.clipboard.writeText(id).then(() => setSaid(t.copied), () => undefined) // the ID remains readable if copying fails
   return (
     <section className="notice" role="alert">
       <h2>{redemption ? t.notGivenBack(subject) : t.perhapsUsed(subject)}</h2>
@@ -36,7 +36,7 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
       <div>
         {redemption && mayGiveBack && <button type="button" disabled={asking} onClick={() => void giveBack()}>{t.giveBack}</button>}
         {redemption && isSecureContext && <button type="button" onClick={() => copy(redemption)}>{t.copyNumber}</button>}
-        {/* A double click confirms no second one, which nobody has read. */}
+        {/* A double click must not confirm the next notice. */}
         <button type="button" disabled={asking} onClick={(e) => e.detail < 2 && forget(act)}>{t.passedOn}</button>
       </div>
       {said && <p>{said}</p>}

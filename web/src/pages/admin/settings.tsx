@@ -41,7 +41,7 @@ type Form = ReturnType<typeof formOf>
 
 const hasAny = (fields: object) => Object.keys(fields).length > 0
 
-/** Only what was changed is sent, so that nobody's other change is lost. */
+/** Returns only changed fields, to preserve concurrent edits. */
 function changesOf(was: Form, now: Form, amount: Amount): Update {
   const same = (name: keyof Form) => JSON.stringify(was[name]) === JSON.stringify(now[name])
   const keys = { ...(!same('origins') && { origins: now.origins }), ...(!same('allow') && { allow: now.allow }) }
@@ -65,7 +65,6 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
   }
 }
 
-/** What holds for all offers of the project. */
 export function Settings() {
   const { t } = useText()
   const project = useProject()
@@ -85,7 +84,7 @@ function Edit({ project }: { project: Project }) {
   const [form, setForm] = useState(was)
   const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
   const body = useFocusInvalid(wrong)
-  /** What was typed for the other request stays. */
+  /** Preserves edits that belong to the other request. */
   const take = (part: Partial<Form>) => {
     setWas((old) => ({ ...old, ...part }))
     setForm((old) => ({ ...old, ...part }))
@@ -97,7 +96,7 @@ function Edit({ project }: { project: Project }) {
       take(others)
     },
   })
-  // They go by themselves: to ask for less needs a release, and no other setting shall wait with it.
+  // Saved separately: relaxing approval rules needs approval, which must not delay other settings.
   const saveReleases = useMutation({ ...projects.save, onSuccess: (now) => take({ releases: formOf(now, f).releases }) })
   const fixed = !may('project', 'change')
   const whole = (units: string) => f.money(f.amount(units))
@@ -113,7 +112,7 @@ function Edit({ project }: { project: Project }) {
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const sessions = readCount(form.sessions)
-    // A number that was there already is no whole number of days, perhaps: it stays as long as nobody touches it.
+    // An existing window may not be a whole number of days; it is validated only when edited.
     const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > sessionsPerCustomerMax) && { sessions: t.u.badSessions }),
       ...(Object.values<unknown>(releases).includes(undefined) && { releases: true }),
       ...(form.sales && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
@@ -180,7 +179,7 @@ function Edit({ project }: { project: Project }) {
           {save.error && <Failed error={save.error} />}
           {saveReleases.error && <Failed error={saveReleases.error} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
           {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
-          <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* it keeps the focus */>{t.save}</Button>
+          <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* stays focusable */>{t.save}</Button>
         </footer>
       )}
       {unsaved && !saveReleases.error && <LeaveGuard wholePage>{t.u.unsavedLost}</LeaveGuard>}

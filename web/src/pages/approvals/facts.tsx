@@ -31,7 +31,7 @@ type Limit = components['schemas']['CampaignLimit']
 
 const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_sales_a_day|releases\.(budget|card)_above)/
 
-/** A value of a field in words. What has none stands as it is: nothing that is released is left out. */
+/** Formats a field's value. Unknown values are shown raw, so the approver sees everything. */
 function useValue(r: Approval) {
   const { t } = useText()
   const f = useFormat()
@@ -73,7 +73,7 @@ function BeforeAfter({ from, to }: { from: string; to: string }) {
 const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
 
-/** Before and after, and what follows from it. */
+/** A request's changes and their consequences. */
 export function Facts({ request: r }: { request: Approval }) {
   const { t } = useText()
   const f = useFormat()
@@ -81,7 +81,7 @@ export function Facts({ request: r }: { request: Approval }) {
   const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
   const now = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' && starts(r) }).data
   if (r.kind === 'file') return <FileFacts request={r} />
-  const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // there is no before
+  const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // no previous values
   const inTitle = (field: string) => (isBulkChange(r) ? ['job', 'active'].includes(field) : field === 'active' && starts(r))
   const plain = (c: Approval['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
   return (
@@ -108,12 +108,12 @@ function Holder({ card }: { card: string }) {
   return id && <Line name={t.rq.whoseCard}><CustomerLink customer={customer(id)} /></Line>
 }
 
-/** What the tiers and rules of a campaign say. If they had changed since it was asked for, the request would wait no more. */
+/** The campaign's current tiers and rules. Any change to them would have made the request stale. */
 function Terms({ campaign: c }: { campaign: Campaign }) {
   const { t } = useText()
   const offer = useOffer()
   const sentence = useRuleSentence()
-  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as components['schemas']['RuleAssignment'][] // the description leaves them open
+  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as components['schemas']['RuleAssignment'][] // untyped in the OpenAPI schema
   const conditions = useQueries({ queries: assigned.map((a) => rules.one(a.rule_id)) }).map((q) => (q.data ? sentence(q.data.rules) : '…')).join('; ')
   const tiers = c.promotion?.tiers?.map((tier) => offer({ voucher: { discount: tier.action?.discount } } as Campaign)).join('; ')
   return (
@@ -152,14 +152,14 @@ function FileFacts({ request: r }: { request: Approval }) {
   )
 }
 
-/** How much of the budget of a whole campaign is spent or reserved. */
+/** Returns the spent and reserved part of a campaign's budget. */
 function useUsage(campaign: string, enabled: boolean) {
   const limits = useQuery({ ...campaigns.summary(campaign), enabled }).data?.limits
   const budget = limits?.find((l) => l.scope === 'per_campaign' && !l.period && (l.discount_amount ?? l.gift_amount) !== undefined)
   return enabled && budget ? { taken: budget.used + budget.locked, of: budget.discount_amount ?? budget.gift_amount ?? 0 } : undefined
 }
 
-/** spent: the campaign has run before, and a part of its budget is gone. */
+/** spent means that part of the budget is already used. */
 function MaximumCost({ name, campaign, codes, spent = false }: { name: string; campaign: string; codes: number | undefined; spent?: boolean }) {
   const { t } = useText()
   const f = useFormat()
@@ -175,7 +175,7 @@ function MaximumCost({ name, campaign, codes, spent = false }: { name: string; c
   )
 }
 
-/** What is free of a budget that changes, and how long that lasts at the pace of the last days. */
+/** The remaining budget, and how long it lasts at the recent rate. */
 function RemainingBudget({ request: r, campaign }: { request: Approval; campaign: string }) {
   const { t } = useText()
   const f = useFormat()
@@ -189,7 +189,7 @@ function RemainingBudget({ request: r, campaign }: { request: Approval; campaign
   const going = found.data?.data.find((p) => p.campaign.id === campaign && p.budget?.limit === before)
   const { empty_at: empty, missing, used_up: usedUp } = going?.budget ?? {}
   const [now, end] = [found.dataUpdatedAt, going?.campaign.expiration_date]
-  // A budget that is used up has no day on which it will be, but may lack a sum until the end.
+  // An exhausted budget has no forecast date, but may have a shortfall.
   const pace = empty ? free(before) / (Date.parse(empty) - now) : missing && end ? (free(before) + missing) / (Date.parse(end) - now) : 0
   const lasts = (of: unknown) => {
     const at = now + free(of) / pace
@@ -203,5 +203,5 @@ function RemainingBudget({ request: r, campaign }: { request: Approval; campaign
   )
 }
 
-/** Beyond a year a forecast says nothing. */
+/** Forecasts beyond a year are not meaningful. */
 const forecastOf = 365 * 24 * 3600 * 1000

@@ -11,7 +11,7 @@ type Limit = NonNullable<Campaign['limits']>[number]
 
 const budgetIn = (l: Limit) => (l.scope === 'per_campaign' ? (l.discount_amount ?? l.gift_amount) : undefined)
 
-/** A field of a request as the campaign has it now. Others cannot be told from a campaign. */
+/** Returns the current values of the request fields that can be read from a campaign. */
 function fieldsOf(c: Campaign): Record<string, unknown> {
   const others = c.limits?.filter((l) => budgetIn(l) === undefined)
   const budget = (period?: string) => c.limits?.filter((l) => l.period === period).map(budgetIn).find((sum) => sum !== undefined)
@@ -22,11 +22,11 @@ function fieldsOf(c: Campaign): Record<string, unknown> {
   }
 }
 
-/** Who asks for more of these has it with still more, and with no bound. */
+/** A requested increase of these is also satisfied by a larger value or no limit. */
 const bounds = /^(budget|expiration_date|quantity|per_customer)/
 const sizeOf = (value: unknown) => (value === undefined ? Infinity : typeof value === 'string' ? Date.parse(value) : Number(value))
 
-/** The request was not done, and yet the campaign has what it asked for. */
+/** Reports whether the campaign already matches a lapsed request. */
 export function isFulfilled(r: Approval, c: Campaign) {
   if (r.status !== 'stale' && r.status !== 'expired') return false
   if (starts(r)) return c.active !== false
@@ -35,7 +35,7 @@ export function isFulfilled(r: Approval, c: Campaign) {
     (bounds.test(field) && sizeOf(after) > sizeOf(before) ? sizeOf(now[field]) >= sizeOf(after) : JSON.stringify(now[field]) === JSON.stringify(after)))
 }
 
-/** Says that what a request has asked for is so by now. Nothing, if it is not. */
+/** Returns a notice if a lapsed request is already fulfilled, or ''. */
 export function useFulfilled(r: Approval | undefined) {
   const { t } = useText()
   const f = useFormat()

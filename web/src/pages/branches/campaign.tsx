@@ -20,7 +20,7 @@ import { useLowBudgets } from './low-budget'
 type Limit = components['schemas']['CampaignLimit']
 type Period = NonNullable<Limit['period']> | ''
 
-/** Where the codes of a campaign hold, and what each branch has taken of its budget. A shop without branches sees nothing of it. sought: the page opens here. */
+/** A campaign's stores and their budget usage. Hidden without stores. sought scrolls here on load. */
 export function InBranches({ campaign: c, sought }: { campaign: Campaign; sought: boolean }) {
   const { t } = useText()
   const f = useFormat()
@@ -52,7 +52,7 @@ export function InBranches({ campaign: c, sought }: { campaign: Campaign; sought
   )
 }
 
-/** Goes to an element once, when what stands above it is loaded and moves it no more. */
+/** Scrolls to an element once, after the content above it has loaded. */
 function useOpensHere(sought: boolean) {
   const at = useRef<HTMLParagraphElement>(null)
   const done = useRef(false)
@@ -68,10 +68,13 @@ function useOpensHere(sought: boolean) {
 
 type BranchUsage = { branch_id?: string; branch?: string; limits: components['schemas']['LimitUsage'][] }
 
-/** The budgets that the form always asks for, and that may stay empty: that of each branch, and that of the web shop. */
+/** Optional budgets that are always shown: the per-store default and the online shop. */
 const always = ['', webShop]
 
-/** Where each branch has a budget and the web shop none, the most common one, or the smallest of those, is that of each branch. */
+/**
+ * If every store has a budget and the online shop has none, the most common (then smallest) becomes
+ * the default.
+ */
 function asTyped(stored: Record<string, number>, all: branches.Branch[]): Record<string, number> {
   if (always.some((id) => id in stored) || !all.every((b) => b.id in stored)) return stored
   const sums = Object.values(stored)
@@ -80,11 +83,11 @@ function asTyped(stored: Record<string, number>, all: branches.Branch[]): Record
   return { '': each, ...Object.fromEntries(Object.entries(stored).filter(([, sum]) => sum !== each)) }
 }
 
-/** The form has the budgets in money of one period. Other limits stay as they are. */
+/** Edits monetary budgets for one period, preserving other limits. */
 function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: BranchUsage[]; all: branches.Branch[]; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const [c, setC] = useState(campaign) // the copy whose other limits are sent back
+  const [c, setC] = useState(campaign) // the version whose other limits are resubmitted
   const [anew, setAnew] = useState(false)
   const used = useWasUsed(c)
   const measure = c.voucher?.gift ? 'gift_amount' : 'discount_amount'
@@ -106,7 +109,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Bran
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const each = f.amount(typed[''] ?? '', currency)
-  // One budget for all binds the web shop, too. Without that, each branch gets it as its own.
+  // A shared default also limits the online shop. To exempt it, each store gets its own limit.
   const [shop, setShop] = useState(typed[''] && !typed[webShop] && !some ? (stored[''] ? 'same' : 'none') : '')
   const asksShop = !some && Boolean(each) && !typed[webShop]?.trim()
   const sums = asksShop && shop === 'none' ? { ...Object.fromEntries(all.map((b) => [b.id, typed[''] ?? ''])), ...typed, '': '' } : typed

@@ -6,23 +6,21 @@ import { useText } from '../../text'
 
 type Limit = components['schemas']['CampaignLimit']
 
-/** What a limit calls all that is redeemed in no branch. */
+/** The store ID for redemptions outside any store. */
 export const webShop = 'brn_none'
 
 const measures = ['redemptions', 'discount_amount', 'gift_amount', 'order_amount', 'units', 'customers', 'duration_in_months'] as const
 
 export const measureOf = (l: Limit) => measures.find((m) => l[m] !== undefined)
 
-/** The number of a limit. */
 export const maximumOf = (l: Limit) => l[measureOf(l) ?? 'redemptions'] ?? 0
 
 export const isMoneyLimit = (l: Limit) => (l.discount_amount ?? l.gift_amount ?? l.order_amount) !== undefined
 
-/** A limit for each branch holds for the web shop, too, unless that has one of its own. */
+/** A per-store limit also applies to the online shop unless that has its own. */
 export const bindsWebShop = (l: Limit, all: Limit[]) =>
   l.scope === 'per_branch' && !l.branch_id && !all.some((own) => own.branch_id === webShop && own.period === l.period && measures.some((m) => own[m] && l[m]))
 
-/** For whom a limit is. */
 export function useScopeLabel(enabled: boolean) {
   const { t } = useText()
   const places = useQuery({ ...branches.all, enabled }).data
@@ -30,7 +28,7 @@ export function useScopeLabel(enabled: boolean) {
     id === webShop ? t.rq.inWebShop : id ? t.rq.inBranch(places?.find((b) => b.id === id)?.name ?? '…') : withWebShop ? t.rq.alsoWebShop : (t.rq.scopes as Record<string, string>)[scope]
 }
 
-/** Where a code was used or refused. A shop without branches has one place, which is not named. */
+/** Names the location of a redemption or decline, if the project has stores. */
 export function useLocationName() {
   const { t } = useText()
   const places = useQuery({ ...branches.all, enabled: usePermission()('project'), staleTime: 60_000 }).data ?? []

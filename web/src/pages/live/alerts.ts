@@ -20,10 +20,10 @@ import { remainingOf, raiseOf, tightest, useProgressSummary, useRemedy } from '.
 import { useRelativeTime } from './relative-time'
 import { useCampaignTitle } from './title'
 
-/** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
-export type Alert = { key: string; when: string; urgent?: boolean; /** Customers are refused now. */ refuses?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
+/** An item that needs attention. Urgent ones affect customers now or soon. */
+export type Alert = { key: string; when: string; urgent?: boolean; /** Customers are being declined. */ refuses?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
 
-/** What is wrong with a campaign: one sentence, and what else there is to know. Where somebody has asked for more, no second sum is proposed. */
+/** Describes a campaign's problem. No amount is suggested if an increase is already pending. */
 export function useCampaignProblem() {
   const { t } = useText()
   const f = useFormat()
@@ -51,7 +51,7 @@ export function useCampaignProblem() {
   }
 }
 
-/** The request that would mend what a campaign needs, if one waits. */
+/** Finds a pending request that would fix a campaign's problem. */
 export function usePendingFix() {
   const requestsOf = useCampaignApprovals()
   return (p: Progress) => {
@@ -64,7 +64,7 @@ export function usePendingFix() {
 
 const neededAt = (p: Progress) => (p.attention === 'ends_soon' ? p.campaign.expiration_date : p.attention === 'limit_refuses' ? undefined : tightest(p)?.empty_at)
 
-/** The end of a request, where that comes before the end at which its campaign needs it. */
+/** Returns a request's expiration if it precedes its campaign's deadline. */
 function useLapses() {
   const { t } = useText()
   const near = useRelativeTime()
@@ -74,7 +74,7 @@ function useLapses() {
   }
 }
 
-/** By when some requests have to be decided, where a campaign needs them. */
+/** Returns decision deadlines for requests that a campaign depends on. */
 export function useDeadlines(waiting: approvals.Approval[]) {
   const { t } = useText()
   const trouble = useCampaignProblem()
@@ -90,7 +90,7 @@ export function useDeadlines(waiting: approvals.Approval[]) {
   }
 }
 
-/** A request as a line of the first page: who asks for how much, and why. */
+/** Describes a request for Home: requester, amount and reason. */
 export function useApprovalAlert() {
   const { t } = useText()
   const f = useFormat()
@@ -115,7 +115,7 @@ export function useApprovalAlert() {
   }
 }
 
-/** Who can change a campaign, as the viewer is told it. */
+/** Describes who can edit campaigns. */
 export function useCampaignEditors() {
   const g = useText().t.going
   const { member } = useSession()
@@ -148,10 +148,10 @@ export function useCampaignAlert() {
   }
 }
 
-/** Who has paused a campaign herself needs no reminder for long. */
+/** How long users are reminded of their own pause. */
 const ownPauseAlertMillis = 3600_000
 
-/** Campaigns that somebody has lately paused, and for which nothing is asked. */
+/** Recently paused campaigns without a pending request. */
 function usePausedAlerts() {
   const { t } = useText()
   const near = useRelativeTime()
@@ -168,7 +168,7 @@ function usePausedAlerts() {
   return { needs, paused }
 }
 
-/** Requests that have come to nothing: the viewer's own, and those that nobody has refused and whose campaign still stands still. */
+/** Lapsed requests: the user's own, and unrejected ones whose campaign is still inactive. */
 function useLapsedAlerts(): Alert[] {
   const { t } = useText()
   const subjects = useSubjects()
@@ -176,7 +176,7 @@ function useLapsedAlerts(): Alert[] {
   const lost = useLapsed().filter((r) => r.about.id && (r.mine || (starts(r) && r.status !== 'declined')))
   const found = useQueries({ queries: lost.map((r) => campaigns.one(r.about.id ?? '')) })
   return lost.flatMap((r, i) => {
-    const c = found[i]?.data // none for one that is deleted
+    const c = found[i]?.data // undefined if deleted
     if (!c || isFulfilled(r, c) || (starts(r) && c.active !== false)) return []
     return [{
       key: r.id, when: t.going.now, urgent: starts(r) && r.status !== 'declined', what: t.rq.cameTo(t.rq.states[r.status], subjects(r)), why: [starts(r) && t.going.stillPaused, why(r) || (r.status === 'declined' && t.going.declined(nameOf(r.decided_by)))].filter(Boolean).join(' '),
@@ -185,7 +185,7 @@ function useLapsedAlerts(): Alert[] {
   })
 }
 
-/** What needs somebody beside campaigns. Nothing is asked that the viewer may not read. */
+/** Alerts unrelated to campaigns. Queries only data that the user may read. */
 export function useOtherAlerts() {
   const { t } = useText()
   const may = usePermission()

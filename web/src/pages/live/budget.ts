@@ -5,10 +5,10 @@ import { isMoneyLimit, maximumOf } from '../branches/limit-scope'
 type Live = components['schemas']['CampaignLive']
 type Summary = components['schemas']['CampaignSummary']
 
-/** What a campaign runs out of first: of its limits and the uses of its codes one that is used up, or the one with the smallest part free. */
+/** A campaign's tightest limit, including code uses: an exhausted one, or the smallest remaining fraction. */
 export type Budget = { used: number; reserved: number; whole: number; free: number; money: boolean; usedUp: boolean; allReserved: boolean; closed: boolean; period: components['schemas']['Allowance']['period'] }
 
-/** How often a campaign is used: what was rolled back is no use. */
+/** Counts redemptions net of rollbacks. */
 export const usesOf = (s: Summary) => s.redemptions.total_succeeded - s.redemptions.total_rolled_back
 
 export function budgetOf({ summary, code_uses: codes }: Live): Budget | undefined {
@@ -19,7 +19,7 @@ export function budgetOf({ summary, code_uses: codes }: Live): Budget | undefine
   return all.sort((a, b) => Number(b.usedUp) - Number(a.usedUp) || Number(b.allReserved) - Number(a.allReserved) || a.free / a.whole - b.free / b.whole)[0]
 }
 
-/** Writes figures of a budget: money, or a number of uses. */
+/** Formats a budget value as money or a count. */
 export function useBudgetFigure() {
   const f = useFormat()
   return (b: Budget | undefined, n: number) => (b?.money ? f.money(n) : f.count(n))

@@ -15,14 +15,13 @@ import { GettingStarted } from './getting-started'
 import { useCampaignTitle } from './title'
 import { Days, Weeks } from './week'
 
-/** So many running campaigns stand beside the days of a week. */
+/** The number of active campaigns listed. */
 const shown = 8
-/** Among so many the busiest are looked for. */
+/** The number fetched to find the busiest. */
 const asked = 50
 
 const weight = (n: Alert) => (n.refuses ? 2 : n.urgent ? 1 : 0)
 
-/** What needs somebody, and how the week goes. */
 export function Home() {
   const { t } = useText()
   const may = usePermission()
@@ -76,7 +75,7 @@ function Alerts({ need: n, first }: { need: Alert; first: boolean }) {
   )
 }
 
-/** Those that need somebody, then the busiest. */
+/** Campaigns that need attention come first, then the busiest. */
 function Running({ all, count }: { all: overview.Progress[]; count: number }) {
   const { t } = useText()
   const rows = [...all.filter((p) => p.attention), ...all.filter((p) => !p.attention).sort((a, b) => b.this_week - a.this_week)].slice(0, shown)

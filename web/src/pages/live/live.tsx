@@ -29,7 +29,7 @@ const late = 3
 
 type Sample = { at: number; used: number }
 
-/** A sale, readable from across the room. */
+/** A wall display for a sale. */
 export function Live() {
   const { t } = useText()
   const f = useFormat()
@@ -56,7 +56,7 @@ export function Live() {
   if (!c || !s || !live.data) return <div><p className="pad"><Link to="/live">{t.leaveLive}</Link></p>{failed && <Failed error={failed.error} again={() => void failed.refetch()} />}</div>
   const paused = stateOf(c) === 'paused'
   const silent = Math.floor((now - live.dataUpdatedAt) / 1000)
-  // What was on its way when somebody paused may have ended a moment later.
+  // In-flight redemptions may complete just after a pause.
   const last = live.data.last_redeemed_at ?? ''
   const changed = c.updated_at ?? c.created_at
   const stopped = last > changed ? last : changed
@@ -118,7 +118,7 @@ function useNow() {
   return now
 }
 
-/** How much of the budget goes in a second. */
+/** Returns the budget consumed per second. */
 function usePace(at: number, used = 0) {
   const samples = useRef<Sample[]>([])
   const all = samples.current
@@ -131,7 +131,7 @@ function usePace(at: number, used = 0) {
   return first && seconds > 0 ? Math.max(0, used - first.used) / seconds : 0
 }
 
-/** refused is of the last minute. */
+/** refused covers the last minute. */
 function Empty({ budget: { free, usedUp, allReserved, closed, period }, pace, refused }: { budget: Budget; pace: number; refused: number }) {
   const { t } = useText()
   const f = useFormat()

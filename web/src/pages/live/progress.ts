@@ -11,14 +11,17 @@ import { day, useRelativeTime } from './relative-time'
 
 export const remainingOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
 
-/** The limit that ends a campaign first: one that refuses or is gone, else by its pace, else by the part that is free. One with a period ends nothing. */
+/**
+ * Returns the limit that ends a campaign first: exhausted, then by forecast, then by remaining
+ * fraction. Periodic limits are ignored.
+ */
 export function tightest(p: Progress) {
   const at = (a: Allowance) => (a.refuses ? -1 : a.period ? Number.MAX_SAFE_INTEGER : a.used_up || remainingOf(a) === 0 ? 0 : a.empty_at ? Date.parse(a.empty_at) : Number.MAX_SAFE_INTEGER - 1)
   const all = [p.budget && { ...p.budget, money: true }, p.uses && { ...p.uses, money: false }].filter((a) => a !== undefined)
   return all.sort((a, b) => at(a) - at(b) || remainingOf(a) / a.limit - remainingOf(b) / b.limit)[0]
 }
 
-/** The change that sets the limit which tightest has found: one of the campaign, or the uses of its code for everybody. Others cannot be raised. */
+/** Builds the update for the tightest limit. Only campaign limits and a shared code's uses can be raised. */
 export function raised(p: Progress, next: number): Update | undefined {
   const [a, c] = [tightest(p), p.campaign]
   const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions', 'units', 'customers'] as const)
@@ -28,16 +31,14 @@ export function raised(p: Progress, next: number): Update | undefined {
   return isOfCode ? { ...limits, voucher: { type: 'DISCOUNT_VOUCHER', redemption: { quantity: next } } } : limits
 }
 
-/** What is missing, rounded up to two digits: a forecast has no cents. */
+/** Rounds a shortfall up to two significant digits. */
 export function raiseOf(missing: number) {
   const step = 10 ** Math.max(0, String(missing).length - 2)
   return Math.ceil(missing / step) * step
 }
 
-/** Names the sentence for a limit that is used up. */
 export const exhaustedLabelKey = (a: Allowance, money: boolean) => (money ? 'budgetGone' : a.codes_closed ? 'codesClosed' : 'usesGone')
 
-/** One sentence for how a campaign is going. */
 export function useProgressSummary() {
   const { t } = useText()
   const f = useFormat()
@@ -54,7 +55,7 @@ export function useProgressSummary() {
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
     if (a.used_up) return a.period ? g.goneUntilNext[a.period] : g[exhaustedLabelKey(a, a.money)]
     if (a.refuses) return a.locked > 0 ? g.inCarts(a.money ? f.money(a.locked) : g.nUses(a.locked), left) : g.notForAll(left)
-    // Only what Home names is said to end early.
+    // Predict an early end only when Home also alerts on it.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)
     if (end < Date.now() + day) return g.bothLeft(near.span(end - Date.now()), left)
@@ -86,14 +87,14 @@ export function useProgressSummary() {
   }
 }
 
-/** How a figure stands to the one of a week before, where per cent can say it. */
+/** Formats a week-over-week change, if a percentage is meaningful. */
 export function useChange() {
   const { locale } = useText()
   const signed = new Intl.NumberFormat(locale, { style: 'percent', signDisplay: 'exceptZero' })
   return (now: number, before: number) => (before > 0 ? signed.format(now / before - 1).replace('-', '−') : '')
 }
 
-/** What somebody can do for a campaign that needs her: the words of the button, and the tab that it opens. */
+/** Returns the button label and tab that address a campaign's problem. */
 export function useRemedy() {
   const { t } = useText()
   const g = t.going

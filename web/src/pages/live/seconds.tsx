@@ -6,10 +6,10 @@ import { currentRate } from './rate'
 
 type Live = components['schemas']['CampaignLive']
 
-/** The server has two minutes. A bar is for five seconds by the clock, so that it keeps its height while it moves on. */
+/** The server retains two minutes. Bars align to the clock so that their height is stable as they scroll. */
 const [barMillis, bars] = [5000, 24]
 
-/** The server counts by second only from when somebody looks. This is when it began, if it has fewer seconds than are wanted. */
+/** The server samples only while watched. Returns the first sample's time if there are fewer than wanted. */
 const begunAt = (seconds: Live['seconds'], wanted: number) => (seconds.length < wanted ? seconds[0]?.time : undefined)
 
 export function Rate({ seconds }: { seconds: Live['seconds'] }) {
@@ -19,7 +19,7 @@ export function Rate({ seconds }: { seconds: Live['seconds'] }) {
   return <div><dt>{t.aSecond}</dt><dd>{rate === undefined ? '–' : f.tenths(rate)}</dd></div>
 }
 
-/** What was used lately, as plain bars that can be read from across the room. */
+/** Recent redemptions as large bars. */
 export function Bars({ seconds }: { seconds: Live['seconds'] }) {
   const { t } = useText()
   const f = useFormat()
@@ -36,7 +36,7 @@ export function Bars({ seconds }: { seconds: Live['seconds'] }) {
   )
 }
 
-/** The table of the bars, and how quick the servers are. */
+/** The chart's data and server latency. */
 export function SecondsTable({ live }: { live: Live }) {
   const { t } = useText()
   const f = useFormat()

@@ -62,7 +62,7 @@ export function Campaign() {
   ].filter(([, , shown]) => shown) as [string, string, boolean][]
   const show = (next: string) => navigate({ search: { range, as, tab: next, cursor: '' } })
   const open = (next: string) => void show(next)
-  /** Who does not see the page hears that the form is there. */
+  /** Moves focus so that screen readers announce the form. */
   const edit = async () => {
     await show('settings')
     document.querySelector<HTMLElement>('[role="tab"][id$="-settings"]')?.focus()
@@ -105,7 +105,7 @@ export function Campaign() {
 /** How many tabs a phone has room for. */
 const tabsOfPhone = 3
 
-/** The tabs in one row. Those for which a phone has no room are in a menu. */
+/** Tabs, with an overflow menu on phones. */
 function TabRow({ label, tabs, at, open }: { label: string; tabs: [string, string, boolean][]; at: string; open: (tab: string) => void }) {
   const { t } = useText()
   const narrow = useMediaQuery('(max-width: 640px)', false, { getInitialValueInEffect: false })
@@ -124,13 +124,12 @@ function TabRow({ label, tabs, at, open }: { label: string; tabs: [string, strin
   )
 }
 
-/** How a running campaign is going. */
 function useProgress(campaign: string, how?: { staleTime: number }) {
   const found = useQuery({ ...overview.campaigns({ search: campaign, state: 'running' }), ...how })
   return { found, progress: found.data?.data.find((one) => one.campaign.id === campaign) }
 }
 
-/** What it gives, on which products, to whom, where and when. */
+/** Summarizes the benefit, products, eligibility, locations and dates. */
 function Lead({ c }: { c: Shown }) {
   const { t } = useText()
   const f = useFormat()
@@ -145,7 +144,6 @@ function Lead({ c }: { c: Shown }) {
   return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
 }
 
-/** Who has paused it, and when. */
 function Paused({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
@@ -158,7 +156,7 @@ function Paused({ campaign }: { campaign: string }) {
   return <Note><b>{by ? t.plan.pausedBy(when, by) : t.plan.pausedAt(when)}</b> {t.going.pausedHow}.</Note>
 }
 
-/** The one thing that is wrong, with the button that mends it. */
+/** The campaign's main problem and an action to fix it. */
 function Attention({ campaign, open }: { campaign: string; open: (tab: string) => void }) {
   const may = usePermission()
   const trouble = useCampaignProblem()
@@ -176,7 +174,7 @@ function Attention({ campaign, open }: { campaign: string; open: (tab: string) =
   return <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).asks}</Note>
 }
 
-/** The dialog begins with fresh figures, and stays if a colleague mends the campaign meanwhile. */
+/** Opens with fresh data, and stays open if another user fixes the campaign. */
 function Raising({ campaign, close }: { campaign: string; close: () => void }) {
   const { found, progress } = useProgress(campaign, { staleTime: 0 })
   const read = async () => (await found.refetch({ throwOnError: true })).data?.data.find((one) => one.campaign.id === campaign)
@@ -210,7 +208,7 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
   )
 }
 
-/** Counted as the chart below them counts: redemptions as they were made, money less what came back. */
+/** Matches the chart: gross redemptions, and amounts net of refunds. */
 function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -234,7 +232,7 @@ function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) 
   )
 }
 
-/** Spent, reserved and free: they add up to the budget. */
+/** Spent, reserved and remaining add up to the budget. */
 function Budget({ limit: l, since }: { limit: Usage; since: string }) {
   const { t } = useText()
   const f = useFormat()

@@ -12,11 +12,11 @@ export function roundStep(least: number) {
   return ([1, 2, 5].find((n) => n * power >= least) ?? 10) * power
 }
 
-/** So many days are named below the bars; on a phone every second of them. */
+/** The maximum number of axis labels. Phones show half. */
 const namedMax = 7
 const hourlyNamedMax = 5 // these labels include the weekday
 
-/** Redeemed above the line, refused below it. The line above the chart reads out the day under the pointer. */
+/** Redemptions above the axis, declines below. The caption shows the hovered bar. */
 export function ActivityChart({ report }: { report: Report }) {
   const { t, locale } = useText()
   const f = useFormat()
@@ -26,7 +26,7 @@ export function ActivityChart({ report }: { report: Report }) {
   const count = new Intl.NumberFormat(locale, { notation: 'compact' })
   const [up, down] = [Math.max(1, ...days.map((d) => d.redeemed_count)), Math.max(0, ...days.map((d) => d.refused_count))]
   const rise = roundStep((up + down) / 4)
-  const [above, below] = [Math.ceil(up / rise), Math.ceil(down / rise)] // no bar passes the last line
+  const [above, below] = [Math.ceil(up / rise), Math.ceil(down / rise)] // no bar exceeds the last gridline
   const part = (n: number) => `${(100 * n) / ((above + below) * rise)}%`
   const gap = Math.ceil(days.length / (report.interval === 'hour' ? hourlyNamedMax : namedMax))
   const every = report.interval === 'minute' ? roundStep(gap) : gap

@@ -14,7 +14,7 @@ import { CurrencyAmounts } from './currency-amounts'
 import { minimumOrderOf, type Form } from './form'
 import type { StepProps } from './problems'
 
-/** Makes the two rules that are wanted most. One that says the same already is taken again. Without an answer, error says why. */
+/** Creates minimum-order and first-order rules, reusing equivalent ones. On failure, error is set. */
 export function useCommonRules() {
   const { t } = useText()
   const f = useFormat()
@@ -31,7 +31,7 @@ export function useCommonRules() {
     error: make.error,
     pending: make.isPending,
     firstOrder: (form: Form) => withRule(form, t.o.firstOrder, 'customer.first_order', { $is: [true] }),
-    /** The form in which a least order that was typed has become a rule. Whatever saves a form asks for this first. */
+    /** Converts an entered minimum into a rule. Call it before saving the form. */
     settled: async (form: Form): Promise<Form | undefined> => {
       const least = f.amount(minimumOrderOf(form))
       if (!least || form.minimums.some((row) => !f.amount(row.amount, row.currency))) return form
@@ -55,7 +55,7 @@ export function MinimumOrder({ value, error, description, onChange }: { value: s
   return <UnitInput label={t.o.fromAmount} description={description} value={value} error={error} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => onChange(e.currentTarget.value)} />
 }
 
-/** The project's validation rules, a least order, and first orders. The field shows the least order that a rule asks for, and what is typed there takes its place. */
+/** Selects validation rules. The minimum field shows an existing rule's amount; editing it replaces that rule. */
 export function Conditions({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const known = useQuery(rules.all)

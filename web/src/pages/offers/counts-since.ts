@@ -14,12 +14,12 @@ type Usage = components['schemas']['LimitUsage']
 /** Returns the start of a limit's current period, or 0 if it has none. */
 export const periodBegin = ({ from }: Usage) => (from ? Date.parse(from) : 0)
 
-/** Whether a campaign was redeemed: only then it matters from when a limit counts. */
+/** A limit's start time matters only once the campaign has redemptions. */
 export const useWasUsed = (c: Campaign) => Boolean(useQuery(campaigns.summary(c.id)).data?.redemptions.total_succeeded)
 
 const fieldOf = (l: Limit) => ['limits', l.scope, l.branch_id, l.period, measureOf(l)].filter(Boolean).join('.')
 
-/** Says from when a figure counts, where that is later than it seems. The campaign's history knows when a limit was set. */
+/** Notes when a counter started later than expected, based on the audit log. */
 export function useCountsSince(c: Campaign) {
   const g = useText().t.going
   const may = usePermission()
@@ -27,18 +27,18 @@ export function useCountsSince(c: Campaign) {
   const used = useWasUsed(c)
   const log = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: may('audit', 'own') }).data
   const isWhole = may('audit') && log !== undefined && !log.has_more
-  /** 0 for a limit that the campaign began with. The history has the newest first. */
+  /** Returns 0 for a limit set at creation. The log is newest first. */
   const setAt = (l: Limit): number | undefined => {
     const found = log?.data.find((a) => a.changes.some((one) => one.field === 'draft' || (one.field === fieldOf(l) && one.before === undefined)))
     if (!found) return isWhole ? 0 : undefined
     const { branch_id: own, ...ofEach } = l
-    if (own && found.changes.some((one) => one.field === fieldOf(ofEach) && one.before !== undefined)) return setAt(ofEach) // it has taken that one's place
+    if (own && found.changes.some((one) => one.field === fieldOf(ofEach) && one.before !== undefined)) return setAt(ofEach) // it replaced the per-store default
     return found.event === 'campaign.updated' ? Date.parse(found.created_at) : 0
   }
   return (l: Usage, branch = webShop) => {
     const fromFirstDay = l.scope === 'per_campaign' && !l.period && !l.order_amount
     if (!used || fromFirstDay || !c.updated_at || Date.parse(c.updated_at) <= periodBegin(l)) return ''
-    // The budget of one branch goes on with the count of that for each.
+    // A store's own budget continues the per-store default's counter.
     const times = (c.limits ?? []).filter((one) => one.scope === l.scope && one.period === l.period && measureOf(one) === measureOf(l) && (one.branch_id ?? branch) === branch).map(setAt)
     const known = times.filter((at) => at !== undefined)
     if (known.length === 0 || known.length < times.length) return g.countsSinceSet

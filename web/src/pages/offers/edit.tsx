@@ -27,13 +27,13 @@ import { LimitsStep, NameForCustomers, EligibilityStep } from './steps'
 import { AffectedCodes } from './affected-codes'
 import { Unsaved } from './unsaved'
 
-/** What can change of a campaign that is there: the steps of the wizard, with what the change would come to. */
+/** Edits a campaign with the wizard's steps and previews the effect. */
 export function Settings({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
   const sentence = useSummary()
-  const [was, setWas] = useState(campaign) // the copy that the form was made from
+  const [was, setWas] = useState(campaign) // the version being edited
   const before = formOf(was, f)
   const [form, setForm] = useState(before)
   const [wrong, setWrong] = useState<Problems>({})
@@ -51,7 +51,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const { spent, gone } = useSpent(campaign, form)
   const readAnew = async () => setTheirs(await campaigns.read(campaign.id))
   const put = useMutation({
-    ...quiet(campaigns.save(campaign.id)), // a note says it
+    ...quiet(campaigns.save(campaign.id)), // a note announces it
     onSuccess: (now) => {
       setWas(now)
       setForm(formOf(now, f))
@@ -60,7 +60,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     },
     onError: (e) => isVersionConflict(e) && readAnew(),
   })
-  // What it cannot say whole it does not change: something would be lost.
+  // A campaign that the form cannot fully represent is read-only, to avoid data loss.
   const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
   if (!may('offers', 'change')) return said
   if (!isPlain(campaign)) return <>{said}<OnlyNames campaign={campaign} /></>
@@ -79,13 +79,13 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     const rules = form.who === 'some' ? form.rules : []
     const changes = changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), String(rules.toSorted()) === String(before.rules.toSorted()) ? undefined : rules)
     if (changes.voucher) {
-      const { code_config: _, ...voucher } = changes.voucher // settled when the codes were made
+      const { code_config: _, ...voucher } = changes.voucher // fixed once codes exist
       changes.voucher = voucher
     }
     setChecked(changes)
   }
   const save = (body: Update) => put.mutate({ ...body, ...versionOf(was) })
-  // Limits are sent as one list. Those that the form does not ask about stay as the other person has left them.
+  // Limits are replaced as one list, so preserve concurrent edits to those outside the form.
   const saveMine = (now: Campaign) => {
     const { limits = null } = createOf({ ...form, rest: formOf(now, f).rest }, f.zone, f.amount)
     setTheirs(undefined)
@@ -130,7 +130,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   )
 }
 
-/** Whatever a campaign gives, its name for customers can change. */
+/** Display names are editable for every campaign type. */
 function OnlyNames({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()

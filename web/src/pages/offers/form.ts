@@ -18,14 +18,14 @@ export type Update = Schemas['CampaignUpdate']
 export type Kind = 'each' | 'shared' | 'promotion' | 'cards'
 export const kinds: Kind[] = ['each', 'shared', 'promotion', 'cards']
 
-/** What somebody has chosen and typed. Texts stay as they were typed, so that going back loses nothing. */
+/** Raw wizard input. Text is stored as typed, so going back loses nothing. */
 export type Form = OfferFields & {
   name: string
-  shownAs: string // to customers
-  shownIn: Record<string, string> // the same, by language
+  shownAs: string // the display name
+  shownIn: Record<string, string> // display names by language
   kind: Kind
   off: string // "20 %", "5,00 €"
-  unit: '' | 'percent' | 'money' // of a number without a unit
+  unit: '' | 'percent' | 'money' // applies when off has no unit
   capped: '' | 'no' | 'yes'
   cap: string
   products: '' | 'all' | 'some'
@@ -34,7 +34,7 @@ export type Form = OfferFields & {
   per: keyof typeof amountEffects
   who: '' | 'all' | 'some'
   rules: string[]
-  least: string // an order's, until it has become one of the rules
+  least: string // the minimum order amount, until it is saved as a rule
   minimums: CurrencyAmount[] // the same in other currencies
   begins: '' | 'now' | 'at'
   start: Wall
@@ -42,17 +42,17 @@ export type Form = OfferFields & {
   end: Wall
   uses: '' | 'once' | 'many' | 'ever'
   usesMany: string
-  inAll: string // uses of all codes together
+  inAll: string // total uses across codes
   person: '' | 'ever' | 'some'
   personSome: string
   budgeted: '' | 'no' | 'yes'
   budget: string
   exclusive: boolean
   inStore: boolean
-  count: string // of codes
-  text: string // of the shared code
+  count: string // the number of codes
+  text: string // the shared code
   prefix: string
-  rest: Partial<Create> // what a campaign has beside that, and keeps
+  rest: Partial<Create> // other campaign fields, preserved
 }
 
 export const blank: Form = {
@@ -64,7 +64,7 @@ export const blank: Form = {
 export type Amount = (typed: string, currency?: string) => number | undefined
 export type DiscountValue = { percent: number } | { money: number } | 'unit' | undefined
 
-/** Reads what is taken off with the unit that was typed. "unit" is a number that has none. */
+/** Parses the discount value. Returns "unit" if a number needs a unit. */
 export function readDiscount(form: Pick<Form, 'off' | 'unit'>, amount: Amount): DiscountValue {
   const typed = form.off.trim()
   const isPercent = /%|percent|prozent/i.test(typed)
@@ -77,18 +77,18 @@ export function readDiscount(form: Pick<Form, 'off' | 'unit'>, amount: Amount): 
   return money ? { money } : undefined
 }
 
-/** A whole number of at least one. */
+/** Parses a positive integer. */
 export const readCount = (typed: string) => readInteger(typed) || undefined
 
 export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget) : undefined)
 
-/** How often the form takes an amount off certain products; nothing for another discount. */
+/** Returns how often a product amount applies, or undefined for other discounts. */
 export function perIn(form: Form, amount: Amount) {
   const off = readDiscount(form, amount)
   return hasScope(form) && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
 }
 
-/** Whether a larger order gets more, so that an upper limit makes sense. */
+/** Reports whether the discount grows with the order, so that a cap is useful. */
 export function grows(form: Form, amount: Amount): boolean {
   const off = readDiscount(form, amount)
   return hasScope(form) && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
@@ -96,19 +96,18 @@ export function grows(form: Form, amount: Amount): boolean {
 
 export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
 
-/** The most that one use takes off, if anything bounds it. */
+/** Returns the maximum discount per use, if bounded. */
 export function maxDiscountOf(form: Form, amount: Amount) {
   const off = readDiscount(form, amount)
   return hasScope(form) && !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
 }
 
-/** The limit of uses of the whole campaign. */
 export const readTotalUses = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : form.uses === 'once' ? '1' : ''))
 
-/** The least order that is typed, and no rule yet. */
+/** Returns an entered minimum that is not yet a rule. */
 export const minimumOrderOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
 
-/** The first letters of codes with the one dash behind them, whether it was typed or not. */
+/** Normalizes a code prefix to end in one dash. */
 export function readPrefix(typed: string): string {
   const letters = typed.trim().replace(/[\s\p{Pd}]+$/u, '')
   return letters && `${letters}-`
@@ -172,7 +171,7 @@ export function namesOf(form: Form) {
   }
 }
 
-/** The body of POST /v1/campaigns that makes the draft. */
+/** Builds the POST /v1/campaigns body for the draft. */
 export function createOf(form: Form, zone: string, amount: Amount): Create {
   const discount = discountOf(form, amount)
   const start = form.begins === 'at' ? instantOf(form.start, zone) : undefined
@@ -212,7 +211,7 @@ export function discountPatch(was: Discount | undefined, now: Discount): Discoun
   return { ...Object.fromEntries(removed.map((field) => [field, null])), ...now }
 }
 
-/** Only what was changed since the last save, so that nothing else moves. */
+/** Returns only the fields changed since the last save. */
 export function changesOf(was: Create, now: Create, rules: string[] | undefined): Update {
   const out: Update = {}
   if (was.name !== now.name) out.name = now.name
@@ -235,10 +234,10 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
 const isAsked = (l: Limit, c: Campaign) => !l.period && ((l.scope === 'per_customer_per_campaign' && l.redemptions !== undefined) ||
   (l.scope === 'per_campaign' && (l.discount_amount !== undefined || (!c.voucher?.gift && l.redemptions !== undefined))))
 
-/** Where the metadata of a draft say what is going to be made of it. */
+/** The metadata key for a draft's wizard state. */
 export const draftKey = 'draft'
 
-/** What the form does not ask about. */
+/** Returns the fields that the form does not edit. */
 function restOf(c: Campaign): Partial<Create> {
   const { [draftKey]: _, ...metadata } = (c.metadata ?? {}) as Record<string, unknown>
   const { description, category, time_zone, session_ttl_max, public_codes, ask_pin, branch_ids, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing } = c
@@ -253,7 +252,7 @@ function restOf(c: Campaign): Partial<Create> {
 /** Whether the form can edit the campaign without losing part of its discount. */
 export const isPlain = (c: Campaign) => offerTypeOf(c) !== undefined
 
-/** The form of a campaign that is there: to go on with a draft, to edit, or to begin from a copy. */
+/** Builds the form for continuing, editing or duplicating a campaign. */
 export function formOf(c: Campaign, formats: Formats): Form {
   const { zone, typed, field, point } = formats
   const tier = c.promotion?.tiers?.[0]
@@ -314,7 +313,7 @@ export const withKind = (form: Form, kind: Kind): Form => ({ ...form, kind, uses
 /** Completes a form from browser storage, which may predate offer types. */
 export const restored = (base: Form, stored: Partial<Form>): Form => ({ ...base, ...stored, ...(stored.kind === 'cards' && { offer: 'cards' }) })
 
-/** How often a code works, once the form is of another kind. What was said of all uses together does not hold for each code, nor the other way round. */
+/** Returns the usage limit after a type change. Total and per-code limits do not carry over. */
 function usesAs(kind: Kind, { uses, kind: was }: Pick<Form, 'uses' | 'kind'>): Form['uses'] {
   if (kind === 'each') return uses && 'once'
   return (was === 'each' || uses === 'once') && kind !== 'cards' ? '' : uses

@@ -5,7 +5,7 @@ import { bindsWebShop, useScopeLabel } from '../branches/limit-scope'
 
 type Limit = components['schemas']['CampaignLimit']
 
-/** Limits of a campaign in words: "3 uses for each customer a week". Branches are read only if they are needed. */
+/** Describes limits, such as "3 uses per customer per week". Loads stores only if needed. */
 export function useLimitLabels(needed: boolean, currency?: string) {
   const { t } = useText()
   const f = useFormat()

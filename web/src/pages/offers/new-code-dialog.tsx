@@ -21,7 +21,7 @@ import './offers.css'
 
 const begun: Form = { ...blank, kind: 'shared', capped: 'no', ends: 'never', uses: 'ever', person: 'ever', personSome: '1', budgeted: 'no' }
 
-/** Makes and starts a campaign that has one code, and is called like it. What the wizard asks beside that is left open. */
+/** Creates and starts a single-code campaign named after its code, with no other restrictions. */
 export default function NewCodeDialog({ close }: { close: () => void }) {
   const { t } = useText()
   const f = useFormat()
@@ -47,7 +47,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
     e.preventDefault()
     if (make.data) return begin.mutate({ form, id: make.data })
     const found: Problems = Object.assign({}, ...[2, 3, 4, 5].map((step) => problemsOf(step, form, t, f)))
-    if (e.currentTarget.querySelector('[type=date]:invalid')) found.end = t.halfDay // it would be taken for no end
+    if (e.currentTarget.querySelector('[type=date]:invalid')) found.end = t.halfDay // a partial date would mean no expiration
     else if (found.end) found.end = t.plan.dayOver
     setWrong(found)
     const whole = Object.keys(found).length === 0 && (await common.settled(form))

@@ -25,10 +25,13 @@ export function usePreflight(campaignId: string | undefined, asked: PreflightReq
   return { data, error, refetch, asked }
 }
 
-/** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
-export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** It stands below all that was found. */ children?: ReactNode }) {
+/**
+ * Shows preflight results. shared means a public code, onAlone makes the campaign exclusive, and
+ * gone means its limits are exhausted.
+ */
+export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** Rendered below the results. */ children?: ReactNode }) {
   const { t } = useText()
-  const [alone, setAlone] = useState<PreflightResult>() // what was found when that was asked for: its warning is outdated
+  const [alone, setAlone] = useState<PreflightResult>() // the result at the time of onAlone, whose warning is stale
   if (found.error) return <><Failed error={found.error} again={() => void found.refetch()} />{children}</>
   return (
     <>
@@ -68,7 +71,7 @@ function Verdicts({ found, shared, gone }: { found: PreflightResult; shared: boo
   )
 }
 
-/** The same two instants by the clocks of the shop, of who looks, and of the API. */
+/** Shows the start and end in the project's zone, the user's zone and UTC. */
 export function Zones({ start, end, begun }: { begun: boolean; start: string | undefined; end: string | undefined }) {
   const { t, locale } = useText()
   const f = useFormat()
@@ -94,7 +97,7 @@ export function Zones({ start, end, begun }: { begun: boolean; start: string | u
   )
 }
 
-/** Each takes five lines there. */
+/** Each cart takes five lines on a phone. */
 const cartsOnAPhone = 2
 
 function Carts({ found, asked, onAlone }: { found: PreflightResult; asked: PreflightRequest; onAlone: (() => void) | undefined }) {
@@ -122,22 +125,21 @@ function Carts({ found, asked, onAlone }: { found: PreflightResult; asked: Prefl
   )
 }
 
-/** So many campaigns are named: more are counted. */
+/** Further campaigns are only counted. */
 const namedMax = 2
 
-/** The offers with which it adds up, and the cart of which they leave the least. */
+/** Lists combinable offers and the most heavily discounted cart. */
 export function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone?: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
   const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: c.amount - m.together_amount }])))
   const [worst] = pairs.toSorted((a, b) => a.pays / a.worth - b.pays / b.worth)
   if (!worst) return null
-  const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // first those of the table
+  const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // those in the table first
   const named = new Intl.ListFormat(locale).format([...names.slice(0, namedMax), ...(names.length > namedMax ? [t.cart.others(names.length - namedMax)] : [])])
   return <Note tone="warn" action={onAlone && <Button variant="default" onClick={onAlone}>{t.o.onlyThis}</Button>}><b>{t.o.addsUp(named)}</b> {t.o.addsUpCart(worst.name, f.money(worst.worth), f.money(worst.pays))}</Note>
 }
 
-/** So many lines of a cart are named. */
 const linesShown = 3
 
 /** known: the customer has ordered before. */

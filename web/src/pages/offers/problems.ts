@@ -7,7 +7,7 @@ import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type Cur
 export type Problems = Partial<Record<keyof Form, string>>
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
-/** A checkout takes a code as it is written, and nobody hears a blank. */
+/** Checkout matches codes exactly, and spaces are lost when a code is read aloud. */
 export const hasBlank = (code: string) => /\s/.test(code.trim())
 
 const countFields = [
@@ -31,7 +31,7 @@ function offerProblems(form: Form, { wizard: w }: Text): Problems {
   return out
 }
 
-/** What is missing or wrong in a step, by the field. An empty field is never "everything". Only a campaign that has begun may have an end that is past. */
+/** Validates a step by field. An empty field never means "all". Only a started campaign may end in the past. */
 export function problemsOf(step: number, form: Form, t: Text, { zone, amount, notMoney }: Formats, begun = false): Problems {
   const out: Problems = {}
   const say = (wrong: boolean, field: keyof Form, what: string) => {

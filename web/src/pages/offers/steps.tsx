@@ -28,7 +28,7 @@ export function KindStep({ form, wrong, set }: StepProps) {
   )
 }
 
-/** What customers call the campaign: one name, and others for the languages of the pages and those that it has already. */
+/** The display name, with translations for installed and already used languages. */
 export function NameForCustomers({ form, set }: StepProps) {
   const { t, locale } = useText()
   const [some] = useState(Object.keys(form.shownIn).length > 0)
@@ -63,7 +63,7 @@ export function EligibilityStep({ form, wrong, set, begun = false }: StepProps &
 export function LimitsStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
-  const [once] = useState(form.kind === 'each' || form.uses === 'once') // a number of 1 comes back as that
+  const [once] = useState(form.kind === 'each' || form.uses === 'once') // a limit of 1 reloads as "once"
   if (form.kind === 'cards') return <p className="dim">{t.o.cardsNoLimits}</p>
   const count = (field: 'usesMany' | 'personSome', label: string) => (
     <UnitInput aria-label={label} value={form[field]} error={wrong[field]} inputMode="numeric" unit={t.o.times} onChange={(e) => set({ [field]: e.currentTarget.value })} />
@@ -105,7 +105,7 @@ export function CodesStep({ form, wrong, set }: StepProps) {
   )
 }
 
-/** The chart or its numbers; kept here, since both the wizard and the reports have such a switch. */
+/** A segmented control. */
 export function Switch<V extends string>({ label, value, data, onChange }: { label: string; value: V; data: { value: V; label: string }[]; onChange: (v: V) => void }) {
   return <SegmentedControl size="xs" aria-label={label} value={value} data={data} onChange={(v) => onChange(v as V)} />
 }

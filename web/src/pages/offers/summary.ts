@@ -7,7 +7,7 @@ import { useLimitLabels } from './limit-labels'
 import { hasScope, isProgram, offerLimits } from './offer-types'
 import { useConditions, useDates, useOffer, useProductNames } from './terms'
 
-/** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
+/** Formats a date and time in the project's time zone. */
 export function useDateTimeLabel() {
   const { locale } = useText()
   const { zone, timeOfDay } = useFormat()
@@ -15,7 +15,7 @@ export function useDateTimeLabel() {
   return (w: Wall) => (instantOf(w, zone) ? `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${timeOfDay(w.time)}` : '')
 }
 
-/** The parts of what a form says, each as somebody would say it. What is still open is left out. */
+/** Returns phrases for the completed parts of a form. */
 function useParts() {
   const { t } = useText()
   const f = useFormat()
@@ -58,7 +58,7 @@ function useParts() {
 
 const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
 
-/** What the wizard has understood, in one sentence. */
+/** Summarizes the form in one sentence. */
 export function useSummary() {
   const { t } = useText()
   const f = useFormat()
@@ -80,7 +80,7 @@ export function useSummary() {
   }
 }
 
-/** The answers of the wizard's first five steps, each in a few words. */
+/** Returns a short summary of each input step. */
 export function useAnswers() {
   const { t } = useText()
   const f = useFormat()
@@ -100,5 +100,5 @@ export function useAnswers() {
   }
 }
 
-/** "Berlin" of "Europe/Berlin". */
+/** Returns "Berlin" for "Europe/Berlin". */
 export const cityOf = (zone: string) => (zone.split('/').pop() ?? zone).replaceAll('_', ' ')

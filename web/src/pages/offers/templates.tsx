@@ -12,7 +12,7 @@ import { blank, isPlain, type Form } from './form'
 
 const names = ['welcome', 'season', 'sorry', 'cart', 'cards'] as const
 
-/** A form to begin with: one that is ready but for what only the shop knows, or that of a former campaign. */
+/** Prefills the form from a template or an existing campaign. */
 export function Templates({ name, take, copy }: { name: string; take: (form: Form) => void; copy: (c: Campaign) => void }) {
   const { t } = useText()
   const f = useFormat()

@@ -18,17 +18,17 @@ import { useProductLookup, useProductsPending, useLineSentence } from '../rules/
 type Discount = components['schemas']['Discount']
 type Assignment = components['schemas']['RuleAssignment']
 
-/** So many products are named: more are counted. */
+/** Further products are only counted. */
 const namedMax = 3
 
 const tierOf = (c: Campaign) => c.promotion?.tiers?.[0]
 export const termsOf = (c: Campaign) => c.voucher ?? { discount: tierOf(c)?.action?.discount }
 
-/** The ids of the rules that a campaign follows, with those of the tier by which it is described. */
+/** Returns a campaign's rule IDs, including those of its representative tier. */
 export const rulesOf = (c: Campaign) =>
-  ([...(c.validation_rules_assignments?.data ?? []), ...(tierOf(c)?.validation_rule_assignments?.data ?? [])] as unknown as Assignment[]).map((a) => a.rule_id) // the description leaves them open
+  ([...(c.validation_rules_assignments?.data ?? []), ...(tierOf(c)?.validation_rule_assignments?.data ?? [])] as unknown as Assignment[]).map((a) => a.rule_id) // untyped in the OpenAPI schema
 
-/** Products and collections by their names, or by their number. */
+/** Names products and collections, or counts them. */
 export function useProductNames(type: Intl.ListFormatType = 'conjunction') {
   const { t, locale } = useText()
   const goods = useProductLookup()
@@ -87,7 +87,7 @@ function useCampaignBenefit() {
   }
 }
 
-/** For whom and for which orders rules are: "for first orders". Those that only the API can write go by their names. */
+/** Describes rules, such as "for first orders". API-only rules appear by name. */
 export function useConditions() {
   const { t } = useText()
   const f = useFormat()
@@ -98,11 +98,11 @@ export function useConditions() {
   const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
   const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isMinimumOrder).map((l) => f.amount(l.values[0] ?? '') ?? 0))
   return {
-    /** Until then a description would leave something out, and so be untrue. */
+    /** While pending, a description would be incomplete. */
     pending: all.isPending || goodsPending,
     least: leastOf,
     firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
-    /** What a rule said at an instant; nothing if it was changed since. */
+    /** Describes a rule at a past time, unless it has changed since. */
     asOf: (id: string | undefined, at: string) => (all.data?.data ?? []).filter((r) => r.id === id && Date.parse(r.updated_at ?? r.created_at) <= Date.parse(at)).map((r) => sentence(linesOf(r.rules, f.typed) ?? []) || r.name).join(''),
     of: (ids: string[]) => {
       const found = known(ids)
@@ -124,7 +124,7 @@ export function useDates() {
     start && end ? g.fromTo(near.start(start), near.end(end, true)) : start ? g.from(near.start(start)) : end ? g.until(near.end(end, true)) : ''
 }
 
-/** "only in Harbour"; nothing for a campaign that holds everywhere. */
+/** "only in Harbour"; empty for a campaign that is valid everywhere. */
 export function useLocationsLabel(c: Pick<Partial<Create>, 'branch_ids'>) {
   const { t, locale } = useText()
   const ids = c.branch_ids ?? []
@@ -133,6 +133,6 @@ export function useLocationsLabel(c: Pick<Partial<Create>, 'branch_ids'>) {
   return names.length === ids.length && ids.length <= namedMax ? t.going.onlyIn(new Intl.ListFormat(locale).format(names)) : t.going.inBranches(ids.length)
 }
 
-/** The campaign is one code that many people use: nobody is handed it, and no file keeps it. */
+/** Reports whether the campaign is one multi-use code, which is never assigned or reserved. */
 export const hasSharedCode = (c: Campaign) =>
   c.type === 'STANDALONE' || (c.type !== 'AUTO_UPDATE' && c.vouchers_count === 1 && c.voucher?.discount !== undefined && !c.voucher.holder_only && c.voucher.redemption?.quantity !== 1)

@@ -28,7 +28,7 @@ function readLimit(typed: string) {
   return limit && limit <= redeemablesMax ? limit : undefined
 }
 
-/** What happens when an order has several codes. */
+/** The project's stacking rules. */
 export function Stacking() {
   const { t } = useText()
   const project = useProject()

@@ -1,10 +1,10 @@
 import { readInteger } from '../../formats'
 import type { Amount } from '../offers/form'
 
-/** How the values of a condition are chosen. */
+/** The input type of a condition's values. */
 export type Kind = 'money' | 'count' | 'goods' | 'segments' | 'texts' | 'days' | 'yes'
 
-/** What the form can ask about: each with its kind and the operators that make sense. The names are those of the API. */
+/** The conditions that the form supports, by API name, with their input type and operators. */
 export const subjects = {
   'order.amount': ['money', ['$more_than_or_equal', '$less_than_or_equal']],
   'order.items.count': ['count', ['$more_than_or_equal', '$less_than_or_equal']],
@@ -26,10 +26,10 @@ export const subjectNames = Object.keys(subjects) as Subject[]
 export const kindOf = (s: Subject): Kind => subjects[s][0]
 export const operatorsOf = (s: Subject): readonly string[] => subjects[s][1]
 
-/** One line of the form. Amounts and counts stay as they were typed. */
+/** One condition. Amounts and counts are raw input. */
 export type Line = { subject: Subject; operator: string; values: string[] }
 
-/** What a refused customer is told, by language. */
+/** The decline message, with translations. */
 export type Message = { message?: string; messages?: Record<string, string> }
 
 type Stored = { name?: string; conditions?: Record<string, unknown[]>; error?: Message; rules?: object; property?: string; amounts?: { currency: string; conditions?: Record<string, unknown[]> }[] }
@@ -40,9 +40,9 @@ const isSubject = (name: string | undefined): name is Subject => name !== undefi
 const entries = (rules: object) => Object.entries(rules).filter(([key]) => key !== 'logic') as [string, Stored][]
 
 /**
- * The lines of stored rules, or nothing where the form could not say all of them: whoever saves then would
- * lose something. All have to be met, and none has rules or a property of its own. Only that of one line has a
- * message, which is then that of the whole.
+ * Converts stored rules to lines, or returns undefined if saving them would lose data. The form
+ * supports only AND, without nested rules or properties. A line's message is supported only for a
+ * single line.
  */
 export function linesOf(rules: object, typed: (minor: number) => string): Line[] | undefined {
   const all = entries(rules)
@@ -61,7 +61,7 @@ export function linesOf(rules: object, typed: (minor: number) => string): Line[]
   return lines.every((l) => l !== undefined) ? lines : undefined
 }
 
-/** The values of a line as the API has them, or nothing for a line that is not finished. */
+/** Returns a line's API values, or undefined if it is incomplete. */
 function valuesOf(l: Line, amount: Amount): unknown[] | undefined {
   const kind = kindOf(l.subject)
   if (kind === 'yes') return [true]
@@ -69,7 +69,7 @@ function valuesOf(l: Line, amount: Amount): unknown[] | undefined {
   return read.length > 0 && read.every((v) => v !== undefined) ? read : undefined
 }
 
-/** The rules of the lines as the API has them, or the number of the first line that is not finished. */
+/** Converts lines to API rules, or returns the first incomplete line's number. */
 export function rulesOf(lines: Line[], amount: Amount): { rules: object } | { wrong: number } {
   const out: Record<string, unknown> = {}
   for (const [i, l] of lines.entries()) {
@@ -83,7 +83,7 @@ export function rulesOf(lines: Line[], amount: Amount): { rules: object } | { wr
 /** The message of a rule: its own, or that of its only line. */
 export const messageOf = (rule: { rules: object; error?: Message }): Message => rule.error ?? entries(rule.rules)[0]?.[1].error ?? {}
 
-/** A rule that the form cannot say, line by line in the words of the API. */
+/** Lists an unsupported rule in API terms. */
 export const rawOf = (rules: object) => ({
   lines: entries(rules).map(([key, r]) => ({ key, text: [r.name, r.property, ...Object.entries(r.conditions ?? {}).map(([o, v]) => `${o.slice(1).replaceAll('_', ' ')} ${Array.isArray(v) ? v.join(', ') : String(v)}`),
     ...(r.amounts ?? []).map((a) => `(${a.currency} ${Object.values(a.conditions ?? {}).join(', ')})`)].filter(Boolean).join(' ') })),

@@ -37,7 +37,7 @@ export function GiftCards() {
   )
 }
 
-/** What is owed on gift cards, and what changed it: opening and movements are closing. */
+/** Gift card liability. The opening balance plus movements equals the closing balance. */
 function LiabilityReport() {
   const { t } = useText()
   const f = useFormat()
@@ -46,12 +46,12 @@ function LiabilityReport() {
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
   const set = (change: Partial<typeof asked>, replace = false) => {
-    if (period && change.from === period.from && change.until === period.until) void owed.refetch() // she asks what is owed now
+    if (period && change.from === period.from && change.until === period.until) void owed.refetch() // reselecting the period refreshes it
     void navigate({ search: { ...asked, tab: 'report', cursor: undefined, ...change }, replace })
   }
   const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
-  const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // a file may be asked for at once
+  const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // an export may be requested immediately
   const name = (named.data ?? listed)?.name ?? campaign
   const owed = useQuery({ ...liabilityIn(period, campaign), enabled: period !== undefined })
   const of = period && owed.data && { period, owed: owed.data }
@@ -85,7 +85,7 @@ function LiabilityReport() {
   )
 }
 
-function Movements({ rows, moreGoodwill }: { rows: [string, Liability][]; /** What stands beside the line of goodwill. */ moreGoodwill: string }) {
+function Movements({ rows, moreGoodwill }: { rows: [string, Liability][]; /** The note beside the store credit line. */ moreGoodwill: string }) {
   const { t } = useText()
   const f = useFormat()
   const line = (title: string, of: (r: Liability) => number, note = '') => <tr key={title}><th scope="row">{title}{note && <span className="sub">{note}</span>}</th>{rows.map(([name, r]) => <td key={name} className="num">{f.money(of(r), r.currency)}</td>)}</tr>
@@ -103,8 +103,8 @@ function Movements({ rows, moreGoodwill }: { rows: [string, Liability][]; /** Wh
   )
 }
 
-/** The campaigns that have gift cards, and the way to the cards of each. */
-function Cards({ campaign }: { /** The one that the page is about; '' for all. */ campaign: string }) {
+/** Links to the cards of each gift card campaign. */
+function Cards({ campaign }: { /** The selected campaign, or '' for all. */ campaign: string }) {
   const { t } = useText()
   const f = useFormat()
   const list = useQuery(withCards)

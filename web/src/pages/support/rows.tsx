@@ -14,7 +14,7 @@ import { CodeName, CustomerLink, OrderNumber } from './parts'
 type Schemas = components['schemas']
 type Entry = Schemas['RedemptionList']['redemptions'][number]
 
-/** A change has taken everything out of it. */
+/** Reports whether a change removed every item. */
 const isEmptied = (o: Schemas['OrderCalculated']) => o.amount === 0 && Boolean(o.updated_at) && !o.items?.length
 
 export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][]; who?: (o: Schemas['OrderCalculated']) => ReactNode }) {
@@ -35,7 +35,7 @@ export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][
   )
 }
 
-/** Its amount was taken off on its day, and counts there. */
+/** A rolled-back redemption still counts on its original day. */
 const isUndone = (r: Entry) => r.object === 'redemption' && r.status === 'ROLLED_BACK' && !r.replaced_by
 
 export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who?: boolean }) {

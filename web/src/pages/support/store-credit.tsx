@@ -16,22 +16,22 @@ import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
 import { ReasonInput } from './reason-input'
 
-/** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
-export function StoreCredit({ card, currency, loud, named }: { /** Its id, or who gets a new one. */ card: string | { holder: string }; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
+/** Grants store credit on a gift card. The server enforces the daily limit. */
+export function StoreCredit({ card, currency, loud, named }: { /** A card ID, or the owner of a new card. */ card: string | { holder: string }; currency?: string | undefined; /** The page's primary action. */ loud?: boolean; /** The card's label on other pages. */ named?: string }) {
   const { t } = useText()
   const f = useFormat()
   const session = useSession()
   const project = useProject()
-  // An owner may set the limit while a caller waits, and a day may begin.
+  // The limit may change or reset while the page is open.
   const fresh = { enabled: session.goodwill_left !== undefined, staleTime: 0, refetchInterval: 10_000 }
   const [own, limit] = [useQuery({ ...sessions.current, ...fresh }), useQuery({ ...projects.current, ...fresh })]
   const known = own.isFetchedAfterMount && limit.isFetchedAfterMount
-  const allowed = session.goodwill_left === undefined || Boolean(project?.goodwill_a_day) // who has no limit needs none
-  const left = chosenProject() ? undefined : session.goodwill_left // that of the first project; in others the server says when it is too much
+  const allowed = session.goodwill_left === undefined || Boolean(project?.goodwill_a_day) // unlimited users need no project limit
+  const left = chosenProject() ? undefined : session.goodwill_left // known only for the first project; elsewhere the server rejects the excess
   const [open, box] = useDisclosure(false)
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
-  const key = useRef('') // of all attempts: the money is given once
+  const key = useRef('') // the idempotency key
   const sumField = useRef<HTMLInputElement>(null)
   const amount = f.amount(sum, currency)
   const inCurrency = currency ?? f.currency
