@@ -8,7 +8,7 @@ import { useFormat } from '../../format'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { periodBegin } from '../offers/counts-since'
-import { maximumOf } from './limit-scope'
+import { isMoneyLimit, maximumOf } from './limit-scope'
 
 type Usage = components['schemas']['LimitUsage']
 
@@ -35,7 +35,7 @@ export function useLowBudgets(campaigns: Campaign[]) {
   }) })
   const all = limited.map((c, i) => {
     const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
-    const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
+    const turnedAway = (place: string | undefined, l: Usage) => isMoneyLimit(l) &&
       Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
     const each = (budgets[i]?.data?.data ?? []).flatMap((b): LowBudget[] => {
       const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || remainingOf(x) / maximumOf(x) - remainingOf(y) / maximumOf(y))[0]
@@ -44,7 +44,7 @@ export function useLowBudgets(campaigns: Campaign[]) {
       const tooLittle = Boolean(l.used_up || l.all_reserved)
       const hasRefused = turnedAway(b.branch_id, l)
       const gone = free === 0 || tooLittle || hasRefused
-      const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
+      const write = isMoneyLimit(l) ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
       const left = free === 0 ? t.br.noneLeft : (hasRefused ? t.br.didNotFit : tooLittle ? t.br.tooLittle : t.br.littleLeft)(write(free))
       return [{ id: b.branch_id, name: b.branch ?? t.br.webShop, limit: l, gone, taken: t.going.takenOf(write(l.used + l.locked), write(maximumOf(l))), left }]
     })
