@@ -17,6 +17,7 @@ import (
 // and named by itself: all together take longer than a second try may.
 
 func TestSystemConsoleAPIDocs(t *testing.T)   { usePages(t, "apidocs.mjs") }
+func TestSystemConsoleBacktests(t *testing.T) { usePages(t, "backtests.mjs") }
 func TestSystemConsoleBranches(t *testing.T)  { usePages(t, "branches.mjs") }
 func TestSystemConsoleCart(t *testing.T)      { usePages(t, "cart.mjs") }
 func TestSystemConsoleClosing(t *testing.T)   { usePages(t, "closing.mjs") }

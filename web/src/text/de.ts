@@ -20,6 +20,7 @@ import { de as branches } from './branches'
 import { de as closing } from './accounting'
 import { de as pins } from './pins'
 import { de as planning } from './planning'
+import { de as backtest } from './backtests'
 import { de as wizard } from './wizard'
 import { de as roles } from './roles'
 import { plural } from './plural'
@@ -51,6 +52,7 @@ export const de: Text = {
   ...branches,
   ...roles,
   plan: planning,
+  backtest,
   wizard,
   o: offersText,
   cart,

@@ -20,6 +20,7 @@ import { en as branches } from './branches'
 import { en as closing } from './accounting'
 import { en as pins } from './pins'
 import { en as planning } from './planning'
+import { en as backtest } from './backtests'
 import { en as wizard } from './wizard'
 import { en as roles } from './roles'
 import { plural } from './plural'
@@ -50,6 +51,7 @@ export const en = {
   ...branches,
   ...roles,
   plan: planning,
+  backtest,
   wizard,
   o: offersText,
   cart,

@@ -14,13 +14,14 @@ import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useDeadlines } from '../live/alerts'
+import { LatestBacktest } from '../backtests/backtest'
 import { Facts } from './facts'
 import { ApprovalStacking } from './stacking'
 import { useExportCodes } from './export-count'
 import { isReady, DownloadExport } from './exports'
 import { useFulfilled } from './fulfilled'
 import './approvals.css'
-import { changeOf, resumes, areLinked, isResubmitted, isRequester, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './describe'
+import { changeOf, resumes, areLinked, isResubmitted, isRequester, nameOf, outdatedBy, raiseOf, starts, Subject, usePeople, useSubjects } from './describe'
 
 /** What came of the last decision. Its request leaves the list, so the page says it. */
 type Outcome = { text: string; error?: unknown }
@@ -87,6 +88,7 @@ function PendingApproval({ request: r, also, rivals, deadline, first, tell }: { 
       <header><h2 id={r.id}><Subject request={r} /></h2><span className={deadline ? 'state warn' : 'state'}>{deadline ?? t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
+      {starts(r) && r.about.id && <LatestBacktest campaignId={r.about.id} codes={r.codes_count} />}
       <ApprovalStacking request={r} />
       {balance !== undefined && <Note tone="warn">{t.rq.otherBalance(f.money(balance, r.currency))}</Note>}
       {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}

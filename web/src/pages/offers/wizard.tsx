@@ -14,6 +14,7 @@ import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
+import { Backtest } from '../backtests/backtest'
 import { useFocusInvalid } from './fields'
 import { blank, codesOf, createOf, formOf, minimumOrderOf, restored, type Form } from './form'
 import { DeleteDraft } from './lifecycle'
@@ -209,7 +210,7 @@ function Wizard({ first, stored, offered }: Props) {
               {program && at > 1 && asking && <Note>{t.wizard.programApproval}</Note>}
             </div>
           )}
-          {!Fields && <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Review form={form} go={(step) => void go(step)} /></Preflight>}
+          {!Fields && <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}>{saved && <Backtest campaignId={saved.id} codes={codesOf(form)} />}<Review form={form} go={(step) => void go(step)} /></Preflight>}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {newProgram.error && !isDuplicate(newProgram.error) && <Failed error={newProgram.error} />}
           {discard.error && <Failed error={discard.error} />}
