@@ -247,13 +247,13 @@ export const en = {
   signOutsThem: (who: string) => `${who} will need to sign in again.`,
   currency: 'Currency',
   toStart: 'Go to home page',
-  /** What an error is about, by its key. The details come from the server. */
+  /** Error titles by key. Details come from the server. */
   errors,
 
   roles: {
     owner: 'Owner', admin: 'Admin', marketer: 'Marketer', support: 'Support', finance: 'Finance', analyst: 'Analyst', till: 'Cashier', auditor: 'Auditor',
   },
-  /** What a check of a code is about, by its name; and why a code was refused, by the key of the error. */
+  /** Check labels by name, then decline reasons by error key. */
   reasons: {
     not_found: 'Code exists',
     pin_required: 'PIN provided',

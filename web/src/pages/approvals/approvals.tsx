@@ -23,10 +23,10 @@ import { useFulfilled } from './fulfilled'
 import './approvals.css'
 import { changeOf, resumes, areLinked, isResubmitted, isRequester, nameOf, outdatedBy, raiseOf, starts, Subject, usePeople, useSubjects } from './describe'
 
-/** What came of the last decision. Its request leaves the list, so the page says it. */
+/** The result of the last decision, shown because its request leaves the list. */
 type Outcome = { text: string; error?: unknown }
 
-/** What waits for a second person: what changes, what follows from it, and one button. */
+/** Pending approvals with their changes and consequences. */
 export function Approvals() {
   const { t } = useText()
   const list = useQuery({ ...approvals.all, staleTime: 0 })
@@ -38,14 +38,14 @@ export function Approvals() {
   const others = list.data?.deciders ?? []
   const waiting = all.filter((r) => r.status === 'waiting')
   const deadlineOf = useDeadlines(waiting.filter((r) => r.may_decide))
-  // What cannot wait comes first. A campaign is changed before it goes on.
+  // Earliest deadline first. A campaign's edits precede its resumption.
   const rank = (r: Approval) => deadlineOf(r)?.at ?? Number.MAX_SAFE_INTEGER - Number(!(resumes(r) && conflictsOf(r, all).length > 0))
   const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => rank(a) - rank(b))
-  // Who else can answer is said once, unless one of them has asked.
+  // Other approvers are listed once, unless one of them is a requester.
   const alsoAll = forMe.length > 0 && others.length > 0 && !forMe.some((r) => others.some((d) => isRequester(d, r)))
   const tell = (came: Outcome) => {
     setOutcome(came)
-    if (came.error) void list.refetch() // it may have ended by that
+    if (came.error) void list.refetch() // the failure may have closed the request
   }
   const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting' && !(r.status === 'stale' && isResubmitted(r, all)))]] as const
   return (
@@ -62,7 +62,7 @@ export function Approvals() {
 
 const hasFile = (r: Approval) => r.kind === 'file' && r.status === 'done'
 
-/** The requests that are outdated when this one is released. */
+/** Returns the requests that approving r would make stale. */
 const conflictsOf = (r: Approval, all: Approval[]) => (r.kind === 'file' || changeOf(r, 'job') ? [] : outdatedBy(r.about.type === 'project' ? undefined : r.about.id, all).filter((other) => other !== r))
 
 function DecisionResult({ text, error }: Outcome) {
@@ -102,7 +102,7 @@ function PendingApproval({ request: r, also, rivals, deadline, first, tell }: { 
   )
 }
 
-/** What a card has now, if its request shows something else: the server releases only what was shown. */
+/** Returns the card's balance if it differs from the request's. The server approves only what was displayed. */
 function useOtherBalance(r: Approval) {
   const shown = r.status === 'waiting' && r.about.type === 'voucher' && r.about.id ? changeOf(r, 'balance')?.before : undefined
   const now = useQuery({ ...codes.one(r.about.id ?? ''), enabled: shown !== undefined }).data?.gift?.balance

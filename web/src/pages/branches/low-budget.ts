@@ -12,15 +12,15 @@ import { isMoneyLimit, maximumOf } from './limit-scope'
 
 type Usage = components['schemas']['LimitUsage']
 
-/** A place that turns customers away (gone), or soon will. left says how much it still has. */
+/** A location whose budget is low or exhausted (gone). left describes the remainder. */
 export type LowBudget = { id: string | undefined; name: string; limit: Usage; gone: boolean; taken: string; left: string }
 
-/** With less than one part in so many free, a budget is too small for most orders. */
+/** A budget is low when less than 1/lowFraction remains. */
 const lowFraction = 10
 
 const remainingOf = (l: Usage) => Math.max(0, maximumOf(l) - l.used - l.locked)
 
-/** For each campaign with limits of branches, the places that need somebody. unplaced counts refusals that none of them explains. */
+/** Returns each campaign's low store budgets. unplaced counts declines that none of them explains. */
 export function useLowBudgets(campaigns: Campaign[]) {
   const { t } = useText()
   const f = useFormat()
@@ -28,13 +28,13 @@ export function useLowBudgets(campaigns: Campaign[]) {
   const limited = campaigns.filter((c) => c.limits?.some((l) => l.scope === 'per_branch'))
   const budgets = useQueries({ queries: limited.map((c) => ({ ...branches.budgets(c.id), refetchInterval: pollInterval })) })
   const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', with_validations: false, limit: 100 }), enabled: may('redemptions'), refetchInterval: pollInterval })) })
-  // A till asks first. What it is refused is counted without its place, and is in no list.
+  // Registers validate first, and those declines are counted without a location.
   const checked = useQueries({ queries: limited.map((c, i) => {
     const from = Math.max(Date.parse(c.updated_at ?? '') || 0, ...(budgets[i]?.data?.data ?? []).flatMap((b) => b.limits.map(periodBegin)))
     return { ...refusals.counts(c.id, from ? refusals.countedFrom(from) : ''), enabled: may('redemptions') && budgets[i]?.data !== undefined, refetchInterval: pollInterval }
   }) })
   const all = limited.map((c, i) => {
-    const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
+    const changed = Date.parse(c.updated_at ?? c.created_at) // the budget may have been raised since a decline
     const turnedAway = (place: string | undefined, l: Usage) => isMoneyLimit(l) &&
       Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
     const each = (budgets[i]?.data?.data ?? []).flatMap((b): LowBudget[] => {

@@ -36,12 +36,12 @@ const last = 6
 const forms = [KindStep, ValueStep, EligibilityStep, LimitsStep, CodesStep]
 const questions = forms.map((_, i) => i + 1)
 
-/** Reads the draft or the campaign that the address names, and then shows the wizard with it. */
+/** Loads the draft or source campaign in the URL, then renders the wizard. */
 export function NewCampaign() {
   const { t } = useText()
   const f = useFormat()
   const asked = useSearch({ from: '/in/campaigns/new' })
-  const [{ draft, from }] = useState(asked) // the wizard itself changes the address later
+  const [{ draft, from }] = useState(asked) // the wizard updates the URL later
   const named = draft || from
   const known = useQuery({ ...one(named), enabled: Boolean(named) })
   const c = known.data
@@ -56,7 +56,7 @@ export function NewCampaign() {
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
-/** The form of a copy. It keeps a start that is still ahead, and else begins when it is started. An end that is over is asked about again. */
+/** Builds a duplicate's form. A past start becomes "now", and a past end must be re-entered. */
 function copyForm(c: Campaign, there: Form, name: string): Form {
   const over = c.expiration_date && Date.parse(c.expiration_date) <= Date.now()
   const begun = c.start_date && Date.parse(c.start_date) <= Date.now()
@@ -83,7 +83,7 @@ function Wizard({ first, stored, offered }: Props) {
   const common = useCommonRules()
   const problems = (at: number) => problemsOf(at, form, t, f)
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
-  const open = questions.find((at) => !isDone(at) || (at === 3 && minimumOrderOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
+  const open = questions.find((at) => !isDone(at) || (at === 3 && minimumOrderOf(form))) ?? last // the first incomplete step, counting an unsaved minimum
   // A program consists of several objects, so it is created in one step and has no draft to review.
   const program = isProgram(form.offer)
   const stepNames = program ? [...t.o.stepNames.slice(0, 1), t.wizard.rewards] : t.o.stepNames
@@ -137,7 +137,7 @@ function Wizard({ first, stored, offered }: Props) {
       setWrong({ text: t.plan.codeTaken })
     },
   })
-  // Who comes to a step begins with its first field, and else with the step itself.
+  // Focus the step's first field, or the step itself.
   useEffect(() => {
     const step = body.current?.querySelector('.fields') ?? body.current
     const field = step?.querySelector<HTMLElement>('input')
@@ -149,7 +149,7 @@ function Wizard({ first, stored, offered }: Props) {
     if (program && saved) return discard.mutate() // the draft is of the previous offer type
     if (program) return next > stepNames.length ? newProgram.create(form) : navigate({ search: { step: next, draft: '', from: '' } })
     const whole = await common.settled(form)
-    if (!whole) return undefined // the page says what was refused
+    if (!whole) return undefined // the page shows the error
     if (whole !== form) set(whole)
     const savable = isDone(1) && isDone(2)
     const id = savable ? (await keep.mutateAsync({ form: whole, saved, zone: f.zone, amount: f.amount }).catch(() => undefined))?.id : draft
@@ -159,9 +159,9 @@ function Wizard({ first, stored, offered }: Props) {
   const alone = () => {
     set({ exclusive: true })
     keep.mutate({ form: { ...form, exclusive: true }, saved, zone: f.zone, amount: f.amount })
-    body.current?.focus({ preventScroll: true }) // its button goes
+    body.current?.focus({ preventScroll: true }) // the focused button is removed
   }
-  // The last step checks and starts what is saved, also for who comes to it by an address.
+  // The last step previews and launches the saved draft, even when opened by URL.
   const unkept = !isSaved({ form, saved, zone: f.zone, amount: f.amount })
   const behind = at === last && unkept
   useEffect(() => {

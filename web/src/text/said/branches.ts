@@ -1,4 +1,4 @@
-// What the server says of branches and tills.
+// Server messages about stores and registers.
 export const branches: Record<string, string> = {
   'This code is only valid at these stores: {}': 'Der Code gilt nur in diesen Filialen: {1}',
   'This code is only valid at stores that are closed': 'Der Code gilt nur in Filialen, die geschlossen sind',

@@ -1,4 +1,4 @@
-// What the columns of other shop systems become.
+// Server messages about column mappings.
 export const columns: Record<string, string> = {
   'a formula-based discount': 'ein Rabatt nach einer Formel',
   'a free product': 'ein Gratisartikel',

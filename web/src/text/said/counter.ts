@@ -1,4 +1,4 @@
-// What the server says at the till, to support and on the customers' page.
+// Server messages about the POS, support and the customer portal.
 export const counter: Record<string, string> = {
   'The card has no balance to move to a replacement': 'Die Karte hat kein Guthaben, das übertragen werden könnte',
   'Replacing a card requires permission to change both codes and balances': 'Eine Karte ersetzt, wer Codes und Guthaben ändern darf',

@@ -1,4 +1,4 @@
-// What the server says of a file that somebody moves in.
+// Server messages about imports.
 export const files: Record<string, string> = {
   // Mappings.
   'the mapping exceeds {} bytes: omit columns that are detected correctly': 'Die Zuordnung ist größer als {1} Bytes. Lassen Sie richtig erkannte Spalten weg',
@@ -30,7 +30,7 @@ export const files: Record<string, string> = {
   'is skipped by your correction': 'wird nach Ihrer Korrektur weggelassen',
   'has the same code as another row and is skipped, based on your answer': 'hat einen Code, der auch in einer anderen Zeile steht, und wird nach Ihrer Antwort weggelassen',
 
-  // What differs from the code that stays.
+  // Conflicts with existing codes.
 
   // The file as a whole.
   'the file is empty': 'Die Datei ist leer',
@@ -181,7 +181,7 @@ export const files: Record<string, string> = {
   'products and customers are identified by their WooCommerce IDs: use the same IDs in your orders': 'Produkte und Kunden haben ihre Nummern aus WooCommerce: Nennen Sie sie so in Ihren Bestellungen',
   'codes expire at the start of their expiration day, as in WooCommerce': 'Die Codes enden wie in WooCommerce: wenn der Tag ihres Endes beginnt',
 
-  // What has to be decided.
+  // Required decisions.
   '{}, and the unit of amounts is ambiguous. Use --amounts major for {}, or --amounts minor for {}': '{1}, und die Einheit der Beträge ist unklar',
   '{}, and is read as {}: the unit of amounts is ambiguous. Use --amounts major for {}, or --amounts minor for {}': '{1}, gelesen als {2}: Die Einheit der Beträge ist unklar',
   '{}, and is read as {}: the unit of amounts is ambiguous': '{1}, gelesen als {2}: Die Einheit der Beträge ist unklar',

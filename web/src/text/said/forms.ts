@@ -1,4 +1,4 @@
-// What the server says of a form, a code, a job or who asks.
+// Server messages about forms, codes, jobs and permissions.
 export const forms: Record<string, string> = {
   // Campaign lifecycle and store promotions.
   'requires a campaign that has started: pause or delete it instead': 'setzt eine gestartete Kampagne voraus: Pausieren oder löschen Sie sie stattdessen',

@@ -10,5 +10,5 @@ import { refused } from './refused'
 import { requests } from './requests'
 import { systems } from './systems'
 
-/** What the server says, in German. web/said_test.go says which sentences have none. */
+/** German server messages. web/said_test.go reports missing translations. */
 export const germanSentences: Record<string, string> = { ...backtests, ...branches, ...counter, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }

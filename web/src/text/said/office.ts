@@ -1,4 +1,4 @@
-// What the server says to those who set up offers, bring files and run it.
+// Server messages about offers, files and administration.
 export const office: Record<string, string> = {
   // Offers.
   'The collection\'s filter was written by a newer version and cannot be read': 'Eine neuere Version hat diese Sammlung geschrieben; diese Version kann ihre Auswahl nicht lesen',

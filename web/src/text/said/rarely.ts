@@ -1,4 +1,4 @@
-// What the server refuses rarely: somebody else was quicker, something is full, or a form was filled in oddly.
+// Server messages about conflicts, capacity and unusual input.
 export const rarely: Record<string, string> = {
   // Somebody else, or another server.
   'The leader has changed; retry the request': 'Ein anderer Server führt jetzt; versuchen Sie es erneut',

@@ -1,4 +1,4 @@
-// What the server says of releases, requests and kept codes.
+// Server messages about approvals and reserved codes.
 export const requests: Record<string, string> = {
   'Approval is required to start a campaign, change its conditions or increase its value': 'Eine Kampagne zu starten, ihre Bedingungen zu ändern oder ihren Wert zu erhöhen, erfordert eine Freigabe',
   'Approval is required for a budget of this size': 'Ein Budget dieser Höhe erfordert eine Freigabe',

@@ -1,4 +1,4 @@
-// What other systems write: the kinds of files, and what is wrong inside of a workbook or a date.
+// Server messages about file formats, workbooks and dates.
 export const systems: Record<string, string> = {
   'Adobe Commerce gift card accounts': 'Geschenkkarten von Adobe Commerce',
   'BigCommerce coupons': 'Gutscheine von BigCommerce',
