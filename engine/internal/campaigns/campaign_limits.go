@@ -53,6 +53,8 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	for _, m := range render.LimitMeasures(w) {
 		switch maximum, ok := m.Most.Get(); {
 		case !ok:
+		case out.Measure != "" && domain.Measures[out.Measure] < shard.MeasureUnits && domain.Measures[m.Name] >= shard.MeasureUnits:
+			// Ignored, as by v1.2.0. Review.Limits reports it.
 		case out.Measure != "":
 			return bad("."+m.Name, "is a second measure; use a separate limit for each")
 		case maximum < 1 || maximum > coupon.AmountMax:

@@ -2,12 +2,15 @@ package orders
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,6 +50,21 @@ func (v *Review) Discount(d *wire.Discount) {
 	}
 	if len(d.ApplicableTo) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder {
 		v.Notices = append(v.Notices, "amount_limit caps each item separately. Set aggregated_amount_limit to cap the whole discount.")
+	}
+}
+
+// Limits reports a measure of format 4 that shares its entry with an older one.
+func (v *Review) Limits(path string, limits []wire.CampaignLimit) {
+	for i := range limits {
+		older := false
+		for _, m := range render.LimitMeasures(&limits[i]) {
+			switch _, set := m.Most.Get(); {
+			case set && domain.Measures[m.Name] < shard.MeasureUnits:
+				older = true
+			case set && older:
+				v.Defect(wire.KeyNotSupported, fmt.Sprintf("%slimits[%d].%s", path, i, m.Name), "has no effect next to another measure: use a separate limit for each")
+			}
+		}
 	}
 }
 
@@ -91,6 +109,7 @@ func (v *Review) schedule(path string, campaign *catalog.Campaign, from, until i
 }
 
 func (v *Review) Tier(path string, campaign *catalog.Campaign, req *wire.PromotionTierCreate) {
+	v.Limits(path, req.Limits)
 	v.Validity(path, campaign, req.StartDate, req.ExpirationDate, &req.Schedule)
 	if req.Action != nil {
 		v.Discount(req.Action.Discount)

@@ -29,7 +29,7 @@ func TestDefectiveOffersAreRejectedOrReported(t *testing.T) {
 		half      = `"discount":{"type":"PERCENT","percent_off":50}`
 		template  = `"voucher":{"type":"DISCOUNT_VOUCHER",` + half + `}`
 		action    = `"name":"tier","action":{` + half + `}`
-		limits    = `"limits":[{"scope":"per_code","redemptions":9,"households":2}]`
+		limits    = `"limits":[{"scope":"per_code","redemptions":9,"customers":2}]`
 		workweek  = `"start_date":"2091-01-01T00:00:00Z","expiration_date":"2091-01-05T00:00:00Z"`
 		sundays   = workweek + `,"validity_day_of_week":[0]`
 		between   = `"1":{"name":"order.amount","conditions":{"$more_than":[100]}},"2":{"name":"order.amount","conditions":{"$less_than":[50]}}`
@@ -62,14 +62,15 @@ func TestDefectiveOffersAreRejectedOrReported(t *testing.T) {
 			{voucher, half + `,` + workweek + `,"validity_day_of_week":[2]`, ""},
 			{voucher, `"campaign":"week","start_date":"2092-01-01T00:00:00Z"`, "start_date"},
 			{objectEndpoint(w, w.Vouchers.UpdateVoucher, "HALF"), `"billing_cycles":3`, "billing_cycles"},
-			{campaign, `"name":"a",` + template + `,` + limits, "limits[0].households"},
+			{campaign, `"name":"homes",` + template + `,"limits":[{"scope":"per_code","redemptions":9,"households":2}]`, "limits[0].households"},
+			{campaign, `"name":"a",` + template + `,` + limits, "limits[0].customers"},
 			{campaign, `"name":"b",` + template + `,` + sundays, "validity_day_of_week"},
 			{campaign, `"name":"c","campaign_type":"PROMOTION","promotion":{"tiers":[{` + action + `,` + sundays + `}]}`, "promotion.tiers[0].validity_day_of_week"},
-			{objectEndpoint(w, w.Campaigns.UpdateCampaign, "week"), limits, "limits[0].households"},
+			{objectEndpoint(w, w.Campaigns.UpdateCampaign, "week"), limits, "limits[0].customers"},
 			{objectEndpoint(w, w.Campaigns.UpdateCampaign, "week"), `"validity_day_of_week":[0]`, "validity_day_of_week"},
-			{tier, action + `,` + limits, "limits[0].households"},
+			{tier, action + `,` + limits, "limits[0].customers"},
 			{tier, action + `,` + sundays, "validity_day_of_week"},
-			{objectEndpoint(w, w.Campaigns.UpdatePromotionTier, someTier.(*wire.PromotionTier).ID), limits, "limits[0].households"},
+			{objectEndpoint(w, w.Campaigns.UpdatePromotionTier, someTier.(*wire.PromotionTier).ID), limits, "limits[0].customers"},
 			{rule, `"rules":{` + between + `}`, "rules"},
 			{objectEndpoint(w, w.Campaigns.UpdateValidationRule, someRule.(*wire.ValidationRule).ID), `"rules":{` + between + `}`, "rules"},
 			{refund, returnOne + `,"amount":100`, "amount"},

@@ -39,6 +39,7 @@ func patchedTime(now wire.Time, patch wire.Opt[wire.Time]) wire.Time {
 
 func (svc *Service) ReviewCampaign(c *core.Call, req *wire.CampaignCreate) *orders.Review {
 	v := svc.orders.NewReview(c, req.IgnoredLimit)
+	v.Limits("", req.Limits)
 	campaign, start, end := &catalog.Campaign{TimeZone: req.TimeZone}, req.StartDate, req.ExpirationDate
 	svc.domain.ResolveDates(v.Project, campaign, &start, &end)
 	v.Validity("", campaign, start, end, &req.Schedule)
@@ -56,6 +57,7 @@ func (svc *Service) ReviewCampaign(c *core.Call, req *wire.CampaignCreate) *orde
 
 func (svc *Service) ReviewCampaignUpdate(c *core.Call, now *catalog.Campaign, req *wire.CampaignUpdate) *orders.Review {
 	v := svc.orders.NewReview(c, req.IgnoredLimit)
+	v.Limits("", req.Limits.Value)
 	v.Rescheduled(&catalog.Campaign{TimeZone: req.TimeZone.Or(now.TimeZone)},
 		patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), domain.RenderSchedule(now.Schedule),
 		&wire.ScheduleUpdate{ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours})
@@ -67,6 +69,7 @@ func (svc *Service) ReviewCampaignUpdate(c *core.Call, now *catalog.Campaign, re
 
 func (svc *Service) ReviewTierUpdate(c *core.Call, id string, now *domain.TierBody, req *wire.PromotionTierUpdate) *orders.Review {
 	v, view := svc.orders.NewReview(c, req.IgnoredLimit), svc.core.Catalog.View()
+	v.Limits("", req.Limits.Value)
 	if d, ok := view.DocumentByRef(c.Caller.Project, catalog.DocumentTier, id); ok {
 		v.Rescheduled(view.Campaign(d.Campaign),
 			patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), domain.RenderSchedule(now.Schedule),
