@@ -134,7 +134,7 @@ async function validateSale(sale: Request) {
   const [results, order] = [answer?.redeemables ?? [], answer?.order]
   const promotions = tiers.map(({ id, name }) => ({ name, off: offOf(results.find((v) => v.id === id)) }))
   const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : undefined
-  const items = answer?.order && 'items' in answer.order ? answer.order.items : undefined
+  const items = order && 'items' in order ? (order as Schemas['OrderCalculated']).items : undefined
   return { results, totals: { promotions, body, off, toPay: order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
 }
 
