@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
+Object.assign(globalThis, { document: { baseURI: 'http://shop.example/console/' }, location: new URL('http://shop.example/console/') })
 const { usesAs } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
 
 test('an answer about uses does not go over to a kind of which it means something else', () => {

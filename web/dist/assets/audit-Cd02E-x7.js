@@ -1,1 +1,0 @@
-import{Wr as e}from"./index-D-VSWdja.js";import{H as t,U as n}from"./words-CJCuoviu.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,view:`readable`,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>n(t.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

@@ -1,1 +1,0 @@
-import{Ir as e,Kn as t,ni as n,ur as r}from"./index-D-VSWdja.js";import{tt as i}from"./words-CJCuoviu.js";var a=i();function o({of:i}){let{t:o}=r();return t()(`codes`,`change`)&&a.jsx(n,{variant:`default`,renderRoot:t=>a.jsx(e,{to:`/jobs/import`,search:{campaign:``,of:i},...t}),children:o.j.importList})}export{o as t};

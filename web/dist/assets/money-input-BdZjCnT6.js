@@ -1,1 +1,0 @@
-import{Xr as e}from"./index-D-VSWdja.js";import{ot as t,rt as n,tt as r}from"./words-CJCuoviu.js";import{n as i}from"./midway-ZIA7Kbvz.js";var a=t(n(),1),o=r();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

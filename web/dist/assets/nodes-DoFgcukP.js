@@ -1,1 +1,0 @@
-import{Wr as e}from"./index-D-VSWdja.js";import{H as t,U as n}from"./words-CJCuoviu.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{Xr as e,ur as t}from"./index-D-VSWdja.js";import{tt as n}from"./words-CJCuoviu.js";var r=n();function i(n){let{t:i}=t();return r.jsx(e,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{Sr as e}from"./index-D-VSWdja.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

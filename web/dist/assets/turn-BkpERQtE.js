@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-BZwVHogZ.js";import{Nr as t,cr as n,ur as r}from"./index-D-VSWdja.js";function i(){let{t:i}=r();return(r,a)=>t(e(r.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
