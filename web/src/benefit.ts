@@ -1,13 +1,10 @@
 import type { Voucher } from './api/client'
-import { perOf } from './cart/labels'
+import { perOf, shippingUnit } from './cart/labels'
 import { useFormat } from './format'
 import { useText } from './text'
 import { unhandled } from './unhandled'
 
 type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'> & { redemption?: object | undefined }
-
-/** The built-in shipping product. */
-export const shippingUnit = 'prod_5h1pp1ng'
 
 /** A listed card may report its spent amount instead of its balance. */
 const spentOf = ({ redemption: r }: Terms) => (r && 'redeemed_amount' in r ? Number(r.redeemed_amount ?? 0) : 0)

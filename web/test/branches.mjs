@@ -1,4 +1,4 @@
-// An owner sets up branches and tills and keeps a campaign to one; a cashier is told where a code holds and sees her day; the file has the page's sums.
+// Covers store and register setup, store-specific campaigns, the cashier's daily summary and exports.
 import { readFile } from 'node:fs/promises'
 import { address, asks, examine, expect, go, opened, owner, person, test } from './browser.mjs'
 
@@ -34,7 +34,7 @@ await test(async () => {
   await twice.getByRole('button', { name: 'Save' }).evaluate((save) => [save.click(), save.click()])
   await twice.waitFor({ state: 'detached' })
   expect('a double click makes two branches', (await asks(olga, 'GET', '/v1/branches')).data.length === 3)
-  // The page has not heard of her: the dialog reads the team.
+  // The page predates this member, so the dialog must refetch the team.
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'kim@shop.example', name: 'Kim', role: 'till' })
   await fill('New register in Harbour', async (box) => {
     await olga.keyboard.type('Door')
@@ -100,7 +100,7 @@ await test(async () => {
   expect(`the web shop is bound: ${JSON.stringify(ofBranches)}`, ofBranches.length > 0 && ofBranches.every((l) => l.discount_amount === 500 && l.branch_id && l.branch_id !== 'brn_none'))
   await olga.getByRole('button', { name: 'Edit Stores' }).click()
   await olga.getByRole('radio', { name: 'Unlimited budget', checked: true }).waitFor()
-  expect('the budget is not where she has typed it', (await olga.getByLabel('Budget per store').inputValue()) === '5.00 USD')
+  expect('the budget is not where it was entered', (await olga.getByLabel('Budget per store').inputValue()) === '5.00 USD')
 
   // A till only checks, and is in no list of refusals.
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Half', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 50 } }, limits: [{ scope: 'per_branch', period: 'day', discount_amount: 2000 }] })

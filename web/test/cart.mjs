@@ -69,7 +69,7 @@ async function till(olga) {
   await tim.getByRole('heading', { name: 'Reversed' }).waitFor()
   expect('not all is undone', (await voucher('CARD-3TVA')).gift.balance === 1840 && (await voucher('BOOTS-9HWD')).redemption.redeemed_quantity === 0)
   await tim.getByRole('status').filter({ hasText: /^Current total.*108\.90$/ }).waitFor()
-  await scan(tim, 'CARD-3TVA') // joins what she has kept
+  await scan(tim, 'CARD-3TVA') // is added to the saved sale
   await tim.getByRole('status').filter({ hasText: /^Balance due.*90\.50$/ }).waitFor()
   await button('Remove card').click()
   await button('Clear cart').click()
@@ -219,7 +219,7 @@ async function nothingIsLeftOut(tim) {
   await back()
   await bill(/Amount due.*193\.80/)
 
-  // She types the price of one: it does not come a second time.
+  // Entering an item's price does not add the item again.
   await away()
   await scan(tim, 'WEL-31')
   await tim.getByText('If you scanned a product').waitFor()
@@ -300,7 +300,7 @@ async function tryACode(olga) {
   }
 }
 
-/** One of two customers of a name calls about a campaign that has not begun, and that she may use once. */
+/** One of two customers with the same name asks about a scheduled, once-per-customer campaign. */
 async function tooEarly(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
   await post('customers', { source_id: 'jw2', name: 'Juniper Wadeley', email: 'juniper@customer.example' })
@@ -334,7 +334,7 @@ async function tooLarge(olga) {
     await olga.getByRole('textbox', { name: /^Code/ }).fill(typed)
     await olga.keyboard.press('Enter')
     await olga.getByText(said).waitFor()
-    expect('she is asked to type again what cannot work', (await olga.getByText('Please enter it').count()) === 0)
+    expect('the customer is asked to type again what cannot work', (await olga.getByText('Please enter it').count()) === 0)
   }
 }
 

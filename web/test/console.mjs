@@ -55,7 +55,7 @@ await test(async () => {
   await olga.keyboard.press('Enter')
   await olga.getByText('Active', { exact: true }).waitFor()
 
-  // She invites a marketer, who sees the ends of codes, and no team.
+  // An invited marketer sees masked codes and no Team page.
   await go(olga, 'Team')
   await olga.getByRole('button', { name: 'Invite' }).click()
   const box = olga.getByRole('dialog')
@@ -80,7 +80,7 @@ await test(async () => {
   await mia.getByRole('link', { name: /^….{4}$/ }).first().waitFor()
   expect('a marketer sees the team', (await mia.getByRole('link', { name: 'Team', includeHidden: true }).count()) === 0)
 
-  // Who is disabled is out at her next step.
+  // A disabled member is signed out on their next request.
   await olga.getByRole('row', { name: /mia@shop.example/ }).getByRole('button', { name: 'Disable' }).click()
   await olga.getByRole('dialog').getByRole('button', { name: 'Disable' }).click()
   await olga.getByRole('button', { name: 'Enable' }).waitFor()

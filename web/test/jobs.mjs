@@ -34,7 +34,7 @@ await test(async () => {
   await olga.getByText('Fix the following in your file').waitFor()
   await olga.getByRole('button', { name: 'Change file' }).click()
 
-  // A code for some products would be one for everything. She reads that, and leaves it out.
+  // A product-specific code would apply to everything, so the user is warned and skips it.
   await choose('discounts.csv', 'Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code,Status,Start,End\n' +
     ['TEA15,-15.0,percentage,Amount Off,order', 'BOOTS20,-20.0,percentage,Amount Off,product'].map((line) => `${line},0,100,Active,2026-03-01 00:00:00 +0100,`).join('\n'))
   await olga.getByText(/^If imported, BOOTS20 gives 20.* on the entire order/).waitFor()
@@ -77,7 +77,7 @@ await test(async () => {
   await olga.getByRole('listitem').filter({ hasText: 'Discount Class' }).getByText('VIP30, PAIR').waitFor()
   await olga.goto(`${address}/console/jobs/import`)
 
-  // A minimum of 3 may be money or items. She says which, and the question goes.
+  // A minimum of 3 may be an amount or a quantity. Choosing one resolves the question.
   await choose('least.csv', 'Name,Value,Value Type,Type,Minimum Purchase Requirements,Times Used In Total,Usage Limit Per Code\nTHREE,-15.0,percentage,Amount Off,3,0,100')
   await olga.getByRole('button', { name: /^Add details for THREE/ }).click()
   expect('the form opens on something else than a minimum', (await olga.getByLabel('Correction', { exact: true }).inputValue()) === 'minimum_order_amount')
@@ -108,7 +108,7 @@ await test(async () => {
   expect('rows that nobody has seen need no correcting', (await olga.getByText(/^No corrections needed/).count()) === 0)
   await olga.goto(`${address}/console/jobs/import`)
 
-  // Programs write whole amounts in the smallest unit. She is asked, and says that the card has fifty.
+  // Whole amounts may be in minor units. The user confirms that the card is worth fifty.
   await choose('cards.csv', 'Code,Gift balance\nWHOLE-1,50\n')
   await olga.getByRole('button', { name: 'Review 1 item' }).waitFor()
   expect('a card of 50 cents can be created unasked', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
@@ -142,7 +142,7 @@ await test(async () => {
   expect('the rejected row is not in the file', readFileSync(await file.path(), 'utf8').includes('OLD-TEN'))
   expect('the balance is another', (await asks(olga, 'GET', '/v1/vouchers/OLD-CARD-1')).gift.balance === 1240)
 
-  // Next month's list says other things. She reads that first, and does it on the pages of the codes.
+  // A later file conflicts with existing codes. The user reviews the conflicts and edits the codes.
   const imported = olga.url()
   await olga.goto(`${address}/console/jobs/import`)
   await choose('later.csv', 'code,voucher_type,value,gift_balance,expiration_date,redemption_count\nOLD-TEN,DISCOUNT_VOUCHER,12.5 %,,2031-05-01,\nOLD-CARD-1,GIFT_VOUCHER,25.00,2.40,2031-04-03,\nPUNCTURE5,DISCOUNT_VOUCHER,15 %,,,1')

@@ -1,4 +1,4 @@
-// Four people use every page by keys alone, and each does a piece of her work. No mouse moves in this test.
+// Four roles visit every page and complete a task using only the keyboard.
 import { readFile } from 'node:fs/promises'
 import { address, asks, expect, opened, owner, person, provoked, settler, test } from './browser.mjs'
 import { inside } from './keyboard/inside.mjs'
@@ -89,7 +89,7 @@ async function plans(mia) {
   await mia.keyboard.press('Tab')
   await mia.getByText(/from 10 Oct 2031 09:30 to 11 Nov 2031/).first().waitFor()
 
-  // Who loads the page again finds her answers, and no others.
+  // A reload keeps the entered values and adds none.
   await mia.reload()
   await mia.getByText(/from 10 Oct 2031 09:30 to 11 Nov 2031/).first().waitFor()
   await step(4)

@@ -6,7 +6,7 @@ await test(async () => {
   await olga.getByRole('button', { name: /Olga/ }).click()
   const told = olga.waitForResponse(async (r) => r.url().endsWith('/staff/v1/language') && (await asks(olga, 'GET', '/staff/v1/session')).member.language === 'fr')
   await olga.getByRole('menuitem', { name: 'Français' }).click()
-  await told // her mails follow her choice
+  await told // emails use the selected language
   await olga.getByRole('link', { name: 'Campagnes' }).waitFor()
   await olga.getByText('Heures de UTC').waitFor()
   await olga.getByRole('link', { name: 'Settings' }).waitFor() // what the file lacks is English

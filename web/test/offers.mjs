@@ -181,7 +181,7 @@ await test(async () => {
   const { expiration_date: end, limits } = await asks(olga, 'GET', '/v1/campaigns/HELLO')
   expect(`HELLO ends at ${end}, with ${JSON.stringify(limits)}`, end?.startsWith('2031-10-1') && limits[0].scope === 'per_customer_per_campaign')
 
-  // A marketer takes an amount off two products: once an order, unless she says otherwise. A blank makes no code.
+  // An amount off two products applies once per order by default. Codes cannot contain spaces.
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'mia@shop.example', name: 'Mia', role: 'marketer' })
   const mia = await person()
   const press = (name) => mia.getByRole('button', { name, exact: true }).click()
@@ -244,7 +244,7 @@ await test(async () => {
   await mia.getByText('No more discounts will apply.').waitFor()
   expect('a budget that is spent is said to last', (await mia.getByText(/covers \d|forecast yet/i).count()) === 0)
 
-  // Its uses are gone: she raises them. She reads the code that she has typed, and adds codes.
+  // The marketer raises an exhausted limit, can read the code they entered, and adds codes.
   await asks(olga, 'GET', `/v1/campaigns/${pedal.split('/').pop()}/report`) // answers once the lists have it
   await mia.goto(pedal)
   await mia.locator('.sums').getByRole('link', { name: 'PEDAL-2031' }).waitFor()
@@ -287,13 +287,13 @@ await test(async () => {
   await press('Next')
   await mia.getByRole('button', { name: /^Schedule for .*4 Jan/ }).waitFor()
 
-  // Where codes have a blank already, she is told so, and a spelling that the checkout refuses is not called good.
+  // Existing codes with spaces cause a warning, and a spelling that checkout rejects is flagged.
   await mia.goto(`${address}/console/campaigns/${sizes.id}?tab=codes`)
   await press('Add codes')
   await mia.getByText('Some codes contain a space').waitFor()
   const { code } = await asks(olga, 'POST', `/v1/campaigns/${sizes.id}/vouchers`, {})
   await mia.goto(`${address}/console/codes/${(await asks(olga, 'GET', `/v1/vouchers/${encodeURIComponent(code)}`)).id}`)
-  await mia.getByRole('link', { name: 'Try with a cart' }).click() // she sees only its end
+  await mia.getByRole('link', { name: 'Try with a cart' }).click() // the code is masked for this role
   await mia.getByRole('button', { name: 'Check code', exact: true }).click()
   await mia.getByRole('heading', { name: /^Declined: .*2031/ }).waitFor()
   for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'isn’t an exact match'], [olga, code.replace('-', ' '), `should be “${code}”`], [mia, code.toLowerCase(), undefined]]) {
@@ -306,7 +306,7 @@ await test(async () => {
     expect(`${typed} has two verdicts`, (await who.locator('.answer').count()) === 1)
   }
 
-  // However she comes to a step, it stays while she types, though the first key is an answer already.
+  // A step stays open while typing, however it was reached, even if the first key completes it.
   const stays = async (step, field, text) => {
     await field.focus()
     await mia.keyboard.type(text)

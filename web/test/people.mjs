@@ -32,7 +32,7 @@ await test(async () => {
   await olga.getByText('Customized').waitFor()
   expect('a field with a capital is not filled in', (await asks(olga, 'GET', '/staff/v1/mail-texts')).data.some((m) => m.body === 'Welcome: {link}'))
 
-  // Who has forgotten her password asks for a link.
+  // A member requests a password reset link.
   const lost = await person()
   await lost.goto(`${address}/console/`)
   await lost.getByRole('button', { name: 'Forgot password?' }).click()
@@ -80,7 +80,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Project: Outlet' }).first().waitFor()
   await olga.getByRole('link', { name: 'Campaigns' }).first().click()
   await olga.getByRole('heading', { name: 'Campaigns' }).first().waitFor()
-  // A link opens the same project for everybody, whatever she has chosen last.
+  // A link opens its own project, regardless of the last one selected.
   const there = olga.url()
   await olga.goto(`${address}/console/campaigns`)
   await olga.getByRole('button', { name: 'Project: default' }).first().waitFor()

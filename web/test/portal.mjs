@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
 const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true, timezoneId: 'Asia/Tokyo' } // the shop is on UTC
-/** Her noon, so many days from her today. */
+/** Noon in the customer's time zone, the given number of days from today. */
 const noonIn = (days) => `${new Date(Date.now() + (9 + 24 * days) * 3_600_000).toISOString().slice(0, 10)}T12:00:00+09:00`
 
 await test(async () => {
@@ -31,20 +31,20 @@ await test(async () => {
   const member = await asks(olga, 'POST', `/v1/loyalties/${club.id}/members`, { customer: { source_id: 'ann' } })
   const link = async (who) => (await asks(olga, 'POST', `/v1/customers/${who}/portal-link`, {})).path
 
-  // Ann comes from the shop. One tap claims, and the code is hers.
+  // Ann arrives from the shop and claims a code with one tap.
   const way = await link('ann')
   const ann = await person(phone)
   await ann.goto(address + way)
   await ann.getByRole('heading', { name: 'Your vouchers' }).waitFor()
   expect('the token stays in the address', !ann.url().includes('#'))
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
-  expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
+  expect("another customer's card is visible", !(await ann.locator('body').innerText()).includes('70'))
   const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
   expect(`money is first, then what ends soon: ${wallet}`, /Gift card balance \S*44\.14 \S*6\.14 Gift card issued .*, in 20 days · …TTLE \S*38\.00 .* Never expires · …CARD Also expiring soon 20% Welcome back Up to \S*15\.00 · Only at Harbour · Minimum purchase of \S*60\.00 Expires \w+day at 12:00, in 2 days Available offers .* Valid for 7 days after you claim it Claim Loyalty card 273 points Available reward: A coffee Next reward at 500: A cake Received a gift card\? Used and expired 2$/.test(wallet))
   await ann.getByText('Used and expired').tap()
   await ann.getByText('Expired on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
-  // Back leads to where she was, with the list as she left it.
+  // Back restores the list as it was.
   const empty = ann.getByRole('link', { name: /Gift card, no balance/ })
   await empty.scrollIntoViewIfNeeded()
   await ann.evaluate(() => addEventListener('click', () => { window.leftAt = scrollY }, { capture: true, once: true }))
@@ -101,7 +101,7 @@ await test(async () => {
   await later.getByText('ANNS-CARD').waitFor()
   await examine(later, 'gift card')
 
-  // She pays while the card is open: it says what is left, and for what.
+  // An open card shows the new balance and the transaction after a payment.
   const paid = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ANNS-CARD' }], order: { source_id: 'B-7', amount: 800 }, customer: { source_id: 'ann' } })
   await later.getByRole('heading', { name: /30\.00$/ }).waitFor()
   await later.getByRole('row', { name: /Paid order B-7 −\S*8\.00/ }).waitFor()
@@ -151,7 +151,7 @@ await test(async () => {
   }
   await points.click()
   await later.getByRole('listitem').filter({ hasText: /A mug450 points in the Gold tier \(187 to go\)187 more/ }).waitFor()
-  expect('she is sent to the till in vain', !/Available(?!:)|are worth|To redeem a reward/.test(await later.locator('main').innerText()))
+  expect('the customer is sent to the till in vain', !/Available(?!:)|are worth|To redeem a reward/.test(await later.locator('main').innerText()))
   await later.getByText('Points can be used toward orders').waitFor()
   await later.locator('.ticket').getByText(member.code).waitFor()
   // A long statement goes on.
@@ -164,7 +164,7 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Lock week', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'FIXED', fixed_amount: 6900 } } })
   await asks(olga, 'POST', '/v1/campaigns/Lock week/vouchers/ANNS-LOCK', { holder_id: (await asks(olga, 'GET', '/v1/vouchers/ANNS-LITTLE')).holder_id })
   await later.goto(`${address}/my/`)
-  await later.getByRole('link', { name: /^Only \S*69\.00 Lock week/ }).waitFor() // a price, and not what she saves
+  await later.getByRole('link', { name: /^Only \S*69\.00 Lock week/ }).waitFor() // a price, not a saving
   await later.getByText('Used and expired').click()
   await later.getByRole('link', { name: /…TTLE This card was replaced\. Its balance moved to your card …/ }).waitFor()
   await later.goto(`${address}/my/you`)
@@ -175,7 +175,7 @@ await test(async () => {
   await later.locator('input:checked').waitFor() // when the server said so
   const saved = later.waitForEvent('download')
   await later.getByRole('button', { name: 'Download my data' }).click()
-  expect('her data have another name', (await saved).suggestedFilename() === 'my-data.json')
+  expect('the data export has the wrong file name', (await saved).suggestedFilename() === 'my-data.json')
   await examine(later, 'profile')
   await later.getByRole('button', { name: 'Deutsch' }).click()
   await later.getByLabel('Der Laden darf mir Angebote').waitFor()
@@ -210,7 +210,7 @@ await test(async () => {
   expect('a frame has left a cookie', (await bob.cookies()).length === 0)
   shop.close()
 
-  // Cleo is new. She enters by a code that a mail brings; the demo shows its mails.
+  // A new customer signs in with an emailed code, which the demo displays.
   const cleo = await person(phone)
   await cleo.goto(`${address}/my/?project=default`)
   await cleo.getByLabel('Email address').fill('cleo@customer.example')
@@ -231,9 +231,9 @@ await test(async () => {
   await cleo.getByText('Spring for everybody').first().waitFor()
   await cleo.getByText(/69\.14/).first().waitFor()
 
-  // Whoever deletes herself says that she gives up her money.
+  // Deleting an account requires confirming that its balances are forfeited.
   await later.getByRole('button', { name: 'Delete my data' }).click()
-  expect('she can lose her card without knowing', await later.getByRole('button', { name: 'Delete permanently' }).isDisabled())
+  expect('a card can be forfeited without confirmation', await later.getByRole('button', { name: 'Delete permanently' }).isDisabled())
   await later.getByLabel(/^I understand I’ll lose .*69\.14/).check()
   await later.getByRole('button', { name: 'Delete permanently' }).click()
   await later.getByRole('heading', { name: 'Sign in through the store' }).waitFor()

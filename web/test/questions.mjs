@@ -54,7 +54,7 @@ await test(async () => {
   await olga.getByText(/This adds .*0\.75 in gift card liability/).waitFor()
   await map({ 'Amount unit': 'major' })
   await olga.getByText(/This adds .*75\.00 in gift card liability/).waitFor()
-  await olga.getByRole('link', { name: 'Products', exact: true }).click() // her answers would be gone
+  await olga.getByRole('link', { name: 'Products', exact: true }).click() // leaving would discard the answers
   await olga.getByRole('button', { name: 'Keep editing' }).click()
   await olga.getByRole('dialog').waitFor({ state: 'detached' })
   expect('the mapping was lost', (await meaning('Amount unit').inputValue()) === 'major')
@@ -112,7 +112,7 @@ await test(async () => {
   await map({ Asiakas: 'source_id' })
   await olga.getByRole('button', { name: 'Import 2 rows' }).click()
   await olga.getByText('All items were processed.').waitFor()
-  expect('a customer is not known by her number', (await asks(olga, 'GET', '/v1/customers/K-901')).email === 'k901@shop.example')
+  expect('a customer is not known by their number', (await asks(olga, 'GET', '/v1/customers/K-901')).email === 'k901@shop.example')
 
   // Orders without totals, in German.
   await olga.evaluate(() => localStorage.setItem('scrip-language', 'de'))

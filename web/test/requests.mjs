@@ -76,7 +76,7 @@ await test(async () => {
   expect('Save has saved a part of the page', project.card_sales_a_day === 7500 && project.releases.card_above === 25000)
   await shot(olga, 'settings')
 
-  // A marketer asks where she misses the file, by keys alone.
+  // A marketer requests an export using only the keyboard.
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   await ivo.getByRole('checkbox', { name: 'Reserve the 2 available codes for this export' }).waitFor()
   await ivo.getByRole('textbox', { name: 'Purpose' }).fill('January issue, printed on Monday')
@@ -119,7 +119,7 @@ await test(async () => {
   await olga.getByText('Approved: Launch of Spring draft').waitFor()
   expect('what was released has not started', (await asks(olga, 'GET', `/v1/campaigns/${draft}`)).active)
 
-  // A change and a start of one person go together. What another change outdates stands on her first page.
+  // One member's edit and launch are approved together. Outdated requests appear on their home page.
   await asks(olga, 'POST', `/v1/campaigns/${draft}/disable`)
   await asking(ivo, 'PUT', `/v1/campaigns/${draft}`, { limits: [{ scope: 'per_campaign', discount_amount: 2000000 }] })
   await ivo.goto(`${address}/console/campaigns/${draft}`)
@@ -186,7 +186,7 @@ await test(async () => {
   await shot(ivo, 'kept')
 
 
-  // One code for everybody is in no file, and she learns why she sees only its end. A guest who has it is asked to sign in.
+  // A shared code is not exported, and the page explains its masking. Guests are asked to sign in.
   await ivo.goto(`${address}/console/campaigns/${knives}?tab=codes`)
   await ivo.getByText('including shared codes, are masked for your role').waitFor()
   expect('a file of one shared code is offered', (await ivo.getByRole('button', { name: 'Request export' }).count()) === 0)
@@ -235,13 +235,13 @@ await test(async () => {
   await goodwill.getByRole('textbox', { name: 'Reason' }).fill('A broken chain')
   await olga.keyboard.press('Enter')
   await goodwill.getByLabel('Note for approver').fill('It was new')
-  await goodwill.getByRole('textbox', { name: 'Amount' }).fill('300') // what was refused is not hers any more
+  await goodwill.getByRole('textbox', { name: 'Amount' }).fill('300') // the rejected request no longer counts
   await goodwill.getByRole('button', { name: 'Request approval', disabled: true }).waitFor()
   await olga.keyboard.press('Enter')
   await goodwill.getByRole('button', { name: 'Request approval', disabled: false }).click()
   await goodwill.getByRole('button', { name: 'Withdraw' }).waitFor()
   const [topUp] = (await asks(olga, 'GET', '/v1/requests')).data
-  expect(`she has asked for ${JSON.stringify(topUp)}`, topUp.money === 30000 && topUp.reason === 'It was new')
+  expect(`the request is ${JSON.stringify(topUp)}`, topUp.money === 30000 && topUp.reason === 'It was new')
   await goodwill.getByRole('button', { name: 'Cancel' }).click()
   await asks(olga, 'POST', '/v1/vouchers/MOVING-CARD/balance', { amount: 250 })
   await ravi.reload()
@@ -256,7 +256,7 @@ await test(async () => {
   expect('the file is not named after its purpose', download.suggestedFilename().includes('January issue'))
   await ivo.getByRole('row', { name: /0003.*Exported.*January issue/ }).waitFor()
   await asks(olga, 'POST', '/v1/vouchers/TRAIL-0001/redemption', { order: { amount: 5000 } })
-  await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // she comes back to the tab
+  await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // the user returns to the tab
   await ivo.getByRole('cell', { name: /^2 codes ?1 used/ }).waitFor()
   await shot(ivo, 'files')
   await ivo.getByRole('link', { name: /0003/ }).click()
@@ -317,7 +317,7 @@ await test(async () => {
   await shot(sam, 'groups')
   await pick('Flyer')
   await box.getByText('This code is for first orders only. The code would be declined.').waitFor()
-  expect('she is told to use a code that is refused', (await box.getByText('can use it without an assignment').count()) === 0)
+  expect('the user is told to use a code that is refused', (await box.getByText('can use it without an assignment').count()) === 0)
   await pick('Trail club')
   await box.getByText(/The customer used their code from this campaign on \d/).waitFor()
   expect('a code that is used can be handed out', await box.getByRole('button', { name: 'Assign code' }).isDisabled())

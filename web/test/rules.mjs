@@ -51,7 +51,7 @@ await test(async () => {
   const rule = await asks(olga, 'GET', `/v1/validation-rules/${id}`)
   expect(`the rule is ${JSON.stringify(rule.rules)}`, rule.rules[1].conditions.$more_than_or_equal[0] === 4990 && rule.rules[2].conditions.$is[0] === 'Regulars <b>')
 
-  // Somebody else changes it while she types: she keeps her words, and chooses.
+  // After a concurrent edit, the user keeps their input and chooses a version.
   const name = olga.getByRole('textbox', { name: 'Name' })
   const meets = async (theirs, least, mine) => {
     await name.fill(mine)

@@ -23,7 +23,7 @@ async function colleague(olga, name, role, options) {
 
 await test(async () => {
   const olga = await owner()
-  // Support finds the customer by what she says, and hands out a code without seeing those of others.
+  // Support finds a customer and assigns a code without seeing other customers' codes.
   const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 300 }, code_config: { pattern: 'SORRY-####-####' } }
   await asks(olga, 'POST', '/v1/campaigns', { name: 'sorry', type: 'AUTO_UPDATE', voucher })
   for (const [name, uses] of [['radio', [500]], ['fair', [500, 1]]]) {
@@ -56,7 +56,7 @@ await test(async () => {
   await box.getByRole('button', { name: 'Done' }).click()
   expect('a double click hands out two codes', (await asks(olga, 'GET', '/v1/vouchers?campaign=sorry')).total === 1)
 
-  // She tries it as it is read out. Where it holds in one branch, the page says in which, and can be there.
+  // Support tries a dictated code. A store-specific code names its store and can be tried there.
   const harbour = await asks(olga, 'POST', '/v1/branches', { name: 'Harbour' })
   await asks(olga, 'PUT', '/v1/campaigns/sorry', { branch_ids: [harbour.id] })
   await asks(olga, 'POST', '/v1/campaigns', { name: 'be our guest', type: 'AUTO_UPDATE', voucher: { ...voucher, code_config: { pattern: 'GUEST-####-####' } } })
@@ -90,7 +90,7 @@ await test(async () => {
 
   await find(sam, 'Saddle, elif', /^Customer Elif Saddle/)
 
-  // Of two reasons she hears the one that no cart can mend.
+  // Of two decline reasons, the one that no cart can fix is shown.
   await nextCaller(sam)
   await sam.getByRole('textbox', { name: /^Code/ }).fill('safestart')
   await sam.getByRole('textbox', { name: 'Customer' }).fill('saddle elif')
@@ -103,11 +103,11 @@ await test(async () => {
   await sam.getByRole('button', { name: 'Check code' }).click()
   await sam.getByText('No customer matches “elif sadle”').waitFor()
 
-  // A sum says nothing of what she buys.
+  // An order total does not identify the products.
   await sam.getByRole('textbox', { name: /^Code/ }).fill('winter 20')
   await sam.getByRole('button', { name: 'Check code' }).click()
   await sam.getByRole('heading', { name: 'Valid for specific products' }).waitFor()
-  expect('she is told that her cart lacks something', (await sam.getByText('Suggested reply').count()) === 0)
+  expect('a reply blames the cart', (await sam.getByText('Suggested reply').count()) === 0)
 
   await asks(olga, 'POST', '/v1/customers', { source_id: 'zoe', name: 'Zoe Chain', phone: '+49 171 555 01 23' })
   await find(sam, '0171 5550123', /^Customer Zoe Chain/)
@@ -184,7 +184,7 @@ await test(async () => {
   await sam.goto(`${address}/console/orders`)
   await sam.getByRole('row').filter({ hasText: 'B-2CODES' }).getByRole('cell', { name: 'US$0.00', exact: true }).waitFor()
 
-  // Who sends everything back has her code again.
+  // A full return restores the code.
   await asks(olga, 'POST', '/v1/vouchers/SADDLE-ONCE', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: 1 } })
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'SADDLE-ONCE' }], order: { source_id: 'B-BACK', items: [{ product_id: 'lamp', price: 3000 }] } })
   await sam.goto(`${address}/console/orders/B-BACK`)
@@ -202,7 +202,7 @@ await test(async () => {
   await sam.getByText('All items were returned.').waitFor()
   await sam.getByRole('cell', { name: /1 × Dynamo lamp.*too dark$/ }).waitFor()
 
-  // She makes up for it with money on a card, as much as she may in a day.
+  // Support adds goodwill credit to a card, up to the daily limit.
   const cards = await asks(olga, 'GET', '/v1/vouchers?limit=1&campaign=gift-cards')
   await sam.goto(`${address}/console/codes/${cards.vouchers[0].id}`)
   await sam.getByText('To add store credit, ask an owner or admin to set a daily limit').waitFor()

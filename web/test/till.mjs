@@ -222,10 +222,10 @@ await test(async () => {
   await tim.evaluate(() => void (Date.now = window.realNow))
   await tim.getByRole('button', { name: 'Not now' }).click()
 
-  // Somebody new gets the code for a first order by her address, and gets it once.
+  // A new customer, identified by email address, can use a first-order code once.
   await scan(tim, 'FIRST-5')
   await tim.getByText('First orders only.').waitFor()
-  await examine(tim, 'who is she')
+  await examine(tim, 'customer prompt')
   await tim.getByLabel('Sale total').fill('30')
   await scan(tim, '4001234567890') // does not come on top of the sum
   await tim.getByText(/^Boots, \S*129\.00 wasn’t added/).waitFor()
@@ -340,7 +340,7 @@ await test(async () => {
   await tim.keyboard.press('Enter')
   await tim.getByRole('button', { name: 'Not now' }).click()
 
-  // Whoever shows a code that is hers is Ann; the till finds nobody by name.
+  // An assigned code identifies its holder. The POS cannot search customers by name.
   await scan(tim, 'FOR-ANN')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
   await tim.getByRole('button', { name: 'Not now' }).click()
@@ -426,7 +426,7 @@ await test(async () => {
   await notice.getByText('12.00').waitFor()
   const id = await notice.locator('.mono').innerText()
   expect('the notice names another redemption', (await asks(olga, 'GET', `/v1/redemptions/${id}`)).voucher.code === 'CARD-20')
-  expect('Tina is offered what she may not do', (await notice.getByRole('button', { name: 'Reverse now' }).count()) === 0)
+  expect('Tina is offered a forbidden action', (await notice.getByRole('button', { name: 'Reverse now' }).count()) === 0)
   await signOut('Tina')
   await begins('Sue', 'support')
   await tim.getByRole('navigation', { name: 'Pages' }).first().waitFor()

@@ -1,4 +1,4 @@
-// What somebody has typed is taken, or she is told that it was not.
+// Typed input is either applied or reported as not applied.
 import { address, asks, expect, owner, settler, test } from './browser.mjs'
 
 /** A name that is typed, and not chosen from the list. */

@@ -11,7 +11,9 @@ export type Terms = Schemas['Terms']
 type Discount = Schemas['Discount']
 type Numbers = { money: (minor: number | undefined, currency?: string) => string; percent: (n: number) => string }
 
-const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
+/** The built-in shipping product. */
+export const shippingUnit = 'prod_5h1pp1ng'
+const shipping = [shippingUnit, '5h1pp1ng']
 
 export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
 export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && isShipping(d.unit_type)
@@ -44,12 +46,14 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShow
   /** "20% off, at most €30.00" */
   const gives = (d: Discount | null | undefined): string => {
     const most = capOf(d)
-    const off = (what: string) => (most ? t.offAtMost(what, f.money(most, d?.currency)) : t.off(what))
+    const perBundle = (benefit: string) => (d?.bundle?.length ? t.perBundle(benefit) : benefit)
+    const capped = d?.bundle?.length ? t.offPerBundleAtMost : t.offAtMost
+    const off = (what: string) => (most ? capped(what, f.money(most, d?.currency)) : perBundle(t.off(what)))
     switch (d?.type) {
       case undefined: return ''
       case 'PERCENT': return off(f.percent(d.percent_off ?? 0))
       case 'AMOUNT': return [off(f.money(d.amount_off, d.currency)), t.per[perOf(d) ?? '']].filter(Boolean).join(', ')
-      case 'FIXED': return t.priced(f.money(d.fixed_amount, d.currency))
+      case 'FIXED': return perBundle(t.priced(f.money(d.fixed_amount, d.currency)))
       case 'UNIT': return isFreeShipping(d) ? t.freeShipping : t.free
       default: return unhandled(d as never, '')
     }

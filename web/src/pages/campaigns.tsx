@@ -21,7 +21,7 @@ const size = 50
 const states = ['running', 'scheduled', 'paused', 'draft', 'ended'] as const
 const kinds = ['DISCOUNT_COUPONS', 'GIFT_VOUCHERS', 'PROMOTION', 'LOYALTY_PROGRAM', 'REFERRAL_PROGRAM'] as const
 
-/** How each campaign is going. Those that have ended are one line, until somebody asks for them or searches. */
+/** Lists campaigns with their progress. Ended ones are collapsed unless selected or searched for. */
 export function Campaigns() {
   const { t } = useText()
   const f = useFormat()
@@ -31,7 +31,7 @@ export function Campaigns() {
   const [state, kind] = [[...states, 'archived' as const].find((s) => s === place.state), kinds.find((k) => k === place.kind)]
   const navigate = useNavigate({ from: '/campaigns' })
   const go = (next: Partial<typeof place>) => void navigate({ search: { ...place, page: 1, ...next } })
-  const [more, setMore] = useState(false) // on a phone the rarer buttons wait behind one
+  const [more, setMore] = useState(false) // secondary actions are collapsed on phones
   const folded = !state && !q
   const list = useQuery(overview.campaigns({ limit: size, page, search: q, ...(folded ? { state: 'open' } : state && { state }), ...(kind && { campaign_type: kind }) }))
   const { counts, data: rows, total = 0 } = list.data ?? {}
@@ -81,7 +81,7 @@ function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | u
     {(Boolean(counts?.archived) || place.state === 'archived') && chip('archived', t.wizard.archived, counts?.archived ?? 0)}</div>
 }
 
-/** Codes that work so often and no more are a limit, also while the server has no sum of them. */
+/** A fixed set of limited-use codes implies a limit, even before the server reports its total. */
 const mayBeLimited = (c: overview.Progress['campaign']) => c.type !== 'AUTO_UPDATE' && Boolean(c.voucher?.redemption?.quantity)
 
 function Table({ rows }: { rows: overview.Progress[] | undefined }) {

@@ -37,7 +37,7 @@ export function useLabels(f: Format, inFull = false) {
       return { figure, words: `${t.card}, ${figure}` }
     }
     if (card) return { figure: f.count(card.balance ?? card.points), words: t.points(card.balance ?? card.points ?? 0) }
-    if (d?.percent_off === 100 && d.buy && !capOf(d)) return { figure: t.free, words: capital(t.cart.free) } // three for two is not "100% off"
+    if (d?.percent_off === 100 && (d.buy || d.bundle?.length) && !capOf(d)) return { figure: t.free, words: capital(t.cart.free) } // three for two is not "100% off"
     const words = capital(cart.gives(d)) || t.code
     if (d?.type === 'PERCENT') return { figure: f.percent(d.percent_off ?? 0), words }
     if (d?.type === 'AMOUNT') return { figure: f.money(d.amount_off, d.currency), words }
@@ -86,7 +86,7 @@ export function useLabels(f: Format, inFull = false) {
   }
 
   /** Describes a discount's cap. */
-  const cap = ({ discount: d }: Benefit) => (isFreeShipping(d) || (d?.type === 'AMOUNT' && t.cart.per[perOf(d) ?? '']) ? [capital(cart.gives(d))] : capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
+  const cap = ({ discount: d }: Benefit) => (isFreeShipping(d) || (d?.type === 'AMOUNT' && (d.bundle?.length || t.cart.per[perOf(d) ?? ''])) ? [capital(cart.gives(d))] : capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
 
   /** Describes a reward's terms, without decline reasons. */
   const ofReward = (r: Reward): string[] => {

@@ -3,11 +3,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-Object.assign(globalThis, { document: { baseURI: 'http://shop.example/console/' }, location: new URL('http://shop.example/console/') })
-const { usesAs } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
+const { blank, withKind } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
 
 test('an answer about uses does not go over to a kind of which it means something else', () => {
-  const f = (uses, kind, want, was = 'shared') => assert.equal(usesAs(kind, { uses, kind: was }), want)
+  const f = (uses, kind, want, was = 'shared') => assert.equal(withKind({ ...blank, uses, kind: was }, kind).uses, want)
   f('ever', 'each', 'once')
   f('many', 'each', 'once')
   f('', 'each', '')

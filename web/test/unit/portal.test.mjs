@@ -1,4 +1,4 @@
-// Without this a customer reads a sum that she cannot spend, or takes money that has moved to her new card for money that is gone.
+// The portal must not count unspendable balances or show a transferred balance as lost.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
@@ -22,7 +22,7 @@ test('the sum has each currency by itself, and no card that is blocked or has no
   assert.deepEqual(sumsOf([card(9000, 'EUR', 'voucher_disabled')]), [])
 })
 
-test('each refusal is said in her language, and money that a till refuses is not in the sum', () => {
+test('each refusal is translated, and money that a till refuses is not in the sum', () => {
   const f = (refusal, ...want) => {
     const card = { voucher: { gift: { balance: 100 } }, refusal: { message: 'English', details: 'English', shopper_message: 'Gilt nicht.', ...refusal } }
     assert.deepEqual([reason(de, card.refusal), needsSupport(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
@@ -39,7 +39,7 @@ test('each refusal is said in her language, and money that a till refuses is not
   f({ key: 'of_a_later_version' }, de.notNow, 'ask', 'stays')
 })
 
-test('loyalty cards that she can use stand first', () => {
+test('usable loyalty cards are listed first', () => {
   const [off, closed, fine] = ['voucher_disabled', 'voucher_not_active_now', ''].map((key) => ({ voucher: { loyalty_card: { balance: 5 } }, ...(key && { refusal: { key } }) }))
   assert.deepEqual(sorted([off, closed, fine], 0).points, [fine, closed, off])
 })
@@ -94,7 +94,7 @@ test('each condition of a rule has words, and none stops a loyalty card from col
   f([{ kind: 'channel' }], de.someChannels, 'ask', 'counts')
 })
 
-test('a reward whose code she can never use is not offered', () => {
+test('a reward whose code can never be used is not offered', () => {
   const f = (key, unmet, ...want) => {
     const reward = { refusal: { key }, unmet }
     assert.deepEqual([offered({ rewards: [reward] }).length === 1, isEarly(reward)], want)

@@ -72,6 +72,9 @@ test('a discount is told with its cap', () => {
   assert.equal(gives({ type: 'AMOUNT', amount_off: 500, aggregated_amount_limit: 1500 }), '€5.00 off, up to €15.00')
   assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: 1500 }), '20% off, up to €15.00')
   assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: null }), '20% off')
+  const bundle = [{ quantity: 3 }]
+  assert.equal(gives({ type: 'FIXED', fixed_amount: 1000, bundle }), 'Only €10.00 per bundle')
+  assert.equal(gives({ type: 'AMOUNT', amount_off: 500, bundle, aggregated_amount_limit: 1500 }), '€5.00 off per bundle, up to €15.00 in total')
 })
 
 test('days are counted by the clocks of the shop', () => {

@@ -1,8 +1,7 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
 import { readInteger, type Formats } from '../../formats'
-import { shippingUnit } from '../../benefit'
-import { perOf } from '../../cart/labels'
+import { perOf, shippingUnit } from '../../cart/labels'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 import {
   amountEffects, blankOffer, bundleOf, buyGetDiscount, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
