@@ -91,11 +91,16 @@ export function settler(page) {
 /** Two addresses are of one page if only the thing differs that it shows. */
 export const kind = (path) => path.replace(/[?].*/, '').replace(/\/(campaigns|codes|customers|orders|redemptions|rules|jobs|live)\/(?!new|calendar|import)[^/]+/, '/$1/*')
 
+/** Runs axe. Passed checks stay in the page, because describing and transferring them is slow. */
+async function violations(page, runOnly) {
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe) // the CSP forbids a script tag
+  return page.evaluate(async (options) => (await globalThis.axe.run(options)).violations, { runOnly, resultTypes: ['violations'] })
+}
+
 /** What breaks these rules of axe, however slightly. */
 export async function breaks(page, rules) {
-  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe)
-  const found = await page.evaluate((values) => globalThis.axe.run({ runOnly: { type: 'rule', values } }), rules)
-  return found.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html.slice(0, 200)}`))
+  const found = await violations(page, { type: 'rule', values: rules })
+  return found.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html.slice(0, 200)}`))
 }
 
 /** What a page is like for those who do not see it as we do, and on a phone. */
@@ -103,9 +108,8 @@ export async function examine(page, name) {
   const size = page.viewportSize()
   for (const colorScheme of ['light', 'dark']) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    await page.evaluate(axe) // by the debugger's way: the page itself runs no such script
-    const found = await page.evaluate(() => globalThis.axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'] }))
-    for (const v of found.violations.filter((v) => ['serious', 'critical'].includes(v.impact))) wrong.push(`${name}, ${colorScheme}: ${v.id}: ${v.nodes[0].html.slice(0, 200)}`)
+    const found = await violations(page, ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'])
+    for (const v of found.filter((v) => ['serious', 'critical'].includes(v.impact))) wrong.push(`${name}, ${colorScheme}: ${v.id}: ${v.nodes[0].html.slice(0, 200)}`)
   }
   await page.setViewportSize({ width: 360, height: 760 })
   const fits = page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth) // a chart follows a moment later
