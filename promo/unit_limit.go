@@ -14,17 +14,15 @@ func (d *Discount) AtMostUnits(n int64) *Discount {
 	return &limited
 }
 
-// capParts reduces the selected parts to unitsMax units. Like AggregatedQuantityLimit, it prefers
-// the cheapest. Units that already cost no more than a fixed price do not consume the limit.
+// capParts reduces the selected parts to unitsMax units. It prefers the most expensive, so that
+// adding a cheaper item does not shrink the discount.
+// Units that already cost no more than a fixed price do not consume the limit.
 func (d *Discount) capParts(r *Result) {
 	r.parts = slices.DeleteFunc(r.parts, func(p part) bool {
 		return d.unitsMax == 0 || p.units == 0 || d.Effect.onItems() && p.cost == p.costAt(d.FixedAmount)
 	})
 	slices.SortStableFunc(r.parts, func(a, b part) int {
-		if d.Effect == ApplyToMostExpensive {
-			a, b = b, a
-		}
-		return comparePrices(&Line{Amount: a.cost, Quantity: a.units}, &Line{Amount: b.cost, Quantity: b.units})
+		return comparePrices(&Line{Amount: b.cost, Quantity: b.units}, &Line{Amount: a.cost, Quantity: a.units})
 	})
 	r.limitUnits(d.unitsMax)
 }

@@ -100,21 +100,21 @@ func TestUnitLimitSpansOrders(t *testing.T) {
 
 func TestUnitLimitByDiscountType(t *testing.T) {
 	t.Parallel()
-	// The cart has three units at 30.00 and one at 10.00, which is then returned.
+	// The cart has three units at 30.00 and one at price, which is then returned.
 	for name, c := range map[string]struct {
-		discount, policy string
-		off, retained    int64
+		discount, policy     string
+		price, off, retained int64
 	}{
-		"cheapest first": {everyItemFree, wire.PolicyKeep, 4000, 1},
-		"recomputed":     {everyItemFree, wire.PolicyRecompute, 4000, 2},
-		"sale price":     {`{"type":"FIXED","fixed_amount":2500,"effect":"APPLY_TO_ITEMS"}`, wire.PolicyKeep, 1000, 2},
-		"whole order":    {`{"type":"PERCENT","percent_off":10}`, wire.PolicyKeep, 400, 1},
-		"bundle":         {`{"type":"AMOUNT","amount_off":500,"bundle":[{"quantity":2}]}`, wire.PolicyKeep, 500, 2},
-		"free units":     {`{"type":"UNIT","unit_off":3,"unit_type":"p1000","effect":"ADD_MISSING_ITEMS"}`, wire.PolicyKeep, 2000, 1},
+		"highest price": {everyItemFree, wire.PolicyKeep, 4000, 7000, 1},
+		"recomputed":    {everyItemFree, wire.PolicyRecompute, 4000, 7000, 2},
+		"sale price":    {`{"type":"FIXED","fixed_amount":2500,"effect":"APPLY_TO_ITEMS"}`, wire.PolicyKeep, 1000, 1000, 2},
+		"whole order":   {`{"type":"PERCENT","percent_off":10}`, wire.PolicyKeep, 4000, 700, 1},
+		"bundle":        {`{"type":"AMOUNT","amount_off":500,"bundle":[{"quantity":2}]}`, wire.PolicyKeep, 1000, 500, 2},
+		"free units":    {`{"type":"UNIT","unit_off":3,"unit_type":"p1000","effect":"ADD_MISSING_ITEMS"}`, wire.PolicyKeep, 1000, 2000, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newLimitedSale(t, c.discount, `{"scope":"per_campaign","units":2}`)
-			r := s.buy(saleCart("a", 3, 3000, 1, 1000), c.off)
+			r := s.buy(saleCart("a", 3, 3000, 1, c.price), c.off)
 			s.wantUsage(2, 0)
 			s.returnOne(r, 1, c.policy)
 			s.wantUsage(c.retained, 0)
@@ -147,12 +147,12 @@ func TestUnitLimitOfPromotion(t *testing.T) {
 	req.Redeemables = []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tiers[0].ID}, {Object: wire.ObjectPromotionTier, ID: tiers[1].ID}}
 	var out wire.RedeemResponse
 	w.OK(w.Redemption.Redeem(t.Context(), w.Call, req, &out))
-	if out.Order.TotalAmount != 400 {
-		t.Errorf("total %d, want 400", out.Order.TotalAmount)
+	if out.Order.TotalAmount != 100 {
+		t.Errorf("total %d, want 100", out.Order.TotalAmount)
 	}
 	s := limitedSale{w, t}
 	s.wantUsage(3, 0)
-	s.returnOne(&out.Redemptions[0], 0, wire.PolicyKeep)
+	s.returnOne(&out.Redemptions[0], 1, wire.PolicyKeep)
 	s.wantUsage(2, 0)
 }
 
@@ -198,4 +198,12 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 			s.ArchiveEarly()
 		}
 	}
+}
+
+func TestUnitLimitIgnoresCheaperItems(t *testing.T) {
+	t.Parallel()
+	s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS"}`, `{"scope":"per_campaign","units":2}`)
+	r := s.buy(saleCart("a", 2, 50000), 50000)
+	s.change(r, 50000, 2, 50000, 2, 100)
+	s.wantUsage(2, 0)
 }
