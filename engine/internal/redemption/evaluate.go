@@ -18,6 +18,9 @@ func evaluate(in *Input) *Evaluation {
 	if len(ev.Parts) > 1 && ev.needsBestDeal() {
 		return bestDeal(ev)
 	}
+	if len(ev.Parts) > 1 && ev.declinesReservedDeal() {
+		return reservedDeal(ev)
+	}
 	return ev
 }
 

@@ -133,3 +133,34 @@ func (ev *Evaluation) combination(leader contender, ranked []contender) []string
 	}
 	return skips
 }
+
+func (p *Part) isInSession() bool { return p.exists && p.Look.View.OwnReserved > 0 }
+
+func (ev *Evaluation) declinesReservedDeal() bool {
+	return ev.rules.ConflictRule == wire.ConflictBestDeal && !ev.req.Sold &&
+		slices.ContainsFunc(ev.sorted, (*Part).isInSession) && !ev.Applies()
+}
+
+// reservedDeal evaluates a declined request again without the discounts that conflict with the
+// session's codes. Those were not reserved, so they may have run out since. It releases the
+// evaluation that it does not return.
+func reservedDeal(declined *Evaluation) *Evaluation {
+	skips, filter := make([]string, len(declined.Parts)), declined.orderFilter()
+	for _, p := range declined.sorted {
+		if p.isInSession() && !declined.isOnOrder(p) && filter.skip(p) == "" {
+			filter.onOrder = append(filter.onOrder, p.stackedCode())
+		}
+	}
+	for _, p := range declined.sorted {
+		if !p.isInSession() && declined.isNewDiscount(p) {
+			skips[p.index] = filter.skip(p)
+		}
+	}
+	reserved := evaluateWithout(declined.Input, skips)
+	if !reserved.Applies() {
+		reserved.Release()
+		return declined
+	}
+	declined.Release()
+	return reserved
+}

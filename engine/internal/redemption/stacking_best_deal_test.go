@@ -53,6 +53,7 @@ func TestPropertyBestDealMatchesExhaustiveSearch(t *testing.T) {
 	for range 6 {
 		w.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{
 			Applicable: catalog.Set(1 + rng.Int64N(3)), PerCategory: catalog.Set(1 + rng.Int64N(2)),
+			Conflict:            catalog.Set(wire.ConflictBestDeal),
 			ExclusiveCategories: catalog.Set([]string{"sale"}), JointCategories: catalog.Set([]string{"joint"}),
 		}})
 		rng.Shuffle(len(codes), func(i, k int) { codes[i], codes[k] = codes[k], codes[i] })
@@ -72,4 +73,20 @@ func TestPropertyBestDealMatchesExhaustiveSearch(t *testing.T) {
 			t.Errorf("%v: total %d, want %d", codes, got, want)
 		}
 	}
+}
+
+func TestBestDealHonorsReservation(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Campaign(`{"name":"flash","exclusive":true,"limits":[{"scope":"per_campaign","units":1}],
+		"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + everyItemFree + `,"redemption":{"quantity":null}}}`)
+	w.Add("flash", "FLASH", `{}`)
+	w.reusableCode("P40", `"type":"PERCENT","percent_off":40`, "")
+	w.Create("ONCE", `{"discount":{"type":"PERCENT","percent_off":5},"redemption":{"quantity":1}}`)
+	cart := cartOf("a", 1000, 1000, 1000) + saleSession("a")
+	w.validateAll(naming("FLASH", "P40"), cart)
+	w.wantTotal(0, "FLASH", cartOf("b", 1000))
+	w.wantTotal(950, "ONCE", cartOf("c", 1000))
+	w.wantTotal(wire.KeyQuantityExceeded, "ONCE P40", cart) // these do not conflict
+	w.wantTotal(1800, "FLASH P40", cart)
 }
