@@ -124,6 +124,9 @@ func (d *Discount) bundleNeeds(items []Item, all bool) (needs []wire.Need) {
 }
 
 func (d *Discount) readBundle(items []wire.BundleItem) error {
+	if items != nil && len(items) == 0 {
+		return invalid("discount.bundle", "must not be empty")
+	}
 	for i, item := range items {
 		of, err := readTargets(bundlePath(i)+".of", item.Of)
 		if err != nil {

@@ -75,6 +75,8 @@ func TestInvalidBundles(t *testing.T) {
 		{threeForTen + `,"buy":{"quantity":1}`, "buy"},
 		{threeForTen + `,"aggregated_quantity_limit":2`, "aggregated_quantity_limit"},
 		{`"type":"UNIT","unit_off":1,"unit_type":"a","bundle":[{"quantity":1}]`, "bundle"},
+		{start + `[]`, "bundle"},
+		{start + `[{"quantity":1,"of":[]}]`, "bundle[0].of"},
 		{start + `[{"quantity":1},{}]`, "bundle[1].quantity"},
 		{start + `[{"quantity":1,"of":[{}]}]`, "bundle[0].of[0].id"},
 		{start + `[{"quantity":1,"products":["a"]}]`, "bundle[0].products"},

@@ -21,6 +21,7 @@ import (
 //	signed:"true"     allow negative numbers
 //	loose:"true"      accept an integer for a string, or a quoted number
 //	day:"whole"       accept a date for a Time
+//	check:"nonempty"  a list, if present, has at least one element
 //	null:"keep"       null is distinct in an Opt, and makes a list or pointer empty, not nil
 //	copied:"true"     a time echoed from a response; other values are ignored
 //
@@ -226,6 +227,9 @@ func (d *reflectDecoder) list(v reflect.Value, opts tagOptions) *FieldError {
 		list.done(d.within(func() string { return indexPath(list.index) }, element, opts))
 		v.Set(reflect.Append(v, element))
 	}
+	if list.err == nil && opts.nonempty && v.Len() == 0 {
+		return fieldErr(KeyInvalidPayload, "", "must not be empty")
+	}
 	return list.err
 }
 
@@ -260,6 +264,7 @@ type planField struct {
 
 // tagOptions are the struct tags of one field.
 type tagOptions struct {
+	nonempty    bool
 	maxBytes    int
 	maxItems    int
 	enum        []string
@@ -315,6 +320,7 @@ func parseTagOptions(tag reflect.StructTag) tagOptions {
 		currency: tag.Get("check") == "currency",
 		signed:   tag.Get("signed") == "true",
 		copied:   tag.Get("copied") == "true",
+		nonempty: tag.Get("check") == "nonempty",
 		keepNull: tag.Get("null") == "keep",
 		day:      tag.Get("day") == "whole",
 		loose:    tag.Get("loose") == "true",

@@ -108,7 +108,7 @@ type DiscountTarget struct {
 // BundleItem is one component of a bundle: Quantity units of Of, or of any merchandise.
 type BundleItem struct {
 	Quantity int64            `json:"quantity"`
-	Of       []DiscountTarget `json:"of,omitempty"`
+	Of       []DiscountTarget `json:"of,omitempty" check:"nonempty"`
 	// FullPrice marks units that are required but not discounted.
 	FullPrice bool `json:"full_price,omitempty"`
 }

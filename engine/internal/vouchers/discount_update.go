@@ -23,6 +23,9 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	current.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
 	current.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
 	if now = &current; requested.Type != "" && requested.Type != now.Type {
+		if len(updated.Bundle) == 0 {
+			updated.Bundle = nil
+		}
 		if !requested.Evaluation.Set {
 			updated.Evaluation = current.Evaluation
 		}
@@ -53,6 +56,9 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	}
 	if err := overlay(&stored, &change); err != nil {
 		return nil, core.AsWire(c, err)
+	}
+	if len(stored.Bundle) == 0 {
+		stored.Bundle = nil // null decodes as an empty list
 	}
 	if stored.Type == wire.DiscountPercent && !stored.AmountLimit.Set && !stored.AggregatedAmountLimit.Set && requested.Currency == "" {
 		stored.Currency, stored.Amounts = "", change.Amounts // they applied only to the caps
