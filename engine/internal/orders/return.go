@@ -197,6 +197,9 @@ func (r *ItemReturn) coin() int64 {
 
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command() (*shard.Reversal, error) {
+	if err := r.checkCaptured(); err != nil {
+		return nil, err
+	}
 	s, c := r.Sold, r.Call
 	before, sum, err := orderstate.ReturnedBefore(r.Group, s)
 	if err != nil {

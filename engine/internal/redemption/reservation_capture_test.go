@@ -118,3 +118,24 @@ func TestMultiCaptureRejections(t *testing.T) {
 	old.Create("CARD", `{"gift":{"amount":10000}}`)
 	old.Wants(old.Redemption.Validate(t.Context(), old.Call, bootstraptest.Request(t, "CARD", parcelHold), new(wire.ValidationResponse)), wire.KeyUnavailable)
 }
+
+func TestReturnBetweenCaptures(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":10000}}`)
+	cart := "," + cartOf("o", 5000, 5000) + `,"session":{"key":"o","multi_capture":true}`
+	w.reserves("CARD", cart, "")
+	first := w.Redeem("CARD", cart+paidBy(5000))
+	items := []wire.ReturnItem{{Line: wire.Some[int64](0)}}
+	for _, dry := range []bool{true, false} {
+		_, err := w.Orders.Return(t.Context(), w.Call, first.ID, &wire.ReturnRequest{Items: items, Dry: dry})
+		w.Wants(err, wire.KeyInvalidRollbackParams)
+	}
+	w.wantReserved(5000, 5000)
+
+	_, err := w.Try("second parcel", "CARD", cart+paidBy(5000))
+	w.OK(err)
+	_, err = w.Orders.Return(t.Context(), w.Call, first.ID, &wire.ReturnRequest{Items: items})
+	w.OK(err)
+	w.wantReserved(5000, 0)
+}
