@@ -230,7 +230,7 @@ func anyOffer(rng *rand.Rand) (o *plainOffer, discount string) {
 func (w *world) anyScenario(rng *rand.Rand) *plainScenario {
 	s := new(plainScenario)
 	lists := [][]string{{}, {}, {"a"}, {"b", "a"}}
-	w.stackingRules(fmt.Sprintf(`{"applicable_redeemables_limit":%d,"applicable_redeemables_per_category_limit":%d,"applicable_exclusive_redeemables_limit":%d,
+	w.stackingRules(fmt.Sprintf(`{"conflict_rule":"FIRST","applicable_redeemables_limit":%d,"applicable_redeemables_per_category_limit":%d,"applicable_exclusive_redeemables_limit":%d,
 		"applicable_exclusive_redeemables_per_category_limit":1,"exclusive_categories":%s,"joint_categories":%s,"redeemables_sorting_rule":%q,"category_hierarchy":["c","a"],"redeemables_no_effect_rule":%q}`,
 		2+rng.IntN(4), 1+rng.IntN(3), 1+rng.IntN(2), quotedList(pick(rng, lists...)), quotedList(pick(rng, []string{}, []string{"c"})), pick(rng, wire.SortRequested, wire.SortCategory), pick(rng, wire.NoEffectSkip, wire.NoEffectRedeem)))
 	s.rules = domain.StackingRules(domain.ProjectOf(&w.c, w.core.Catalog.View()))

@@ -75,6 +75,10 @@ func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 			patch.Stacking.Applicable = catalog.Set(1 + rng.Int64N(4))
 			patch.Stacking.PerCategory = catalog.Set(1 + rng.Int64N(2))
 			patch.Stacking.ExclusiveCategories = catalog.Set([]string{[]string{"sale", "unused"}[rng.IntN(2)]})
+			patch.Stacking.Conflict = catalog.Set(wire.ConflictBestDeal)
+			if round%4 >= 2 { // the property also holds for FIRST
+				patch.Stacking.Conflict = catalog.Clear[string]()
+			}
 			patch.Stacking.JointCategories = catalog.Set([]string{"joint"})
 			w.patchPricing(&patch)
 
