@@ -53,6 +53,7 @@ func (t *tally) addNotes() {
 	t.noteDifferences()
 	t.noteLosses()
 	if t.check == nil {
+		r.Notes = append(r.Notes, t.warnings...)
 		t.noteSums()
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.money), func(a, b moneyKind) int { return strings.Compare(a.currency, b.currency) }) {

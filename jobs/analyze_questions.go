@@ -99,7 +99,7 @@ func (s *source) observing(t *tally, codes *wire.VoucherCSV, add func(record) er
 			rec.losses = losing(rec.item)
 		}
 		rec.byHand, rec.corrected = codes.Corrected(), codes.Corrected() || codes.Freed()
-		if t.check != nil && rec.item != nil && !rec.bare {
+		if (t.check != nil || rec.line <= comparedMax) && rec.item != nil && !rec.bare {
 			rec.warning = cmp.Or(s.warningFor(rec.item, codes), cardLimitWarning(rec.item))
 		}
 		if s.recordSkipped(t, codes, &rec); slices.Contains(s.duplicateLines, rec.line) {

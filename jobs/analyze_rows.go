@@ -20,10 +20,14 @@ const (
 	// outdatedMax limits the skipped lines that a job stores.
 	outdatedMax        = 500
 	duplicatesShownMax = 12
+	warningsShownMax   = 5
 )
 
 // review lists a dry run row that has a remark, warning, correction, loss or rejection.
 func (t *tally) review(rec *record, rejection string) {
+	if rejection == "" && rec.warning != "" && len(t.warnings) < warningsShownMax && !slices.Contains(t.warnings, rec.warning) {
+		t.warnings = append(t.warnings, rec.warning)
+	}
 	if t.check == nil || rec.line == 0 || rejection == "" && rec.remark+rec.warning == "" && !rec.corrected && len(rec.losses) == 0 {
 		return
 	}

@@ -22,6 +22,7 @@ type tally struct {
 	fixedPrices  int64
 	fixedExample string
 	limitedCards int64    // see cardLimitWarning
+	warnings     []string // the first row warnings, for an import that has no review
 	drops        []string // dropped by the request, not by answers
 
 	firstSingleUse []string // sample of single-use codes

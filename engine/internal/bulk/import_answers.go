@@ -126,21 +126,12 @@ func (b *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	return nil
 }
 
-// rowWarningsMax bounds the warnings of a dry run that the import itself repeats.
-const rowWarningsMax = 5
-
 func copyReport(to *wire.Accepted, r *wire.ImportReport) {
 	if len(r.MetadataColumns) > 0 {
 		to.MetadataColumns = &r.MetadataColumns
 	}
-	notes := slices.Clone(r.Notes)
-	for _, row := range r.Review {
-		if row.As != nil && row.Doubt != "" && len(notes) < len(r.Notes)+rowWarningsMax && !slices.Contains(notes, row.Doubt) {
-			notes = append(notes, row.Doubt)
-		}
-	}
-	if len(notes) > 0 {
-		to.Notes = &notes
+	if len(r.Notes) > 0 {
+		to.Notes = &r.Notes
 	}
 	if len(r.Questions) > 0 {
 		to.Questions = &r.Questions
