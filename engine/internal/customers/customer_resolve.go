@@ -23,8 +23,9 @@ type CustomerRef struct {
 	Group     *core.ShardGroup
 	Decrypted domain.DecryptedProfile // set by EnsureCustomer
 	Spare     *shard.Customer         // memory for Create, or nil
-	// unmatched is a lookup that found no customer, which the first attempt need not repeat.
-	unmatched domain.IdentityMatch
+	// unmatched is a lookup that found no customer, valid while the journal ends at unmatchedSeq.
+	unmatched    domain.IdentityMatch
+	unmatchedSeq uint64
 	// Guests are duplicates that count as this customer before their merge is committed.
 	Guests []coupon.ID
 	// Anonymous is set for a profile without identifiers. Per-customer limits treat it as no
@@ -161,6 +162,7 @@ func (svc *Service) customerByNames(requested *wire.Customer, names []shard.Name
 		r.Profile = svc.profileMark(requested) // the email hash depends on settings, but the fingerprint must not
 	}
 	r.Group.State.PrefetchNames(names)
+	r.unmatchedSeq = r.Group.State.LastSeq()
 	match := svc.domain.ResolveIdentity(coupon.ID{}, names)
 	r.ID, r.Guests = match.ID, match.Guests
 	if match.ID == (coupon.ID{}) {
@@ -197,7 +199,7 @@ func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *Custome
 	}
 	match := r.unmatched
 	r.unmatched = domain.IdentityMatch{}
-	if len(match.Names()) == 0 || r.ID != (coupon.ID{}) {
+	if len(match.Names()) == 0 || r.Group.State.LastSeq() != r.unmatchedSeq {
 		var buf [domain.RequestIdentifiersMax]shard.Name
 		match = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
 	}
