@@ -232,7 +232,7 @@ func (c *contract) checkRequest(r *route, x *exchange) error {
 
 // typed reads a parameter's text as its schema's type says.
 func typed(p *openapi3.Parameter, text string) any {
-	if n, err := strconv.ParseFloat(text, 64); err == nil && p.Schema.Value.Type.Is("integer") {
+	if n, err := strconv.ParseFloat(text, 64); err == nil && (p.Schema.Value.Type.Is("integer") || p.Schema.Value.Type.Is("number")) {
 		return n
 	}
 	if b, err := strconv.ParseBool(text); err == nil && p.Schema.Value.Type.Is("boolean") {

@@ -103,7 +103,7 @@ func TestGoClient(t *testing.T) {
 				c: clientOf(t, r.proxy.URL, transport, client.Retry{Attempts: 1})})
 		})
 	}
-	t.Run("demo", func(t *testing.T) { runDemoSale(t, r.contract) })
+	runDemoSale(t, r.contract)
 	if names := r.contract.undone(); len(names) > 0 {
 		t.Errorf("described, and not once used with success: %v", names)
 	}
