@@ -1,4 +1,4 @@
-package domain_test
+package campaigns_test
 
 import (
 	"testing"
