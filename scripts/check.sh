@@ -3,6 +3,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# The compiler and analyzers run faster with fewer collections.
+export GOGC=${GOGC:-300}
+
 fail() { echo "check: $1" >&2; exit 1; }
 
 # Lists tracked and unignored files, which excludes build output and data directories.
