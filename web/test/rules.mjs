@@ -92,6 +92,7 @@ await test(async () => {
   await examine(olga, 'combinations')
 
   // The month of a campaign, and who has changed it.
+  await asks(olga, 'PUT', '/v1/campaigns/summer-sale', { expiration_date: null }) // an open-ended campaign appears in every later month
   await olga.goto(`${address}/console/campaigns/calendar?month=2030-01`)
   await olga.getByRole('link', { name: 'summer-sale' }).click()
   await olga.getByRole('button', { name: 'Pause' }).click()
