@@ -1,1 +1,0 @@
-import{Ur as e}from"./index-BwY5mG0S.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{Ar as e,Ci as t,fr as n,ri as r}from"./index-BwY5mG0S.js";import{at as i}from"./labels-DIZ8FevH.js";var a=i();function o({of:i}){let{t:o}=e();return n()(`codes`,`change`)&&a.jsx(t,{variant:`default`,renderRoot:e=>a.jsx(r,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

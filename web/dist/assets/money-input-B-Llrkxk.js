@@ -1,1 +1,0 @@
-import{_i as e}from"./index-BwY5mG0S.js";import{at as t,st as n,ut as r}from"./labels-DIZ8FevH.js";import{n as i}from"./typing-1aFyo9W8.js";var a=r(n(),1),o=t();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

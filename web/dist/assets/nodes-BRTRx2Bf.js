@@ -1,1 +1,0 @@
-import{di as e}from"./index-BwY5mG0S.js";import{K as t,rt as n}from"./labels-DIZ8FevH.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

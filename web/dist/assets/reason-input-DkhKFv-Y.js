@@ -1,1 +1,0 @@
-import{Ar as e,_i as t}from"./index-BwY5mG0S.js";import{at as n}from"./labels-DIZ8FevH.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

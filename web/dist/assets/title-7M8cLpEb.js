@@ -1,1 +1,0 @@
-import{Ar as e}from"./index-BwY5mG0S.js";function t(){let{language:t}=e();return e=>e.display_names?.[t]||e.display_name||e.name}export{t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-1MIHK4yQ.js";import{$r as t,Ar as n,Or as r}from"./index-BwY5mG0S.js";function i(){let{t:i}=n();return(n,a)=>t(e(n.id,a),e=>(e.active?r(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};

@@ -1,1 +1,0 @@
-import{_i as e}from"./index-BwY5mG0S.js";import{at as t}from"./labels-DIZ8FevH.js";var n=t();function r({unit:t,...r}){return t?n.jsx(e,{...r,"aria-label":`${r[`aria-label`]??r.label} (${t})`,rightSection:n.jsx(`span`,{className:`unit`,"aria-hidden":`true`,children:t}),rightSectionWidth:t.length>3?60:48}):n.jsx(e,{...r})}export{r as t};
