@@ -15,7 +15,7 @@ func runDemoSale(t *testing.T, c *contract) {
 	server := start(t, t.TempDir(), "--demo")
 	r := record(server)
 	r.contract = c
-	s := &surface{T: t, ctx: t.Context(), url: r.proxy.URL, raw: &http.Client{Transport: server.transport(), Timeout: waitMax}}
+	s := &surface{T: t, ctx: t.Context(), url: r.proxy.URL, raw: &http.Client{Transport: r.proxy.Client().Transport, Timeout: waitMax}}
 	owner := &person{s, map[string]string{}}
 	_, token, _ := strings.Cut(server.welcome, "#")
 	owner.ask(200, "POST", "/staff/v1/links", wire.StaffLinkUse{Token: token, Email: "owner@shop.example", Name: "Owner", Password: "correct horse battery"}, nil)
