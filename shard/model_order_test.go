@@ -76,6 +76,8 @@ func (m *model) usedUnder(of modelMeter) (n int64) {
 		times, back := of.times(e.code, e.meters), int64(0)
 		if gift == (of.measure == MeasureCredits) && of.measure != MeasureUses && of.measure != MeasureOrder {
 			back = e.back
+		} else if of.measure == MeasureDiscount {
+			back = e.discountBack
 		}
 		if !e.over || of.measure == MeasureCredits {
 			n += times * (costOf(of.measure, e.applied, e.credit, e.order) - back)

@@ -206,6 +206,16 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 	if q.Amount != RollbackAll {
 		amount = min(left, q.Amount)
 	}
+	var discount int64
+	paid := m.paidWithPoints(red)
+	if paid > 0 { // a return is counted in money, and its points are rounded down
+		discount = paid - red.discountBack
+		if h.Kind == KindReturn {
+			discount = min(discount, q.Amount)
+		}
+		red.discountBack += discount
+		amount = red.credit*red.discountBack/paid - red.back
+	}
 	c := red.code
 	e := m.event(h, c.place.Slot, KindRollback)
 	e.code, e.redemption = c, red
@@ -234,11 +244,11 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 	} else {
 		ca.sums.appliedBack += amount
 	}
-	if gift && red.over {
+	if gift && red.over && paid == 0 {
 		ca.sums.appliedBack += red.applied
-		amount += m.paidWithPoints(red)
 	}
-	return m.close(e, red.customer, amount)
+	ca.sums.appliedBack += discount
+	return m.close(e, red.customer, amount+discount)
 }
 
 // sold finds the order that is given back, or of which goods are: that may be one code's
@@ -311,6 +321,9 @@ func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 			return false
 		}
 		some, _ := m.leftOf(left[i])
+		if paid := m.paidWithPoints(left[i]); paid > 0 {
+			some = paid - left[i].discountBack
+		}
 		return h.Kind != KindReturn || min(some, q.Children[i].Amount) > 0
 	}
 	for i, red := range left {
@@ -323,10 +336,9 @@ func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 	e.reply.Ordinal, e.reply.Customer = order.reply.Ordinal, order.reply.Customer
 	for i, red := range left {
 		if gives(i) {
+			earlier := red.discountBack
 			e.reply.Applied += m.money(red.code, m.giveBack(h, &q.Children[i], red).Applied)
-			if red.over {
-				e.reply.Applied += m.paidWithPoints(red)
-			}
+			e.reply.Applied += red.discountBack - earlier
 			m.events[len(m.events)-1].h.Key = coupon.Hash{}
 		}
 	}

@@ -71,6 +71,8 @@ type modelEvent struct {
 	counts   bool          // of a redemption: for its customer
 	terms    Spec          // of a redemption: what the code itself said then
 	spent    []int64       // of a redemption: when each point ended, in the order in which they were taken; 0: never
+
+	discountBack int64 // money refunded of a payment with points
 }
 
 // nothingLeft reports whether a redemption, or every one of an order, was given back.
