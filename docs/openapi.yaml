@@ -1361,8 +1361,8 @@ paths:
       description: 'Days are in the project''s time zone. Totals match an export of the same days. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
-        - {name: from, in: query, schema: {type: string}, description: 'The first day, such as `2027-01-31`. For minutes and hours it can be an RFC 3339 timestamp, which is rounded down. By default, the report has 30 rows.'}
-        - {name: to, in: query, schema: {type: string}, description: 'The last day, inclusive. For minutes and hours it can be an exclusive timestamp, which is rounded up. Defaults to now.'}
+        - {name: from, in: query, schema: {anyOf: [{type: string, format: date}, {type: string, description: An RFC 3339 timestamp.}]}, description: 'The first day, such as `2027-01-31`. For minutes and hours it can be an RFC 3339 timestamp, which is rounded down. By default, the report has 30 rows.'}
+        - {name: to, in: query, schema: {anyOf: [{type: string, format: date}, {type: string, description: An RFC 3339 timestamp.}]}, description: 'The last day, inclusive. For minutes and hours it can be an exclusive timestamp, which is rounded up. Defaults to now.'}
         - {name: interval, in: query, schema: {type: string, enum: [minute, hour, day, month], default: day}, description: 'The period of each row. A report has at most 400 rows. The first and last month can be partial.'}
       responses:
         '200':
