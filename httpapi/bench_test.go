@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,12 +12,23 @@ import (
 
 	"github.com/valyala/fasthttp"
 	"github.com/valyala/fasthttp/fasthttputil"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
 )
+
+// inlineFake delivers results without a goroutine, whose allocations would be counted.
+type inlineFake struct{ *fake }
+
+func (f inlineFake) RedeemLater(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to engine.Answered) (bool, error) {
+	to.Answered(f.Redeem(ctx, c, req, out))
+	return true, nil
+}
 
 // benchLoop sends one request again and again over one connection in memory, so
 // that what is measured is this package and fasthttp.
 func benchLoop(b *testing.B, request string) {
-	server, err := New(Config{Engine: newFake(), Logger: slog.New(slog.DiscardHandler)})
+	server, err := New(Config{Engine: inlineFake{newFake()}, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		b.Fatal(err)
 	}
