@@ -40,6 +40,16 @@ func TestNemesisShort(t *testing.T) {
 		s.load.getsOn(t, 50)
 		t.Logf("  over after %.1f s, all get on after %.1f s", over.Seconds(), time.Since(began).Seconds())
 	}
+	// A slow machine writes fewer records per fault, so it needs more faults.
+	for range 30 {
+		if s.leader().metricSum("scrip_history_segments") > segmentsMin {
+			break
+		}
+		s.strike(fault{name: "kill -9 of all, while archiving", begin: (*strikes).killAll})
+		for range 10 {
+			s.load.getsOn(t, 50)
+		}
+	}
 	for s.load.run.unknown.Load() == 0 { // else the histories show nothing
 		s.strike(fault{name: "kill -9 of all, once more", begin: (*strikes).killAll})
 	}
@@ -331,12 +341,14 @@ func (s *strikes) finish() {
 	}
 }
 
+const segmentsMin = 5
+
 // checkEarlyArchiving fails unless the faults met constant early archiving.
 func (s *strikes) checkEarlyArchiving() {
 	n := s.leader()
 	records, segments := n.metricSum("scrip_shard_early_archived_seq"), n.metricSum("scrip_history_segments")
 	s.t.Logf("%.0f records were archived early, in %.0f segments", records, segments)
-	if records == 0 || segments < 5 {
+	if records == 0 || segments < segmentsMin {
 		s.t.Error("too little was archived early")
 	}
 }
