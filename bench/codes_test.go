@@ -41,7 +41,7 @@ func TestCodesAreAPermutation(t *testing.T) {
 }
 
 // Without this a code of ours is no code of the product's.
-func TestCodesAreCodes(t *testing.T) {
+func TestGeneratedCodesAreValid(t *testing.T) {
 	_, seed := seeded(t)
 	c := NewCodes(seed)
 	for i := range uint64(100) {

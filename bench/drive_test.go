@@ -165,7 +165,7 @@ func TestDriversReadFragmentedResponses(t *testing.T) {
 }
 
 // Without this a server that closes connections in order is charged with errors.
-func TestDriversConnectAgain(t *testing.T) {
+func TestDriversReconnect(t *testing.T) {
 	closing := []byte("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + strconv.Itoa(len(yes)) + "\r\n\r\n" + yes)
 	eachDriver(t, func(t *testing.T, portable bool) {
 		s := serve(t, func(c net.Conn, n int) bool {

@@ -151,7 +151,7 @@ func TestNamesAreBounded(t *testing.T) {
 
 // Without this an overload that the generator cannot carry shows as latency of the
 // target, for as long as the queue of those who wait for a connection is.
-func TestArrivalsLosePatience(t *testing.T) {
+func TestArrivalsTimeOut(t *testing.T) {
 	a := testLane(&Load{Connections: 1, Threads: 1, Rate: 1000, Arrivals: Constant, Duration: 100 * time.Millisecond, Timeout: time.Second,
 		Patience: 5 * time.Millisecond}, &endless{left: 1 << 30})
 	now := int64(50 * time.Millisecond)

@@ -52,7 +52,7 @@ func TestArrivalsHaveTheirRate(t *testing.T) {
 }
 
 // Without this a number of requests, split over lanes, is another number.
-func TestRequestsAreSharedOut(t *testing.T) {
+func TestRequestsAreDistributed(t *testing.T) {
 	l := openLoad(Constant)
 	l.Connections, l.Requests = 7, 10
 	total, connections := 0, 0

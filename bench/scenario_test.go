@@ -208,7 +208,7 @@ func expectCodes(t *testing.T, r *Report) {
 
 // Without this cards that run dry are overspent, or their refusals are taken for
 // failures.
-func TestCardsRunDry(t *testing.T) {
+func TestCardsAreExhausted(t *testing.T) {
 	w := newWorld(t)
 	c := small(t, "gift-cards", w.http)
 	c.Codes, c.Balance = 2, 5000

@@ -106,7 +106,7 @@ func TestMetadataIsMerged(t *testing.T) {
 }
 
 // Merging small pieces must not grow a campaign past what one request may write.
-func TestMergedMetadataHasABound(t *testing.T) {
+func TestMergedMetadataHasSizeLimit(t *testing.T) {
 	m := newShop(t)
 	b := newCampaign("summer")
 	b.Metadata = json.RawMessage(`{"a":"` + strings.Repeat("x", coupon.MetadataBytesMax-8) + `"}`)

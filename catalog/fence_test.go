@@ -9,7 +9,7 @@ import (
 
 // Which changes a redemption must not overtake. Were one missing, a disable could
 // be acknowledged while some shard still accepts evaluations from before it (P7).
-func TestWhichChangesRaiseAFence(t *testing.T) {
+func TestChangesThatRaiseFences(t *testing.T) {
 	m := newShop(t)
 	raises := func(want Fence, b Body) {
 		t.Helper()

@@ -48,7 +48,7 @@ func TestGenerationsDoNotShareIDs(t *testing.T) {
 
 // An index that no id can carry ends the group like every entry that cannot be
 // understood; a snapshot never leads there.
-func TestIDNumbersHoldTheirBounds(t *testing.T) {
+func TestIDNumbersStayInRange(t *testing.T) {
 	if got := idNumber(0xffff, indexMax); got != coupon.CatalogIndexMax {
 		t.Fatalf("the largest is %x, ids carry %x", got, uint64(coupon.CatalogIndexMax))
 	}

@@ -80,7 +80,7 @@ func TestCancelledJobs(t *testing.T) {
 
 // The memory of jobs is bounded: the oldest finished one goes, an unfinished one
 // never, and a command with a job that has no place leaves nothing behind.
-func TestJobBounds(t *testing.T) {
+func TestJobLimits(t *testing.T) {
 	m := newShop(t)
 	for range JobsActiveMax {
 		m.ok(&PutJob{Project: 1, NewJob: newJob("IMPORT")})

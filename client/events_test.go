@@ -58,7 +58,7 @@ func TestFollowResumesAfterTheLastEvent(t *testing.T) {
 
 // Without this a reconnect before the first event begins at another "now", and
 // what happened in between is lost.
-func TestFollowTakesItsPlaceBeforeTheFirstEvent(t *testing.T) {
+func TestFollowSetsCursorBeforeFirstEvent(t *testing.T) {
 	s := &script{steps: []step{answering(200, "id: c7\n\n"), answering(200, eventText("c8"))}}
 	synctest.Test(t, func(t *testing.T) {
 		enough := errors.New("enough")

@@ -109,7 +109,7 @@ func TestUploadRejectedEarly(t *testing.T) {
 }
 
 // Without this a download that broke is taken for the whole list of codes.
-func TestDownloadThatBreaks(t *testing.T) {
+func TestInterruptedDownload(t *testing.T) {
 	whole := true
 	asked := ""
 	c := serve(t, func(w http.ResponseWriter, r *http.Request) {

@@ -120,7 +120,7 @@ func TestDrawnCodes(t *testing.T) {
 
 // Without the rejection the first characters of the set come up more often: for
 // 31 characters by an eighth, which the statistic here sees from afar.
-func TestDrawIsEven(t *testing.T) {
+func TestDrawIsUniform(t *testing.T) {
 	p := mustCompile(t, CodeConfig{Length: CodePointsMax}, folding)
 	count, total := map[byte]int{}, 0
 	chance := fixedChance(2)

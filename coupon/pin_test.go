@@ -35,7 +35,7 @@ func TestPINHashIsStable(t *testing.T) {
 }
 
 // Without it the printer gets other PINs than the cards take, or another request learns them.
-func TestDrawnPINRequiresSameRequest(t *testing.T) {
+func TestGeneratedPINRequiresSameRequest(t *testing.T) {
 	s, by, seen := NewSecret([SecretBytes]byte{31: 1}), Hash{Hi: 1, Lo: 2}, map[string]bool{}
 	for range 100 {
 		stored := s.DrawPIN(by)

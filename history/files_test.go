@@ -39,7 +39,7 @@ func (f *counted) Close() error {
 
 // Without it: every segment takes a descriptor for ever, and after some months the
 // process may open no more files, or not start.
-func TestFewSegmentsAreOpen(t *testing.T) {
+func TestOpenSegmentsAreLimited(t *testing.T) {
 	const segments, each = 5 * openFilesMax, 3
 	j := newJournal(seed(t), segments*each)
 	disk := &counting{FS: vfs.NewMem()}

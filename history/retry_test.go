@@ -30,7 +30,7 @@ func (r *refusing) MaybeError(op errorfs.Op) error {
 
 // A segment that got its name and could not be taken in must not stand beside the one
 // of the next attempt, or no start and no backup succeeds any more (H2).
-func TestASegmentIsTriedAgainWithMoreRecords(t *testing.T) {
+func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 	for name, r := range map[string]refusing{
 		"directory not synced": {"history", []errorfs.OpKind{errorfs.OpOpenDir}},
 		"not opened":           {segmentSuffix, []errorfs.OpKind{errorfs.OpOpen}},

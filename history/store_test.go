@@ -131,7 +131,7 @@ func TestWriteRejects(t *testing.T) {
 
 // A byte that the disk has changed is an error, never another answer and never a
 // record that is not there (H4).
-func TestDamageIsNoticed(t *testing.T) {
+func TestCorruptionIsDetected(t *testing.T) {
 	rng := seed(t)
 	j := newJournal(rng, 400)
 	fsys := vfs.NewMem()

@@ -294,7 +294,7 @@ func TestApprovalsNeedTwoUsers(t *testing.T) {
 }
 
 // Without it a request tells of codes that are not in its file, or somebody is given an empty one.
-func TestARequestCountsTheCodesOfItsFile(t *testing.T) {
+func TestApprovalRequestCountsExportedCodes(t *testing.T) {
 	n := startTeam(t, "null")
 	n.keep("LIST", "ivo", post, "/v1/requests", `{"campaign_id":"Runs"}`)
 	n.keep("FILE", "ivo", post, "/v1/requests", `{"campaign_id":"Runs","keep_codes":true}`)
@@ -305,7 +305,7 @@ func TestARequestCountsTheCodesOfItsFile(t *testing.T) {
 }
 
 // Without it a marketer has no way to her codes, or gets those of customers, or a colleague loads them.
-func TestAFileGoesFromHandToHand(t *testing.T) {
+func TestApprovedExportReachesOnlyRequester(t *testing.T) {
 	n := startTeam(t, "null")
 	n.want(200, "olga", post, "/v1/publications", `{"customer":{"source_id":"ann"},"voucher":{"code":"RUNS-0002"}}`)
 	n.keep("FILE", "ivo", post, "/v1/requests", `{"campaign_id":"Runs","reason":"Posters","keep_codes":true}`)

@@ -50,7 +50,7 @@ func TestStaleNodeDoesNotReturn401(t *testing.T) {
 }
 
 // Without this a viewer's key changes things, or nobody's key reads them.
-func TestRolesAreHeldToTheTable(t *testing.T) {
+func TestRolesMatchPermissionTable(t *testing.T) {
 	n := start(t, Limits{})
 	allowed := map[access]string{
 		accessRead: "admin user viewer", accessChange: "admin user", accessAdmin: "admin",

@@ -19,7 +19,7 @@ import (
 // Without this a body that no client would send takes the server down, or is
 // taken for something else: each is refused with its key, nothing reaches the
 // engine, and the server answers the next one.
-func TestBodiesThatAreWrong(t *testing.T) {
+func TestInvalidBodies(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(path, body string, status int, key string) {
 		t.Helper()

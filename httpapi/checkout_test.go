@@ -102,7 +102,7 @@ func (n *realServer) prepareAnn() {
 }
 
 // The key of a checkout lies in a shop's front systems. Without it whoever has one reads who a customer is whose address he knows.
-func TestACheckoutLearnsNothingOfCustomers(t *testing.T) {
+func TestCheckoutKeyCannotReadCustomers(t *testing.T) {
 	n := startReal(t)
 	n.prepareAnn()
 	key, limits := n.key(`{"role":"CHECKOUT"}`), staff.KeyLimits(staff.Checkout, nil)

@@ -21,7 +21,7 @@ func TestCommandRequiresTarget(t *testing.T) {
 }
 
 // Without it who asks for a part in the address gives all of a redemption back.
-func TestTheAmountOfARollbackIsNotInTheAddress(t *testing.T) {
+func TestRollbackAmountInQueryIsRejected(t *testing.T) {
 	n := start(t, Limits{})
 	n.wantError(n.as(engine.RoleAdmin, http.MethodPost, "/v1/redemptions/r_1/rollback?amount=700", ""), 400, wire.KeyInvalidRollbackParams)
 }

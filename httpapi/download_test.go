@@ -11,7 +11,7 @@ import (
 )
 
 // Without it a program that begins many downloads has all processors, and redemptions wait for a second.
-func TestFewDownloadsWorkAtATime(t *testing.T) {
+func TestParallelDownloadsAreLimited(t *testing.T) {
 	n := start(t, Limits{})
 	var working, limit atomic.Int64
 	n.engine.onExport = func(_ context.Context, w io.Writer) error {

@@ -117,7 +117,7 @@ func everyClientIsAnswered(t *testing.T, conns []net.Conn) {
 // Without this one request that waits, for a lock or another node, holds up the requests that
 // were read together with it. Several of them wait, since each loop may have read its first few
 // requests by themselves: of those that it reads then some still have others behind them.
-func TestEventLoopGoesOnWhileOneRequestWaits(t *testing.T) {
+func TestEventLoopContinuesWhileOneRequestWaits(t *testing.T) {
 	n, conns := startInLoopWith(t, Limits{}, readBatchMax, spreadAfter, 0) // no batch is helped since the one before was slow
 	leave := make(chan struct{})
 	n.engine.onLook = func(code string) {
@@ -273,14 +273,14 @@ const withoutIOUring = "TestWithoutIOUring/"
 // Without this the tests of connections hold only where the machine has io_uring.
 func TestWithoutIOUring(t *testing.T) {
 	for name, test := range map[string]func(*testing.T){
-		"answers": TestEventLoopRespondsToEveryClient, "waiting": TestEventLoopGoesOnWhileOneRequestWaits,
+		"answers": TestEventLoopRespondsToEveryClient, "waiting": TestEventLoopContinuesWhileOneRequestWaits,
 		"deadlines": TestEventLoopKeepsDeadlines, "ends": TestEndedConnectionsLeaveTheEventLoop,
-		"pipelined": TestPipelinedRequests, "full buffer": TestMoreThanOneBufferHolds, "pieces": TestRequestsInPieces,
+		"pipelined": TestPipelinedRequests, "full buffer": TestDataExceedsOneBuffer, "pieces": TestFragmentedRequests,
 		"slow client": TestSlowReaderDoesNotDelayOthers, "end with first request": TestEndOfInputWithFirstRequest,
 		"end with later request": TestEndOfInputWithLaterRequest, "last answer": TestNothingIsServedAfterLastResponse,
 		"reader answers": TestReaderSendsLastResponse, "reset": TestResetConnectionsAreClosed,
 		"requests of a connection": TestRequestsOfAConnectionAreBounded, "write deadline": TestFasthttpLeavesNoDeadlineBehind,
-		"continue": TestContinueHasADeadlineOfItsOwn, "odd headers": TestHeadersThatAreReadTwoWays, "same as fasthttp": TestFastPathParsesLikeFasthttp,
+		"continue": TestContinueHasADeadlineOfItsOwn, "odd headers": TestAmbiguousHeaders, "same as fasthttp": TestFastPathParsesLikeFasthttp,
 		"half closed": TestHalfClosedConnections, "late": TestSlowClients, "malformed": TestMalformedRequests,
 		"one request too many": TestOneRequestTooMany, "refused and served": TestRejectedConnectionIsServedLater,
 		"stop": TestStopClosesIdleConnections, "stop with held answers": TestStopFlushesBufferedResponses,

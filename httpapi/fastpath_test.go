@@ -71,7 +71,7 @@ func TestPipelinedRequests(t *testing.T) {
 
 // Without this requests that did not fit into the buffer are answered only when the client
 // sends more: the poll reports them once.
-func TestMoreThanOneBufferHolds(t *testing.T) {
+func TestDataExceedsOneBuffer(t *testing.T) {
 	n := start(t, Limits{})
 	sent := make(chan struct{})
 	n.engine.onRedeem = func(context.Context, *wire.RedeemRequest, *wire.RedeemResponse) error {
@@ -89,7 +89,7 @@ func TestMoreThanOneBufferHolds(t *testing.T) {
 }
 
 // Without this a request that comes in pieces is lost, served twice, or taken for two.
-func TestRequestsInPieces(t *testing.T) {
+func TestFragmentedRequests(t *testing.T) {
 	n := start(t, Limits{})
 	conn := n.dial()
 	in := readerOf(conn)
@@ -234,7 +234,7 @@ func TestContinueHasADeadlineOfItsOwn(t *testing.T) {
 
 // Without this the server finds a request where a proxy before it sees the middle of one, or
 // reads another host or type of body than the proxy did.
-func TestHeadersThatAreReadTwoWays(t *testing.T) {
+func TestAmbiguousHeaders(t *testing.T) {
 	n := start(t, Limits{})
 	for _, c := range [][2]string{
 		{"\r\n\r\n", "\r\n\n"},

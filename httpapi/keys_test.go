@@ -38,7 +38,7 @@ func TestKeysAndRoutes(t *testing.T) {
 }
 
 // Without it a key that may try codes holds them all, and one that reads single codes sees others whole.
-func TestKeysWithScopesHoldNoCodes(t *testing.T) {
+func TestScopedKeysObtainNoCodes(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(key, path, body string, status int) {
 		t.Helper()
@@ -62,7 +62,7 @@ func TestKeysWithScopesHoldNoCodes(t *testing.T) {
 }
 
 // Without it a stolen key opens from anywhere.
-func TestKeysOpenFromTheirNetworks(t *testing.T) {
+func TestKeysAreRestrictedToNetworks(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(proxies, forwarded string, status int) {
 		t.Helper()

@@ -57,7 +57,7 @@ func TestMetricsHaveFiniteLabels(t *testing.T) {
 }
 
 // Without this codes can be redeemed, and tokens used, by whoever reads the log.
-func TestLogsKeepSecrets(t *testing.T) {
+func TestLogsOmitSecrets(t *testing.T) {
 	n := start(t, Limits{})
 	n.as("user", "GET", "/v1/vouchers/SUMMER-SECRET-1234", "")
 	n.as("user", "GET", "/v1/vouchers/SHORT", "")

@@ -11,7 +11,7 @@ import (
 )
 
 // Without it a forged or foreign answer of the provider lets somebody in, or a group without a role.
-func TestSignInByProvider(t *testing.T) {
+func TestSingleSignOn(t *testing.T) {
 	c := oidctest.New(t)
 	n := start(t, Limits{})
 	if status, response, _ := n.asStaff("", http.MethodPost, "/staff/v1/provider", ""); status != 400 {

@@ -9,7 +9,7 @@ import (
 )
 
 // Without this a route is served and not described, or described and not served.
-func TestRoutesAreThoseOfTheDescription(t *testing.T) {
+func TestRoutesMatchOpenAPI(t *testing.T) {
 	t.Parallel()
 	doc, err := openapi3.NewLoader().LoadFromFile("../docs/openapi.yaml")
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 
 // Without this a page in an operator's browser takes a node out of the cluster, or an operator's
 // command does nothing.
-func TestClusterOverOperations(t *testing.T) {
+func TestClusterOnOpsPort(t *testing.T) {
 	n, fake, _ := startOps(t)
 	f := func(method, path string, status int, want, body string, headers ...string) {
 		t.Helper()

@@ -45,7 +45,7 @@ func startOps(t *testing.T) (*testServer, *fake, *Ops) {
 }
 
 // Without this a long start looks like a dead process, and a supervisor ends it again and again.
-func TestOperationsOfAStart(t *testing.T) {
+func TestOpsPortDuringStartup(t *testing.T) {
 	ops, err := NewOps(OpsConfig{})
 	if err != nil {
 		t.Fatal(err)
@@ -140,7 +140,7 @@ func TestOperations(t *testing.T) {
 
 // Without this a page in an operator's browser fills the disk, or a backup goes
 // where nobody meant it to go.
-func TestBackupOverOperations(t *testing.T) {
+func TestBackupOnOpsPort(t *testing.T) {
 	n, engine, _ := startOps(t)
 	f := func(method, query string, status int, want string, headers ...string) {
 		t.Helper()
@@ -163,7 +163,7 @@ func TestBackupOverOperations(t *testing.T) {
 
 // Without this a clock that jumped cannot be accepted without a restart, or a page in
 // an operator's browser accepts one.
-func TestClockOverOperations(t *testing.T) {
+func TestClockOnOpsPort(t *testing.T) {
 	n, engine, _ := startOps(t)
 	f := func(method, query string, status int, want, body string, headers ...string) {
 		t.Helper()
@@ -185,7 +185,7 @@ func TestClockOverOperations(t *testing.T) {
 }
 
 // Without this a page in an operator's browser ends every bearer token.
-func TestSigningKeyOverOperations(t *testing.T) {
+func TestSigningKeyOnOpsPort(t *testing.T) {
 	n, engine, _ := startOps(t)
 	f := func(method string, status int, want string, headers ...string) {
 		t.Helper()
@@ -202,7 +202,7 @@ func TestSigningKeyOverOperations(t *testing.T) {
 
 // Without this who has lost the last key of a cluster has to stop it, or a page in an operator's browser
 // makes one.
-func TestAccessKeyOverOperations(t *testing.T) {
+func TestAPIKeyOnOpsPort(t *testing.T) {
 	n, engine, _ := startOps(t)
 	f := func(method string, status int, want string, headers ...string) {
 		t.Helper()
@@ -219,7 +219,7 @@ func TestAccessKeyOverOperations(t *testing.T) {
 
 // Without this nobody gets back in whose whole team has lost its passwords, or a page in an
 // operator's browser makes an owner.
-func TestStaffLinkOverOperations(t *testing.T) {
+func TestStaffLinkOnOpsPort(t *testing.T) {
 	n, engine, _ := startOps(t)
 	f := func(method, query string, status int, want string, headers ...string) {
 		t.Helper()

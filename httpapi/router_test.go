@@ -11,7 +11,7 @@ import (
 // Without this the older PHP SDK validates, since that path has no slash at its end, and
 // gets a 404 for the redemption, whose path has one: the discount is given, and the code
 // never used.
-func TestASlashAtTheEndChangesNothing(t *testing.T) {
+func TestTrailingSlashIsIgnored(t *testing.T) {
 	t.Parallel()
 	n := start(t, Limits{})
 	for _, r := range routes() {
@@ -35,7 +35,7 @@ func TestASlashAtTheEndChangesNothing(t *testing.T) {
 
 // Without this a code that ends in a slash is taken for another, or a path in which the
 // code is missing creates one that is named like an action.
-func TestSlashesThatMeanSomething(t *testing.T) {
+func TestSignificantSlashes(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(method, path, want string) {
 		t.Helper()

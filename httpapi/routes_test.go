@@ -406,7 +406,7 @@ var elsewhereTested = map[string]string{
 	"portal.update_consents": "TestCustomerPortal", "portal.export": "TestCustomerPortal",
 
 	"staff.sign_in": "TestStaffRoutes", "staff.session": "TestStaffRoutes", "staff.sign_out": "TestStaffRoutes", "staff.use_link": "TestStaffRoutes",
-	"staff.provider": "TestSignInByProvider", "staff.provider_session": "TestSignInByProvider",
+	"staff.provider": "TestSingleSignOn", "staff.provider_session": "TestSingleSignOn",
 	"staff.reset":   "TestStaffRoutes",
 	"staff.filters": "TestStaffRoutes", "staff.save_filter": "TestStaffRoutes", "staff.forget_filter": "TestStaffRoutes",
 	"staff.sessions": "TestStaffRoutes", "staff.end_session": "TestStaffRoutes", "staff.password": "TestStaffRoutes", "staff.language": "TestStaffRoutes",

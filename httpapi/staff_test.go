@@ -125,7 +125,7 @@ func TestStaffRoutes(t *testing.T) {
 }
 
 // Without it a page of another site redeems codes with the cookie of somebody who has signed in.
-func TestCookiesCountOnOwnPagesOnly(t *testing.T) {
+func TestCookiesRequireSameOrigin(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(want int, header ...string) {
 		t.Helper()

@@ -278,7 +278,7 @@ func TestEventsResume(t *testing.T) {
 
 // Without this proxies close a quiet stream, and streams without a client pile
 // up.
-func TestEventStreamsBeatAndEnd(t *testing.T) {
+func TestEventStreamHeartbeatAndClose(t *testing.T) {
 	in := bufio.NewScanner(start(t, Limits{Heartbeat: 5 * time.Millisecond}).open("/v1/events/stream").Body)
 	for beats := 0; beats < 2; {
 		if !in.Scan() {

@@ -45,7 +45,7 @@ func at(n int64) time.Time { return time.Unix(0, n) }
 
 // Without it a client that says nothing would hold its connection for ever, or one
 // that goes on talking would lose it.
-func TestSweepEndsWhatIsOverdueOnly(t *testing.T) {
+func TestSweepEndsOnlyOverdueOperations(t *testing.T) {
 	w, other := pair(t)
 	set := func(n int64) {
 		t.Helper()

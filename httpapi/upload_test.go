@@ -130,7 +130,7 @@ func TestTruncatedUploadIsNotAccepted(t *testing.T) {
 }
 
 // Without this an upload that stalls holds its connection and a spool for ever.
-func TestStalledUploadIsGivenUp(t *testing.T) {
+func TestStalledUploadIsAborted(t *testing.T) {
 	n := start(t, Limits{StallTimeout: 50 * time.Millisecond})
 	conn := n.send("POST /v1/vouchers/importCSV HTTP/1.1\r\n" + authHeaders +
 		"Content-Type: text/csv\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nCode\n\r\n")

@@ -70,7 +70,7 @@ func TestImportReportsEachBadRow(t *testing.T) {
 
 // Without this a file that is sent twice would make its codes twice, or end in an
 // error instead of saying row by row that they exist.
-func TestTheSameFileAgainCreatesNothing(t *testing.T) {
+func TestReimportOfSameFileCreatesNothing(t *testing.T) {
 	c := newCity(t, 2)
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()
@@ -203,7 +203,7 @@ func TestImportOfNoRows(t *testing.T) {
 
 // Without this a chunk could be larger than the log takes, or than redemptions can
 // wait for (J5), and a row could be lost where one chunk ends.
-func TestChunksStayWithinTheirBounds(t *testing.T) {
+func TestChunksStayWithinLimits(t *testing.T) {
 	c := newCity(t, 2)
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()

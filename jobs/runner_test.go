@@ -97,7 +97,7 @@ func TestRetriesBackOff(t *testing.T) {
 
 // Without this each chunk could put an entry into the catalog's log, or a report
 // could go back or claim what is not applied.
-func TestProgressIsTrueAndRare(t *testing.T) {
+func TestProgressIsAccurateAndThrottled(t *testing.T) {
 	c := newCity(t, 2)
 	now := clock.NewFakeMilli(1_700_000_000_000)
 	r := c.runner(vfs.NewMem(), func(r *Runner) { smallChunks(r); r.cfg.Clock = now })

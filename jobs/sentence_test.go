@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func TestASentenceNamesItsFieldOnce(t *testing.T) {
+func TestErrorMessageNamesFieldOnce(t *testing.T) {
 	for _, details := range []string{"price must be a number", "must be a number"} {
 		if got := Sentence(&wire.Error{Field: "price", Details: details}); got != "price must be a number" {
 			t.Errorf("%q: %q", details, got)

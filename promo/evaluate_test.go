@@ -40,7 +40,7 @@ func shares(r *Result) string {
 
 // The arithmetic of each kind, one case a line. A wrong cent here is a wrong
 // cent on every order of the campaign.
-func TestEvaluateTakesOff(t *testing.T) {
+func TestEvaluateDiscountAmounts(t *testing.T) {
 	f := func(d Discount, o *Order, off, left int64) {
 		t.Helper()
 		if err := d.Validate(); err != nil {
@@ -192,7 +192,7 @@ func visible(r Result) Result {
 }
 
 // Without this an order with a number that cannot be right would get a discount.
-func TestOrdersThatCannotBeRight(t *testing.T) {
+func TestInconsistentOrders(t *testing.T) {
 	f := func(o Order, want coupon.Outcome) {
 		t.Helper()
 		var r Result

@@ -108,7 +108,7 @@ func TestLeapYearsHaveALastDay(t *testing.T) {
 // Periods of one kind must lie end to end and be those of the calendar, or a use is
 // counted in two of them or in none. The plain form looks at what the calendar
 // showed in every minute of the day before.
-func TestPeriodsAreThoseOfTheCalendar(t *testing.T) {
+func TestPeriodsFollowCalendar(t *testing.T) {
 	zones := []string{"UTC", "Etc/GMT-14", "Etc/GMT+12", "Europe/Berlin", "Europe/Dublin", "Africa/Casablanca",
 		"Africa/Cairo", "Africa/Monrovia", "America/Havana", "America/St_Johns", "America/Sao_Paulo", "America/Scoresbysund",
 		"America/Nuuk", "Antarctica/Troll", "Asia/Amman", "Asia/Beirut", "Asia/Gaza", "Asia/Tehran", "Asia/Pyongyang",

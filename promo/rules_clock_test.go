@@ -80,7 +80,7 @@ func anyClockRule(t *rapid.T) plainClockRule {
 
 // Without this a rule on the time is met at other hours than the clock on the wall shows, on the
 // days on which it changes before all, or an answer is taken for longer than it holds (P9).
-func TestRulesOfTheClockAreThoseOfThePage(t *testing.T) {
+func TestTimeRulesMatchDocs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		zone, err := time.LoadLocation(rapid.SampledFrom([]string{"Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kolkata", "UTC"}).Draw(t, "zone"))
 		if err != nil {

@@ -113,7 +113,7 @@ func anyLogic(t *rapid.T, rules []plainRule, answers []int, depth int) (text str
 }
 
 // Without this the compiled rules say something else than the page that people read.
-func TestRulesAreThoseOfThePage(t *testing.T) {
+func TestRulesMatchDocs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		q := &RuleRequest{Order: new(wire.Order), Unpriced: coupon.MissingAmount}
 		var amount *int64

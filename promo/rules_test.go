@@ -138,7 +138,7 @@ func TestRules(t *testing.T) {
 }
 
 // Without this rules within a rule ask other items than those that it names.
-func TestRulesWithinRules(t *testing.T) {
+func TestNestedRules(t *testing.T) {
 	f := func(rule string, want coupon.Outcome) {
 		t.Helper()
 		r, err := readRules(t, `{"1":`+rule+`}`)

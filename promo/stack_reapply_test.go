@@ -10,7 +10,7 @@ import (
 
 // Without it a code of an order that changes would take more than it may, or leave steps from which nobody could tell
 // the order again.
-func TestPropertyACodeTakesNoMoreThanItMay(t *testing.T) {
+func TestPropertyDiscountRespectsCaps(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		o, first, d := anyOrder(t), plainDiscount(t), anyDiscount(t)
 		var free, bound Stack
@@ -42,7 +42,7 @@ func TestPropertyACodeTakesNoMoreThanItMay(t *testing.T) {
 }
 
 // Without it who brings back goods that were added after a sale has ended would get less than she has paid for them.
-func TestACodeTakesFirstOffWhatItWasFor(t *testing.T) {
+func TestDiscountAppliesToOriginalItemsFirst(t *testing.T) {
 	fifth := percent(2000, 0)
 	f := func(limit int64, want ...int64) {
 		t.Helper()

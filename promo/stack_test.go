@@ -65,7 +65,7 @@ func TestStack(t *testing.T) {
 }
 
 // Without it a code takes off money that a gift card has paid already.
-func TestNoDiscountTakesOffWhatWasPaid(t *testing.T) {
+func TestDiscountExcludesPaidAmount(t *testing.T) {
 	f := func(paid int64, want string, codes ...any) {
 		t.Helper()
 		o := total(1000)

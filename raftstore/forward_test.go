@@ -150,7 +150,7 @@ func TestLogResolvesForwardedCommand(t *testing.T) {
 }
 
 // Without it: a network that repeats frames would repeat what they do (P2).
-func TestRepeatedBatchesAreTakenOnce(t *testing.T) {
+func TestRetriedBatchesApplyOnce(t *testing.T) {
 	c := steady(t)
 	c.net.Set(faultnet.Faults{Repeat: 1, Delay: time.Millisecond})
 	for v := range uint64(50) {

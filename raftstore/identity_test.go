@@ -24,7 +24,7 @@ func TestDataWithoutItsIdentityIsRejected(t *testing.T) {
 }
 
 // Without it: ordinary starts after a kill are told as a loss, and a real one is overlooked.
-func TestALogThatTheSnapshotHoldsIsNoWarning(t *testing.T) {
+func TestLogCoveredBySnapshotCausesNoWarning(t *testing.T) {
 	mem := vfs.NewCrashableMem()
 	n := start(t, testConfig(t, mem, nil))
 	mustPropose(t, n, 1, 2, 3)

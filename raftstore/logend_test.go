@@ -52,7 +52,7 @@ func copied(t *testing.T, fs *vfs.MemFS, path string, change func([]byte) []byte
 
 // Without it: after a crash and one changed byte in the newest log a node starts without
 // a word, and without up to a tenth of what it had acknowledged.
-func TestOneChangedByteLosesNothingInSilence(t *testing.T) {
+func TestCorruptByteCausesNoSilentLoss(t *testing.T) {
 	t.Parallel()
 	t.Run("first start", func(t *testing.T) { changedBytes(t, 1) })
 	t.Run("later", func(t *testing.T) { changedBytes(t, 2) })

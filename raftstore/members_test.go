@@ -83,7 +83,7 @@ func TestJoiningNodeKeepsWaiting(t *testing.T) {
 
 // Without it: an operator's step would leave a group without a majority, or two operators
 // would undo each other's.
-func TestChangesOfMembersAreRejectedWithTheReason(t *testing.T) {
+func TestMembershipChangesAreRejectedWithReason(t *testing.T) {
 	c := startCluster(t, 3)
 	lead, n := c.leader()
 	var others []string
@@ -132,7 +132,7 @@ func TestChangesOfMembersAreRejectedWithTheReason(t *testing.T) {
 }
 
 // Without it: a node that is to be stopped could not hand over first.
-func TestLeadershipMovesAndADemotedNodeHasNoVote(t *testing.T) {
+func TestLeadershipTransferAndDemotion(t *testing.T) {
 	c := startCluster(t, 3)
 	old, n := c.leader()
 	to := c.ids[0]

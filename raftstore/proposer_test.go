@@ -127,7 +127,7 @@ func (b *bench) propose(ctx context.Context, cmd string) <-chan result {
 
 // Without it: what arrives during an append would go out in entries of one, or the
 // answers to the wrong callers, or in another order.
-func TestProposerPacksWhatArrivesMeanwhile(t *testing.T) {
+func TestProposerBatchesWaitingCommands(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	first := b.propose(context.Background(), "x")
 	f := <-b.entries
@@ -459,7 +459,7 @@ func TestProposeAllIsInOrderAndHonest(t *testing.T) {
 }
 
 // Without it: Close would leave callers waiting, or call what is in flight refused.
-func TestProposerShuts(t *testing.T) {
+func TestProposerShutdown(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	flies := b.propose(context.Background(), "flies")
 	f := <-b.entries

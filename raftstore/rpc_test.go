@@ -160,7 +160,7 @@ func (f *full) Write(b []byte) (int, error) {
 }
 
 // Without it: a part of a file would be taken for all of it.
-func TestFilesAreFetchedWholeOrNotAtAll(t *testing.T) {
+func TestFilesAreFetchedAtomically(t *testing.T) {
 	overBoth(t, func(t *testing.T, asks, tells *Host) {
 		content := func(n int) []byte { return bytes.Repeat([]byte("0123456789"), n/10+1)[:n] }
 		for _, h := range []*Host{asks, tells} {

@@ -149,7 +149,7 @@ func lowerMark(t *testing.T, fs vfs.FS, to uint64) {
 }
 
 // Without it: a log that lost at the snapshot's index would be replayed on top of it.
-func TestLogOfAnotherBranchIsRemoved(t *testing.T) {
+func TestDivergentLogIsRemoved(t *testing.T) {
 	fs, _, newer := withSnapshots(t)
 	withLog(t, fs, func(db *pebble.DB) {
 		l := &raft.Log{Index: newer.Index, Term: newer.Term + 5, Type: raft.LogNoop}
@@ -214,7 +214,7 @@ func TestDamagedSettingsAreNamed(t *testing.T) {
 }
 
 // Without it: a snapshot that does not verify could be read as an empty state (R12).
-func TestWithoutAGoodSnapshotTheLogMustReach(t *testing.T) {
+func TestLogMustBeCompleteWithoutValidSnapshot(t *testing.T) {
 	fs, older, newer := withSnapshots(t)
 	spoil(t, fs, newer.Path, newer.Bytes/2)
 	spoil(t, fs, older.Path, older.Bytes/2)

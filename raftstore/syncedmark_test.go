@@ -77,7 +77,7 @@ func spoil(t testing.TB, fs vfs.FS, path string, at int64) {
 
 // Without it: a crash while the first mark is made leaves a file that no start
 // accepts.
-func TestSyncedMarkIsCreatedWholeOrNotAtAll(t *testing.T) {
+func TestSyncedMarkIsCreatedAtomically(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	rng := seeded(t)
 	newMark(t, fs, markState{Term: 3, Synced: 5})
@@ -115,7 +115,7 @@ func TestSyncedMarkWritesOnlyWhenItMust(t *testing.T) {
 
 // Without it: a conflict's truncation would leave the mark above a healthy disk, and
 // the node would refuse to start.
-func TestSyncedMarkIsLoweredBeforeASuffixGoes(t *testing.T) {
+func TestSyncedMarkIsLoweredBeforeSuffixTruncation(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	s := openStores(t, fs, 1)
 	s.store(t, 1, 10, 1)

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Times of TestEntriesAfterTurnBack and TestAFormerLeaderHasTheTimeThatWasTurnedBack.
+// Times of TestEntriesAfterTurnBack and TestFormerLeaderAdoptsRewoundTime.
 const wrongTime, rightTime = 1_000_000, 1000
 
 // Without it: an operator corrects a clock that was years ahead, and what is written in the same moment takes
@@ -58,7 +58,7 @@ func TestEntriesAfterTurnBack(t *testing.T) {
 }
 
 // Without it: the node that led while the clocks were wrong takes the cluster to that time again when it next leads.
-func TestAFormerLeaderHasTheTimeThatWasTurnedBack(t *testing.T) {
+func TestFormerLeaderAdoptsRewoundTime(t *testing.T) {
 	var clock atomic.Int64
 	clock.Store(wrongTime)
 	c := newCluster(t, seeded(t))

@@ -8,7 +8,7 @@ import (
 )
 
 // Without it a start forgets why codes were refused, or who asks for no causes gets a key in several rows.
-func TestCausesAreCountedApart(t *testing.T) {
+func TestCausesAreCountedSeparately(t *testing.T) {
 	b := newBook(t)
 	for _, cause := range []string{wire.ScopePerCode, wire.ScopePerCustomerPerCampaign, wire.ScopePerCode, "", "of a later version"} {
 		b.Note(Refusal{Operation: Redemption, Key: wire.KeyQuantityExceeded, Project: 1, Campaign: 7, Cause: cause})

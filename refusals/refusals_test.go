@@ -301,7 +301,7 @@ func TestUnknownCodesEvictNoOtherRecords(t *testing.T) {
 }
 
 // Without this long texts overrun a slot, and a short code is shown whole.
-func TestTextsAreCut(t *testing.T) {
+func TestStringsAreTruncated(t *testing.T) {
 	tail := func(code, want string) {
 		t.Helper()
 		if got := TailOf(code); got != want {
@@ -326,7 +326,7 @@ func TestTextsAreCut(t *testing.T) {
 }
 
 // Without this a writer that was slow puts an old record over a newer one.
-func TestTheLaterTicketStays(t *testing.T) {
+func TestSlowWriterKeepsNewerRecord(t *testing.T) {
 	r := newRing(1)
 	r.next.Store(5)
 	r.slots[0].turn, r.slots[0].ticket = 7, 7

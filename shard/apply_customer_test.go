@@ -9,7 +9,7 @@ import (
 
 // Forgetting finds all names of a customer and every count sums over all ids: neither
 // may grow without end (P10).
-func TestBoundsOfNamesAndMerges(t *testing.T) {
+func TestNameAndMergeLimits(t *testing.T) {
 	w := newWorld(t)
 	create := func(name string) coupon.ID {
 		source := w.hash(name)

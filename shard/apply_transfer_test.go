@@ -44,7 +44,7 @@ func TestPointsMoveBetweenCardsOfOneMember(t *testing.T) {
 }
 
 // Without it the money of a lost card moves twice, into another currency, or while who has found the card can still spend it.
-func TestMoneyMovesToTheCardThatReplacesAnother(t *testing.T) {
+func TestBalanceMovesToReplacementCard(t *testing.T) {
 	w := newWorld(t)
 	card := func(code string, more SpecMask, amount int64, currency uint16) {
 		t.Helper()

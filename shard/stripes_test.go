@@ -10,7 +10,7 @@ import (
 
 // A reader holds the lock of its code while it reads what belongs to it elsewhere. Without
 // it, it would see the uses of one moment with the limits of another.
-func TestALookHoldsTheLockOfItsCode(t *testing.T) {
+func TestReadHoldsCodeLock(t *testing.T) {
 	w := newWorld(t)
 	w.create("A", 0, Spec{})
 	a := w.look("A").View

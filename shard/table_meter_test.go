@@ -66,7 +66,7 @@ func TestExpiredMetersAreCollected(t *testing.T) {
 
 // Who reckons the end of a period anew, by a later table of time zones, names the same
 // meter: it lasts until the last end that was said, or the limit begins anew before that.
-func TestAMeterLastsAsLongAsItsTakes(t *testing.T) {
+func TestMeterLastsUntilLatestPeriodEnd(t *testing.T) {
 	w := newMeterWorld(t)
 	w.use("ann")
 	w.now += 50_000

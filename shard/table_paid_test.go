@@ -8,7 +8,7 @@ import (
 
 // Without this a node that was restored decides otherwise than one that was not, or a second payment for an order is
 // taken for the first.
-func TestPaidIsNeverOlderThanTheTruth(t *testing.T) {
+func TestPaidIndexIsNeverStale(t *testing.T) {
 	t.Parallel()
 	const orders, records = 400, 20_000
 	name := func(i int) []byte { return fmt.Appendf(nil, "o-%d", i) }

@@ -14,7 +14,7 @@ import (
 
 // A text that lies across two chunks or under a wrong length would be another
 // customer's code: all lengths, at every place in a chunk.
-func TestTextsKeepEveryLength(t *testing.T) {
+func TestStringsKeepEveryLength(t *testing.T) {
 	a := arena.New()
 	defer a.Close()
 	var tx texts

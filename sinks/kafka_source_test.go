@@ -73,7 +73,7 @@ func TestKafkaResumesInOrder(t *testing.T) {
 
 // Without it a source that is pointed at another queue skips what is there already, if its brokers give topics no ids, and takes
 // new messages for old ones.
-func TestKafkaWithoutTopicIDsBeginsAnewElsewhere(t *testing.T) {
+func TestKafkaWithoutTopicIDsRestartsOnAnotherBroker(t *testing.T) {
 	old := kfake.MaxVersions(kversion.V2_7_0())
 	places := map[string]bool{}
 	position := ""

@@ -88,7 +88,7 @@ func TestNATSResumesInOrder(t *testing.T) {
 }
 
 // Without it commands are skipped for good that came too late for a batch, or that a node has taken which led before.
-func TestNATSIsReadAnewWhenMessagesAreMissing(t *testing.T) {
+func TestNATSIsRereadWhenMessagesAreMissing(t *testing.T) {
 	s, stream := newNATS(t, func(*server.Options) {}, jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"commands"}})
 	conn, err := nats.Connect(s.ClientURL())
 	if err != nil {

@@ -16,34 +16,34 @@ import (
 // nobody notices before a customer does. Each file of web/test is a test of its own, so that one which fails is run again
 // and named by itself: all together take longer than a second try may.
 
-func TestSystemConsoleAPIDocs(t *testing.T)   { usePages(t, "apidocs.mjs") }
-func TestSystemConsoleBacktests(t *testing.T) { usePages(t, "backtests.mjs") }
-func TestSystemConsoleBranches(t *testing.T)  { usePages(t, "branches.mjs") }
-func TestSystemConsoleCart(t *testing.T)      { usePages(t, "cart.mjs") }
-func TestSystemConsoleClosing(t *testing.T)   { usePages(t, "closing.mjs") }
-func TestSystemConsoleBasics(t *testing.T)    { usePages(t, "console.mjs") }
-func TestSystemConsoleDemo(t *testing.T)      { usePages(t, "demo.mjs") }
-func TestSystemConsoleDue(t *testing.T)       { usePages(t, "due.mjs") }
-func TestSystemConsoleGoods(t *testing.T)     { usePages(t, "goods.mjs") }
-func TestSystemConsoleJobs(t *testing.T)      { usePages(t, "jobs.mjs") }
-func TestSystemConsoleKeyboard(t *testing.T)  { usePages(t, "keyboard.mjs") }
-func TestSystemConsoleLanguages(t *testing.T) { usePages(t, "languages.mjs") }
-func TestSystemConsoleLive(t *testing.T)      { usePages(t, "live.mjs") }
-func TestSystemConsoleMenu(t *testing.T)      { usePages(t, "navigation.mjs") }
-func TestSystemConsoleMoney(t *testing.T)     { usePages(t, "money.mjs") }
-func TestSystemConsoleOffers(t *testing.T)    { usePages(t, "offers.mjs") }
-func TestSystemConsoleOverview(t *testing.T)  { usePages(t, "overview.mjs") }
-func TestSystemConsolePeople(t *testing.T)    { usePages(t, "people.mjs") }
-func TestSystemConsolePins(t *testing.T)      { usePages(t, "pins.mjs") }
-func TestSystemConsolePortal(t *testing.T)    { usePages(t, "portal.mjs") }
-func TestSystemConsoleQuestions(t *testing.T) { usePages(t, "questions.mjs") }
-func TestSystemConsoleRequests(t *testing.T)  { usePages(t, "requests.mjs") }
-func TestSystemConsoleRoles(t *testing.T)     { usePages(t, "roles.mjs") }
-func TestSystemConsoleRules(t *testing.T)     { usePages(t, "rules.mjs") }
-func TestSystemConsoleRunning(t *testing.T)   { usePages(t, "running.mjs") }
-func TestSystemConsoleService(t *testing.T)   { usePages(t, "service.mjs") }
-func TestSystemConsoleTill(t *testing.T)      { usePages(t, "till.mjs") }
-func TestSystemConsoleTyped(t *testing.T)     { usePages(t, "typed.mjs") }
+func TestSystemConsoleAPIDocs(t *testing.T)     { usePages(t, "apidocs.mjs") }
+func TestSystemConsoleBacktests(t *testing.T)   { usePages(t, "backtests.mjs") }
+func TestSystemConsoleStores(t *testing.T)      { usePages(t, "branches.mjs") }
+func TestSystemConsoleCart(t *testing.T)        { usePages(t, "cart.mjs") }
+func TestSystemConsoleClosing(t *testing.T)     { usePages(t, "closing.mjs") }
+func TestSystemConsoleBasics(t *testing.T)      { usePages(t, "console.mjs") }
+func TestSystemConsoleDemo(t *testing.T)        { usePages(t, "demo.mjs") }
+func TestSystemConsoleAutomations(t *testing.T) { usePages(t, "due.mjs") }
+func TestSystemConsoleGoods(t *testing.T)       { usePages(t, "goods.mjs") }
+func TestSystemConsoleJobs(t *testing.T)        { usePages(t, "jobs.mjs") }
+func TestSystemConsoleKeyboard(t *testing.T)    { usePages(t, "keyboard.mjs") }
+func TestSystemConsoleLanguages(t *testing.T)   { usePages(t, "languages.mjs") }
+func TestSystemConsoleLive(t *testing.T)        { usePages(t, "live.mjs") }
+func TestSystemConsoleMenu(t *testing.T)        { usePages(t, "navigation.mjs") }
+func TestSystemConsoleMoney(t *testing.T)       { usePages(t, "money.mjs") }
+func TestSystemConsoleOffers(t *testing.T)      { usePages(t, "offers.mjs") }
+func TestSystemConsoleOverview(t *testing.T)    { usePages(t, "overview.mjs") }
+func TestSystemConsoleUsers(t *testing.T)       { usePages(t, "people.mjs") }
+func TestSystemConsolePins(t *testing.T)        { usePages(t, "pins.mjs") }
+func TestSystemConsolePortal(t *testing.T)      { usePages(t, "portal.mjs") }
+func TestSystemConsoleQuestions(t *testing.T)   { usePages(t, "questions.mjs") }
+func TestSystemConsoleApprovals(t *testing.T)   { usePages(t, "requests.mjs") }
+func TestSystemConsoleRoles(t *testing.T)       { usePages(t, "roles.mjs") }
+func TestSystemConsoleRules(t *testing.T)       { usePages(t, "rules.mjs") }
+func TestSystemConsoleRunning(t *testing.T)     { usePages(t, "running.mjs") }
+func TestSystemConsoleService(t *testing.T)     { usePages(t, "service.mjs") }
+func TestSystemConsolePOS(t *testing.T)         { usePages(t, "till.mjs") }
+func TestSystemConsoleTyped(t *testing.T)       { usePages(t, "typed.mjs") }
 
 // Without it a new file of web/test is never run.
 func TestSystemConsoleHasATestForEachFile(t *testing.T) {

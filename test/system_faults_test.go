@@ -59,7 +59,7 @@ func TestSystemRunbooksOfABackupAtRisk(t *testing.T) {
 }
 
 // Without it: room ends, a clock jumps, or somebody guesses codes, and nobody is called.
-func TestSystemRunbooksOfRoom(t *testing.T) {
+func TestSystemRunbooksCapacity(t *testing.T) {
 	t.Parallel()
 	const mark = 48 << 20
 	s, disk := newShift(t), smallDisk(t, 320<<20)

@@ -15,7 +15,7 @@ import (
 var configured = regexp.MustCompile("(?ms)^```(?:nginx|haproxy)\n((?:upstream|defaults)\\b.*?)^```$")
 
 // Without this a proxy does not start with the lines that the page gives for it.
-func TestSystemProxiesTakeThePage(t *testing.T) {
+func TestSystemProxiesAcceptDocumentedConfig(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../docs/operations/security.md")
 	if err != nil {

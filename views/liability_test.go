@@ -116,7 +116,7 @@ func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin shard.Origin) (s
 // that is another one when it is asked for again.
 //
 //test:norace
-func TestLiabilityIsWhatTheCardsHeld(t *testing.T) {
+func TestLiabilityEqualsCardBalances(t *testing.T) {
 	c := seeded(t)
 	for range 10 { // not every world has a card that moves often enough
 		if booksOfAWorld(t, c) > 0 {

@@ -164,7 +164,7 @@ func TestCrashedViewCatchesUpToTheSameBytes(t *testing.T) {
 
 // Without this one flipped bit in a file that can be rebuilt keeps a node from
 // starting, or worse, is served (V6).
-func TestDamagedOrForeignDirectoryIsBuiltAgain(t *testing.T) {
+func TestCorruptOrForeignDirectoryIsRebuilt(t *testing.T) {
 	w := newWorld(t, 2, seeded(t))
 	defer w.close()
 	for range 600 {
@@ -317,7 +317,7 @@ func TestDamageFoundByQueryIsRepaired(t *testing.T) {
 
 // Without this a view of a history that an operator's restore took back goes on as
 // if nothing had happened.
-func TestViewOfAnotherHistoryIsBuiltAgain(t *testing.T) {
+func TestViewOfAnotherHistoryIsRebuilt(t *testing.T) {
 	before := newWorld(t, 1, seeded(t))
 	defer before.close()
 	for range 300 {

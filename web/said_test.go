@@ -78,7 +78,7 @@ func TestServerMessagesHaveGermanTranslations(t *testing.T) {
 }
 
 // Without it a refusal that is added anywhere in the server reaches a German reader in English.
-func TestEachRefusalIsInGermanOrForPrograms(t *testing.T) {
+func TestEachErrorIsInGermanOrAPIOnly(t *testing.T) {
 	german := germanSentences(t)
 	noted, err := os.ReadFile(programsFile)
 	if err != nil {

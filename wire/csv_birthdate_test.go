@@ -20,7 +20,7 @@ func TestBirthdatesOfFiles(t *testing.T) {
 }
 
 // Without it a customer whose shop writes days as its country does never gets her birthday code.
-func TestBorn(t *testing.T) {
+func TestBirthdateFormats(t *testing.T) {
 	for text, want := range map[string]string{
 		"1990-12-23": "1990-12-23", "23.12.1990": "1990-12-23", "12/23/1990": "1990-12-23", "": "",
 		"1990-12-22T23:00:00Z": "1990-12-22T23:00:00Z", // another day in Budapest

@@ -5,7 +5,7 @@ import "testing"
 func forints() ImportReading { return ImportReading{Currency: "HUF", Zone: "Europe/Budapest"} }
 
 // Without this the rest of a gift card is lost with the first order, since its list calls it a card and not a gift.
-func TestListsOfCardsHaveMoney(t *testing.T) {
+func TestCardColumnsImplyGiftCards(t *testing.T) {
 	for _, name := range []string{"Card number", "Card no.", "card_code", "Certificate no", "Kartennummer", "Kártyaszám", "Numéro de carte", "Número de tarjeta", "Numero carta", "Kaartnummer", "Numer karty", "Číslo karty", "Kart numarası", "Número do cartão"} {
 		shopList(t, name+",Value,Expires\nA,€50,2028-12-31\nB,10%,\n", "A=5000/5000 2029-01-01 B-10%")
 		shopList(t, name+",Value (€),Used (€)\nA,50,12.50\n", "A=3750/5000")

@@ -113,7 +113,7 @@ func TestMoneyHasOneMeaningInAFile(t *testing.T) {
 }
 
 // Without this the rows that an import rejected become codes when the wrong file is chosen.
-func TestAListOfRejectsHasNoCodes(t *testing.T) {
+func TestRejectedRowsFileIsNotImported(t *testing.T) {
 	got := understood(t, RejectsHeader+"\n3,Total,invalid_payload,is the total\n", euros(), func(v *VoucherImport) string { return v.Code })
 	if !strings.Contains(got, "not a file of codes") {
 		t.Error(got)
@@ -182,7 +182,7 @@ func TestDatesHaveOneFormInAColumn(t *testing.T) {
 
 // Without this some way to write an amount or a day is read as another one. Whatever is not refused must be
 // what was meant.
-func TestWhatIsReadIsWhatWasMeant(t *testing.T) {
+func TestParsedValuesMatchIntended(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	marks := [...][2]string{{".", ""}, {",", ""}, {".", ","}, {",", "."}, {",", " "}, {",", "\u00a0"}, {".", "'"}}
 	orders := [...]string{"2006-01-02", "02.01.2006", "02/01/2006", "01/02/2006", "2006/1/2", "2.1.2006", "1/2/2006", "2 Jan 2006", "Jan 2, 2006", "2006-01-02 00:00"}
@@ -233,7 +233,7 @@ func FuzzCells(f *testing.F) {
 }
 
 // Without this whoever obeys the message makes the money of a card that was moved to another one twice.
-func TestCardsThatWereMovedToOthers(t *testing.T) {
+func TestTransferredCards(t *testing.T) {
 	const file = "code,gift_balance,status\nA,1250,active\nB,1250,Transferred\n"
 	if got := understood(t, file, euros(), func(v *VoucherImport) string { return v.Code }); !strings.HasPrefix(got, "A (") || !strings.Contains(got, "remove the row") {
 		t.Error(got)

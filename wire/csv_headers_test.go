@@ -139,7 +139,7 @@ func TestUsagePhrases(t *testing.T) {
 }
 
 // Without this a list that the API answers, or one without its brackets, cannot be imported as it is.
-func TestListsAsTheyCome(t *testing.T) {
+func TestJSONImportShapes(t *testing.T) {
 	for body, want := range map[string]string{
 		`[{"code":"A"},{"code":"B"}]`: "A B",
 		`{"object":"list","data_ref":"vouchers","vouchers":[{"code":"A"},{"code":"B"}],"total":2}`: "A B",

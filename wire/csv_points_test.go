@@ -8,7 +8,7 @@ import (
 
 // Without this a loyalty card without points is as full as a new one, the points of a shop's own list are not read,
 // and the tier of a customer is gone without a word.
-func TestPointsAndTiersOfLists(t *testing.T) {
+func TestImportedPointsAndTiers(t *testing.T) {
 	points := func(v *VoucherImport) string {
 		if v.LoyaltyCard == nil {
 			return v.Code + " no card"

@@ -59,7 +59,7 @@ func TestASumOfLimitsIsNoCode(t *testing.T) {
 }
 
 // Without this the way out of a refusal fills spent cards again, or runs what stands in a header.
-func TestNoWayOutGivesMoneyBack(t *testing.T) {
+func TestSuggestedFixesNeverRefillCards(t *testing.T) {
 	result := func(file string, way string, want ...string) {
 		t.Helper()
 		got := codesOf(t, VoucherGift, file)

@@ -100,7 +100,7 @@ func TestKindsOfDiscountsInWords(t *testing.T) {
 }
 
 // Without this the minus of a discount, or a currency that is said twice, costs the row.
-func TestDiscountsWithAMinus(t *testing.T) {
+func TestNegativeDiscounts(t *testing.T) {
 	shopList(t, "Code,Discount\nA,-10%\nB,−5 €\nC,€12.50 EUR\nD,EUR 3\n", "A-10% B-500 C-1250 D-300")
 	shopList(t, "Code,Discount type,Value\nA,percent,-10\nB,amount,-5.50\n", "A-10% B-550")
 	shopList(t, "Card,Balance\nA,$25.00 USD\nB,-5.00\nC,$25.00 EUR\n", `A=2500USD (Balance is "-5.00", which must not be negative) (Balance is "$25.00 EUR", which has an unrecognized currency…`)
@@ -170,7 +170,7 @@ func TestCodesThatStartLater(t *testing.T) {
 }
 
 // Without this a code that was deleted or is over works again, since the way out of the refusal drops the column that says it.
-func TestCodesThatWorkNoMore(t *testing.T) {
+func TestInactiveCodes(t *testing.T) {
 	for _, name := range []string{"Deleted", "Expired?", "Archived", "is_deleted", "Inactive", "Gelöscht", "Cancelled"} {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,yes\nB,10%,no\nC,10%,\n", "A-10% off B-10% C-10%")
 	}
@@ -269,7 +269,7 @@ func TestUnderspecifiedColumns(t *testing.T) {
 }
 
 // Without this a limit for each customer is a note, since its name speaks of customers.
-func TestYesUnderCustomers(t *testing.T) {
+func TestBooleanCustomerColumns(t *testing.T) {
 	shopList(t, "Code,Discount,Einmalig pro Kunde\nA,10%,ja\n", "A-10% each1")
 	shopList(t, "Code,Discount,Stammkunden\nA,10%,nein\n", "refused: the unrecognized column Stammkunden…")
 	shopList(t, "Code,Discount,Kunde nur einmal\nA,10%,ja\n", `refused: Kunde nur einmal is "ja", which may affect the code's limits…`)

@@ -30,7 +30,7 @@ func TestCodesAreStoredAsTheyAreTyped(t *testing.T) {
 }
 
 // Without this a code that was used in part is new again.
-func TestCodesThatWereUsedInPart(t *testing.T) {
+func TestPartiallyUsedCodes(t *testing.T) {
 	is := func(file, want string) {
 		t.Helper()
 		if got := understood(t, file, euros(), func(v *VoucherImport) string {
@@ -58,7 +58,7 @@ func TestCodesThatWereUsedInPart(t *testing.T) {
 }
 
 // Without this a shop's own columns are refused, or what to write instead loses the uses or the currency.
-func TestListsInTheWordsOfTheShop(t *testing.T) {
+func TestFilesWithShopVocabulary(t *testing.T) {
 	is := func(file, want string) {
 		t.Helper()
 		got := understood(t, file, euros(), func(v *VoucherImport) string {
@@ -86,7 +86,7 @@ func TestListsInTheWordsOfTheShop(t *testing.T) {
 }
 
 // Without it a code with a blank in its name is left behind when a shop moves, if those above it are cards.
-func TestACodeOfAnExportIsNoNote(t *testing.T) {
+func TestExportedCodeIsNotANote(t *testing.T) {
 	const file = "code,voucher_type,discount,gift_amount,gift_balance,currency,redeemed_quantity,created_at,holder_only,additional_info\n" +
 		"C-1,GIFT_VOUCHER,,500,500,EUR,0,2026-01-01T00:00:00Z,,\nC-2,GIFT_VOUCHER,,700,700,EUR,0,2026-01-01T00:00:00Z,,\n"
 	of := func(v *VoucherImport) string { return v.Code }

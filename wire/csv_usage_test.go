@@ -46,7 +46,7 @@ func TestUsedCodesStayUsed(t *testing.T) {
 }
 
 // Without this a code for five hundred customers works once, or one for each customer is for somebody alone.
-func TestHowOftenACodeCanBeUsed(t *testing.T) {
+func TestCodeUsageLimits(t *testing.T) {
 	for _, name := range strings.Split("Felhasználható|Beváltható|Einlösbar|Verwendbar|Utilisable|Canjeable|Utilizzabile|Použitelné|Kullanılabilir|Usable", "|") {
 		shopList(t, "Code,Discount,"+name+"\nA,10%,500\nB,10%,yes\nC,10%,no\nD,10%,2028-12-31\nE,10%,1\nF,10%,0\nG,10%,5 x\nH,10%,unlimited\n", "A-10% 0/500 B-10% C-10% off D-10% 2029-01-01 E-10% F-10% off G-10% 0/5 H-10% 0/∞")
 		shopList(t, "Gift card code,Value,"+name+"\nA,€50,500\n", `refused: `+name+` is "500", which may mean remaining…`)

@@ -77,7 +77,7 @@ func TestDecodeDistinguishesNullFromAbsent(t *testing.T) {
 }
 
 // Without this what the client sends could arrive as something else.
-func TestColdRequestsSurviveTheWire(t *testing.T) {
+func TestColdRequestEncodingRoundTrip(t *testing.T) {
 	survives[VoucherCreate](t)
 	survives[VoucherUpdate](t)
 	survives[CampaignCreate](t)

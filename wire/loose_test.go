@@ -3,7 +3,7 @@ package wire
 import "testing"
 
 // Without it a template that has worked for years is refused, or a value that could mean two things is guessed at.
-func TestValuesInAnotherTypeAreTaken(t *testing.T) {
+func TestValuesOfOtherTypesAreCoerced(t *testing.T) {
 	f := func(customer, want string) {
 		t.Helper()
 		var req RedeemRequest

@@ -21,7 +21,7 @@ func description(t *testing.T) *openapi3.T {
 }
 
 // Without this the description could be refused by the tools that it is for.
-func TestTheDescriptionIsValid(t *testing.T) {
+func TestOpenAPIIsValid(t *testing.T) {
 	if err := description(t).Validate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func TestOperationsAreComplete(t *testing.T) {
 }
 
 // Without it a bound is raised in the code, and clients go on splitting their lists, or the other way round.
-func TestTheDescriptionHasTheBoundsOfLists(t *testing.T) {
+func TestOpenAPIHasListLimits(t *testing.T) {
 	doc, seen := description(t), 0
 	for name, typ := range described() { // order: each for itself
 		schema := doc.Components.Schemas[name]

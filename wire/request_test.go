@@ -180,7 +180,7 @@ func TestBatchItemsAreIndependent(t *testing.T) {
 }
 
 // Without this a request that a client encodes could arrive as another one.
-func TestRequestsSurviveTheWire(t *testing.T) {
+func TestRequestEncodingRoundTrip(t *testing.T) {
 	rng := newRandom(t)
 	var reused RedeemRequest
 	for range rounds {

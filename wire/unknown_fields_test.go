@@ -93,7 +93,7 @@ func TestOfferFieldsAreNotIgnored(t *testing.T) {
 }
 
 // Without this whoever writes a column's name in JSON is told to write the same once more.
-func TestAFieldThatIsNoneIsNotProposed(t *testing.T) {
+func TestNonexistentFieldIsNotSuggested(t *testing.T) {
 	for _, row := range vocabulary.Codes {
 		for _, value := range []string{`"x"`, `{"a":1}`, `5`, `true`} {
 			body := []byte(`{"` + row.Name + `":` + value + `}`)

@@ -106,7 +106,7 @@ func TestARefundReportsWhatWasSpentOfItsCards(t *testing.T) {
 }
 
 // Without it a card that left the order earlier stands for the one that comes back, and that one stays.
-func TestACardThatComesBackEndsAfterAnotherHasLeft(t *testing.T) {
+func TestReturnedCardIsVoidedAfterAnotherWasRemoved(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	ann, cleo, plain := present(1, 5000, forAnn), present(1, 5000, `"to":"Cleo"`), `{"source_id":"present","quantity":1,"price":5000}`
 	red := w.paidWithCode("changed", someTea, plain, plain)
@@ -128,7 +128,7 @@ func TestACardThatComesBackEndsAfterAnotherHasLeft(t *testing.T) {
 // A redemption adds the ids of known products to its lines. Without this test what came back of them is not found in the order
 // that the shop has written down: it is left out twice, or refunded again by the next change. So it is with goods for which no code
 // has given anything back.
-func TestKnownProductsThatCameBackAreFoundInTheOrder(t *testing.T) {
+func TestReturnedKnownProductsMatchOrder(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Product(`{"source_id":"tea"}`)
 	w.shop().Product(`{"source_id":"pot"}`)
@@ -215,7 +215,7 @@ func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 }
 
 // Without it the card in another buyer's pocket gets both amounts.
-func TestAPlasticCardThatWasSoldAnewIsNotPaidAgain(t *testing.T) {
+func TestResoldPhysicalCardIsNotPaidTwice(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Add("Presents", "BLANK", `{}`)
 	w.writeOrder(bobs("first", "PAID", present(1, 5000, `"code":"BLANK"`)))
@@ -242,7 +242,7 @@ func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
 }
 
 // Without it a return refunds a card that stays good, since its redemption knew another one, or none.
-func TestAReturnOfCardsThatItDoesNotKnowIsRejected(t *testing.T) {
+func TestReturnOfUnknownCardsIsRejected(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	f := func(id, redeemed, back string) {
@@ -260,7 +260,7 @@ func TestAReturnOfCardsThatItDoesNotKnowIsRejected(t *testing.T) {
 }
 
 // Without it Ben's new card is Ann's old one, and a cancellation has the shop hold back again what she has spent.
-func TestACardThatCameBackStaysAway(t *testing.T) {
+func TestReturnedCardStaysVoided(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	for _, id := range []string{"changed", "cancelled"} {
 		red := w.paidWithCode(id, someTea, present(1, 5000, forAnn))
@@ -276,7 +276,7 @@ func TestACardThatCameBackStaysAway(t *testing.T) {
 }
 
 // Without it a branch seems to hold money that it has paid back, or pays it back twice when the order is cancelled, too.
-func TestACardThatComesBackIsUndoneOnceInTheSumsOfADay(t *testing.T) {
+func TestReturnedCardIsReversedOnceInDailyTotals(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	f := func(want string) {
 		t.Helper()

@@ -156,7 +156,7 @@ func (w *world) givesBack(redemption string) {
 }
 
 // Without it a customer's refund lies on the card that she has lost, where she cannot spend it.
-func TestARefundReachesTheCardThatHasReplacedALostOne(t *testing.T) {
+func TestRefundReachesReplacementCard(t *testing.T) {
 	w := newWorld(t, 1)
 	w.setProject(`{"cancel_rolls_back":true}`)
 	w.shop().Create("LOST", `{"gift":{"amount":6000},"redemption":{"quantity":null}}`)
@@ -200,7 +200,7 @@ func TestARefundReachesTheCardThatHasReplacedALostOne(t *testing.T) {
 }
 
 // Without it the money of a card that was found again, and is somebody else's by now, goes to who had lost it.
-func TestACardThatIsInUseAgainKeepsItsRefunds(t *testing.T) {
+func TestReactivatedCardKeepsRefunds(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FOUND", `{"gift":{"amount":5000},"redemption":{"quantity":null}}`)
 	first, second := w.paidByCard("FOUND", "1"), w.paidByCard("FOUND", "2")
@@ -221,7 +221,7 @@ func TestACardThatIsInUseAgainKeepsItsRefunds(t *testing.T) {
 }
 
 // Without it the buyer keeps a refund that was on its way to the new card when the order that sold hers was cancelled.
-func TestACancelledSaleTakesARefundThatIsOnItsWay(t *testing.T) {
+func TestCanceledSaleVoidsInFlightRefund(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.writeOrder(bobs("17", "PAID", present(1, 5000, "")))
 	lost := w.cardsAre("17", "DELIVERED 5000")[0].Code
@@ -235,7 +235,7 @@ func TestACancelledSaleTakesARefundThatIsOnItsWay(t *testing.T) {
 }
 
 // Without it the server does not start from its snapshot after more has left a card than was ever put on it here.
-func TestARefundFromBeforeTheMoveReachesTheNewCard(t *testing.T) {
+func TestRefundOfEarlierPaymentReachesNewCard(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("LOST", `{"gift":{"amount":5000}}`)
 	old := w.shop().Redeem("LOST", `,"order":{"source_id":"old","amount":2000},"gift":{"credits":2000},"past":true,"created_at":"2025-01-05T10:00:00Z"`)

@@ -70,7 +70,7 @@ const forAnn = `"email":"ann@customer.example","to":"Ann","from":"Bob"`
 
 // Without it: a card before the money, two for an order that is sent again, or one more when the journal is read again after
 // every key is forgotten.
-func TestAPaidOrderMakesItsCardsOnce(t *testing.T) {
+func TestPaidOrderIssuesCardsOnce(t *testing.T) {
 	bootstraptest.EachShards(t, func(t *testing.T, shards int) {
 		w, in := cardShop(t, shards)
 		lines := []string{`{"source_id":"tea","quantity":1,"price":700}`, present(2, 5000, forAnn)}
@@ -97,7 +97,7 @@ func TestAPaidOrderMakesItsCardsOnce(t *testing.T) {
 }
 
 // Without it a Christmas present comes on the day of the order, by the clocks of London, or never.
-func TestACardIsDeliveredAtItsHour(t *testing.T) {
+func TestCardIsDeliveredOnSchedule(t *testing.T) {
 	w, in := cardShop(t, 1)
 	w.setProject(`{"time_zone":"Europe/Berlin"}`)
 	words := `,"language":"de","message":"Frohes <b>Fest</b>\r\nBcc: eve@customer.example {link}"`

@@ -67,7 +67,7 @@ func (w *world) after(hours int64, in *inbox, want string) {
 
 // Without it somebody who has not agreed gets offers, a birthday comes twice or on another day, or a changed birthdate
 // brings a code each day.
-func TestABirthdayBringsOneCodeAYear(t *testing.T) {
+func TestBirthdayIssuesOneCodePerYear(t *testing.T) {
 	bootstraptest.EachShards(t, func(t *testing.T, shards int) {
 		w, in := treatShop(t, shards)
 		w.setProject(`{"time_zone":"America/New_York"}`)
@@ -123,7 +123,7 @@ func TestAutomationsAreNotRetroactive(t *testing.T) {
 }
 
 // Without it a cancelled or an old order brings a code, or one that is paid twice brings two.
-func TestACodeComesAfterAnOrder(t *testing.T) {
+func TestAutomationIssuesCodeAfterOrder(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.automate(`"after_order":{"campaign":"Treats","days":3}`)
 	order := func(name, more string) {
@@ -151,7 +151,7 @@ func TestACodeComesAfterAnOrder(t *testing.T) {
 }
 
 // Without it who has just ordered is missed, or all whom a shop has brought along are.
-func TestACodeComesAfterALongAbsence(t *testing.T) {
+func TestAutomationIssuesCodeAfterInactivity(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.automate(`"absence":{"campaign":"Treats","days":30}`)
 	order := func(id, name, more string) {
@@ -383,7 +383,7 @@ func TestInvalidAutomationsAreRejected(t *testing.T) {
 }
 
 // D1, D3. Without it two nodes that work at once give two codes for a birthday, or send its mail twice.
-func TestTwoLeadersGiveOneCode(t *testing.T) {
+func TestTwoLeadersIssueOneCode(t *testing.T) {
 	c := newCluster(t, 3, keepsMails)
 	a := c.lead(0)
 	a.hasTreats()

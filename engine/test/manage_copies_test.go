@@ -41,7 +41,7 @@ func TestNoOpUpdateKeepsCopiesCurrent(t *testing.T) {
 
 // Without this a copy of a tier, a reward or a validation rule that is sent back undoes what
 // somebody else changed since.
-func TestOlderCopiesOfDocumentsUndoNothing(t *testing.T) {
+func TestStaleDocumentCopiesRevertNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	tier, rule := w.promotion("Dec", "", off(100, ""))[0], w.rule(from50)
@@ -76,7 +76,7 @@ func TestOlderCopiesOfDocumentsUndoNothing(t *testing.T) {
 
 // Without this a promotion cannot be read, changed in one field and sent back; or a tier that is
 // changed within it is answered with 200 and stays.
-func TestAPromotionIsSentBack(t *testing.T) {
+func TestPromotionRoundTrip(t *testing.T) {
 	w := newWorld(t, 1)
 	w.promotion("Dec", "", off(100, ""), off(200, ""))
 	was, err := w.campaigns.Campaign(t.Context(), w.c, "Dec")
@@ -155,7 +155,7 @@ func TestResponsesCanBeSentToAnotherServer(t *testing.T) {
 }
 
 // Without this a code with a rule of its own can be read, and not be sent back.
-func TestACodeIsSentBackWithItsRule(t *testing.T) {
+func TestCodeRoundTripsWithRule(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50).ID
 	plain := w.shop().Create("RULED", `{"discount":{"type":"AMOUNT","amount_off":100}}`)

@@ -78,7 +78,7 @@ func asJSON(t *testing.T, d *wire.Discount) []byte {
 
 // A code that does not fit the order is not used up, and the answer says what the
 // order lacks.
-func TestOrdersThatADiscountIsNotFor(t *testing.T) {
+func TestIneligibleOrders(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(discount, more, key, details string) {
 		t.Helper()
@@ -114,7 +114,7 @@ func TestLinesOfAnEarlierResponse(t *testing.T) {
 }
 
 // What cannot be carried out is refused when the code is made, with the field.
-func TestDiscountsThatMeanNothing(t *testing.T) {
+func TestMeaninglessDiscounts(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(discount, field string) {
 		t.Helper()

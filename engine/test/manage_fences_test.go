@@ -314,7 +314,7 @@ func TestDeletedCampaigns(t *testing.T) {
 
 // A change whose caller died before its fence was raised owes the raise: the driver
 // and the caller's retry each see to it, and the retry is not acknowledged without.
-func TestOwedFencesAreDriven(t *testing.T) {
+func TestPendingFencesAreDriven(t *testing.T) {
 	w := newWorld(t, 4)
 	ctx := context.Background()
 	camp := w.shop().TenPercent("Owed", "", `,"redemption":{"quantity":null}`).ID
@@ -340,7 +340,7 @@ func TestOwedFencesAreDriven(t *testing.T) {
 
 // P7. Without it: after a shard that failed for a moment, what was evaluated before a switch goes on
 // being redeemed, though the same node leads all the time.
-func TestAFenceThatIsOwedIsRaised(t *testing.T) {
+func TestPendingFenceIsRaised(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add(camp.ID, "OLD", `{}`)

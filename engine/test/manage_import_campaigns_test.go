@@ -28,7 +28,7 @@ func (w *world) campaignNamed(name string) *wire.Campaign {
 
 // Without this codes that move lose the limits, the end and the conditions of their campaign, or a retry
 // makes them a second one.
-func TestCampaignsComeWithTheirCodes(t *testing.T) {
+func TestCampaignsAreImportedWithCodes(t *testing.T) {
 	ctx := context.Background()
 	w, other := newWorld(t, 1), newWorld(t, 1)
 	rule := w.rule(from50)

@@ -485,7 +485,7 @@ func TestACancelledOrderRedeemsNothing(t *testing.T) {
 
 // Without it whoever sends back an order that was read before it was paid makes it unpaid, and its
 // customer new; or a shop whose orders have a created_at of their own cannot write them twice.
-func TestAnOlderCopyOfAnOrderUndoesNothing(t *testing.T) {
+func TestStaleOrderCopyRevertsNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
 	made, err := w.putOrder(`{"source_id":"o-1","customer":{"source_id":"ann"},` + twoLines + `}`)

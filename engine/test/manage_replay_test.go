@@ -155,7 +155,7 @@ func (w *world) held(c Call, code, identity string) (string, error) {
 
 // A name may mean another campaign since: what is remembered in the name of a
 // campaign is that of the one it was done to.
-func TestARetryAfterTheNameMovedOn(t *testing.T) {
+func TestRetryAfterNameIsReassigned(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	old := w.shop().TenPercent("Name", "", "").ID
@@ -226,7 +226,7 @@ func TestConcurrentDrawsOfAKey(t *testing.T) {
 }
 
 // A retry that finds no receipt is refused as everybody is.
-func TestADeclineStaysOneWithoutAReceipt(t *testing.T) {
+func TestDeclineWithoutReceiptStaysDeclined(t *testing.T) {
 	w := newWorld(t, 1)
 	camp := w.shop().TenPercent("Full", "", "").ID
 	_, err := w.generateFull(w.shop().Keyed("a"), camp, 0)

@@ -78,7 +78,7 @@ func TestMetadataMeetTheirSchema(t *testing.T) {
 }
 
 // Without this an order from before a schema cannot be cancelled.
-func TestASchemaStopsNoChangeOfSomethingElse(t *testing.T) {
+func TestSchemaAllowsUnrelatedUpdates(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Customer(`{"source_id":"ann","metadata":{"till":4}}`)
 	w.shop().Product(`{"source_id":"shoe","metadata":{"till":4}}`)

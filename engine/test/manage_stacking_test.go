@@ -45,7 +45,7 @@ func TestSettingsOfProjects(t *testing.T) {
 	set(`{"stacking_rules":null,"time_zone":null,"sessions_per_customer":null}`)
 }
 
-func TestSettingsThatMeanNothingAreRejected(t *testing.T) {
+func TestMeaninglessSettingsAreRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["sale"]}}`))
 	w.ok(err)

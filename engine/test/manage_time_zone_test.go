@@ -11,7 +11,7 @@ import (
 
 // Without this a shop in Budapest gets days that end at one in the morning, from the first day on: in
 // its limits, lists and reports.
-func TestDaysAreThoseOfTheTimeZoneOfANewDirectory(t *testing.T) {
+func TestDaysUseTimeZoneOfNewDirectory(t *testing.T) {
 	w := newWorld(t, 1, func(c *Config) { c.TimeZone = "Europe/Budapest" })
 	ctx := context.Background()
 	const begins = "2027-01-15T23:00:00.000Z" // 16 January in Budapest

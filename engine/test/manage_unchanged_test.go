@@ -42,7 +42,7 @@ func wantSame(t *testing.T, got, was any) {
 
 // Without this a campaign cannot be read, changed in one field and sent back; or another
 // discount, a switch or a name is answered with 200 and nothing happens.
-func TestCampaignsAreSentBack(t *testing.T) {
+func TestCampaignRoundTrip(t *testing.T) {
 	w := newWorld(t, 1)
 	for name, voucher := range map[string]string{
 		"discount": `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":12.5,"amount_limit":500},"redemption":{"quantity":3,"per_customer":1},
@@ -90,7 +90,7 @@ func TestCampaignsAreSentBack(t *testing.T) {
 
 // Without this the same is true of codes; or a code that was sent back no longer follows
 // its campaign, whose dates it had been shown with.
-func TestVouchersAreSentBack(t *testing.T) {
+func TestVoucherRoundTrip(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().TenPercent("Dated", `,"category":"spring","start_date":"2020-01-01T00:00:00Z","expiration_date":"2099-01-01T00:00:00Z"`, `,"redemption":{"quantity":2}`)
@@ -130,7 +130,7 @@ func TestVouchersAreSentBack(t *testing.T) {
 }
 
 // Without this a code whose holder was forgotten can be read and not sent back.
-func TestVouchersOfTheErasedAreSentBack(t *testing.T) {
+func TestVouchersOfErasedCustomersRoundTrip(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, err := w.put("made", `{"source_id":"ann","name":"Ann"}`)
 	w.ok(err)

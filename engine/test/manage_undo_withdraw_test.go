@@ -94,7 +94,7 @@ func TestAbandonedUndoWithdrawsAllCodesFirst(t *testing.T) {
 }
 
 // Without it who has undone the wrong import, and says so at once, has lost its codes all the same.
-func TestACancelledUndoGivesTheCodesBack(t *testing.T) {
+func TestCanceledUndoRestoresCodes(t *testing.T) {
 	w, undo := undoWhileFull(t)
 	w.shop().Declined("CODE-15001", anOrder, wire.KeyVoucherDisabled)
 	_, err := w.bulk.CancelJob(t.Context(), w.c, undo)

@@ -71,7 +71,7 @@ func TestLimitsAreChanged(t *testing.T) {
 
 // Without this a program that sends a code back as it read it undoes what somebody else changed
 // meanwhile: here the end of a code that leaked.
-func TestAnOlderCopyUndoesNothing(t *testing.T) {
+func TestStaleCopyRevertsNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	was := w.shop().Create("SHARED", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":100}}`)
 	_, err := w.update("SHARED", `{"redemption":{"quantity":50},"expiration_date":"2098-01-01T00:00:00Z"}`)

@@ -67,7 +67,7 @@ func (w *keptWorld) warns(want ...string) {
 
 // Without it: what is written while a disk is not mounted is missing in the backup, and the restore that
 // needs it is the first to say so.
-func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
+func TestBackupHasNoGapAfterDiskOutage(t *testing.T) {
 	plain := newWorld(t, 1)
 	store := &mounted{disk: plain.place("kept"), below: plain.place("below")}
 	w := plain.keepIn(store)
@@ -407,7 +407,7 @@ func (w *keptWorld) takesNoSnapshot() {
 }
 
 // Without it: the log calls a backup complete of which nothing can be restored.
-func TestABackupIsNotCalledCompleteBeforeItIs(t *testing.T) {
+func TestBackupIsNotReportedCompleteEarly(t *testing.T) {
 	var log locked
 	plain := newWorld(t, 1, func(c *Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 	w := plain.keepIn(unfinished{plain.place("kept")})

@@ -13,7 +13,7 @@ import (
 
 // Without it: after a reboot without the disk of the data a new, empty shop opens and is ready: customers' codes are
 // unknown, and new cards are sold into a directory that vanishes.
-func TestANewShopDoesNotBeginBesideABackup(t *testing.T) {
+func TestNewDirectoryRejectsExistingBackup(t *testing.T) {
 	at := addresses(t, 3)
 	a := newWorldOn(t, vfs.NewMem(), 0, clustered("a", at[0])).begin("kept")
 	until := a.round()

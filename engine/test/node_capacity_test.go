@@ -43,7 +43,7 @@ func TestCapacityGrowsWithTheLoad(t *testing.T) {
 // What the disk is bought for must hold a day of history.
 //
 //test:norace
-func TestTheFormulaHoldsAgainstAHistory(t *testing.T) {
+func TestCapacityFormulaMatchesHistory(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MANY", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	const n = 4000

@@ -86,7 +86,7 @@ func TestAnyNodeChangesTheCluster(t *testing.T) {
 }
 
 // Without it: an operator's command ends half-way when another node begins to lead.
-func TestAChangeOfTheClusterWaitsForALeader(t *testing.T) {
+func TestMembershipChangeWaitsForLeader(t *testing.T) {
 	cluster := newCluster(t, 3)
 	c := cluster.nodes[2]
 	cluster.stop(0)
@@ -102,7 +102,7 @@ func TestAChangeOfTheClusterWaitsForALeader(t *testing.T) {
 
 // Without it: a node that lost its disk comes back under its old name, has forgotten how it
 // voted, and elects a leader that lacks what was acknowledged. Or it could never come back.
-func TestAnEmptyDiskDoesNotGoOnForTheOldOne(t *testing.T) {
+func TestEmptyDiskCannotResumeAsOldMember(t *testing.T) {
 	at := addresses(t, 3)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

@@ -159,7 +159,7 @@ func TestANodeThatWasLostHalfWayIsReplaced(t *testing.T) {
 
 // Without it a node that leads a shard and is removed may never learn that: it goes on leading by an old list of nodes, and no
 // other one can join.
-func TestANodeThatLeavesHearsFromTheCatalogUntilTheEnd(t *testing.T) {
+func TestLeavingNodeKeepsReceivingCatalog(t *testing.T) {
 	l := newLostDisk(t)
 	leaver, _ := l.node.Nodes.Named("c")
 	shard := l.core.Shards[0].Log

@@ -104,7 +104,7 @@ func TestADirectoryOfAnotherClusterIsRejected(t *testing.T) {
 
 // Without it: the first node of a list begins a second cluster when its disk is lost and it cannot
 // reach the others.
-func TestTheFirstNodeDoesNotBeginWhileOthersAreSilent(t *testing.T) {
+func TestFirstNodeDoesNotBootstrapWhilePeersAreUnreachable(t *testing.T) {
 	at := addresses(t, 2)
 	starting, stop := context.WithCancel(t.Context())
 	defer stop()

@@ -52,7 +52,7 @@ func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
 
 // Without it each new leader looks at everybody who was ever erased, and needs longer from year to year. Or one that was
 // restored does not look at those whose cards it still has.
-func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
+func TestErasedOwnersAreCheckedOnce(t *testing.T) {
 	plain := newWorld(t, 4)
 	w := plain.begin("kept")
 	_, err := w.put("", `{"source_id":"ann"}`)

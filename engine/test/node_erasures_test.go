@@ -78,7 +78,7 @@ func (w *world) snapshotsWith(b []byte) (n int) {
 // the profile in its snapshots and its log until the day when a new snapshot is due.
 //
 //test:norace
-func TestErasuresAreOwedAcrossARestart(t *testing.T) {
+func TestPendingErasuresSurviveRestart(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ann, err := w.put("", `{"source_id":"ann","name":"Ann"}`)
 		w.ok(err)

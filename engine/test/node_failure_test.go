@@ -245,7 +245,7 @@ const deadCampaign = `{"name":"More","voucher":{"type":"DISCOUNT_VOUCHER","disco
 
 // What a caller gives up on is unknown once it was handed over, and not done
 // before (P5).
-func TestContextsThatEnd(t *testing.T) {
+func TestContextCancellation(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CTX", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	ctx, cancel := context.WithCancel(context.Background())
@@ -279,7 +279,7 @@ const stalledLimit = 2 * time.Second
 
 // A disk that hangs under what is not the log ends the process too: under the
 // views, while they are opened, under an upload, under the counters of refusals.
-func TestAStalledFileEndsTheNode(t *testing.T) {
+func TestStalledFileStopsNode(t *testing.T) {
 	suite.Parallel(t)
 	for dir, write := range map[string]func(*world) error{
 		"data/views": nil,

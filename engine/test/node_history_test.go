@@ -74,7 +74,7 @@ func (n *trio) answersOf(w *world, p *past) string {
 
 // Without it a node that was away while records were archived would deny them, and redeem a
 // second time for an order that it has forgotten.
-func TestANodeThatWasAwayHasTheHistory(t *testing.T) {
+func TestNodeCatchesUpOnHistoryAfterOutage(t *testing.T) {
 	suite.Parallel(t)
 	for name, snapshot := range map[string]bool{"by the log": false, "by a snapshot": true} {
 		t.Run(name, func(t *testing.T) {

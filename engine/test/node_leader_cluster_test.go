@@ -54,7 +54,7 @@ func (c *cluster) advance(ms int64) {
 
 // P7. Without it: a node that ends between a change and its fences leaves a campaign switched off for
 // some, and what was evaluated before goes on being redeemed.
-func TestAnotherNodeRaisesFencesThatAreOwed(t *testing.T) {
+func TestAnotherNodeRaisesPendingFences(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b := c.lead(0), c.nodes[1]
 	camp := a.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
@@ -211,7 +211,7 @@ func TestAnotherNodeFinishesTheFirstStart(t *testing.T) {
 
 // Without it: a node with little memory votes, leads, and is ended by the system; or it lowers the
 // budget for all by starting.
-func TestANodeWithoutMemoryGetsNoVote(t *testing.T) {
+func TestNodeWithoutMemoryIsNotPromoted(t *testing.T) {
 	const budget = 64 << 20
 	c := newCluster(t, 2, func(c *Config) { c.MemoryBudgetBytes = budget })
 	a := c.lead(0)
@@ -264,7 +264,7 @@ func TestADrainedNodeLeadsNothing(t *testing.T) {
 }
 
 // Without it: a node that is cut off goes on answering by campaigns and products of long ago.
-func TestANodeThatIsCutOffEvaluatesNothing(t *testing.T) {
+func TestPartitionedNodeEvaluatesNothing(t *testing.T) {
 	c := newCluster(t, 3)
 	c.lead(0)
 	cut := c.nodes[2]

@@ -11,7 +11,7 @@ import (
 
 // Without it: jobs, exports, points, rewards and what cancelled orders give back wait for a node that
 // has ended, or are done by two.
-func TestWorkForAllIsDoneOnceWhileLeadersMove(t *testing.T) {
+func TestClusterWorkRunsOnceAcrossLeaderChanges(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b := c.lead(0), c.nodes[1]
 	many := a.shop().TenPercent("Many", "", "")

@@ -190,7 +190,7 @@ func (w *world) tellsAs(want []string) {
 
 // Without this a shop that began with several logs keeps their restrictions for ever; or loses with them what it had: a
 // code is given out twice, goods are refunded again, a message of a queue redeems once more.
-func TestARestoreMakesOneLogOfSeveral(t *testing.T) {
+func TestRestoreMergesLogs(t *testing.T) {
 	t.Parallel()
 	old := newTwoDays(t)
 	ctx := t.Context()
@@ -277,7 +277,7 @@ func (w *twoDays) goesOn() {
 }
 
 // Without this an import that each log was half through with is never finished, or makes its codes twice.
-func TestLogsStaySeveralWhileAJobIsUnderWay(t *testing.T) {
+func TestLogsAreNotMergedWhileJobRuns(t *testing.T) {
 	suite.Parallel(t)
 	fs := newHeldFS()
 	w := newWorldOn(t, fs, 4)

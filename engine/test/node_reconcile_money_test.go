@@ -9,7 +9,7 @@ import (
 
 // Without it: money that customers got back or put on their cards after the moment of a restore is gone, or a shop cannot
 // refund by the ids that it stored.
-func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
+func TestRefundsAndTopUpsAreRestoredWithIDs(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))

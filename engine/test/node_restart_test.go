@@ -49,7 +49,7 @@ func TestAnotherBudgetKeepsTheHistory(t *testing.T) {
 
 // An id that was lost with the newer state and then given to somebody else would
 // roll back the wrong order.
-func TestIDsAreNotGivenTwiceAfterARestore(t *testing.T) {
+func TestIDsAreNotReusedAfterRestore(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", tenPercentManyTimes)
 	_, err := w.node.Backup(context.Background(), "/bak")

@@ -62,7 +62,7 @@ func TestRetriesAfterAChangeGetTheFirstResponse(t *testing.T) {
 }
 
 // Without this a customer who has exchanged something loses her points when the order is rolled back.
-func TestARollbackAfterAChangeGivesPointsBack(t *testing.T) {
+func TestRollbackAfterChangeRefundsPoints(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P20", twentyOff)
 	for _, by := range []string{"old", "new"} {
@@ -97,7 +97,7 @@ func TestAnOrderThatCostsLessThanItsLinesStaysSo(t *testing.T) {
 }
 
 // Without this the price of a free gift is taken off what a gift card of a later request has to pay.
-func TestAGiftIsTakenOffOnce(t *testing.T) {
+func TestGiftIsDeductedOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Product(`{"source_id":"tote","name":"Tote","price":900}`)
 	w.shop().Create("TOTE", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"tote","effect":"ADD_NEW_ITEMS"},"redemption":{"quantity":null}}`)
@@ -220,7 +220,7 @@ func TestReturnedItemsAreLeftOutOnce(t *testing.T) {
 }
 
 // Without this a shop that sends a paid order again takes the money of a card that a change has taken off it.
-func TestARedemptionThatComesAgainUndoesNoChange(t *testing.T) {
+func TestRetriedRedemptionKeepsOrderChange(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P20", twentyOff)
 	w.shop().Create("P10", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)

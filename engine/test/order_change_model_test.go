@@ -226,7 +226,7 @@ func (b *bought) bringBack(all bool) {
 
 // Orders that live: bought by several requests in two currencies, changed, returned in parts. What a shop has by the answers
 // is what the customer and her cards have paid, and once everything came back they have got all of it.
-func TestBooksOfChangedOrdersAreEven(t *testing.T) {
+func TestLedgerBalancesAfterOrderChanges(t *testing.T) {
 	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)

@@ -48,7 +48,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 }
 
 // Without this a shop that has taken all codes off an order would have to compute refunds itself, and could give one twice.
-func TestItemsOfAnOrderWithoutCodesComeBack(t *testing.T) {
+func TestReturnOnOrderWithoutCodes(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
@@ -181,7 +181,7 @@ func TestAnOrderIsJoinedLineByLine(t *testing.T) {
 
 // Without this goods that were added after a sale was over would be refunded below their price, if the order had them before
 // at another one.
-func TestACodeStaysWithTheLineThatItWasFor(t *testing.T) {
+func TestDiscountStaysOnOriginalLine(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	cheap, dear := goodsLine("shirt", 1, 5000), goodsLine("shirt", 1, 10000)
@@ -221,7 +221,7 @@ func TestShippingWithoutAQuantityIsRefundedOnce(t *testing.T) {
 }
 
 // Without this a code that comes to a changed order would be computed from what that cost before.
-func TestACodeThatComesToAChangedOrder(t *testing.T) {
+func TestCodeAddedToChangedOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("TENTH", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)

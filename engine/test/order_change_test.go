@@ -172,7 +172,7 @@ func TestAnOrderIsChanged(t *testing.T) {
 
 // Without this somebody would lose the codes of an order by a change that was refused, or shops could not give back what they
 // redeemed before.
-func TestAChangeOfAnOrderIsWholeOrNothing(t *testing.T) {
+func TestOrderChangeIsAtomic(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1}}`)
 	w.shop().Create("B", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":1}}`)

@@ -11,7 +11,7 @@ import (
 )
 
 // Without this a customer in Budapest owes 6399.20 Ft, which nobody can pay.
-func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
+func TestOrderRoundsToWholeForints(t *testing.T) {
 	w := newWorld(t, 1)
 	const order = `,"order":{"currency":"HUF","items":[{"product_id":"shirt","price":799900},{"product_id":"socks","quantity":3,"price":99900}]}`
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)

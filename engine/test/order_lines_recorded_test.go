@@ -9,7 +9,7 @@ import (
 
 // Without this a return after a change takes a coat for the shipping that stood in its place, and refunds too little; and
 // one after a code alone takes the shop's shipping for goods.
-func TestAReturnKnowsWhichLinesAreNoItems(t *testing.T) {
+func TestReturnRecognizesNonItemLines(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"not_goods":{"shipping":["DHL"]}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -70,7 +70,7 @@ func TestLinesOfOneNameAreDistinguished(t *testing.T) {
 
 // Without this a free bag helps its customer to the next offer for those who have spent much, and uses up a budget over
 // orders, but only where its code was the only one.
-func TestAFreeItemIsInNoSumOfOrders(t *testing.T) {
+func TestFreeItemIsExcludedFromOrderTotals(t *testing.T) {
 	for evaluation, counts := range map[int]int64{1: 6200, 2: 5000} { // order: they are independent
 		w := newWorld(t, 1)
 		w.set(fmt.Sprintf(`{"evaluation":%d}`, evaluation))

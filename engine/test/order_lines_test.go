@@ -101,7 +101,7 @@ func TestAWrittenOrderIsRedeemedOnByItsNumber(t *testing.T) {
 }
 
 // Without it who sends back a free gift under RECOMPUTE leaves the code charged with it.
-func TestAGiftThatComesBackCostsNothing(t *testing.T) {
+func TestReturnedGiftCostsNothing(t *testing.T) {
 	w := fashion(t)
 	w.shop().Product(`{"source_id":"tote","price":1200}`)
 	w.shop().Create("GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"tote","effect":"ADD_MISSING_ITEMS"},"redemption":{"quantity":null}}`)
@@ -168,7 +168,7 @@ func TestTheNewerCartCountsUntilTheOrderIsPaid(t *testing.T) {
 }
 
 // Without it the budget of free shipping stays charged with shipping that came back.
-func TestFreeShippingThatComesBackIsGivenNoMore(t *testing.T) {
+func TestReturnedFreeShippingIsNotGrantedAgain(t *testing.T) {
 	w := fashion(t)
 	w.shop().Create("SHIP", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}}`)
 	red := w.shop().Redeem("SHIP", `,"order":{"items":[{"product_id":"tee","quantity":2},{"product_id":"prod_5h1pp1ng","quantity":1,"price":490}]}`)

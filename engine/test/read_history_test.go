@@ -217,7 +217,7 @@ func TestResponsesAreTheSameBeforeAndAfterArchiving(t *testing.T) {
 // old one did; one whose past is missing or damaged does not come into being.
 //
 //test:norace
-func TestABackupHoldsTheHistory(t *testing.T) {
+func TestBackupIncludesHistory(t *testing.T) {
 	ctx := context.Background()
 	p := newPast(t, 4)
 	p.advance(day)

@@ -12,7 +12,7 @@ import (
 )
 
 // Without this the file of a closed month loses the cards of a customer who has asked to be erased since.
-func TestTheCardsOfAnErasedCustomerWereOwed(t *testing.T) {
+func TestLiabilityIncludesErasedCustomersCards(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ANNS-CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 	w.publish(`{"customer":{"source_id":"ann"},"voucher":"ANNS-CARD"}`)

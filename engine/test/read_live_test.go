@@ -11,7 +11,7 @@ import (
 
 // Without it the screen of a sale shows nothing of what happened while it was away, or counts a
 // refusal as a sale.
-func TestASaleIsShownAsItGoes(t *testing.T) {
+func TestSaleProgressIsShown(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().TenPercent("Sale", "", "")
 		w.shop().Add("Sale", "TWO", `{"redemption":{"quantity":2}}`)

@@ -41,7 +41,7 @@ func (w *world) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out
 
 // Without it: an answer that needs no disk could come from another goroutine, after
 // the caller has let go of the request, and a success could be told twice.
-func TestOnlySuccessesAreLater(t *testing.T) {
+func TestOnlySuccessesCompleteAsynchronously(t *testing.T) {
 	ctx := context.Background()
 	w := newWorld(t, 1)
 	w.shop().Create("ONE", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":1}}`)

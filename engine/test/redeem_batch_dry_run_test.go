@@ -8,7 +8,7 @@ import (
 )
 
 // Without it a batch that is to be tried out is redeemed.
-func TestItemsThatAreTriedOutAreNotRedeemed(t *testing.T) {
+func TestDryRunItemsAreNotRedeemed(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)

@@ -117,7 +117,7 @@ func (w *world) limitTo(campaign string, amount int64) {
 }
 
 // Without this a shop reads that its order is in forints and the voucher too, and never learns which of them is refused.
-func TestTheBudgetIsNamedThatHasAnotherCurrency(t *testing.T) {
+func TestCurrencyMismatchIdentifiesBudget(t *testing.T) {
 	w := newWorld(t, 1) // its project is in USD
 	w.shop().Campaign(`{"name":"Winter","limits":[{"scope":"per_campaign","discount_amount":200000}],"voucher":{"type":"DISCOUNT_VOUCHER",
 		"redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":1000,"currency":"USD","amounts":[{"currency":"HUF","amount_off":400000}]}}}`)

@@ -10,7 +10,7 @@ import (
 )
 
 // A key is forgotten after its day; it must not bring back the customer of then.
-func TestAKeyNamesNobodyForEver(t *testing.T) {
+func TestExpiredIdempotencyKeyDoesNotIdentifyCustomer(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ann, err := w.put("signup", `{"name":"Ann","email":"ann@example.com"}`)
 		w.ok(err)

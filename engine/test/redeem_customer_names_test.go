@@ -62,7 +62,7 @@ func TestGuestsAndAccountsAreOneCustomer(t *testing.T) {
 
 // An address belongs to whoever had it first, and two accounts are two customers until
 // somebody says otherwise: a family shares a phone.
-func TestAccountsAreNotMergedByThemselves(t *testing.T) {
+func TestAccountsAreNotMergedAutomatically(t *testing.T) {
 	w := newWorld(t, 1)
 	w.once(1, "A")
 	ann := w.shop().Redeem("A", customer(`"source_id":"ann","phone":"+491512345678"`)).Customer

@@ -116,7 +116,7 @@ func TestHolderOnlyCodes(t *testing.T) {
 // The shard does not know that a campaign is for holders only: that nobody holds a
 // code is evaluated outside. A code that loses its holder between the two must
 // not be redeemed by anybody.
-func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
+func TestOwnerLostBetweenEvaluationAndApply(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Add(w.shop().TenPercent("Held", "", `,"holder_only":true,"redemption":{"quantity":null}`).ID, "ANNS", `{"holder_id":"ann"}`)

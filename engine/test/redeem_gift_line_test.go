@@ -5,7 +5,7 @@ import (
 )
 
 // Without it a shop that sends the free item back with its price gives a second one away.
-func TestAFreeItemThatIsSentBackIsNotBought(t *testing.T) {
+func TestEchoedFreeItemIsNotAPurchase(t *testing.T) {
 	w := newWorld(t, 1)
 	for name, effect := range map[string]string{"NEW": "ADD_NEW_ITEMS", "MISSING": "ADD_MISSING_ITEMS"} {
 		w.shop().Create(name, `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"`+effect+`","product":{"id":"mug","source_id":"mug-1","price":500}},"redemption":{"quantity":null}}`)

@@ -125,7 +125,7 @@ func TestOffersKeepHowTheyAreComputed(t *testing.T) {
 }
 
 // Without this "not on sale" would be for shops alone that write their products down here.
-func TestALineReportsWhatItIs(t *testing.T) {
+func TestLineAttributesMatchWithoutStoredProduct(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.campaigns.CreateProductCollection(t.Context(), w.c, bootstraptest.Decode[wire.ProductCollectionCreate](t, `{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`))
 	w.ok(err)
@@ -241,7 +241,7 @@ func TestOrderReportsReturns(t *testing.T) {
 }
 
 // Without this a shop sees the cup on the order, is told that the order has none, and does not learn what to do.
-func TestAReturnReportsWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
+func TestReturnExplainsUnknownAddedItems(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	sold := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[`+goodsLine("pot", 1, 5000)+`]}`)

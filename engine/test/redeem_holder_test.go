@@ -11,7 +11,7 @@ import (
 
 // Without this a gift card that was made for one person pays for anybody: holder_only was
 // passed over wherever a code says it of itself.
-func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
+func TestOwnerRestrictedCodes(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		const card, anybody, ann = `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"holder_only":true`,

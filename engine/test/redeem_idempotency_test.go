@@ -233,7 +233,7 @@ func TestBatchReturnsResultPerItem(t *testing.T) {
 
 // A key is remembered for its day and not a millisecond less; afterwards it is
 // free, and a code that has no use left says so.
-func TestKeysAreRememberedForADay(t *testing.T) {
+func TestKeysAreRetainedForADay(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Add(w.shop().TenPercent("Day", "", "").ID, "DAY", `{}`)
 	first, err := w.shop().Try("k", "DAY", "")

@@ -20,7 +20,7 @@ func paidOrder(number, status string, amount int) string {
 
 // Without it a gift card pays for an order again when the order is shipped, and again when it
 // is delivered, weeks later: its redemption is in the history by then.
-func TestAPaidOrderThatIsSentAgainPaysOnce(t *testing.T) {
+func TestRetriedPaidOrderPaysOnce(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
 		w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
@@ -82,7 +82,7 @@ func TestAPaidOrderThatIsSentAgainPaysOnce(t *testing.T) {
 }
 
 // Of several codes each is redeemed once for an order, whoever else it is sent with.
-func TestStacksThatAreSentAgainPayOnce(t *testing.T) {
+func TestRetriedStacksPayOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
@@ -147,7 +147,7 @@ func TestKeysBesideOrders(t *testing.T) {
 }
 
 // A project from before keeps its setting: then only keys count.
-func TestOrdersThatAreNoKeys(t *testing.T) {
+func TestOrderIDsUnusableAsKeys(t *testing.T) {
 	w := newWorld(t, 1)
 	w.keySource("header")
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)

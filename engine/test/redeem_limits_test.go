@@ -93,7 +93,7 @@ func TestUsageIsRestoredToItsPeriod(t *testing.T) {
 
 // Without it the budget of a month is given twice in the month in which somebody notices
 // that the campaign counts by the wrong clocks.
-func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
+func TestLimitsKeepCountingAfterTimeZoneChange(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	const order = `,"order":{"amount":1000},"customer":{"source_id":"ann"}`

@@ -107,7 +107,7 @@ func TestPointsAreNotOverspent(t *testing.T) {
 
 // They come back whole and by amount, into the card that they
 // came from, and never more of them than were spent; from the history, too.
-func TestPointsComeBack(t *testing.T) {
+func TestPointsAreRefunded(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":500,"balance":500}}`)
@@ -223,7 +223,7 @@ func TestPointsAreRequestedByNumber(t *testing.T) {
 }
 
 // Without it two carts could count on the same points.
-func TestSessionsHoldPoints(t *testing.T) {
+func TestSessionsReservePoints(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}`)
 	const cart = `,"session":{"type":"LOCK","key":"cart"}`

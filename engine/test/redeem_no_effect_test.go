@@ -73,7 +73,7 @@ func TestZeroDiscountIsNotConsumed(t *testing.T) {
 }
 
 // Without this a code is called useless because of money that a card no longer has.
-func TestNoEffectHoldsAtTheInstantOfTheRedemption(t *testing.T) {
+func TestNoEffectRuleAppliesAtRedemptionTime(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
 	w.shop().Create("MINE", tenOff)

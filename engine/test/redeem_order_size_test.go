@@ -128,7 +128,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 
 // Without it whoever buys 500 lines cannot bring them back: what came back of each line was
 // to fit into the same 8 KiB.
-func TestFiveHundredLinesComeBack(t *testing.T) {
+func TestFiveHundredLinesAreReturned(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Create("EACH", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
 	r := w.shop().Redeem("EACH", `,"order":{"items":[`+usualLines(bootstraptest.Seeded(t), coupon.OrderItemsMax)+`]}`)

@@ -8,7 +8,7 @@ import (
 )
 
 // Without this a customer who takes one piece more is told that her code is used up: by her own order.
-func TestAnOrderIsNotInItsOwnWay(t *testing.T) {
+func TestOrderChangeExcludesOwnUsage(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Campaign(`{"name":"C","limits":[{"scope":"per_campaign","discount_amount":1500}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1,"per_customer":1}}}`)
 	w.shop().Add("C", "MINE", `{}`)

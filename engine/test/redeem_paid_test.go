@@ -50,7 +50,7 @@ func (w *world) has(code string, want int64) {
 
 // Without it a shop whose payment fails, and which redeems the card again under a new key, takes the
 // order's amount twice; or the card pays what a code has taken off already.
-func TestACardPaysAnOrderOnceUnderWhateverKey(t *testing.T) {
+func TestCardPaysOncePerOrderWithAnyKey(t *testing.T) {
 	suite.Parallel(t)
 	for _, source := range []string{"header", "tracking_id", core.SourceOrderSource, core.SourceOrder} {
 		t.Run(source, func(t *testing.T) {
@@ -113,7 +113,7 @@ func TestACardPaysAnOrderOnceUnderWhateverKey(t *testing.T) {
 }
 
 // Without it a card that pays by steps pays the first of them only.
-func TestACardPaysByStepsUpToWhatIsLeft(t *testing.T) {
+func TestCardPaysInStepsUpToRemainder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 	step := func(key string, credits, left int64) {
@@ -157,7 +157,7 @@ func TestCardsPayOnceUnderConcurrency(t *testing.T) {
 
 // Without it a code takes its discount off an order twice, where the payment fails and the shop asks
 // again under a new key.
-func TestACodeIsRedeemedOnceForAnOrderUnderWhateverKey(t *testing.T) {
+func TestCodeIsRedeemedOncePerOrderWithAnyKey(t *testing.T) {
 	w := newWorld(t, 1)
 	if p, err := w.access.Project(t.Context(), w.c); err != nil || p.IdempotencySource != core.SourceOrder {
 		t.Fatalf("a new project: %+v, %v", p, err)
@@ -197,7 +197,7 @@ func TestACodeIsRedeemedOnceForAnOrderUnderWhateverKey(t *testing.T) {
 }
 
 // Without it a node that has not heard of a payment yet has the card pay again.
-func TestCardsPayOnceAtWhicheverNode(t *testing.T) {
+func TestCardsPayOnceAcrossNodes(t *testing.T) {
 	c := newCluster(t, 3)
 	w := c.leader()
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000000}}`)
@@ -213,7 +213,7 @@ func TestCardsPayOnceAtWhicheverNode(t *testing.T) {
 
 // Without it a till asks for money that the first request has paid: the answer to the second one says what
 // the order costs behind its own codes alone.
-func TestAResponseReportsWhatIsLeftOfTheOrder(t *testing.T) {
+func TestResponseReportsRemainingOrderAmount(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"AMOUNT","amount_off":1000},"redemption":{"quantity":null}}`)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a shop whose payment fails, and which sends its request again under a new key, takes the points twice.
-func TestAnOrderSpendsPointsOnceUnderWhateverKey(t *testing.T) {
+func TestOrderSpendsPointsOnceWithAnyKey(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":150}}`)
 	order := shopOrderFor("o-1", 5000)

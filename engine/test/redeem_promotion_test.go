@@ -224,7 +224,7 @@ func TestTiersAndCodesTogether(t *testing.T) {
 }
 
 // Without this a crowd gets more of a promotion than its limit and its budget allow.
-func TestACrowdKeepsTheLimitsOfPromotions(t *testing.T) {
+func TestPromotionLimitsUnderLoad(t *testing.T) {
 	for range 3 {
 		w := newWorld(t, 1)
 		tiers := w.promotion("Autumn", `,"limits":[{"scope":"per_campaign","discount_amount":2500}]`,

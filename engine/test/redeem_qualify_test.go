@@ -89,7 +89,7 @@ func TestQualificationFindsTheBestDeal(t *testing.T) {
 }
 
 // Without it: a customer who uses an offer between two pages never sees those after it, or some twice.
-func TestAPageBehindAnOfferThatWasUsedUp(t *testing.T) {
+func TestPaginationAfterExhaustedOffer(t *testing.T) {
 	w := newWorld(t, 1)
 	for i := range 6 {
 		w.shop().Create(fmt.Sprint("OFF-", i), fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":%d},"redemption":{"quantity":1}}`, 100+i))
@@ -136,7 +136,7 @@ func TestAPageBehindAnOfferThatWasUsedUp(t *testing.T) {
 }
 
 // Without it: an answer says that it is of a moment at which the customer had a code that it lacks.
-func TestAQualificationIsOfTheMomentThatItNames(t *testing.T) {
+func TestQualificationUsesRequestedTime(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
 	ann := w.shop().Redeem("CARD", `,"gift":{"credits":100},"customer":{"source_id":"ann"},"order":{"amount":10000}`).CustomerID
@@ -200,7 +200,7 @@ func TestQualificationForProducts(t *testing.T) {
 }
 
 // Without this a shop shows an offer of which the customer cannot get a code any more.
-func TestQualificationLeavesOutWhatIsTaken(t *testing.T) {
+func TestQualificationOmitsUnavailableOffers(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().TenPercent("Pool", "", "")
 		w.shop().TenPercent("Endless", `,"type":"AUTO_UPDATE"`, "")

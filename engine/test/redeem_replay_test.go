@@ -13,7 +13,7 @@ import (
 
 // Without it goods leave for a code that is unused: an order is paid, its payment fails,
 // the code is given back, and the shop pays again with the same key (P3).
-func TestARolledBackRedemptionIsNoSuccessAgain(t *testing.T) {
+func TestRolledBackRedemptionIsNotReplayedAsSuccess(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("ten", "", "").ID, "ONCE", `{}`)

@@ -82,7 +82,7 @@ func TestAKeyedOrderIsKnownWithoutItsKey(t *testing.T) {
 }
 
 // Without this a checkout that sorts its codes anew before a retry pays twice.
-func TestAKeyIsForItsCodesInWhateverOrder(t *testing.T) {
+func TestIdempotencyKeyIgnoresCodeOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
@@ -98,7 +98,7 @@ func TestAKeyIsForItsCodesInWhateverOrder(t *testing.T) {
 }
 
 // Without this a shop that has the order's number for its key is refused once the order is shipped.
-func TestAKeyedOrderMayGoItsWay(t *testing.T) {
+func TestKeyedOrderAcceptsStatusChanges(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
 	first, err := w.shop().Try("k", "CARD", paidOrder("o-1", "PAID", 3000))
@@ -182,7 +182,7 @@ func (w *world) adds(source string) {
 
 // Without this a client that moved here and kept the ids of before is refused, though it names its
 // customer by the source id, too.
-func TestIDsOfAnotherSystemGiveWayToSourceIDs(t *testing.T) {
+func TestSourceIDsOverrideForeignIDs(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	known, err := w.shop().Try("", "MANY", `,"customer":{"source_id":"ann"}`)

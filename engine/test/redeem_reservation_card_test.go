@@ -72,7 +72,7 @@ type shopper struct {
 // Without it some order of reservations, payments, refunds and changes of a balance takes
 // from a card what was promised to a cart: whoever has reserved pays
 // with just as much, since the rest is charged elsewhere by then.
-func TestReservedCardsHoldWhateverOthersDo(t *testing.T) {
+func TestCardReservationsSurviveOtherOperations(t *testing.T) {
 	rnd := bootstraptest.Seeded(t)
 	for range 12 {
 		w := newWorld(t, 1)

@@ -12,7 +12,7 @@ import (
 
 // Without it: who looks at what a return would give has returned the goods; or is told of
 // a refund that the return itself refuses.
-func TestReturnsAreTriedOut(t *testing.T) {
+func TestReturnDryRun(t *testing.T) {
 	reg := prometheus.NewRegistry()
 	w := newWorld(t, 1, func(c *Config) { c.Registerer = reg })
 	ctx := context.Background()
@@ -59,7 +59,7 @@ func TestReturnsAreTriedOut(t *testing.T) {
 }
 
 // Without it a dry return tells of a voucher where the return itself tells of a promotion tier.
-func TestATriedReturnNamesTheTier(t *testing.T) {
+func TestReturnDryRunReportsTier(t *testing.T) {
 	w := newWorld(t, 1)
 	tier := w.promotion("Dec", "", off(100, ""))[0].ID
 	w.shop().Create("CODE", `{"discount":{"type":"AMOUNT","amount_off":200}}`)

@@ -74,7 +74,7 @@ func TestReturnsWithoutLines(t *testing.T) {
 }
 
 // Without it a return is computed from the campaign of today.
-func TestReturnsKnowTheDiscountOfThen(t *testing.T) {
+func TestReturnsUseOriginalDiscount(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Campaign(`{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":1000}}}`)
@@ -165,7 +165,7 @@ func TestReturnsAreRejected(t *testing.T) {
 }
 
 // A budget of a day gets back what was taken of it on that day, and no other.
-func TestReturnsGiveBudgetsTheirs(t *testing.T) {
+func TestReturnsRestoreBudgets(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.limited("Daily", `{"scope":"per_campaign","period":"day","discount_amount":200}`, "")
@@ -197,7 +197,7 @@ func TestReturnsGiveBudgetsTheirs(t *testing.T) {
 }
 
 // Returns, refunds by hand and a cancellation that meet give back what was taken, once.
-func TestReturnsMeetRollbacks(t *testing.T) {
+func TestReturnsWithRollbacks(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("TEN", `{"redemption":{"quantity":null},"discount":{"type":"PERCENT","percent_off":10}}`)

@@ -194,7 +194,7 @@ func TestRetriesAboutRules(t *testing.T) {
 
 // Without this a client that reads a campaign, changes a field and sends all of it back is
 // shop().Refused, or one that leaves out a rule believes that it is gone.
-func TestCampaignsAreSentBackWithTheirRules(t *testing.T) {
+func TestCampaignRoundTripsWithRules(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50).ID
 	campaign := w.ruled("Shoes", "SHOES", rule)

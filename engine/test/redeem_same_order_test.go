@@ -28,7 +28,7 @@ func (w *world) orderIs(number string, amount, left int64, lines int) {
 
 // Without this a gift card that pays the rest makes another order of it: a cheaper one, without lines, of which the next
 // change asks for too much.
-func TestTheRestIsOfTheSameOrder(t *testing.T) {
+func TestPayingRemainderKeepsOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SALE20", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	spent := int64(0)
@@ -167,7 +167,7 @@ func TestAnOrderThatIsPlacedAgainHasNoReturns(t *testing.T) {
 
 // Orders by several requests, each of which says in another way which order it means. The books are plain arithmetic: a code
 // takes off what the codes before it have left, a card pays what is left to pay.
-func TestBooksOfOrdersBySeveralRequests(t *testing.T) {
+func TestLedgerOfMultiRequestOrders(t *testing.T) {
 	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	w.shop().Create("TENTH", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Create("THIRD", `{"discount":{"type":"PERCENT","percent_off":33},"redemption":{"quantity":null}}`)

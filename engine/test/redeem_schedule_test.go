@@ -45,7 +45,7 @@ func TestCampaignsAreOpenByTheirSchedule(t *testing.T) {
 
 // A redemption that was evaluated in the last second of an hour and comes to the log after
 // it is refused (P9).
-func TestAScheduleHoldsInTheLog(t *testing.T) {
+func TestScheduleIsEnforcedAtApply(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Add(w.shop().TenPercent("Hour", `,"validity_timeframe":{"interval":"P1D","duration":"PT1H"},"start_date":"`+instant(epoch)+`"`, "").ID, "HOUR", `{}`)
 	w.at(epoch + hour - 1000)

@@ -172,7 +172,7 @@ func TestItemsAreReturnedBehindTwoRequests(t *testing.T) {
 }
 
 // Without this an offer that runs since before takes less of an order than it did.
-func TestOffersOfBeforeTakeFromTheWholeOrder(t *testing.T) {
+func TestOlderOffersDiscountWholeOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"evaluation":1}`)
 	for _, code := range []string{"A", "B"} {

@@ -49,7 +49,7 @@ func (w *world) used(code string) int64 {
 }
 
 // Without it a marketer cannot keep her offer from adding up with others, or does so by locking gift cards out.
-func TestAnExclusiveCampaignGoesWithNoOtherDiscount(t *testing.T) {
+func TestExclusiveCampaignDoesNotStack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ORDER", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":90}}`)

@@ -19,7 +19,7 @@ const anOrder = `,"order":{"amount":1000}`
 
 // Everybody saw in the cart that the code was good, and then all of
 // them placed the order.
-func TestAValidationIsNoPromise(t *testing.T) {
+func TestValidationDoesNotGuaranteeRedemption(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 		var wg sync.WaitGroup
@@ -135,7 +135,7 @@ func TestCancelledOrdersRollBack(t *testing.T) {
 
 // The order could not be created, or the payment provider never called
 // back, and the code is gone although nobody got anything.
-func TestAnOrderThatNeverWas(t *testing.T) {
+func TestAbandonedOrderReleasesCode(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.shop().Validate("ONCE", lock("lost", 60))

@@ -70,7 +70,7 @@ func TestStacksExpandToTiers(t *testing.T) {
 }
 
 // Without this a stack has tiers of another campaign, whose changes it does not follow.
-func TestStacksThatCannotBe(t *testing.T) {
+func TestInvalidStacks(t *testing.T) {
 	w := newWorld(t, 1)
 	one := w.promotion("Autumn", "", off(100, ""), off(200, ""))
 	other := w.promotion("Winter", "", off(100, ""))

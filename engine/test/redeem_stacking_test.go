@@ -26,7 +26,7 @@ func verdicts(v *wire.ValidationResponse) string {
 
 // What is left out is named, with its reason, and the others are computed as if
 // it had not been asked for; and a retry says the same when it would be decided otherwise.
-func TestLeftOutWithAReason(t *testing.T) {
+func TestSkippedWithReason(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("GONE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
@@ -119,7 +119,7 @@ func TestAStackOfOneIsARedemption(t *testing.T) {
 
 // Without it a merchant's rule about what goes together would hold for some orders, or a
 // code that cannot be used would keep others out.
-func TestStackingRulesSiftAndSort(t *testing.T) {
+func TestStackingRulesFilterAndSort(t *testing.T) {
 	w := newWorld(t, 1)
 	for code, category := range map[string]string{"SALE": "sale", "SALE2": "sale", "CLUB": "club", "SHIP": "shipping", "MISC": ""} {
 		w.shop().Create(code, fmt.Sprintf(`{"category":%q,"discount":{"type":"AMOUNT","amount_off":10},"redemption":{"quantity":null}}`, category))
@@ -164,7 +164,7 @@ func TestStackingRulesSiftAndSort(t *testing.T) {
 
 // Without it a retry would use a code again that was redeemed while another one of the
 // order did not exist yet.
-func TestARetryFindsWhatWasDoneWithoutTheFirstCode(t *testing.T) {
+func TestRetryReplaysWithoutFirstCode(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("LATE-A", `{"discount":{"type":"AMOUNT","amount_off":10},"redemption":{"quantity":5}}`)
 	const partial = `,"order":{"amount":1000},"options":{"application_mode":"PARTIAL"}`

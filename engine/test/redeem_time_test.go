@@ -18,7 +18,7 @@ func (w *world) at(ms int64) { w.clock.Set(time.UnixMilli(ms)) }
 
 // A code begins and ends at its millisecond, by its own dates and
 // by its campaign's.
-func TestDatesHoldToTheMillisecond(t *testing.T) {
+func TestDatesApplyToTheMillisecond(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		dates := fmt.Sprintf(`"start_date":%q,"expiration_date":%q`, instant(epoch+1000), instant(epoch+2000))
 		w.shop().Add(w.shop().TenPercent("Open", "", `,"redemption":{"quantity":null}`).ID, "OWN", `{`+dates+`}`)
@@ -121,7 +121,7 @@ func TestExplainAtAnInstant(t *testing.T) {
 }
 
 // Without it the server asks the log for the time by a command that the log refuses, where it asks for nobody's project.
-func TestTimeMovesForNoProject(t *testing.T) {
+func TestTickNeedsNoProject(t *testing.T) {
 	w := newWorld(t, 1)
 	w.ok(w.domain.Tick(t.Context(), &core.Call{}, w.core.Shards[0]))
 }

@@ -95,7 +95,7 @@ func testStore(t *testing.T, s Store) {
 }
 
 // Without it: a backup that was damaged on the way would be found out by a restore.
-func TestDamageOnTheWayIsNoticed(t *testing.T) {
+func TestCorruptionInTransitIsDetected(t *testing.T) {
 	ctx, server := context.Background(), buckettest.New(t)
 	s, err := Open(nil, "s3://shop", Options{Endpoint: server.URL, PathStyle: true})
 	if err != nil {

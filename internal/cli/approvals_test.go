@@ -95,7 +95,7 @@ func TestRequestAndApprove(t *testing.T) {
 }
 
 // Without it who releases reads cents as euros.
-func TestARequestShowsMoneyAsMoney(t *testing.T) {
+func TestApprovalRequestFormatsMoney(t *testing.T) {
 	f := func(field, value, want string) {
 		t.Helper()
 		if got := changedValue(field, []byte(value), "EUR"); got != want {

@@ -22,7 +22,7 @@ const clusterJSON = `{"cluster_id":"c-1","nodes":[
 
 // Without it: a command returns before the cluster is as it says, or a script cannot tell a refusal
 // from a node that does not answer.
-func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
+func TestClusterCommandsWaitForCompletion(t *testing.T) {
 	t.Parallel()
 	server := newFake(t, nil)
 	f := func(code int, requests int, args ...string) {

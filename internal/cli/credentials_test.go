@@ -32,7 +32,7 @@ func TestLocalKeyGoesToItsOwnServer(t *testing.T) {
 }
 
 // Without this a token in clear is in everybody's process list, unnoticed.
-func TestTokenInClearIsWarnedOf(t *testing.T) {
+func TestPlaintextTokenWarning(t *testing.T) {
 	server := newFake(t, map[string]reply{redeemLine: done(`{"redemptions":[]}`)})
 	r := call(t, "redeem", "X", "--server", server.url, "--app-id", "a", "--app-token", "in-clear")
 	if r.code != 0 || !strings.Contains(r.err, "can be seen by others") || strings.Contains(r.err, "in-clear") {

@@ -7,7 +7,7 @@ import (
 )
 
 // Without it the last way out of docs/operations/backup.md, for a damaged table of the log and no backup, leads nowhere.
-func TestADirectoryWithoutItsLogGoesOnFromItsSnapshots(t *testing.T) {
+func TestDirectoryWithoutLogRecoversFromSnapshots(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	data := filepath.Join(tmp, "data")

@@ -231,7 +231,7 @@ func TestImport(t *testing.T) {
 }
 
 // Without it a list that found no room is refused for ever, also by a server that has got more memory.
-func TestAnImportThatCameToNothingIsTriedAgain(t *testing.T) {
+func TestUnsuccessfulImportIsRetried(t *testing.T) {
 	f := func(created, uploads int, more ...string) {
 		t.Helper()
 		server := newFake(t, map[string]reply{

@@ -32,7 +32,7 @@ func terminal(t *testing.T) (screen, program *os.File) {
 }
 
 // Without it: a server lives on, seen by nobody, when the window that it was started in is closed.
-func TestAServerEndsWithItsTerminal(t *testing.T) {
+func TestServerExitsWithTerminal(t *testing.T) {
 	t.Parallel()
 	screen, in := terminal(t)
 	p := startWith(t, func(p *process) {

@@ -10,7 +10,7 @@ import (
 
 // Without this a printed command imports what was only to be tried, settles half of what is open, or has
 // the shell run what stands in a header.
-func TestCommandsThatSettleAFile(t *testing.T) {
+func TestCommandsThatResolveImportQuestions(t *testing.T) {
 	file := write(t, "my codes.csv", "Code\nA\n")
 	says := func(details string, args []string, want ...string) {
 		t.Helper()

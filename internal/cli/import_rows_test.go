@@ -26,7 +26,7 @@ func TestRejectedCustomers(t *testing.T) {
 }
 
 // Without this somebody who only wants to try a list changes all of her customers.
-func TestAListOfCustomersIsTried(t *testing.T) {
+func TestCustomerImportDryRun(t *testing.T) {
 	server := newFake(t, map[string]reply{"POST /v1/customers/importCSV?dry=true": {200, `{"object":"import_report","format":"csv","notes":[],"columns":[{"name":"Mail","field":"email"}],
 		"metadata_columns":[],"rows_count":3,"codes_count":0,"uses_left":0,"unlimited_count":0,"points":0,"money":[],"first":[],"objects":[{"email":"ann@shop.example"}],
 		"rejected_count":1,"rejects":[{"count":1,"row":2,"code":"bob","reason":"invalid_payload","details":"email is no address"}],"refused":[]}`}})
@@ -39,7 +39,7 @@ func TestAListOfCustomersIsTried(t *testing.T) {
 }
 
 // Without this a folder is sent again and again, and then nobody knows what came of it.
-func TestAFolderIsNoFileOfRows(t *testing.T) {
+func TestRowImportRejectsDirectory(t *testing.T) {
 	if _, err := openRows(t.TempDir()); err == nil || !strings.Contains(err.Error(), "is a directory: specify one file") {
 		t.Error(err)
 	}

@@ -40,7 +40,7 @@ func TestRotationUpdatesCredentials(t *testing.T) {
 }
 
 // Without this a copy onto a full disk, which leaves the file empty, stops the server for good.
-func TestAStartGoesOnWithoutBrokenCredentials(t *testing.T) {
+func TestStartupSkipsBrokenCredentials(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	serveOn(t, dir, dir).stop(t)

@@ -445,7 +445,7 @@ func TestInitWithAGivenKey(t *testing.T) {
 
 // Without this a taken port, found after the data directory was opened, leaves a
 // process that serves half, or a trace instead of a line.
-func TestAddressThatIsTaken(t *testing.T) {
+func TestAddressInUse(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	srv, _ := serveDemo(t, dir)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this a list that a spreadsheet saved with semicolons has no customers, while scrip customers import reads it.
-func TestPublishReadsListsAsImportsDo(t *testing.T) {
+func TestPublishParsesFilesLikeImport(t *testing.T) {
 	for name, list := range map[string]string{
 		"commas": "source_id,email\nann,ann@shop.example\n", "semicolons": "\ufeffSource ID;E-mail\r\nann;ann@shop.example\r\n", "tabs": "email\tsource_id\nann@shop.example\tann\n",
 		"Hungarian": "Vevőkód;Vezetéknév;Keresztnév;E-mail cím;Telefonszám\nann;Kiss;Anna;ann@shop.example;'+36 30 123\n", "German": "Kundennummer;E-Mail-Adresse\nann;ann@shop.example\n",

@@ -23,7 +23,7 @@ func listed(t *testing.T, text string) *reconciliation {
 }
 
 // Without it a card gets back what was given back to another one of the same order, or a wrong refund takes good ones with it.
-func TestOnlyGoodRefundsOfACodeAddUp(t *testing.T) {
+func TestOnlyValidRefundsOfACodeAreSummed(t *testing.T) {
 	list := listed(t, "type,redemption_id,code,amount\nrefund,r_1,A,100\nrefund,r_1,B,50\nrefund,r_1,A,900\nrefund,r_1,A,20\n")
 	given := refundTotals{}
 	for i, want := range []int64{100, 50, 1000, 120} {
@@ -187,7 +187,7 @@ func TestReconcileBalancesFromExports(t *testing.T) {
 
 // Without it: a card that was sold after the moment gets its value twice, one that has ended since keeps what it has paid,
 // or a refund that the shop sends again is given twice.
-func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
+func TestCardsSoldOrEndedAfterRestorePoint(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }

@@ -46,7 +46,7 @@ func TestKindsOfRejectsWithOneKey(t *testing.T) {
 }
 
 // Without this an export runs to its end before it says that it has no place, and names a file that nobody knows.
-func TestNoPlaceForAFile(t *testing.T) {
+func TestInvalidOutputPath(t *testing.T) {
 	server, folder := newFake(t, nil), t.TempDir()
 	for path, want := range map[string]string{
 		folder + "/missing/x.csv": "write " + folder + "/missing/x.csv: no such file or directory",

@@ -12,7 +12,7 @@ import (
 
 // Without it: a rotation of logs ends the server, or a mistake in the settings file does at the worst
 // moment, or somebody believes that a setting counts which does not.
-func TestSIGHUPReadsTheSettingsAgain(t *testing.T) {
+func TestSIGHUPReloadsSettings(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	file, password := filepath.Join(dir, "scrip.yaml"), filepath.Join(dir, "password")

@@ -36,7 +36,7 @@ func keptUntil(t *testing.T, dir string) wire.Time {
 }
 
 // Without it: the machine is gone, and what the documentation says of the backup is found out to be wrong.
-func TestALostServerComesBack(t *testing.T) {
+func TestLostServerIsRestored(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
@@ -143,7 +143,7 @@ func TestALostServerComesBack(t *testing.T) {
 }
 
 // Without it: who starts a copy of the server with the same settings spoils its backup, and nothing says so.
-func TestASecondServerLeavesThePlaceAlone(t *testing.T) {
+func TestSecondServerLeavesDestinationUnchanged(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }

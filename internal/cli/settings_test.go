@@ -214,7 +214,7 @@ func TestMoney(t *testing.T) {
 
 // Without this a typing error leaves a server with defaults, or an amount or a code without a word
 // about how it is written.
-func TestSlipsOfTheCommandLine(t *testing.T) {
+func TestCommandLineMistakes(t *testing.T) {
 	f := func(want string, args ...string) {
 		t.Helper()
 		if r := call(t, args...); !strings.Contains(r.err, want) {

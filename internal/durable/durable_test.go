@@ -30,7 +30,7 @@ func TestDirectoriesAreFoundAgain(t *testing.T) {
 }
 
 // Without it what was removed would come back beside what took its place.
-func TestRemovedFilesStayAway(t *testing.T) {
+func TestRemovedFilesDoNotReappear(t *testing.T) {
 	fsys := vfs.NewCrashableMem()
 	f, err := fsys.Create("f", vfs.WriteCategoryUnspecified)
 	if err != nil {
@@ -71,7 +71,7 @@ func (c closedAbove) OpenDir(name string) (vfs.File, error) {
 
 // Without it a data directory that an operator has made below one of mode 0711 is
 // refused.
-func TestADirectoryBelowAClosedOne(t *testing.T) {
+func TestDirectoryUnderInaccessibleParent(t *testing.T) {
 	fsys := vfs.NewMem()
 	if err := MakeDir(fsys, "srv/data"); err != nil {
 		t.Fatal(err)

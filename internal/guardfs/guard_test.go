@@ -70,7 +70,7 @@ var errBroken = errors.New("injected: input/output error")
 
 // Without it: a change that fails could reach Pebble, which panics, by one of the
 // ways into a file system (G2), or the disk be changed after the end was decided (G3).
-func TestAFatalFailureIsHandedOver(t *testing.T) {
+func TestFatalFailureReachesHandler(t *testing.T) {
 	for name, change := range changes {
 		broken := disk(t)
 		toggle := &errorfs.Toggle{Injector: errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -129,7 +129,7 @@ func names(t *testing.T, fs vfs.FS) string {
 // Without it: failures that Pebble lives with (a file that is gone already, a full
 // disk for a table) would end the process, and those of our own files would not be
 // told to who handles them.
-func TestOtherFailuresAreTheCallers(t *testing.T) {
+func TestNonFatalErrorsReachCaller(t *testing.T) {
 	g := New(time.Now)
 	rule := Rule{Fatal: PanicsPebble, Stopped: func() bool { return false }, Fail: func(op Op, err error) { t.Errorf("%v: %v", op, err) }}
 	if err := g.Rule(disk(t), Rule{Fatal: Any, Stopped: rule.Stopped, Fail: rule.Fail}).Remove("gone"); err == nil {
@@ -167,7 +167,7 @@ func TestPebbleDies(t *testing.T) {
 
 // Without it: a change that hangs would not be seen, or one that has returned would
 // be taken for one that hangs (G1).
-func TestOldestIsTheChangeUnderWay(t *testing.T) {
+func TestOldestIsTheInFlightChange(t *testing.T) {
 	now := clock.NewFakeMilli(0)
 	g := New(now.Now)
 	inside, release := make(chan errorfs.Op), make(chan struct{})

@@ -15,7 +15,7 @@ var silent = slog.New(slog.DiscardHandler)
 const longToken = "a-token-that-somebody-chose-012345"
 
 // Without this containers and tests that begin with an empty volume and a short token do not start.
-func TestShortTokensAreTaken(t *testing.T) {
+func TestShortTokensAreAccepted(t *testing.T) {
 	const token = "thirty-characters-0123456789-a"
 	dir := filepath.Join(t.TempDir(), "new")
 	got, err := firstCredentials(t.Context(), &Settings{Data: dir, AppID: "mine", AppToken: token}, silent)

@@ -145,7 +145,7 @@ func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
 
 // Without it a demo that was interrupted leaves a part of its files, or a directory that no
 // start opens any more.
-func TestDemoIsWholeAfterACrash(t *testing.T) {
+func TestDemoIsCompleteAfterCrash(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	files := vfs.NewMem()

@@ -85,7 +85,7 @@ func TestNothingWaits(t *testing.T) {
 }
 
 // Without this a client that is gone seems to be one that sends nothing.
-func TestEnds(t *testing.T) {
+func TestClosedConnectionsAreDetected(t *testing.T) {
 	r := newRing(t)
 	if r == nil {
 		return

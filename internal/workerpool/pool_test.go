@@ -52,7 +52,7 @@ func TestJobsThatWaitForJobs(t *testing.T) {
 	dig(3 * idleMax)
 }
 
-func TestGoroutinesStayAndAreLetGo(t *testing.T) {
+func TestGoroutinesAreReusedAndReleased(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var c Pool
 		for _, crowd := range []struct{ jobs, stay int }{{3, 3}, {3, 3}, {2 * idleMax, idleMax}} {

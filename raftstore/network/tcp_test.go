@@ -322,7 +322,7 @@ func TestAWrongAddressIsExplained(t *testing.T) {
 
 // Without it: an operator who mixed up two authorities reads "bad certificate", many times a
 // minute, and not of whom.
-func TestACertificateOfAnotherAuthorityIsExplained(t *testing.T) {
+func TestUnknownCAIsExplained(t *testing.T) {
 	ours, theirs := newAuthority(t), newAuthority(t)
 	mixed := *theirs.node("m", "c", "m")
 	mixed.Authority = filepath.Join(ours.dir, "ca.crt")
@@ -349,7 +349,7 @@ func TestACertificateOfAnotherAuthorityIsExplained(t *testing.T) {
 }
 
 // Without it: a cluster's data would cross a network in the clear because nobody thought of it.
-func TestWithoutCertificatesNothingLeavesTheMachine(t *testing.T) {
+func TestLoopbackOnlyWithoutCertificates(t *testing.T) {
 	try := func(n *TCP, address string, allowed bool) {
 		t.Helper()
 		if err := n.checkAddress(address); (err == nil) != allowed {
@@ -370,7 +370,7 @@ func TestWithoutCertificatesNothingLeavesTheMachine(t *testing.T) {
 }
 
 // Without it: bytes that do not verify would leave both sides out of step.
-func TestACorruptFrameEndsTheConnection(t *testing.T) {
+func TestCorruptFrameClosesConnection(t *testing.T) {
 	a := open(t, "c", "a", TCPConfig{})
 	c, err := net.Dial("tcp", a.Address())
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 
 // Without it: a shop that began with one server years ago has to move its data to get a cluster,
 // or the new nodes tell something else than the old one.
-func TestADirectoryBecomesThatOfACluster(t *testing.T) {
+func TestStandaloneDirectoryConvertsToCluster(t *testing.T) {
 	eachRelease(t, "", func(t *testing.T, r *release) {
 		dir := filepath.Join(t.TempDir(), "data")
 		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)

@@ -21,7 +21,7 @@ func TestDirectoriesWithSeveralLogs(t *testing.T) {
 }
 
 // Without this such a shop keeps their restrictions for ever.
-func TestARestoreMakesOneLogOfThem(t *testing.T) {
+func TestRestoreMergesReleasedLogs(t *testing.T) {
 	eachRelease(t, "logs", func(t *testing.T, r *release) {
 		dir, backup, one := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup"), filepath.Join(t.TempDir(), "one")
 		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)

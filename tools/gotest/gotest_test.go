@@ -81,7 +81,7 @@ func TestGotest(t *testing.T) {
 	f(1, "FAIL", file("TestCrashAnywhere", `t.Error("lost")`))
 	f(1, "FAIL", file("TestRace", `t.Error("WARNING: DATA RACE")`))
 	f(1, "FAIL", file("TestPanics", `panic("S5")`))
-	f(1, "FAIL", file("TestEnds", `os.Exit(1)`))
+	f(1, "FAIL", file("TestClosedConnectionsAreDetected", `os.Exit(1)`))
 	f(1, "FAIL", file("TestBuild", `no`))
 	f(1, "FAIL", "package p\n\nimport \"testing\"\n\nfunc TestAlways(t *testing.T) { t.Fatal(\"wrong\") }\n")
 	f(1, "FAIL", file("TestA", `t.Error("a")`), "package p\n\nimport \"testing\"\n\nfunc TestB(t *testing.T) { t.Error() }\nfunc TestC(t *testing.T) { t.Error() }\nfunc TestD(t *testing.T) { t.Error() }\n")

@@ -54,7 +54,7 @@ func TestRequesterAndApproverAreEmailed(t *testing.T) {
 }
 
 // Without it a request, or the setting that asks for them, is committed while an older node is left, which stops.
-func TestRequestsWaitForOlderNodes(t *testing.T) {
+func TestApprovalsWaitForOlderNodes(t *testing.T) {
 	w := newCrew(t, func(c *config) { c.Supports = 2 })
 	olga := w.owner()
 	ravi := w.as(w.invited(olga, "ravi@shop.example", "admin"))

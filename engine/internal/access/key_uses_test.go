@@ -8,7 +8,7 @@ import (
 )
 
 // Without this nobody dares to revoke an old key, or every request writes to the log.
-func TestWhenAKeyWasUsedLast(t *testing.T) {
+func TestKeyLastUsedTime(t *testing.T) {
 	c := newCluster(t, 3)
 	w, other := c.nodes[0], c.nodes[1]
 	key, err := w.access.CreateKey(t.Context(), w.Call, &wire.APIKeyCreate{Name: "shop"})

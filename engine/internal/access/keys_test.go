@@ -143,7 +143,7 @@ func TestKeysForOnePurpose(t *testing.T) {
 // Clients keep a bearer token for its 900 seconds: a rotation that ends the tokens of a
 // secret which still holds shuts them out for as long, and one that leaves those of a
 // secret that has ended lets a thief stay.
-func TestBearerTokensLiveWithTheirSecret(t *testing.T) {
+func TestBearerTokensExpireWithSecret(t *testing.T) {
 	w := newWorld(t, 1)
 	k := w.key(`{}`)
 	first := w.bearer(k, k.Secret)

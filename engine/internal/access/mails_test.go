@@ -180,7 +180,7 @@ func TestOneNodeSendsAMail(t *testing.T) {
 }
 
 // Without it the team's links have to be handed on by hand, and strangers learn who is in the team.
-func TestLinksGoByMail(t *testing.T) {
+func TestLinksAreEmailed(t *testing.T) {
 	p := new(post)
 	w := newCrew(t, p.config)
 	owner := w.owner()

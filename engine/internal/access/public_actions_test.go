@@ -27,7 +27,7 @@ func (p *page) publishes(campaign string) string {
 
 // Without this a page fetches gift cards, as many codes as it likes, or codes for somebody
 // else; or it learns from a refusal what campaigns there are.
-func TestAPagePublishesOneCodeOfACampaignToJoin(t *testing.T) {
+func TestPublicKeyAssignsOneCodePerJoinableCampaign(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Welcome", `,"type":"AUTO_UPDATE","join_once":true`, "")
 	w.TenPercent("Staff", `,"type":"AUTO_UPDATE"`, "")
@@ -62,7 +62,7 @@ func TestAPagePublishesOneCodeOfACampaignToJoin(t *testing.T) {
 
 // Without this a page reads somebody's codes by a name that anybody can guess, or finds campaigns
 // that are not for it.
-func TestAPageSeesOffersForItself(t *testing.T) {
+func TestPublicKeyListsOnlyPublicOffers(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Welcome", `,"type":"AUTO_UPDATE","join_once":true`, "")
 	w.TenPercent("Staff", `,"type":"AUTO_UPDATE"`, "")
@@ -97,7 +97,7 @@ func TestAPageSeesOffersForItself(t *testing.T) {
 
 // Without this a page takes over a customer by the address of another, or writes into a profile
 // without a proof.
-func TestAPageChangesItsOwnCustomer(t *testing.T) {
+func TestPublicKeyUpdatesOwnCustomer(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	_, err := w.Customers.PutCustomer(ctx, w.Call, bootstraptest.Decode[wire.Customer](t, `{"source_id":"ann","email":"ann@example.com","phone":"+49 151 2345678"}`))
@@ -134,7 +134,7 @@ func TestAPageChangesItsOwnCustomer(t *testing.T) {
 
 // Without this a page that redeems a poster's code for a name that it has guessed gets the id of
 // that customer, which opens the codes that the customer holds.
-func TestAPageDoesNotLearnAnID(t *testing.T) {
+func TestPublicKeyCannotReadCustomerID(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("MANY", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	p := w.page(`"redeem"`)

@@ -9,7 +9,7 @@ import (
 )
 
 // Without this anybody with a code from a poster reads what others have bought, by trying numbers of orders.
-func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
+func TestPublicKeyReadsOnlyOwnOrders(t *testing.T) {
 	w := newWorld(t, 1)
 	p := w.page(`"redeem","reserve"`)
 	w.Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1000}}`)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a page says that it has scanned a card, learns which cards there are, or tries three PINs on each of them.
-func TestAPageGivesThePINAndItsWrongOnesAreGuesses(t *testing.T) {
+func TestPublicKeyWrongPINsCountAsGuesses(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD", `{"gift":{"amount":5000},"pin":"4711"}`)
 	w.Campaign(`{"name":"open","public_codes":true,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`)

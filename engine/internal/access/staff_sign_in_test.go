@@ -153,7 +153,7 @@ func TestOwners(t *testing.T) {
 }
 
 // Without it guesses go on for ever, or lock out the one whose password is guessed.
-func TestGuessesOfPasswords(t *testing.T) {
+func TestPasswordBruteForce(t *testing.T) {
 	w := newCrew(t)
 	owner := w.owner()
 	wrong := func() error {
@@ -272,7 +272,7 @@ func TestEnterStaff(t *testing.T) {
 }
 
 // Without it whoever gets the address of a former colleague gets what she may do.
-func TestAnAccountOfTheProviderIsKnownByItsSubject(t *testing.T) {
+func TestSSOAccountIsIdentifiedBySubject(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(issuer, subject, email string) (string, error) {
 		in, err := w.access.EnterStaff(t.Context(), core.Call{}, Visitor{}, &Identity{Email: email, Role: staff.Admin, Issuer: issuer, Subject: subject})

@@ -7,7 +7,7 @@ import (
 )
 
 // Without it a mail to two people is taken, and given up where nobody looks.
-func TestOneAddressIsOneAddress(t *testing.T) {
+func TestEmailMustBeSingleAddress(t *testing.T) {
 	f := func(email string, right bool) {
 		t.Helper()
 		if err := checkMember(new(core.Call), email, ""); (err == nil) != right {

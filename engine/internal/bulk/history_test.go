@@ -107,7 +107,7 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 }
 
 // Without it a later export cannot say that an order was paid or cancelled in the old system meanwhile.
-func TestALaterExportMovesTheStatusOn(t *testing.T) {
+func TestLaterExportAdvancesStatus(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(input, want string) {
 		t.Helper()

@@ -74,7 +74,7 @@ func codesOfLoss(loss wire.ImportLoss) (codes []string) {
 }
 
 // Without this the answer about one code holds for another that its question did not name: 30 % off some products become 30 % off all.
-func TestNoCodeComesWithoutAConditionThatItWasNotNamedFor(t *testing.T) {
+func TestConditionsAreNeverDroppedSilently(t *testing.T) {
 	w := newWorld(t, 1)
 	for run := range 40 {
 		rng := rand.New(rand.NewPCG(uint64(run), 1))
@@ -157,7 +157,7 @@ func TestALongLossIsCountedInFull(t *testing.T) {
 }
 
 // Without this a card comes in that is used up by its first purchase, with money on it, and nobody was told.
-func TestACardWithALimitOfUsesIsPointedOut(t *testing.T) {
+func TestCardWithUsageLimitIsReported(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(limit, fix string, want ...string) {
 		t.Helper()

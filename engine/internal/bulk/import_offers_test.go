@@ -15,7 +15,7 @@ func (w *world) dryWith(file string, fixes ...string) *wire.ImportReport {
 }
 
 // Without this what plainly takes something off is refused, or a card that owes money becomes a discount.
-func TestAMinusTakesOffAndNeverFillsACard(t *testing.T) {
+func TestNegativeAmountNeverCreditsCard(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(file, want string) {
 		t.Helper()
@@ -57,7 +57,7 @@ func TestBlockingColumnRaisesQuestion(t *testing.T) {
 }
 
 // Without this a correction stays for good, a free coffee has no way in, or next month's list complains of it again.
-func TestCorrectionsGiveThingsAndReplaceEachOther(t *testing.T) {
+func TestCorrectionsAddFreeItemsAndOverride(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Value,Max uses\nCOFFEE,free coffee,9\nTWO,2x1,9\nTEN,10%,9\nBLANK,,9\n"
 	f := func(want string, fixes ...string) {

@@ -119,7 +119,7 @@ func TestCaptionAndFooterRows(t *testing.T) {
 
 // Without this a name for the codes that is nearly that of the docs refuses a list after its last question, or a column that has money
 // for cards and uses for discounts has no answer.
-func TestAListOfCardsAndOffersSharesItsColumns(t *testing.T) {
+func TestMixedCardAndDiscountFileSharesColumns(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Voucher No / Code,What,Value,Used,Left\nGV-1,Gift voucher,$100,$35,$65\nGV-2,Gift voucher,$60.00,22.50,37.50\nFIVE,Offer,$5,38,12\nTEN,Offer,10%,43,\n"
 	r := w.dry("", file, w.answerAll(file, map[string]string{"What": "voucher_type", "Offer": wire.MeansDiscount, "Used": "spent", "Left": "gift_balance", wire.QuestionLimit: wire.MeansUnlimited}))
@@ -174,7 +174,7 @@ func newWorldOfGoods(t *testing.T) *world {
 }
 
 // Without this a list that waits for the answer about a person shows its money in cents.
-func TestAnOpenColumnLeavesTheMoneyAsItIs(t *testing.T) {
+func TestUnresolvedColumnKeepsAmounts(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code;Value;Balance;Customer;Max uses\nOWN-1;7,50 $ off;;own@shop.example;1\nGS-1;25,00 $;12,40 $;;\nGS-2;25,00 $;25,00 $;;\n"
 	w.hasAll(w.dry("", file, ""), `"column":"Customer"`, `"sum":"37.40 USD"`)

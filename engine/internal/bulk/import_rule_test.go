@@ -46,7 +46,7 @@ func TestConditionsOfImportedCodes(t *testing.T) {
 
 // Without this a code that one server gives from 50 euros on takes 5 euros off anything on the next,
 // or does not get there.
-func TestConditionsMoveToAnotherServer(t *testing.T) {
+func TestConditionsMigrate(t *testing.T) {
 	w, other := newWorld(t, 1), newWorld(t, 1)
 	for _, on := range []*world{w, other} {
 		on.TenPercent("offers", "", "")
@@ -90,7 +90,7 @@ func TestDryRunMatchesImportRejections(t *testing.T) {
 
 // Without this a code that was deleted and comes again, with the uses that it had in another shop, takes 5 euros off
 // anything.
-func TestADeletedCodeComesAgainWithItsConditions(t *testing.T) {
+func TestDeletedCodeIsRecreatedWithConditions(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	const file = "Code,Discount Type,Value,Redemption Quantity,Times Used,Minimum Order Amount\nUSED-7,AMOUNT,500,unlimited,7,5000\n"

@@ -7,7 +7,7 @@ import (
 
 // Without this a list as people write it gives back what was spent, takes off where a card should pay, or opens to
 // everybody what was meant for some.
-func TestListsAsShopsWriteThem(t *testing.T) {
+func TestShopFileFormats(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, c := range [][2]string{
 		{"code,discount,redeemed_amount\nRA-1,$50,$50\n", "an amount spent"},

@@ -8,7 +8,7 @@ import (
 )
 
 // Without this who moves in takes a code for some products as one for everything, or none of the file.
-func TestCodesThatWouldLoseAConditionAreLeftOut(t *testing.T) {
+func TestCodesWithUnsupportedConditionsAreSkipped(t *testing.T) {
 	f := func(file, column string) {
 		t.Helper()
 		w := newWorld(t, 1)
@@ -27,7 +27,7 @@ func TestCodesThatWouldLoseAConditionAreLeftOut(t *testing.T) {
 }
 
 // Without this a code that somebody has left out comes in by its other row, and without its limits.
-func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
+func TestSkippedCodeSkipsAllItsRows(t *testing.T) {
 	f := func(header, out, twin, other string, opts wire.ImportHints) {
 		t.Helper()
 		for _, rows := range [...]string{out + twin, twin + out} {

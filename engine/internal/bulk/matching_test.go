@@ -54,7 +54,7 @@ func (w *world) overWith(id string, done, failed int64) *wire.AsyncAction {
 }
 
 // Without this a change of all codes that match touches others than were counted, or cannot be taken back.
-func TestChangeOfAllThatMatch(t *testing.T) {
+func TestBulkUpdateByFilter(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.many()
 		_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, "SALE-03", false)
@@ -81,7 +81,7 @@ func TestChangeOfAllThatMatch(t *testing.T) {
 }
 
 // Without this limits and dates go somewhere else than into the codes, or an undone end is the campaign's for ever.
-func TestFieldsOfAllThatMatch(t *testing.T) {
+func TestBulkFieldsByFilter(t *testing.T) {
 	w := newWorld(t, 1).many()
 	_, req := w.matching(`{"campaign_id":"Sale","change":{"expiration_date":"2040-03-31","redemption":{"quantity":7}}}`)
 	job := w.changeMatching(req, 30, 0)
@@ -102,7 +102,7 @@ func TestFieldsOfAllThatMatch(t *testing.T) {
 }
 
 // Without this all codes of a shop are deleted by a request that forgot to say which, or others than were counted.
-func TestDeletionOfAllThatMatch(t *testing.T) {
+func TestBulkDeleteByFilter(t *testing.T) {
 	w := newWorld(t, 1).many()
 	refuses := func(change, key string) {
 		t.Helper()
@@ -128,7 +128,7 @@ func TestDeletionOfAllThatMatch(t *testing.T) {
 }
 
 // Without this the files of old changes fill the disk, or a change that can be undone has lost its file.
-func TestHowManyChangesCanBeUndone(t *testing.T) {
+func TestUndoableChangeLimit(t *testing.T) {
 	w := newWorld(t, 1).many()
 	var created []string
 	for i := range jobs.UndoableMax + 1 {

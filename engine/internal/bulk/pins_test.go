@@ -37,7 +37,7 @@ func TestImportPINs(t *testing.T) {
 }
 
 // Without it the printer gets other PINs than the cards take, those of other cards, or anybody gets them at any time.
-func TestAPrinterGetsTheDrawnPINs(t *testing.T) {
+func TestPrintExportIncludesGeneratedPINs(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.Campaign(`{"name":"cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`)
 		w.Add("cards", "OWN", `{"draw_pin":true}`)
@@ -85,7 +85,7 @@ func TestAPrinterGetsTheDrawnPINs(t *testing.T) {
 }
 
 // Without it somebody who may not give money takes the PINs off cards by a list, or a list draws PINs that nobody learns.
-func TestAListChangesPINs(t *testing.T) {
+func TestImportChangesPINs(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD-A", `{"gift":{"amount":9000},"metadata":{"PIN":"4711"}}`)
 	w.Create("CARD-B", `{"gift":{"amount":9000}}`)

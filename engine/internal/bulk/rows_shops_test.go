@@ -11,7 +11,7 @@ import (
 )
 
 // Without this a scarf for 12.50 euros is sold for 12.50 forints, and one for 1.290 Ft is not imported.
-func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
+func TestPricesUseCurrencyOfFile(t *testing.T) {
 	w, ctx := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = "HUF" }), t.Context()
 	for i, header := range []string{"Pénznem", "penznem", "Währung", "Devise", "Currency code", "currency"} {
 		r, err := w.TryRows(ctx, w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id;Megnevezés;Ár;"+header+"\nk2;Sál;12,50;EUR\nk3;Sapka;1.290;Ft\n"))
@@ -44,7 +44,7 @@ func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
 }
 
 // Without this the numbers of a list's customers are lost, and their orders do not find them. An export has our ids.
-func TestTheIDOfACustomerListIsTheShops(t *testing.T) {
+func TestCustomerFileIDIsSourceID(t *testing.T) {
 	w, ctx := newWorld(t, 1), t.Context()
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "ID;Név;E-mail\n901;Juli;juli@example.hu\n")
 	juli, err := w.Customers.Customer(ctx, w.Call, "901")

@@ -57,7 +57,7 @@ func TestAnImportIsUndone(t *testing.T) {
 }
 
 // Without this cards that came in with a hundredth of their money stay, because the file names whose they are.
-func TestAnImportOfHeldCodesIsUndone(t *testing.T) {
+func TestImportOfOwnedCodesIsUndone(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Sale", "", "")
 	const file = "Code,Holder Source Id\nANNS,ann\nBERTS,bert\nGIVEN,ann\n"

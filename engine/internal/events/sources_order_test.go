@@ -56,7 +56,7 @@ func TestMessageOrderingResolvesAliases(t *testing.T) {
 }
 
 // Without it a message that another program sends again is a dead letter.
-func TestTheOrderOfFieldsMakesNoOtherMessage(t *testing.T) {
+func TestMessageIdentityIgnoresFieldOrder(t *testing.T) {
 	one := readMessage(&sinks.Received{Body: []byte(`{"id":"1","type":"order.put","body":{"source_id":"17","amount":9007199254740991}}`)})
 	other := readMessage(&sinks.Received{Body: []byte(`{"body":{"amount": 9007199254740991, "source_id":"17"},"type":"order.put","id":"1"}`)})
 	if string(one.content) != string(other.content) {

@@ -121,7 +121,7 @@ func redeems(code string) string {
 }
 
 // Without it a shop that has its queue read from the beginning, in the next minute or after years, redeems everything once more.
-func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
+func TestQueueRedeliveryIsIdempotent(t *testing.T) {
 	for _, shards := range bootstraptest.LogCounts() {
 		rng := bootstraptest.Seeded(t)
 		q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
@@ -253,7 +253,7 @@ func TestInvalidCommandIsDeadLettered(t *testing.T) {
 }
 
 // Without it a message without an id is as many dead letters as connections have ended, and each of them redeems.
-func TestADeadLetterWithoutAnIDIsOne(t *testing.T) {
+func TestDeadLetterWithoutIDIsDeduplicated(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("POT", plainCode)
@@ -275,7 +275,7 @@ func TestADeadLetterWithoutAnIDIsOne(t *testing.T) {
 }
 
 // Without it a list of a thousand messages that were packed well needs gigabytes.
-func TestAListShowsTheBeginningOfADeadLetter(t *testing.T) {
+func TestDeadLetterListShowsExcerpt(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("POT", plainCode)
@@ -295,7 +295,7 @@ func TestAListShowsTheBeginningOfADeadLetter(t *testing.T) {
 }
 
 // Without it a copy that somebody looks into takes the commands of the shop from the server that it was restored from.
-func TestARestoredSourceIsOff(t *testing.T) {
+func TestRestoredSourceIsDisabled(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("TEA", plainCode)
@@ -324,7 +324,7 @@ func TestARestoredSourceIsOff(t *testing.T) {
 }
 
 // Without it a queue that is read again brings back everything that somebody has dropped.
-func TestADroppedDeadLetterDoesNotComeAgain(t *testing.T) {
+func TestDroppedDeadLetterDoesNotReappear(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("TEA", plainCode)
@@ -347,7 +347,7 @@ func TestADroppedDeadLetterDoesNotComeAgain(t *testing.T) {
 }
 
 // Without it a command is lost whose id another one had a moment before.
-func TestAnIDThatIsTakenMeanwhileMakesADeadLetter(t *testing.T) {
+func TestLateIDConflictIsDeadLettered(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.events.CarryOut(func(ctx context.Context, _ core.Caller, _ string, cmd *wire.Command) error {

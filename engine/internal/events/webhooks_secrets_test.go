@@ -36,7 +36,7 @@ func TestOldSecretsSignForADay(t *testing.T) {
 }
 
 // Without it a leaked secret signs for a day, a receiver that needs a week to change gets one day, or a restart forgets either.
-func TestHowLongAnOldSecretSigns(t *testing.T) {
+func TestOldSecretGracePeriod(t *testing.T) {
 	shop := &receiver{}
 	w := newWorld(t, 1, shop)
 	hook, err := w.events.CreateWebhook(t.Context(), w.Call, &wire.WebhookPut{TargetURL: "https://shop.example", Events: []string{"*"}})
@@ -98,7 +98,7 @@ func TestHowLongAnOldSecretSigns(t *testing.T) {
 }
 
 // Without it who asks again for a new secret, since the answer was lost, gets one that signs nothing.
-func TestANewSecretIsDrawnOnce(t *testing.T) {
+func TestNewSecretIsGeneratedOnce(t *testing.T) {
 	w := newWorld(t, 1, &receiver{})
 	hook, err := w.events.CreateWebhook(t.Context(), w.Call, &wire.WebhookPut{TargetURL: "https://shop.example", Events: []string{"*"}})
 	w.OK(err)

@@ -6,7 +6,7 @@ import (
 
 // Without it a typing error in an order's amount costs the customer her points for good, or earns more than the order
 // did when it was paid.
-func TestPointsComeBackWithTheAmount(t *testing.T) {
+func TestPointsAreRestoredWithOrderAmount(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	f := func(amount string, want int64) {

@@ -11,7 +11,7 @@ import (
 
 // Without it an order that is paid, cancelled and paid again earns nothing where nobody looked at it
 // while it was paid, and gets its points with the next start.
-func TestPointsDoNotDependOnWhenTheOrderIsLookedAt(t *testing.T) {
+func TestPointsIgnoreProcessingTime(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	w.sell("o-1", `,"amount":1000`)

@@ -80,7 +80,7 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 
 // Without it a member whose points came back is told that they are spent; pays for a code that she
 // has; or the points of all orders wait until somebody enables the campaign of one reward.
-func TestRewardsThatCannotBeGiven(t *testing.T) {
+func TestUnissuableRewards(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	w.Campaign(`{"name":"club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}}`)

@@ -86,7 +86,7 @@ func TestAnOrderEarnsByTheTierBeforeIt(t *testing.T) {
 }
 
 // Without it a member pays the price of a tier that she has left, by asking many times at once.
-func TestARewardCostsWhatItDoesInTheTier(t *testing.T) {
+func TestRewardUsesTierPrice(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForEuro)
 	mug := w.priced(`"parameters":{"product":{"id":"`+w.Product(`{"source_id":"mug"}`).ID+`"}}`, `"parameters":{"loyalty":{"points":100}}`)

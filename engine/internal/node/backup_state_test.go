@@ -55,7 +55,7 @@ func TestUnresponsiveDestination(t *testing.T) {
 }
 
 // Without it: an alert could not fire for a server that is restarted again and again.
-func TestABackupThatNeverCameAboutIsBehindSinceItsFirstStart(t *testing.T) {
+func TestBackupLagCountsFromFirstStart(t *testing.T) {
 	k := BackupTracker{state: KeptBackup{To: "kept"}}
 	k.Begin(nil, 1000)
 	record, due := k.pendingRecord()

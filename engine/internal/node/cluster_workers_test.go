@@ -9,7 +9,7 @@ import (
 
 // Without it: a new node waits until the leader has given up each dead one, or two steps for one node
 // undo each other.
-func TestWorkForOneNodeHoldsUpNoOther(t *testing.T) {
+func TestNodeWorkDoesNotBlockOtherNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var each nodeWorkers
 		var done []string

@@ -6,7 +6,7 @@ import (
 )
 
 // Without this the alert counts a node that is down, or a node that is right.
-func TestWhichNodesDiffer(t *testing.T) {
+func TestDivergentNodeDetection(t *testing.T) {
 	f := func(want int, equal bool, digests ...string) {
 		t.Helper()
 		var d GroupDigests

@@ -34,7 +34,7 @@ func dueOf(out *wire.RedeemResponse, err error) string {
 
 // Without this a card that stays with an order, and has less than a change asks of it, has no step in the evaluation: the
 // request panics.
-func TestAChangeNamesACardThatHasTooLittle(t *testing.T) {
+func TestOrderChangeReportsInsufficientCardBalance(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":5000}}`)
 	for _, card := range []string{"EMPTIED", "OTHER"} {

@@ -6,7 +6,7 @@ import (
 )
 
 // Without this a shopper reads nothing, or "{amount}", in a language that somebody has added.
-func TestEveryLanguageHasEverySentence(t *testing.T) {
+func TestEveryLanguageHasEveryMessage(t *testing.T) {
 	for tag, l := range builtinLanguages {
 		for requested := range messageCount {
 			text, wantsAmount := l.messages[requested], requested == msgFromAmount || requested == msgCardHas

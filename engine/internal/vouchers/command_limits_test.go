@@ -77,7 +77,7 @@ func TestOversizedInputIsRejected(t *testing.T) {
 // than the request said. Every size around the bound is either kept or refused.
 //
 //test:norace
-func TestDetailsAroundTheBound(t *testing.T) {
+func TestDetailsAtSizeLimit(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"Free","voucher":{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":null},
 		"discount":{"type":"UNIT","unit_off":3,"effect":"ADD_MISSING_ITEMS","unit_type":"prod-000","product":{"id":"prod-000","price":9007199254740}}}}`)

@@ -28,7 +28,7 @@ func TestDiffers(t *testing.T) {
 	}
 }
 
-func TestLasting(t *testing.T) {
+func TestNormalizeDropsVolatileFields(t *testing.T) {
 	got, err := Normalize([]byte(`{"as_of":1,"a":[{"message":2,"id":"x_1"}],"b":"x_1"}`), func(v any) bool { return v == "x_1" })
 	if err != nil || string(got) != `{"a":[{}]}` {
 		t.Errorf("%s, %v", got, err)

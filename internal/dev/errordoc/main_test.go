@@ -10,7 +10,7 @@ import (
 
 // Without this a new refusal would stand on the page without a reason, or a page without
 // a place for the table would be left as it is.
-func TestTheTablesAreWhole(t *testing.T) {
+func TestTablesAreComplete(t *testing.T) {
 	reasons, err := readReasons("../../../coupon/outcome.go")
 	if err != nil {
 		t.Fatal(err)

@@ -67,7 +67,7 @@ func asJSON(t *testing.T, v any) any {
 }
 
 // Without it a generator of pages or types stops at a reference that leads nowhere, or a way has not all events.
-func TestTheReferencesOfTheAsyncAPIDocumentLeadSomewhere(t *testing.T) {
+func TestAsyncAPIReferencesResolve(t *testing.T) {
 	read := func(name string) (v any) {
 		text, err := os.ReadFile(filepath.Join(docs, name))
 		if err != nil {

@@ -73,7 +73,7 @@ func TestDoctoredHistoriesAreRejected(t *testing.T) {
 }
 
 // Operations that overlap may come in either order, those that do not may not.
-func TestOverlapIsFreedom(t *testing.T) {
+func TestOverlappingOperationsMayReorder(t *testing.T) {
 	build := func(overlap bool) *History {
 		h := new(History)
 		h.Begin(0, Input{Kind: Create, Code: "c", Limit: 1}).End(Output{})
@@ -97,7 +97,7 @@ func TestOverlapIsFreedom(t *testing.T) {
 }
 
 // What cannot be decided is not taken for right.
-func TestBoundsAreErrors(t *testing.T) {
+func TestExceededLimitsAreErrors(t *testing.T) {
 	open, long := new(History), new(History)
 	for i := range UnknownsMax + 1 {
 		open.Begin(i, Input{Kind: Redeem, Code: "c", Key: fmt.Sprint(i)})

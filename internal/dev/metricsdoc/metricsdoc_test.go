@@ -18,7 +18,7 @@ const page = "../../../docs/reference/metrics.md"
 
 // Without this a metric is added, renamed or loses a label, and the page and the
 // alerts that were made from it do not notice.
-func TestThePageIsTheRegistry(t *testing.T) {
+func TestPageMatchesRegistry(t *testing.T) {
 	families, err := registered()
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 )
 
 // Without this a translator's words are in the table, and Scrip does not know them.
-func TestTheConstantsAreThoseOfTheTable(t *testing.T) {
+func TestConstantsMatchTable(t *testing.T) {
 	text, err := os.ReadFile("../../importer/vocabulary/words.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -23,7 +23,7 @@ func TestTheConstantsAreThoseOfTheTable(t *testing.T) {
 }
 
 // Without this a slip in the table loses a line of names without a word.
-func TestASlipNamesItsLine(t *testing.T) {
+func TestSyntaxErrorReportsLine(t *testing.T) {
 	f := func(text, want string) {
 		t.Helper()
 		if _, err := generate(text); err == nil || !strings.Contains(err.Error(), want) {

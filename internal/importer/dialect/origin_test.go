@@ -305,7 +305,7 @@ func TestConditionsOfOtherShops(t *testing.T) {
 
 // Without this the discounts or the balances of a whole file are lost, or each row is refused by itself, since somebody
 // left out a column that is often empty. What the other columns say is still there, or one sentence says what lacks.
-func TestColumnsThatAreLeftOut(t *testing.T) {
+func TestIgnoredColumns(t *testing.T) {
 	samples, err := filepath.Glob("testdata/*.csv")
 	if err != nil {
 		t.Fatal(err)

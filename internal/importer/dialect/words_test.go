@@ -6,7 +6,7 @@ import (
 )
 
 // Without this who has a file is told of a column that it does not have.
-func TestTextsNameTheColumnsOfTheFile(t *testing.T) {
+func TestMessagesNameFileColumns(t *testing.T) {
 	is := func(header, text, want string) {
 		t.Helper()
 		if got := Recognise(strings.Split(header, ",")).WithSourceColumn(text); got != want {

@@ -43,7 +43,7 @@ func mixed(r *rand.Rand, all []form) [][]string {
 
 // Without this answers that were given together are refused together, a list is asked for ever or again, or it is refused for a
 // column about which nobody was asked (Q1 to Q3).
-func TestAnyAnswersSettleAListOnce(t *testing.T) {
+func TestAnyAnswersResolveFileOnce(t *testing.T) {
 	all := forms(t, "lists.txt")
 	for seed := range uint64(80) {
 		r := rand.New(rand.NewPCG(seed, 0))

@@ -200,7 +200,7 @@ func becameOf(name string, known bool, open, answered []wire.ImportQuestion) str
 }
 
 // Without this a change of the rule or of its words makes notes of columns that matter, or asks people about everything.
-func TestTheRuleOnFormsOfLists(t *testing.T) {
+func TestColumnClassificationOnSampleFiles(t *testing.T) {
 	f := func(file string, rows, lostMax, harmlessAskedMax, questionsMax int) {
 		t.Helper()
 		if g := measure(t, file, rows); len(g.lost) > lostMax || g.harmless["own"] > harmlessAskedMax || g.most > questionsMax {

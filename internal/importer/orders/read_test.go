@@ -176,7 +176,7 @@ func TestParseErrorsAreReported(t *testing.T) {
 }
 
 // Without it a file that a spreadsheet has saved has days and months mixed up.
-func TestWhichNumberIsTheMonth(t *testing.T) {
+func TestDayMonthOrder(t *testing.T) {
 	const file = "Name,Email,Financial Status,Total,Created at\n#1,a@x.example,paid,5,03/04/2025 10:00\n"
 	reads(t, file, `"03/04/2025 10:00" is an ambiguous date, and the date format…`)
 	reads(t, file+"#2,a@x.example,paid,5,2025-04-13 10:00\n", `"03/04/2025 10:00" is an ambiguous date, and the date format…`)

@@ -33,7 +33,7 @@ func TestLenientParsing(t *testing.T) {
 }
 
 // Without this a card with 125.00 has 12.00, since the end of the file did not arrive.
-func TestFilesThatWereCutOff(t *testing.T) {
+func TestTruncatedFiles(t *testing.T) {
 	is := func(file, last string) {
 		t.Helper()
 		rows, _ := read(t, file, Options{})

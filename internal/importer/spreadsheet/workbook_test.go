@@ -153,7 +153,7 @@ func TestWorkbooks(t *testing.T) {
 }
 
 // Without this a small file fills the memory of a server, or keeps it busy for an hour.
-func TestWorkbooksThatUnpackToALot(t *testing.T) {
+func TestWorkbookDecompressionLimit(t *testing.T) {
 	is := func(name, text string, unpacked uint64, about string) {
 		t.Helper()
 		var file bytes.Buffer

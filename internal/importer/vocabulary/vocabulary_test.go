@@ -8,14 +8,14 @@ import (
 )
 
 // Without this a job that the first release began reads its file in another way (V2).
-func TestTheFirstNamesNeverChange(t *testing.T) {
+func TestOriginalColumnNamesAreFrozen(t *testing.T) {
 	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, First, FirstColumns))); got[:16] != "0aea973a9f30e2c4" {
 		t.Errorf("first.go was changed: %s", got[:16])
 	}
 }
 
 // Without this a name is taken out of words.txt, and a list that had a limit has a note (V1).
-func TestTheFirstNamesAreStillKnown(t *testing.T) {
+func TestOriginalColumnNamesAreRecognized(t *testing.T) {
 	for _, c := range First {
 		for name := range strings.FieldsSeq(c.Names) {
 			if !Has(NamesOf(Codes, c.Name), name) {

@@ -68,7 +68,7 @@ func TestATierIsFoundAgainWithoutItsRule(t *testing.T) {
 }
 
 // Without this a refused code leaves the customer who was to hold it.
-func TestARejectedCodeMakesNoHolder(t *testing.T) {
+func TestRejectedCodeCreatesNoOwner(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "X", bootstraptest.Decode[wire.VoucherCreate](t,
 		`{"discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann","validation_rules":["val_nope"]}`))
@@ -108,7 +108,7 @@ func TestTierCreationFailsIfRuleIsDeletedMeanwhile(t *testing.T) {
 }
 
 // Without this a change of a code that is refused leaves a customer behind.
-func TestARejectedHolderIsNotCreated(t *testing.T) {
+func TestRejectedOwnerIsNotCreated(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MINE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "MINE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"additional_info":"changed"}`))

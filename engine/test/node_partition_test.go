@@ -56,7 +56,7 @@ func TestPartitionedNodeServesNoStaleData(t *testing.T) {
 
 // Without it: in a flood of guesses a node that is a moment behind would believe its filter, which
 // does not know yet what another node has made (P8).
-func TestAFilterThatIsBehindDeniesNothing(t *testing.T) {
+func TestStaleFilterHasNoFalseNegatives(t *testing.T) {
 	c := newCluster(t, 3, func(cfg *Config) { cfg.HeartbeatTimeout = 20 * time.Second }) // a leads for good
 	a, b := c.nodes[0], c.nodes[1]
 	a.shop().TenPercent("spring", "", "")

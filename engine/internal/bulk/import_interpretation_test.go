@@ -127,7 +127,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 }
 
 // Without this a day ends when it begins, in another time zone than the shop's.
-func TestImportedDatesAreDaysOfTheShop(t *testing.T) {
+func TestImportedDatesUseProjectTimeZone(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("october", `,"time_zone":"Europe/Berlin"`, "")
 	w.imported("october", FormatCSV, "code,start date,expiration date\nDAY-1,2199-10-01,2199-10-31\n")
@@ -137,7 +137,7 @@ func TestImportedDatesAreDaysOfTheShop(t *testing.T) {
 }
 
 // Without this what an export says of unused codes is lost on the way back, or counts as spent.
-func TestExportsOfUnusedCodesComeBack(t *testing.T) {
+func TestExportsOfUnusedCodesRoundTrip(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("from", "", "")
 	w.Add("from", "BACK-1", `{"redemption":{"quantity":null}}`)

@@ -88,7 +88,7 @@ func TestDeclinesInOrderOfPrecedence(t *testing.T) {
 }
 
 // What no code can be is not found, and costs neither a proof nor the log.
-func TestTextsThatNoCodeHas(t *testing.T) {
+func TestMalformedCodes(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("REAL", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	for _, text := range []string{" ", "a\u200bb", "\ue000", "�", "💣\u0301", "v_0000000000000000",

@@ -104,7 +104,7 @@ func TestDeclineReportsShortfall(t *testing.T) {
 }
 
 // Without this a till that knows only "shoes for 100.00" gets no discount on them, or one on the rest, too.
-func TestALineMayBeSomethingOfACollection(t *testing.T) {
+func TestLineMatchesCollection(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
 	const cart = `,"order":{"items":[{"source_id":"scrip:collection:Shoes","quantity":1,"price":10000},{"source_id":"scrip:other","quantity":1,"price":2900}]}`

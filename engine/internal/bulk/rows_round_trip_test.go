@@ -11,7 +11,7 @@ import (
 
 // Without this customers who move to another server lose a part of their profile, or a phone gets an
 // apostrophe by which nobody finds them; and products get prices a hundred times as high.
-func TestExportsComeBackOnAnotherServer(t *testing.T) {
+func TestExportsImportOnAnotherServer(t *testing.T) {
 	here, exists, ctx := newWorld(t, 1), newWorld(t, 1), context.Background()
 	const fields = `"parameters":{"fields":["id","source_id","name","email","phone","birthdate","address_line_1","address_city","metadata"],"order":"created_at"}`
 	for _, customer := range []string{

@@ -26,7 +26,7 @@ func soonForgotten(c *Config) { nodeConfig(c).NonVoterTimeout = time.Millisecond
 
 // Without it: a node that came for a sale gets a vote and takes the majority along when it goes, or somebody has to
 // take it out of the list each time.
-func TestANonVoterComesAndGoesByItself(t *testing.T) {
+func TestNonVoterJoinsAndLeavesAutomatically(t *testing.T) {
 	at := addresses(t, 3)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -101,7 +101,7 @@ func TestOnlyNonVotersAreEvicted(t *testing.T) {
 
 // Without it: a node that was let go by one leader while another one let it in stays in a group for ever, and takes up a
 // place there.
-func TestANodeThatIsNotListedLeavesAndComesAgain(t *testing.T) {
+func TestUnlistedNodeLeavesAndRejoins(t *testing.T) {
 	at := addresses(t, 2)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -119,7 +119,7 @@ func TestANodeThatIsNotListedLeavesAndComesAgain(t *testing.T) {
 }
 
 // Without it: older nodes of a cluster that is being upgraded give the node a vote.
-func TestNoVoteWaitsForTheEndOfAnUpgrade(t *testing.T) {
+func TestNonVoterWaitsForFinalization(t *testing.T) {
 	c := newCluster(t, 2, func(c *Config) { nodeConfig(c).Supports = 2 })
 	a := c.lead(0)
 	_, err := a.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: "x", Name: "x", NoVote: true})

@@ -14,7 +14,7 @@ import (
 
 // Without this what a follower remembers could outlive what it wrote, or be
 // forgotten before it is written: then a count is off only where lists are many.
-func TestFollowerThatRemembersNothingWritesTheSameBytes(t *testing.T) {
+func TestUncachedFollowerWritesTheSameBytes(t *testing.T) {
 	c := seeded(t)
 	w := newWorld(t, 1, c)
 	defer w.close()

@@ -56,7 +56,7 @@ func (w *world) saleAs(c Call) (*wire.Redemption, error) {
 }
 
 // Without this a till spends the budget of another branch by saying that it is there, or goes on after it was closed.
-func TestTheServerKnowsWhereACallerIs(t *testing.T) {
+func TestServerDeterminesCallerStore(t *testing.T) {
 	w := twoBranches(t, "")
 	one, cashier, other := w.till("One", "n"), w.member("kim@shop.example", staff.Till), w.member("lee@shop.example", staff.Till)
 	session, err := w.StaffSession(t.Context(), cashier)
@@ -113,7 +113,7 @@ func TestTheServerKnowsWhereACallerIs(t *testing.T) {
 }
 
 // Without this one branch gives away what was meant for all, or more than its own in a rush.
-func TestEachBranchHasItsBudget(t *testing.T) {
+func TestPerStoreBudgets(t *testing.T) {
 	w := twoBranches(t, `,"limits":[{"scope":"per_branch","period":"day","discount_amount":300}]`)
 	north, south := w.till("One", "n"), inBranch(w.c, "s")
 	var last atomic.Value
@@ -182,7 +182,7 @@ func TestCodesAreRestrictedToStores(t *testing.T) {
 }
 
 // Without this a node that is not upgraded yet gets a limit that it cannot count.
-func TestALimitForEachBranchNeedsABranch(t *testing.T) {
+func TestPerStoreLimitRequiresStore(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.CreateCampaign(t.Context(), w.c, bootstraptest.Decode[wire.CampaignCreate](t,
 		`{"name":"x","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}},"limits":[{"scope":"per_branch","redemptions":1}]}`))
@@ -275,7 +275,7 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 }
 
 // Without this each redemption of a shop that has no tills pays for those of others.
-func TestToBeNowhereAllocatesNothing(t *testing.T) {
+func TestRedemptionWithoutStoreAllocatesNothing(t *testing.T) {
 	suite.Serial(t)
 	w := twoBranches(t, "")
 	v := w.core.Catalog.View()

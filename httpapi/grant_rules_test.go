@@ -3,7 +3,7 @@ package httpapi
 import "testing"
 
 // Without it a marketer frees the money of cards that are good for large orders only.
-func TestMarketersLoosenNoCards(t *testing.T) {
+func TestMarketersCannotRelaxCardRules(t *testing.T) {
 	n := startReal(t)
 	const large, small = `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[5000000]}},"logic":"1"}}`, `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[1]}},"logic":"1"}}`
 	n.must("RULE", "id", post, "/v1/validation-rules", large)

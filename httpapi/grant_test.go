@@ -125,7 +125,7 @@ var givesNothing = map[string]string{
 }
 
 // Without it a new route lets a marketer give money away, as some did.
-func TestEveryWayToGiveIsKnown(t *testing.T) {
+func TestEveryValueGrantingRouteIsListed(t *testing.T) {
 	for _, r := range routes() {
 		if r.access != accessChange && r.access != accessAdmin || r.right() != staff.Change {
 			continue
@@ -292,7 +292,7 @@ func (n *realServer) prepare() {
 
 // Without it somebody who may not change balances gives money or points away by a detour: a marketer let everybody take
 // an admin's gift cards, and a key for offers made a referral program that paid.
-func TestWhoMayGiveMoneyAway(t *testing.T) {
+func TestPermissionToGrantMoney(t *testing.T) {
 	n := startReal(t)
 	n.prepare()
 	var scopes []string
@@ -320,7 +320,7 @@ func TestWhoMayGiveMoneyAway(t *testing.T) {
 }
 
 // Without it a marketer cannot do her work: texts of whatever campaign, what gives less, and all that gives no money.
-func TestWhatMarketersKeep(t *testing.T) {
+func TestMarketerAllowedChanges(t *testing.T) {
 	n := startReal(t)
 	n.prepare()
 	n.must("DEAR", "id", post, "/v1/loyalties/{CLUB}/rewards", `[{"reward":"{REWARD-2}","parameters":{"loyalty":{"points":9}}}]`)
@@ -361,7 +361,7 @@ func TestMarketersDeleteNoCards(t *testing.T) {
 }
 
 // Without it a key that may change codes prints money, or one that may do so cannot.
-func TestKeysWithScopesMakeNoMoney(t *testing.T) {
+func TestScopedKeysCannotGrantMoney(t *testing.T) {
 	n := startReal(t)
 	f := func(scopes, path, body string, status int) {
 		t.Helper()

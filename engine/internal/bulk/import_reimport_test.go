@@ -128,7 +128,7 @@ func TestACorrectionNamesAProduct(t *testing.T) {
 }
 
 // Without this a shop's free shipping and its 3 for 2 cannot move in.
-func TestShopsBringFreeShippingAndFreeItems(t *testing.T) {
+func TestShopImportsKeepFreeShippingAndItems(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code\nSHIP,-100.0,percentage,Free Shipping,shipping,4,\nTHREE,-100.0,percentage,Buy X Get Y,product,0,\n"
 	w.hasAll(w.dryWith(file), "limited by country", "correct the row")

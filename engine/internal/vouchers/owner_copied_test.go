@@ -11,7 +11,7 @@ import (
 
 // Without this a voucher that was read on one server is refused by another one, whose customers have other
 // ids.
-func TestHoldersAreKnownOnOtherServers(t *testing.T) {
+func TestOwnersResolveOnOtherServers(t *testing.T) {
 	ctx := context.Background()
 	w, other := newWorld(t, 1), newWorld(t, 1)
 	for _, who := range []string{`{"source_id":"ann"}`, `{"email":"bert@example.com"}`} {

@@ -11,7 +11,7 @@ import (
 )
 
 // Without it: a caller who asks for less could be told something else.
-func TestBriefIsAPartOfTheWhole(t *testing.T) {
+func TestMinimalRedemptionIsSubsetOfFull(t *testing.T) {
 	cases := []struct{ name, voucher, more string }{
 		{"order without anything", `{"discount":{"type":"AMOUNT","amount_off":5}}`, `,"order":{"amount":3}`},
 		{"order", `{"discount":{"type":"PERCENT","percent_off":10}}`,
@@ -62,7 +62,7 @@ func (w *world) sameInBrief(code, more string, first *wire.Redemption, rolledBac
 }
 
 // Without it: the first answer and its repetition could differ.
-func TestBriefIsRepeated(t *testing.T) {
+func TestMinimalResponseIsReplayed(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CODE", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	call := w.shop().Keyed("k")
@@ -81,7 +81,7 @@ func TestBriefIsRepeated(t *testing.T) {
 }
 
 // Without it: what several codes answer in brief could differ from the whole, the first time or later.
-func TestBriefOfSeveralIsAPartOfTheWhole(t *testing.T) {
+func TestMinimalStackIsSubsetOfFull(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TENTH", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Create("FIXED", `{"discount":{"type":"AMOUNT","amount_off":50},"redemption":{"quantity":null}}`)

@@ -80,7 +80,7 @@ func (f *firstWrite) Write(b []byte) (int, error) {
 
 // A key that was revoked because it leaked opened the shop again after a restore of an
 // older backup; so did a secret that had been rotated away, and what had signed tokens.
-func TestARestoreBringsNoKeyBack(t *testing.T) {
+func TestRestoreKeepsKeysRevoked(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	revoked, rotated, once, backup := w.key(`{"role":"ADMIN"}`), w.key(`{}`), w.key(`{}`), w.key(`{}`)
@@ -125,7 +125,7 @@ func TestARestoreBringsNoKeyBack(t *testing.T) {
 
 // The list of erasures of v1.0.0 has no keys. It is taken as it is, and keys that were
 // revoked before are added.
-func TestAnOlderListOfErasuresIsTaken(t *testing.T) {
+func TestOlderErasureListIsAccepted(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, err := w.put("", `{"source_id":"ann"}`)
 	w.ok(err)

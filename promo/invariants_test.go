@@ -46,7 +46,7 @@ func TestTotalIsNeverNegative(t *testing.T) {
 
 // Percent-then-fixed differed from fixed-then-percent and nobody had said
 // which is which. Here the base is what earlier discounts left, always.
-func TestTheBaseIsWhatEarlierDiscountsLeft(t *testing.T) {
+func TestDiscountBaseExcludesEarlierDiscounts(t *testing.T) {
 	after := func(first, second Discount) int64 {
 		o, r := total(1000), Result{}
 		first.Evaluate(o, &r)
@@ -96,7 +96,7 @@ func TestAGiftIsSplitOverTheLines(t *testing.T) {
 }
 
 // A card went to −10 with two payments that each carried the full discount.
-func TestACardPaysNoMoreThanItHolds(t *testing.T) {
+func TestCardPaymentIsCappedByBalance(t *testing.T) {
 	balance := int64(500)
 	var r Result
 	for range 3 {
@@ -114,7 +114,7 @@ func TestACardPaysNoMoreThanItHolds(t *testing.T) {
 }
 
 // A percentage that went through a float: 0.29 × 100 is 28.999999999999996.
-func TestPainFloatsDoNotTouchPercentages(t *testing.T) {
+func TestPercentagesAvoidFloatRounding(t *testing.T) {
 	for hundredths := coupon.Percent(1); hundredths <= coupon.PercentMax; hundredths++ {
 		want := percent(hundredths, 0)
 		text := string(want.Wire().AppendJSON(nil))

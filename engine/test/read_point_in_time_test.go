@@ -9,7 +9,7 @@ import (
 
 // Without it an old redemption, or the retry of one, shows figures of two moments: a code that
 // was used once by then and is switched off, a card with the balance of then and the sum of now.
-func TestARedemptionShowsOneMoment(t *testing.T) {
+func TestRedemptionShowsConsistentState(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("CODE", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":5}}`)
@@ -77,7 +77,7 @@ func TestRollbackShowsCodeStateAtThatTime(t *testing.T) {
 
 // Without it the rollback of an order says that the order was redeemed when it was given back,
 // and by nobody.
-func TestTheRollbackOfAnOrderKnowsTheOrder(t *testing.T) {
+func TestOrderRollbackIncludesOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	w.shop().Create("B", `{"discount":{"type":"AMOUNT","amount_off":1}}`)

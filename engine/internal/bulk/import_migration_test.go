@@ -106,7 +106,7 @@ func encoded(rng *rand.Rand, text string) string {
 
 // Without this money that was spent comes back when a shop moves, who had the one use of a code gets
 // another, and a campaign has no limit any more.
-func TestCodesMoveToAnotherServerAsTheyAre(t *testing.T) {
+func TestCodesMigrateUnchanged(t *testing.T) {
 	rng := seeded(t)
 	w := newWorld(t, 1)
 	w.fillShop(rng)

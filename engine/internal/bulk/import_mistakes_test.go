@@ -41,7 +41,7 @@ func TestACardAmongDiscountsKeepsWhatItHasSpent(t *testing.T) {
 }
 
 // Without this two products with a comma between them are one, which no order has.
-func TestACorrectionPartsNamesAtCommas(t *testing.T) {
+func TestCorrectionSplitsNamesAtCommas(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(fix string, want ...string) {
 		t.Helper()
@@ -76,7 +76,7 @@ func TestAWordAmongNumbersConcernsItsRowAlone(t *testing.T) {
 }
 
 // Without this a row says what its file lacks, and the import still asks whether the code may lose it.
-func TestACorrectionSettlesWhatACodeWouldLose(t *testing.T) {
+func TestCorrectionResolvesLostTerms(t *testing.T) {
 	w := newWorld(t, 1)
 	shopify := func(column, cell string) string {
 		return "Name,Value,Value Type,Type,Times Used In Total,Usage Limit Per Code," + column + "\nA,-15.0,percentage,Amount Off,0,100," + cell + "\n"

@@ -54,7 +54,7 @@ func TestDeclineDoesNotRevealOwner(t *testing.T) {
 }
 
 // Without it a customer reads the id of an access key, and staff cannot tell what is wrong.
-func TestADeclineReportsThatACodeIsForAnotherWayToSell(t *testing.T) {
+func TestDeclineReportsWrongSalesChannel(t *testing.T) {
 	w := newWorld(t, 1)
 	caller := func(name string) Call {
 		key := w.key(`{"name":"` + name + `","role":"CHECKOUT"}`)

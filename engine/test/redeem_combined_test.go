@@ -126,7 +126,7 @@ func (f *fair) act(key string) (what string, err error) {
 
 // Without it something of an order could be left when all of it was given back, where two
 // features meet that are each right alone: a use, a budget, points, a sum of a customer.
-func TestNothingIsLeftOfWhatWasRolledBack(t *testing.T) {
+func TestRollbackLeavesNoRemainder(t *testing.T) {
 	f := openFair(newWorld(t, 1), bootstraptest.Seeded(t))
 	ctx := context.Background()
 	for n := range 400 {

@@ -30,7 +30,7 @@ func TestPOSAndSpreadsheetFiles(t *testing.T) {
 }
 
 // Without this a customer is a phone number and the rest of her is metadata, or a coupon asks for a product that has another name.
-func TestListsOfCustomersAndProductsOfShops(t *testing.T) {
+func TestShopCustomerAndProductFiles(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(kind, file string, want ...string) {
 		t.Helper()

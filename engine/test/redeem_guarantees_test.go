@@ -9,7 +9,7 @@ import (
 )
 
 // Without this a checkout is promised a code for longer than anybody can redeem it.
-func TestAReservationEndsWithItsCode(t *testing.T) {
+func TestReservationExpiresWithCode(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SOON", `{"discount":{"type":"AMOUNT","amount_off":100},"expiration_date":"2027-01-15T08:00:30Z"}`)
 	w.shop().Create("LONG", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
