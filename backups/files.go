@@ -37,7 +37,7 @@ func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (stored []Folde
 // changed returns the folders that the next segment must list.
 func (k *Keeper) changed(stored []Folder) (changed []Folder) {
 	for _, f := range stored {
-		if was, known := k.listed[f.Name]; !known || was != f.sum() {
+		if previous, known := k.listed[f.Name]; !known || previous != f.sum() {
 			changed = append(changed, f)
 		}
 	}

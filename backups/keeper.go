@@ -208,12 +208,12 @@ func (k *Keeper) round(ctx context.Context, settle func(context.Context, []Folde
 
 // putLog uploads newly applied entries as one or more segments.
 func (k *Keeper) putLog(ctx context.Context, until int64, reach map[uint32]uint64, folders []Folder) (err error) {
-	for whole := false; !whole; {
+	for complete := false; !complete; {
 		s := &segment{Format: format, Line: k.line, Folders: folders, Until: k.until}
-		if whole, err = k.gather(s, reach); err != nil {
+		if complete, err = k.gather(s, reach); err != nil {
 			return err
 		}
-		if whole {
+		if complete {
 			s.Until = until
 		}
 		if s.Entries == 0 && len(folders) == 0 && until-k.last < k.idleMillis {
@@ -248,7 +248,7 @@ func (k *Keeper) readPositions(ctx context.Context, now int64) (until int64, rea
 }
 
 // gather fills a segment with new entries and reports whether all of them fit.
-func (k *Keeper) gather(s *segment, reach map[uint32]uint64) (whole bool, err error) {
+func (k *Keeper) gather(s *segment, reach map[uint32]uint64) (complete bool, err error) {
 	errFull := errors.New("full")
 	for _, g := range k.cfg.Groups {
 		end := k.ends[g.ID]

@@ -36,7 +36,7 @@ type Point struct {
 
 	store    blobstore.Store
 	explicit bool // At was requested, rather than Latest
-	of       stretch
+	stretch  stretch
 	base     baseRef
 	log      []segmentRef
 	folders  map[string][]File
@@ -151,7 +151,7 @@ func Find(ctx context.Context, store blobstore.Store, at int64, cluster string) 
 		if at > s.Until {
 			return nil, outOfRangeError(store, at, s.Until, next)
 		}
-		p := &Point{At: at, Until: s.Until, Beyond: beyond, store: store, explicit: explicit, of: s.stretch}
+		p := &Point{At: at, Until: s.Until, Beyond: beyond, store: store, explicit: explicit, stretch: s.stretch}
 		return p, p.open(ctx)
 	}
 	if next != 0 {
@@ -180,8 +180,8 @@ func outOfRangeError(store blobstore.Store, at, end, next int64) error {
 
 // open selects the point's base and segments.
 func (p *Point) open(ctx context.Context) error {
-	p.base = p.of.bases[0]
-	for _, other := range p.of.bases {
+	p.base = p.stretch.bases[0]
+	for _, other := range p.stretch.bases {
 		if other.at <= p.At {
 			p.base = other
 		}
@@ -196,7 +196,7 @@ func (p *Point) open(ctx context.Context) error {
 	}
 	p.folders, p.order, p.log = map[string][]File{}, nil, nil
 	p.list(info.Folders)
-	for _, s := range p.of.log {
+	for _, s := range p.stretch.log {
 		if s.number >= p.base.number {
 			p.log = append(p.log, s)
 		}
@@ -226,19 +226,19 @@ func (e *BrokenError) Unwrap() error { return e.Err }
 // or the last time before the damage. It never changes an explicitly requested time. It returns nil
 // if there is no such point.
 func (p *Point) Without(ctx context.Context, broken *BrokenError) (*Point, error) {
-	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, explicit: p.explicit, of: p.of}
+	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, explicit: p.explicit, stretch: p.stretch}
 	switch {
 	case broken.Whole == 0:
-		i := slices.IndexFunc(p.of.bases, func(b baseRef) bool { return b.folder == p.base.folder })
-		if next.of.bases = p.of.bases[:i]; i == 0 {
+		i := slices.IndexFunc(p.stretch.bases, func(b baseRef) bool { return b.folder == p.base.folder })
+		if next.stretch.bases = p.stretch.bases[:i]; i == 0 {
 			return nil, nil
 		}
-	case p.explicit || broken.Whole < p.of.bases[0].at:
+	case p.explicit || broken.Whole < p.stretch.bases[0].at:
 		return nil, nil
 	default:
 		next.At, next.Until, next.Beyond = broken.Whole, broken.Whole, max(p.Until, p.Beyond)
-		i := slices.IndexFunc(p.of.log, func(s segmentRef) bool { return s.name == broken.Name })
-		next.of.log = p.of.log[:max(i, 0)]
+		i := slices.IndexFunc(p.stretch.log, func(s segmentRef) bool { return s.name == broken.Name })
+		next.stretch.log = p.stretch.log[:max(i, 0)]
 	}
 	return next, next.open(ctx)
 }

@@ -45,4 +45,4 @@ type Listed struct {
 	discount int64
 }
 
-const listPage = 100
+const listPageSize = 100

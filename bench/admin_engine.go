@@ -105,7 +105,7 @@ func (a *engineAdmin) Count(ctx context.Context, campaign string) (int64, error)
 }
 
 func (a *engineAdmin) Uses(ctx context.Context, campaign, cursor string, each func(Listed)) (string, error) {
-	list, err := a.page(ctx, campaign, cursor, listPage)
+	list, err := a.page(ctx, campaign, cursor, listPageSize)
 	if err != nil {
 		return "", err
 	}

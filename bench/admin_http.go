@@ -96,7 +96,7 @@ func (a *httpAdmin) SomeCode(ctx context.Context, campaign string) (code string,
 
 // Uses uses a custom parser because the audit needs only a few fields from millions of entries.
 func (a *httpAdmin) Uses(ctx context.Context, campaign, cursor string, each func(Listed)) (string, error) {
-	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPage)}}
+	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPageSize)}}
 	if cursor != "" {
 		query.Set("cursor", cursor)
 	}

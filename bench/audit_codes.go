@@ -34,7 +34,7 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 		if err == nil {
 			a.rolledBack = append(a.rolledBack, use{id: hashText(p.ID), code: p.Op.Code, amount: p.Op.Credits})
 		}
-		return a.unlessRefused(err)
+		return a.unlessRejected(err)
 	}
 	req, err := a.shape.retry(&p.Op)
 	if err != nil {
@@ -42,7 +42,7 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 	}
 	r, err := a.admin.Redeem(ctx, key, req)
 	if err != nil {
-		return a.unlessRefused(err)
+		return a.unlessRejected(err)
 	}
 	a.Settled++
 	u := use{id: hashText(r.ID), code: p.Op.Code}
@@ -53,7 +53,7 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 	return nil
 }
 
-func (a *auditor) unlessRefused(err error) error {
+func (a *auditor) unlessRejected(err error) error {
 	var response *wire.Error
 	if client.IsRefusal(err) || client.IsNotFound(err) || errors.As(err, &response) && response.Outcome == wire.NotDone {
 		a.Refused++

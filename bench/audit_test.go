@@ -248,7 +248,7 @@ func TestAuditSettlesUnknowns(t *testing.T) {
 	back := Op{Kind: Rollback, Code: 101, Key: 63, ID: []byte(s.uses[1].ID)}
 	for _, op := range []*Op{&happened, &didNot, &tooLate, &back} {
 		v := Verdict{}
-		v.lost(op.Kind, "closed")
+		v.markUnknown(op.Kind, "closed")
 		s.ledger.record(op, &v)
 	}
 	a := s.audit(t)

@@ -27,7 +27,7 @@ func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.C
 	ticker := time.NewTicker(progressInterval)
 	defer ticker.Stop()
 	start := time.Now()
-	for refusals := 0; ; {
+	for declines := 0; ; {
 		select {
 		case err := <-done:
 			return err
@@ -35,13 +35,13 @@ func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.C
 		}
 		reason := s.probeWritable(ctx, b.Target.Admin)
 		if reason == nil {
-			refusals = 0
+			declines = 0
 			b.Say("still creating %d codes for %s after %v", s.Count, s.Campaign, time.Since(start).Round(time.Second))
 			continue
 		}
-		refusals++
+		declines++
 		b.Say("no codes for %s after %v; the server is rejecting writes: %v", s.Campaign, time.Since(start).Round(time.Second), reason)
-		if refusals == rejectionsMax {
+		if declines == rejectionsMax {
 			cancel()
 			<-done // only reports the cancellation
 			return fmt.Errorf("%s still lacks its %d codes after %v; the server is rejecting writes: %w",

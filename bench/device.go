@@ -41,8 +41,8 @@ func probeDevice(ctx context.Context, dir string) (_ *Fdatasync, err error) {
 	}
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
 	page := make([]byte, probeBytes)
-	var took []time.Duration
-	for start := time.Now(); len(took) < probeWrites && time.Since(start) < probeTime && ctx.Err() == nil; {
+	var durations []time.Duration
+	for start := time.Now(); len(durations) < probeWrites && time.Since(start) < probeTime && ctx.Err() == nil; {
 		if _, err := f.Write(page); err != nil {
 			return nil, fmt.Errorf("measure fdatasync: %w", err)
 		}
@@ -50,12 +50,12 @@ func probeDevice(ctx context.Context, dir string) (_ *Fdatasync, err error) {
 		if err := datasync(f); err != nil {
 			return nil, fmt.Errorf("measure fdatasync: %w", err)
 		}
-		took = append(took, time.Since(at))
+		durations = append(durations, time.Since(at))
 	}
-	if len(took) == 0 {
+	if len(durations) == 0 {
 		return nil, context.Cause(ctx)
 	}
-	slices.Sort(took)
-	at := func(share float64) float64 { return millis(int64(took[int(share*float64(len(took)-1))])) }
-	return &Fdatasync{P50: at(0.5), P99: at(0.99), Count: len(took)}, nil
+	slices.Sort(durations)
+	at := func(share float64) float64 { return millis(int64(durations[int(share*float64(len(durations)-1))])) }
+	return &Fdatasync{P50: at(0.5), P99: at(0.99), Count: len(durations)}, nil
 }

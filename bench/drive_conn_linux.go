@@ -193,9 +193,9 @@ func (l *loop) read(c *conn) {
 
 func (l *loop) handleResponse(c *conn, r *Reply) {
 	now := l.now()
-	again := l.finish(&c.op, r, c.due, now)
+	more := l.finish(&c.op, r, c.due, now)
 	if r.Close {
-		if again {
+		if more {
 			l.recordLost(&c.op, "closed between two steps", now, now)
 		}
 		l.disconnect(c, now-int64(reconnectAfter)) // reconnect without backoff
@@ -203,7 +203,7 @@ func (l *loop) handleResponse(c *conn, r *Reply) {
 		return
 	}
 	l.busy--
-	if again {
+	if more {
 		l.send(c, now)
 		return
 	}

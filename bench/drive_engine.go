@@ -18,15 +18,15 @@ func driveEngine(ctx context.Context, j *Job, e *engine.Engine, s *Shape) (*Tall
 	}
 	j.Protocol = nil
 	j.Live.start(j.Label, j.Load.WarmUp+j.Load.Duration)
-	return driveCallers(ctx, j, func() (caller, error) { return &engineCaller{engine: e, shape: s, call0: e.Default()}, nil })
+	return driveCallers(ctx, j, func() (caller, error) { return &engineCaller{engine: e, shape: s, baseCall: e.Default()}, nil })
 }
 
 // engineCaller calls an engine directly, reusing its requests.
 type engineCaller struct {
-	engine *engine.Engine
-	shape  *Shape
-	call0  engine.Call
-	text   []byte
+	engine   *engine.Engine
+	shape    *Shape
+	baseCall engine.Call
+	text     []byte
 
 	redeem   wire.RedeemRequest
 	response wire.RedeemResponse
@@ -39,28 +39,28 @@ type engineCaller struct {
 func (c *engineCaller) close() {}
 
 func (c *engineCaller) call(ctx context.Context, op *Op, v *Verdict) {
-	call := c.call0
+	call := c.baseCall
 	call.Minimal = !c.shape.Full
 	switch op.Kind {
 	case Redeem, Guess:
 		call.Key = c.key(op.Key)
-		c.judge(op, v, c.callRedeem(ctx, call, op), 0)
+		c.classify(op, v, c.callRedeem(ctx, call, op), 0)
 	case Batch:
 		c.callBatch(ctx, call, op, v)
 	case Validate:
 		c.fill(&c.redeem, op, 0)
 		err := c.engine.Validate(ctx, call, &c.redeem, &c.validity)
 		if err == nil && !c.validity.Valid {
-			v.Class, v.Name = Refused, []byte(refusalOf(&c.validity))
+			v.Class, v.Name = Refused, []byte(declineKey(&c.validity))
 			return
 		}
-		c.judgeError(op, v, err)
+		c.classifyError(op, v, err)
 	case Rollback:
 		call.Key = c.key(op.Key)
 		_, err := c.engine.Rollback(ctx, call, string(op.ID), new(wire.RollbackRequest))
-		c.judgeError(op, v, err)
+		c.classifyError(op, v, err)
 	default:
-		v.lost(op.Kind, "lists and offers are measured over HTTP")
+		v.markUnknown(op.Kind, "lists and offers are measured over HTTP")
 	}
 }
 
@@ -76,7 +76,7 @@ func (c *engineCaller) callRedeem(ctx context.Context, call engine.Call, op *Op)
 	return c.engine.Redeem(ctx, call, &c.redeem, &c.response)
 }
 
-func refusalOf(r *wire.ValidationResponse) string {
+func declineKey(r *wire.ValidationResponse) string {
 	for i := range r.Redeemables {
 		if e := r.Redeemables[i].Result.Error; e != nil {
 			return e.Key
@@ -109,30 +109,30 @@ func (c *engineCaller) fill(r *wire.RedeemRequest, op *Op, item uint64) {
 	}
 }
 
-func (c *engineCaller) judge(op *Op, v *Verdict, err error, item int) {
+func (c *engineCaller) classify(op *Op, v *Verdict, err error, item int) {
 	if err != nil || len(c.response.Redemptions) != 1 {
-		c.judgeError(op, v, err)
+		c.classifyError(op, v, err)
 		return
 	}
-	c.take(v, &c.response.Redemptions[0], item)
+	c.recordRedemption(v, &c.response.Redemptions[0], item)
 	v.ID = []byte(c.response.Redemptions[0].ID)
 }
 
-func (c *engineCaller) take(v *Verdict, r *wire.Redemption, item int) {
+func (c *engineCaller) recordRedemption(v *Verdict, r *wire.Redemption, item int) {
 	v.IDs, v.Items = append(v.IDs, xxhash.Sum64String(r.ID)), append(v.Items, item)
 	if r.Gift != nil {
 		v.Amount = r.Gift.Amount
 	}
 }
 
-func (c *engineCaller) judgeError(op *Op, v *Verdict, err error) {
+func (c *engineCaller) classifyError(op *Op, v *Verdict, err error) {
 	var e *wire.Error
 	switch {
 	case err == nil:
 	case !errors.As(err, &e):
-		v.lost(op.Kind, err.Error())
+		v.markUnknown(op.Kind, err.Error())
 	case e.Outcome == wire.Unknown:
-		v.lost(op.Kind, e.Key)
+		v.markUnknown(op.Kind, e.Key)
 	default:
 		v.Class, v.Name = classOfKey(e.Key), []byte(e.Key)
 	}
@@ -148,13 +148,13 @@ func (c *engineCaller) callBatch(ctx context.Context, call engine.Call, op *Op, 
 		it.IdempotencyKey = c.key(op.Key + uint64(i))
 	}
 	if err := c.engine.RedeemBatch(ctx, call, &c.batch, &c.results); err != nil {
-		c.judgeError(op, v, err)
+		c.classifyError(op, v, err)
 		return
 	}
 	for i := range c.results.Results {
 		switch r := &c.results.Results[i]; {
 		case r.Status == http.StatusOK && r.Redemption != nil:
-			c.take(v, r.Redemption, i)
+			c.recordRedemption(v, r.Redemption, i)
 		case r.Error != nil && r.Error.Outcome == wire.NotDone:
 			v.Refusals++
 			v.Name = []byte(r.Error.Key)

@@ -134,12 +134,12 @@ func (s *sharedLane) serve(ctx context.Context, start time.Time, c caller) {
 			}
 			continue
 		}
-		for again := true; again; due = int64(time.Since(start)) {
+		for more := true; more; due = int64(time.Since(start)) {
 			v.reset()
 			c.call(ctx, &op, &v)
 			s.mu.Lock()
 			s.verdict, v = v, s.verdict
-			again = s.settle(&op, due, int64(time.Since(start)))
+			more = s.settle(&op, due, int64(time.Since(start)))
 			s.verdict, v = v, s.verdict
 			s.mu.Unlock()
 		}
@@ -185,7 +185,7 @@ func (c *netCaller) call(_ context.Context, op *Op, v *Verdict) {
 	var r Reply
 	if reason := c.exchange(op, &r); reason != "" {
 		c.close()
-		v.lost(op.Kind, reason)
+		v.markUnknown(op.Kind, reason)
 		return
 	}
 	c.protocol.Judge(op, &r, v)

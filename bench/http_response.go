@@ -51,13 +51,13 @@ func (h *HTTP) ParseReply(in []byte, r *Reply) (int, error) {
 	if length > responseBytesMax {
 		return 0, fmt.Errorf("response of %d bytes", length)
 	}
-	whole := end + len(endOfHeader) + length
-	if len(in) < whole {
+	size := end + len(endOfHeader) + length
+	if len(in) < size {
 		return 0, nil
 	}
-	r.Status, r.Body = status, in[end+len(endOfHeader):whole]
+	r.Status, r.Body = status, in[end+len(endOfHeader):size]
 	r.Close = bytes.Contains(head, closing) || bytes.Contains(head, []byte("\nconnection: close"))
-	return whole, nil
+	return size, nil
 }
 
 func bodyLength(head []byte, status int) (int, error) {
@@ -97,22 +97,22 @@ func decimal(text []byte) (n int, ok bool) {
 func (h *HTTP) Judge(op *Op, r *Reply, v *Verdict) {
 	switch {
 	case r.Status == 200 && op.Kind == Batch:
-		h.judgeBatch(op, r.Body, v)
+		h.classifyBatch(op, r.Body, v)
 	case r.Status != 200:
-		h.judgeError(op.Kind, r, v)
+		h.classifyError(op.Kind, r, v)
 	case op.Kind == Validate && bytes.Contains(r.Body, invalidField):
 		v.Class, v.Name = Refused, valueAfter(r.Body, keyField)
 	case op.Kind == Validate && bytes.Contains(r.Body, validField):
-	case (op.Kind == Redeem || op.Kind == Guess) && h.judgeRedemption(r.Body, 0, v):
+	case (op.Kind == Redeem || op.Kind == Guess) && h.classifyRedemption(r.Body, 0, v):
 	case op.Kind == Rollback && bytes.Contains(r.Body, successField):
 	case (op.Kind == ListFirst || op.Kind == ListDeep || op.Kind == Qualify) && bytes.Contains(r.Body, listField) && bytes.Contains(r.Body, idField):
 	default:
-		v.lost(op.Kind, string(reasonUnreadable))
+		v.markUnknown(op.Kind, string(reasonUnreadable))
 	}
 }
 
-// judgeRedemption relies on the redemption's ID being the first in the body.
-func (h *HTTP) judgeRedemption(body []byte, item int, v *Verdict) bool {
+// classifyRedemption relies on the redemption's ID being the first in the body.
+func (h *HTTP) classifyRedemption(body []byte, item int, v *Verdict) bool {
 	id := valueAfter(body, idField)
 	if len(id) == 0 || !bytes.Contains(body, successField) {
 		return false
@@ -133,7 +133,7 @@ func (h *HTTP) judgeRedemption(body []byte, item int, v *Verdict) bool {
 	return true
 }
 
-func (h *HTTP) judgeBatch(op *Op, body []byte, v *Verdict) {
+func (h *HTTP) classifyBatch(op *Op, body []byte, v *Verdict) {
 	var none []byte
 	items := 0
 	for at := nextItem(body); at >= 0; items++ {
@@ -144,7 +144,7 @@ func (h *HTTP) judgeBatch(op *Op, body []byte, v *Verdict) {
 		}
 		at = next
 		switch {
-		case bytes.HasPrefix(item, []byte("200")) && h.judgeRedemption(item, items, v):
+		case bytes.HasPrefix(item, []byte("200")) && h.classifyRedemption(item, items, v):
 		case bytes.Contains(item, unknownField), bytes.HasPrefix(item, []byte("200")):
 			v.LostItems = append(v.LostItems, items)
 			none = reasonUnknown
@@ -155,7 +155,7 @@ func (h *HTTP) judgeBatch(op *Op, body []byte, v *Verdict) {
 	}
 	v.Name = none
 	if items != op.Count {
-		v.lost(op.Kind, string(reasonUnreadable))
+		v.markUnknown(op.Kind, string(reasonUnreadable))
 	}
 }
 
@@ -173,13 +173,13 @@ func nextItem(body []byte) int {
 	}
 }
 
-func (h *HTTP) judgeError(k Kind, r *Reply, v *Verdict) {
+func (h *HTTP) classifyError(k Kind, r *Reply, v *Verdict) {
 	key := valueAfter(r.Body, keyField)
 	switch {
 	case len(key) == 0:
-		v.lost(k, "status "+strconv.Itoa(r.Status))
+		v.markUnknown(k, "status "+strconv.Itoa(r.Status))
 	case bytes.Contains(r.Body, unknownField):
-		v.lost(k, string(key))
+		v.markUnknown(k, string(key))
 	default:
 		v.Class, v.Name = h.classOf(key), key
 	}

@@ -96,7 +96,7 @@ func (a *lane) finish(op *Op, r *Reply, due, now int64) bool {
 }
 
 func (a *lane) recordLost(op *Op, reason string, due, now int64) {
-	a.verdict.lost(op.Kind, reason)
+	a.verdict.markUnknown(op.Kind, reason)
 	_ = a.settle(op, due, now) // a lost request has no follow-up
 }
 

@@ -46,7 +46,7 @@ func FindLeftover(ctx context.Context, c *client.Client, name string) (*Leftover
 }
 
 func newestFirst(cursor string) client.Page {
-	return client.Page{Limit: listPage, Order: "-created_at", Cursor: cursor}
+	return client.Page{Limit: listPageSize, Order: "-created_at", Cursor: cursor}
 }
 
 // findCampaigns returns when the first campaign was made.
@@ -81,11 +81,11 @@ func (l *Leftover) addCampaign(ctx context.Context, c *client.Client, found *wir
 	if found.CampaignType != wire.CampaignGiftVouchers {
 		return nil
 	}
-	owed, err := c.Liability(ctx, client.LiabilityQuery{Campaign: found.ID})
+	liability, err := c.Liability(ctx, client.LiabilityQuery{Campaign: found.ID})
 	if err != nil {
 		return err
 	}
-	for _, sum := range owed.Data {
+	for _, sum := range liability.Data {
 		if l.Owed == nil {
 			l.Owed = map[string]int64{}
 		}

@@ -93,7 +93,7 @@ func (v *Verdict) reset() {
 	*v = Verdict{IDs: v.IDs[:0], Items: v.Items[:0], LostItems: v.LostItems[:0]}
 }
 
-func (v *Verdict) lost(k Kind, reason string) {
+func (v *Verdict) markUnknown(k Kind, reason string) {
 	v.reset()
 	v.Class, v.Name = Failed, []byte(reason)
 	if k.Changes() {

@@ -114,7 +114,7 @@ func (c peerCaller) close()                                       { c.foreign.Cl
 // that calls it.
 func EnginePeer(e *engine.Engine) *Peer {
 	return &Peer{Open: func(s *Shape) (Caller, error) {
-		return inProcess{&engineCaller{engine: e, shape: s, call0: e.Default()}}, nil
+		return inProcess{&engineCaller{engine: e, shape: s, baseCall: e.Default()}}, nil
 	}}
 }
 

@@ -20,11 +20,11 @@ func WriteHTML(w io.Writer, r *Report) error {
 	if err != nil {
 		return fmt.Errorf("render HTML report: %w", err)
 	}
-	whole, err := json.MarshalIndent(r, "", " ")
+	encoded, err := json.MarshalIndent(r, "", " ")
 	if err != nil {
 		return fmt.Errorf("render HTML report: %w", err)
 	}
-	page := pageData{Report: r, Device: deviceText(&r.Device), Load: loadText(&r.Settings), JSON: string(whole)}
+	page := pageData{Report: r, Device: deviceText(&r.Device), Load: loadText(&r.Settings), JSON: string(encoded)}
 	for _, f := range r.Figures {
 		page.Figures = append(page.Figures, [2]string{f.Name, figureText(f)})
 	}

@@ -91,13 +91,13 @@ type lists struct{ set *Set }
 
 const (
 	// listCodes have listDeepPage full pages.
-	listCodes    = listDeepPage * listPage
+	listCodes    = listDeepPage * listPageSize
 	listDeepPage = 10_000
 )
 
 // codeList is the path of a page of a campaign's codes.
 func codeList(campaign string, page uint64) string {
-	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPage)}, "page": {strconv.FormatUint(page, 10)}}
+	query := url.Values{"campaign": {campaign}, "limit": {strconv.Itoa(listPageSize)}, "page": {strconv.FormatUint(page, 10)}}
 	return "/v1/vouchers?" + query.Encode()
 }
 
@@ -131,22 +131,22 @@ func (s *lists) run(ctx context.Context, b *bench, run int) error {
 	shape := b.shape()
 	shape.Lists = [2]string{codeList(s.set.Campaign, 1), codeList(s.set.Campaign, s.deep())}
 	_, err := b.runPhase(ctx, &phase{label: "lists", load: load, shape: shape,
-		script: func(int, *Ledger) Script { return new(pages) }}, run)
+		script: func(int, *Ledger) Script { return new(pageScript) }}, run)
 	return err
 }
 
 // deep is page 10,000, or the last one of a shorter list.
-func (s *lists) deep() uint64 { return max(1, min(listDeepPage, s.set.Count/listPage)) }
+func (s *lists) deep() uint64 { return max(1, min(listDeepPage, s.set.Count/listPageSize)) }
 
 func (s *lists) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures, Figure{Name: "the deep page is page", Value: float64(s.deep())},
 		Figure{Name: "of a list of", Value: float64(s.set.Count), Unit: "codes"})
 }
 
-type pages struct{ turn bool }
+type pageScript struct{ turn bool }
 
 // Next alternates between the first and the deep page.
-func (s *pages) Next(op *Op) bool {
+func (s *pageScript) Next(op *Op) bool {
 	op.Kind = ListFirst
 	if s.turn = !s.turn; !s.turn {
 		op.Kind = ListDeep
@@ -155,7 +155,7 @@ func (s *pages) Next(op *Op) bool {
 }
 
 // Done implements Script.
-func (s *pages) Done(*Op, *Verdict) bool { return false }
+func (s *pageScript) Done(*Op, *Verdict) bool { return false }
 
 func awaitCount(ctx context.Context, want int64, have func() (int64, error)) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, fmt.Errorf("the lists do not reach %d elements", want))

@@ -63,7 +63,7 @@ func parseCondition(text string) (Condition, error) {
 	}
 	if slices.Contains(figureMetrics, c.metric) {
 		v, err := strconv.ParseFloat(value, 64)
-		if d, wrong := time.ParseDuration(value); err != nil && wrong == nil {
+		if d, durationErr := time.ParseDuration(value); err != nil && durationErr == nil {
 			v, err = millis(int64(d)), nil
 		}
 		c.value = v
@@ -93,20 +93,20 @@ func (c *Condition) matches(v float64) bool {
 func (r *Report) Judge(conditions []Condition) {
 	for i := range conditions {
 		c := &conditions[i]
-		judge := r.judgePhases
+		evaluate := r.evaluatePhases
 		if slices.Contains(figureMetrics, c.metric) {
-			judge = r.judgeFigures
+			evaluate = r.evaluateFigures
 		}
-		if !judge(c) {
+		if !evaluate(c) {
 			r.Failures = append(r.Failures, c.text+": nothing of that kind was measured")
 		}
 	}
 }
 
-// judgePhases returns false if c applies to no phase.
-func (r *Report) judgePhases(c *Condition) (met bool) {
+// evaluatePhases returns false if c applies to no phase.
+func (r *Report) evaluatePhases(c *Condition) (met bool) {
 	for _, p := range r.Phases {
-		v, known := c.of(p)
+		v, known := c.valueIn(p)
 		met = met || known
 		if known && c.matches(v) {
 			r.Failures = append(r.Failures, fmt.Sprintf("%s: %s is %s", c.text, p.Label, number(v)))
@@ -115,8 +115,8 @@ func (r *Report) judgePhases(c *Condition) (met bool) {
 	return met
 }
 
-// judgeFigures returns false if c applies to no figure.
-func (r *Report) judgeFigures(c *Condition) (met bool) {
+// evaluateFigures returns false if c applies to no figure.
+func (r *Report) evaluateFigures(c *Condition) (met bool) {
 	for _, f := range r.Figures {
 		if f.Metric == "" || f.Metric != c.metric {
 			continue
@@ -129,7 +129,7 @@ func (r *Report) judgeFigures(c *Condition) (met bool) {
 	return met
 }
 
-func (c *Condition) of(p *Phase) (float64, bool) {
+func (c *Condition) valueIn(p *Phase) (float64, bool) {
 	kinds := p.kinds()
 	kind := c.kind
 	if kind == "" && len(kinds) > 0 {

@@ -28,7 +28,7 @@ func Restore(fsys vfs.FS, backup string, dir string, erasures ...string) (Backup
 // backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
 // the latest point before the damage.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
-	return node.RestoreTo(ctx, cfg, bootstrap.JoinLogs(loyalty.Renumber, automation.Renumber))
+	return node.RestoreTo(ctx, cfg, bootstrap.MergeLogs(loyalty.Renumber, automation.Renumber))
 }
 
 // Zone returns the time zone of dates without a time in the caller's queries: the project's, or

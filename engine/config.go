@@ -130,7 +130,7 @@ func (c *Config) withDefaults() error {
 	if _, err := coupon.ParseCurrency(c.Currency); err != nil {
 		errs = append(errs, fmt.Errorf("currency: %w", err))
 	}
-	if err := domain.IsZone(c.TimeZone); err != nil {
+	if err := domain.ValidateTimeZone(c.TimeZone); err != nil {
 		errs = append(errs, fmt.Errorf("time zone: %q %w", c.TimeZone, err))
 	}
 	if c.Defaults != "" && c.Defaults != wire.DefaultsScrip && c.Defaults != wire.DefaultsVoucherify {

@@ -38,7 +38,7 @@ func dropPrefixes(fsys vfs.FS, dir string, names []string) ([]string, error) {
 			i++
 			continue
 		}
-		if err := isPrefix(fsys, dir, names[i], names[i+1]); err != nil {
+		if err := checkPrefix(fsys, dir, names[i], names[i+1]); err != nil {
 			return nil, err
 		}
 		if err := durable.Remove(fsys, dir, names[i]); err != nil {
@@ -49,8 +49,8 @@ func dropPrefixes(fsys vfs.FS, dir string, names []string) ([]string, error) {
 	return names, nil
 }
 
-// isPrefix verifies both segments and compares their record bytes (H3).
-func isPrefix(fsys vfs.FS, dir, short, long string) error {
+// checkPrefix verifies both segments and compares their record bytes (H3).
+func checkPrefix(fsys vfs.FS, dir, short, long string) error {
 	a, err := verifySegment(fsys, dir, short)
 	if err != nil {
 		return err

@@ -30,7 +30,7 @@ func (m *summary) probe(trace uint64) (word *atomic.Uint64, mask uint64) {
 	return &m.words[i], 1<<(h>>8&63) | 1<<(h>>14&63) | 1<<(h>>20&63) | 1<<(h>>26&63)
 }
 
-func (m *summary) mayHold(trace uint64) bool {
+func (m *summary) mayContain(trace uint64) bool {
 	word, mask := m.probe(trace)
 	return word.Load()&mask == mask
 }
@@ -65,7 +65,7 @@ func (s *Store) summarize(all []*segment) {
 	}
 	for ; next < len(all); next++ {
 		traces := &all[next].index[byTrace]
-		list = withRoom(list, next, traces.entries)
+		list = withCapacity(list, next, traces.entries)
 		if list[len(list)-1].extend(traces) != nil {
 			break // lookups read uncovered segments directly, and report the error (H4, H5)
 		}
@@ -73,8 +73,8 @@ func (s *Store) summarize(all []*segment) {
 	s.summaries.Store(&list)
 }
 
-// withRoom appends an empty summary unless the last one has room for the traces of segment next.
-func withRoom(list []summary, next int, traces uint64) []summary {
+// withCapacity appends an empty summary unless the last one has room for the traces of segment next.
+func withCapacity(list []summary, next int, traces uint64) []summary {
 	words := summaryWordsMin
 	if n := len(list); n > 0 {
 		last := &list[n-1]
@@ -90,7 +90,7 @@ func withRoom(list []summary, next int, traces uint64) []summary {
 // candidate returns the highest segment index up to i that no summary rules out, or -1.
 func candidate(list []summary, i int, trace uint64) int {
 	for k := len(list) - 1; k >= 0; k-- {
-		if m := &list[k]; m.from <= i && i < m.to && !m.mayHold(trace) {
+		if m := &list[k]; m.from <= i && i < m.to && !m.mayContain(trace) {
 			i = m.from - 1
 		}
 	}

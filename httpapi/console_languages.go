@@ -22,16 +22,16 @@ type pageLanguage struct {
 // languagesOfPages returns languagesTag plus its JSON, keyed by index file. < is escaped, so no
 // string can close the element.
 func languagesOfPages(added languages.Set) (map[string][]byte, error) {
-	of := map[string][]pageLanguage{}
+	byPage := map[string][]pageLanguage{}
 	for _, l := range added {
 		for index, page := range map[string]pageLanguage{"index.html": {Words: l.Console, Said: l.Server}, "till.html": {Words: l.Till}, "my.html": {Words: l.Customer}} {
 			if page.Tag, page.Name = l.Tag, l.Name; len(page.Words) > 0 {
-				of[index] = append(of[index], page)
+				byPage[index] = append(byPage[index], page)
 			}
 		}
 	}
 	elements := map[string][]byte{}
-	for index, all := range of {
+	for index, all := range byPage {
 		text, err := json.Marshal(all)
 		if err != nil {
 			return nil, fmt.Errorf("the languages of %s: %w", index, err)

@@ -34,11 +34,11 @@ func (q *query) filters(p *engine.Page) {
 	if len(updated.Conditions) > 0 {
 		q.addFilter(p, map[string]any{"updated_at": updated})
 	}
-	if whole := q.text("filters"); whole != "" { // as JSON in one parameter
-		if whole[0] != '{' || !json.Valid([]byte(whole)) {
+	if encoded := q.text("filters"); encoded != "" { // as JSON in one parameter
+		if encoded[0] != '{' || !json.Valid([]byte(encoded)) {
 			q.fail(wire.KeyInvalidQueryParams, "filters", "filters must be an object, such as filters[code][conditions][$is]=A")
 		}
-		p.AddFilter(whole)
+		p.AddFilter(encoded)
 		return
 	}
 	object := map[string]any{}
@@ -72,12 +72,12 @@ func (q *query) addCondition(object map[string]any, name, value string) {
 		q.fail(wire.KeyInvalidQueryParams, name, "must be like filters[code][conditions][$is]=A, or filters[junction]=or")
 		return
 	}
-	of, ok := object[parts[0]].(filterField)
+	nested, ok := object[parts[0]].(filterField)
 	if !ok {
-		of = filterField{map[string][]string{}}
-		object[parts[0]] = of
+		nested = filterField{map[string][]string{}}
+		object[parts[0]] = nested
 	}
-	of.Conditions[parts[2]] = append(of.Conditions[parts[2]], value)
+	nested.Conditions[parts[2]] = append(nested.Conditions[parts[2]], value)
 }
 
 // filterPath splits the name of a filter parameter into its segments. The first is the field.

@@ -31,21 +31,21 @@ type manager interface {
 const headerProject = "X-Scrip-Project"
 
 func managementRoutes() []route {
-	const of, rules, users = "/management/v1/projects/{projectId}", "/stacking-rules", "/users"
+	const project, rules, users = "/management/v1/projects/{projectId}", "/stacking-rules", "/users"
 	return []route{
 		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, body: bodyNone, handle: listProjects},
 		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createProject},
-		{method: get, path: of, name: "projects.get", access: accessAdmin, area: staff.Project, body: bodyNone, handle: managed(Engine.ManagedProject)},
-		{method: put, path: of, name: "projects.update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateManagedProject},
+		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, body: bodyNone, handle: managed(Engine.ManagedProject)},
+		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateManagedProject},
 		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: inviteUser},
-		{method: get, path: of + users, name: "team.users", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listUsers},
-		{method: get, path: of + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getUser},
-		{method: put, path: of + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateUser},
-		{method: get, path: of + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, body: bodyNone, handle: listStacking},
-		{method: post, path: of + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
-		{method: get, path: of + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, body: bodyNone, handle: getStacking},
-		{method: put, path: of + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
-		{method: del, path: of + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, body: bodyNone, handle: deleteStacking},
+		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listUsers},
+		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getUser},
+		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateUser},
+		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, body: bodyNone, handle: listStacking},
+		{method: post, path: project + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
+		{method: get, path: project + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, body: bodyNone, handle: getStacking},
+		{method: put, path: project + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
+		{method: del, path: project + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, body: bodyNone, handle: deleteStacking},
 	}
 }
 

@@ -204,8 +204,8 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 		return nil, reject(wire.KeyForbidden, "The identity provider omitted your groups because there are too many: configure it to send only groups assigned to Scrip")
 	}
 	role := staff.Role(0)
-	groups, several := claims[p.GroupsClaim].([]any)
-	if !several {
+	groups, isList := claims[p.GroupsClaim].([]any)
+	if !isList {
 		groups = []any{claims[p.GroupsClaim]} // such as the domain of a company
 	}
 	for _, group := range groups {

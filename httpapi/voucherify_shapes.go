@@ -121,15 +121,15 @@ func omitUndiscounted(order object) {
 }
 
 // member returns a nested object, or nil.
-func member(of object, name string) object {
-	found, _ := of[name].(object)
+func member(parent object, name string) object {
+	found, _ := parent[name].(object)
 	return found
 }
 
-func omitEmpty(of object, names ...string) {
+func omitEmpty(parent object, names ...string) {
 	for _, name := range names {
-		if isEmpty(of[name]) {
-			delete(of, name)
+		if isEmpty(parent[name]) {
+			delete(parent, name)
 		}
 	}
 }

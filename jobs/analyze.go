@@ -165,12 +165,12 @@ var ErrTooManyRows = fmt.Errorf("the file has more than %d rows", RowsMax)
 
 // fileErrorMessage returns the message of a file-level input error, or "" for other errors.
 func fileErrorMessage(err error) string {
-	var whole *spreadsheet.FileError
+	var fileErr *spreadsheet.FileError
 	var header *wire.CSVError
 	var list *failure
 	switch {
-	case errors.As(err, &whole):
-		return whole.Message
+	case errors.As(err, &fileErr):
+		return fileErr.Message
 	case errors.As(err, &header):
 		return header.Error()
 	case errors.As(err, &list):
@@ -203,10 +203,10 @@ func (s *source) detectFormat(input string) (format string, err error) {
 // analyzeTable makes a second pass only if the first one's assumptions, and so its totals, were
 // wrong.
 func (s *source) analyzeTable(p *ImportParams, t *tally, add func(record) error) error {
-	var found, refused []string
+	var found, rejected []string
 	s.ambiguities = nil
 	for study := true; ; study = false {
-		again := false
+		reparse := false
 		err := s.table(p.Reading, study, func(rows *spreadsheet.Table, codes *wire.VoucherCSV) error {
 			t.begin()
 			if t.header, t.digest = s.header, s.rowDigest(codes); t.check == nil {
@@ -216,9 +216,9 @@ func (s *source) analyzeTable(p *ImportParams, t *tally, add func(record) error)
 				return err
 			}
 			if study {
-				*p.Reading, again, refused = codes.Understood()
+				*p.Reading, reparse, rejected = codes.Understood()
 				found, s.ambiguities, s.lost = codes.Notes(), codes.Doubts(), codes.Lost()
-				for _, texts := range [...][]string{refused, found} {
+				for _, texts := range [...][]string{rejected, found} {
 					for i := range texts {
 						texts[i] = s.from.withSourceColumn(texts[i])
 					}
@@ -226,17 +226,17 @@ func (s *source) analyzeTable(p *ImportParams, t *tally, add func(record) error)
 			} else { // the first pass skips rows with ambiguous dates or amounts
 				s.ambiguities = append(slices.DeleteFunc(s.ambiguities, func(d wire.Doubt) bool { return d.Rows > 0 }), codes.Doubts()...)
 			}
-			if s.ambiguities = slices.DeleteFunc(s.ambiguities, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(refused) == 0 {
+			if s.ambiguities = slices.DeleteFunc(s.ambiguities, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(rejected) == 0 {
 				s.ambiguities = append(s.ambiguities, s.duplicates.ambiguities()...) // only the last pass has correct amounts
 			}
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
-			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)
+			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, rejected...)
 			s.from.addToReport(&t.report)
 			s.collections, s.segments = codes.Collections(), codes.Segments()
 			return nil
 		})
 		// questions, including those for lost columns, need correct totals
-		if open, _ := s.session.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open)+len(s.lost) == 0 {
+		if open, _ := s.session.Questions(); err != nil || !reparse || len(t.report.Refused) > 0 && len(open)+len(s.lost) == 0 {
 			return err
 		}
 	}

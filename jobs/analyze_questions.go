@@ -24,15 +24,15 @@ func (s *source) analyzeWithQuestions(p *ImportParams, t *tally, add func(record
 		if err = t.rejectFile(s.analyzeTable(p, t, add)); err != nil {
 			return nil, err
 		}
-		again := s.from == nil && s.session.Doubts(s.ambiguities, &before)
-		if !again && !searched {
+		reparse := s.from == nil && s.session.Doubts(s.ambiguities, &before)
+		if !reparse && !searched {
 			lines, err := s.findSkippedDuplicates(t, pace)
-			again, searched = err == nil && len(lines)+len(s.duplicateLines) > 0, true
+			reparse, searched = err == nil && len(lines)+len(s.duplicateLines) > 0, true
 			if before.Outdated = slices.Concat(before.Outdated, lines); t.rejectFile(err) != nil {
 				return nil, err
 			}
 		}
-		if !again {
+		if !reparse {
 			break
 		}
 		*p.Reading = before
@@ -70,8 +70,8 @@ func TellQuestions(session *mapping.Talk, r *wire.ImportReport) {
 	if len(before) > 0 {
 		r.Notes = append(r.Notes, "applied saved answers from earlier imports: "+strings.Join(before, ", "))
 	}
-	if wrong := session.Wrong(); len(wrong) > 0 {
-		r.Refused = slices.Insert(r.Refused, 0, "these answers are invalid or belong to other questions: "+strings.Join(wrong[:min(len(wrong), firstRows)], ", ")+". A dry run shows the questions for this file")
+	if invalid := session.Wrong(); len(invalid) > 0 {
+		r.Refused = slices.Insert(r.Refused, 0, "these answers are invalid or belong to other questions: "+strings.Join(invalid[:min(len(invalid), firstRows)], ", ")+". A dry run shows the questions for this file")
 	}
 }
 

@@ -137,9 +137,9 @@ type duplicateFinder struct {
 }
 
 type rowSeen struct {
-	line  int
-	cells uint64
-	worth int64 // gift balance or amount off; otherwise -1
+	line      int
+	cells     uint64
+	faceValue int64 // gift balance or amount off; otherwise -1
 
 	percent wire.Percent
 }
@@ -150,7 +150,7 @@ func newDuplicateFinder() *duplicateFinder {
 
 // add records a valid row. code must be normalized.
 func (t *duplicateFinder) add(code string, rec *record, cells []string, currency string) {
-	key, row := maphash.String(t.seed, code), rowSeen{line: rec.line, worth: -1}
+	key, row := maphash.String(t.seed, code), rowSeen{line: rec.line, faceValue: -1}
 	before, met := t.rows[key]
 	if !met && len(t.rows) == comparedMax || len(t.same) > outdatedMax {
 		return
@@ -162,9 +162,9 @@ func (t *duplicateFinder) add(code string, rec *record, cells []string, currency
 		row.cells = 31*row.cells + maphash.String(t.seed, cell)
 	}
 	if rec.item.Gift != nil {
-		row.worth, currency = giftBalance(rec.item), cmp.Or(rec.item.Gift.Currency, currency)
+		row.faceValue, currency = giftBalance(rec.item), cmp.Or(rec.item.Gift.Currency, currency)
 	} else if d := rec.item.Discount; d != nil {
-		row.worth, row.percent, currency = d.AmountOff.Or(-1), d.PercentOff.Or(0), cmp.Or(d.Currency, currency)
+		row.faceValue, row.percent, currency = d.AmountOff.Or(-1), d.PercentOff.Or(0), cmp.Or(d.Currency, currency)
 	}
 	if t.rows[key] = row; !met || len(t.same[key]) > outdatedMax {
 		return
@@ -178,8 +178,8 @@ func (t *duplicateFinder) add(code string, rec *record, cells []string, currency
 	t.open = append(t.open, key)
 	for _, entry := range [...]rowSeen{before, row} {
 		v := wire.ImportValue{Rows: 1, Line: entry.line, Code: strings.Clone(rec.item.Code)}
-		if entry.worth >= 0 {
-			v.Value = wire.Money(entry.worth, currency)
+		if entry.faceValue >= 0 {
+			v.Value = wire.Money(entry.faceValue, currency)
 		} else if entry.percent > 0 {
 			v.Value = strconv.FormatFloat(float64(entry.percent)/100, 'f', -1, 64) + "%"
 		}

@@ -105,8 +105,8 @@ func (t *tally) add(rec record) error {
 	t.review(&rec, "")
 	hasValue := rec.item.Gift != nil || rec.item.Discount != nil
 	// no value from any source
-	lacks := !hasValue && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == ""
-	if t.sums != nil && (hasValue || lacks || len(rec.losses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
+	missing := !hasValue && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == ""
+	if t.sums != nil && (hasValue || missing || len(rec.losses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
 		if bad := t.checkRow(t.sums, rec.item); bad != nil {
 			t.markExisting(rec.row, rec.item.Code, bad.Key)
 			return nil

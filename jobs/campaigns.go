@@ -57,8 +57,8 @@ type CampaignFound struct {
 	// Wrong explains why the codes cannot share a campaign. It is empty if they can.
 	Wrong string
 
-	worth []byte // encoded value of Alike.Voucher
-	votes int64
+	encodedValue []byte // encoded value of Alike.Voucher
+	votes        int64
 }
 
 // CampaignsNamedMax limits the campaigns referenced by a file. At most catalog.JobCampaignsMax may
@@ -67,10 +67,10 @@ const CampaignsNamedMax = 10_000
 
 // campaignsFound collects campaigns in file order.
 type campaignsFound struct {
-	all  []*CampaignFound
-	of   map[string]*CampaignFound
-	many bool // CampaignsNamedMax was exceeded
-	buf  []byte
+	all    []*CampaignFound
+	byName map[string]*CampaignFound
+	many   bool // CampaignsNamedMax was exceeded
+	buf    []byte
 }
 
 func (f *campaignsFound) add(row *wire.VoucherImport) {
@@ -78,17 +78,17 @@ func (f *campaignsFound) add(row *wire.VoucherImport) {
 	if name == "" {
 		return
 	}
-	c := f.of[name]
+	c := f.byName[name]
 	if c == nil {
 		if len(f.all) == CampaignsNamedMax {
 			f.many = true
 			return
 		}
 		c = &CampaignFound{Name: name}
-		if f.of == nil {
-			f.of = make(map[string]*CampaignFound)
+		if f.byName == nil {
+			f.byName = make(map[string]*CampaignFound)
 		}
-		f.of[name], f.all = c, append(f.all, c)
+		f.byName[name], f.all = c, append(f.all, c)
 	}
 	f.buf = c.add(row, f.buf)
 }
@@ -169,13 +169,13 @@ func (c *CampaignFound) vote(entry *wire.CampaignVoucher, buf []byte) []byte {
 	}
 	switch {
 	case c.votes == 0:
-		c.votes, c.worth = 1, append(c.worth[:0], buf...)
+		c.votes, c.encodedValue = 1, append(c.encodedValue[:0], buf...)
 		if entry.Discount != nil {
 			clone := *entry.Discount // the row's memory is reused
 			entry.Discount = &clone
 		}
 		c.Alike.Voucher.Discount, c.Alike.Voucher.Gift, c.Alike.Voucher.LoyaltyCard = entry.Discount, entry.Gift, entry.LoyaltyCard
-	case bytes.Equal(buf, c.worth):
+	case bytes.Equal(buf, c.encodedValue):
 		c.votes++
 	default:
 		c.votes--

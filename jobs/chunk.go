@@ -65,10 +65,10 @@ type chunker struct {
 }
 
 type shardChunks struct {
-	of    map[string]*openChunk // by campaign
-	open  []*openChunk          // oldest first
-	rows  int                   // across open chunks
-	taken uint32                // closed chunks
+	byCampaign map[string]*openChunk // by campaign
+	open       []*openChunk          // oldest first
+	rows       int                   // across open chunks
+	taken      uint32                // closed chunks
 }
 
 type openChunk struct {
@@ -83,7 +83,7 @@ const openChunksMax = 16
 func newChunker(c chunking) *chunker {
 	k := &chunker{cut: c, shards: make([]shardChunks, c.Shards)}
 	for s := range k.shards {
-		k.shards[s].of = make(map[string]*openChunk)
+		k.shards[s].byCampaign = make(map[string]*openChunk)
 	}
 	return k
 }
@@ -92,7 +92,7 @@ func newChunker(c chunking) *chunker {
 // too many rows are buffered.
 func (k *chunker) add(s int, p routedRow) (full chunk, ok bool) {
 	bytes, t := maxRowBytes(&p), &k.shards[s]
-	o, rows := t.of[p.campaign], 0
+	o, rows := t.byCampaign[p.campaign], 0
 	switch {
 	case o != nil && (len(o.rows) == k.cut.Codes || o.size+bytes > k.cut.Bytes):
 		full, ok, o = t.take(o), true, nil
@@ -105,7 +105,7 @@ func (k *chunker) add(s int, p routedRow) (full chunk, ok bool) {
 	}
 	if o == nil {
 		o = &openChunk{chunk: chunk{campaign: p.campaign, rows: make([]routedRow, 0, rows)}}
-		t.of[p.campaign], t.open = o, append(t.open, o)
+		t.byCampaign[p.campaign], t.open = o, append(t.open, o)
 	}
 	o.rows = append(o.rows, p)
 	o.size += bytes
@@ -124,7 +124,7 @@ func (k *chunker) last(s int) (chunk, bool) {
 
 // take closes a chunk and numbers it in send order.
 func (t *shardChunks) take(o *openChunk) chunk {
-	delete(t.of, o.campaign)
+	delete(t.byCampaign, o.campaign)
 	t.open = slices.DeleteFunc(t.open, func(other *openChunk) bool { return other == o })
 	t.rows -= len(o.rows)
 	t.taken++

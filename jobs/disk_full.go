@@ -30,7 +30,7 @@ func (r *Runner) executeWithDiskRetry(ctx context.Context, job *catalog.Job) (*j
 		if left, due := r.logLimiter.Due(job.ID+"room", time.Now()); due {
 			r.cfg.Logger.Warn("jobs: waiting for disk space", "job", job.ID, "error", err, "tried_since_last_line", left)
 		}
-		for again := false; !again; again = w.isCancelled() || r.hasDiskSpace() {
+		for resume := false; !resume; resume = w.isCancelled() || r.hasDiskSpace() {
 			if err := pause(ctx, wait); err != nil {
 				return w, err
 			}

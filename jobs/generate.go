@@ -202,8 +202,8 @@ func (g *generator) draw() (coupon.Code, error) {
 		if err == nil {
 			return code, nil
 		}
-		var refused *coupon.CodeError
-		if !errors.As(err, &refused) || refused.Reason != coupon.CodeReserved {
+		var codeErr *coupon.CodeError
+		if !errors.As(err, &codeErr) || codeErr.Reason != coupon.CodeReserved {
 			return coupon.Code{}, failf(wire.KeyInvalidCodeConfig, "%v", err)
 		}
 	}

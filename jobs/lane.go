@@ -84,11 +84,11 @@ func (l *lane) settle(ctx context.Context) error {
 		return nil
 	}
 	a := <-p.result
-	refused := a.err == nil && a.reply.Outcome != coupon.OK
-	if refused && l.w.haltReason() != nil {
+	rejected := a.err == nil && a.reply.Outcome != coupon.OK
+	if rejected && l.w.haltReason() != nil {
 		return nil // not applied, and the job is halted
 	}
-	if refused || a.err != nil || a.reply.Replayed {
+	if rejected || a.err != nil || a.reply.Replayed {
 		var err error
 		if a.reply, err = l.w.issue(ctx, l.s, p.q); err != nil {
 			return err

@@ -90,14 +90,14 @@ func (t *translatedRows) Read() ([]string, error) {
 		t.cells = nil
 		return nil, err
 	}
-	ours, refused := t.from.Row(cells)
+	ours, rejected := t.from.Row(cells)
 	if len(cells) > len(t.header) {
-		refused = "has more cells than the header row"
+		rejected = "has more cells than the header row"
 	}
-	if refused == "" {
+	if rejected == "" {
 		return ours, nil
 	}
-	bad := &csvrows.Error{Line: t.rows.Line(), Message: refused}
+	bad := &csvrows.Error{Line: t.rows.Line(), Message: rejected}
 	if key := t.from.Key(); key >= 0 && key < len(cells) {
 		bad.Code = strings.TrimSpace(cells[key])
 	}

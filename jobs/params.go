@@ -137,13 +137,13 @@ func (p *ImportParams) Meant(header []string) []string {
 	if p.Reading == nil {
 		return header
 	}
-	meant := slices.Clone(header)
+	mapped := slices.Clone(header)
 	for _, m := range p.Reading.Meanings {
 		if at := slices.IndexFunc(header, func(name string) bool { return strings.TrimSpace(name) == m.Column }); at >= 0 {
-			meant[at] = m.Means
+			mapped[at] = m.Means
 		}
 	}
-	return meant
+	return mapped
 }
 
 func encodeParams(p any) (json.RawMessage, error) {

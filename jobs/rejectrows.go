@@ -9,7 +9,7 @@ import (
 	"slices"
 )
 
-type briefReject struct {
+type compactReject struct {
 	reason string
 	sent   bool
 	row    int64
@@ -21,12 +21,12 @@ type rejectRows struct {
 	Rows []byte `json:"rows,omitempty"`
 }
 
-// briefLines sorts rows in place and groups them by reason.
-func briefLines(rows []briefReject) (lines []rejectRows) {
-	slices.SortFunc(rows, func(a, b briefReject) int {
+// compactLines sorts rows in place and groups them by reason.
+func compactLines(rows []compactReject) (lines []rejectRows) {
+	slices.SortFunc(rows, func(a, b compactReject) int {
 		return cmp.Or(cmp.Compare(a.reason, b.reason), cmp.Compare(sentFirst(a.sent), sentFirst(b.sent)), cmp.Compare(a.row, b.row))
 	})
-	var before briefReject
+	var before compactReject
 	for _, r := range rows {
 		if len(lines) == 0 || r.reason != before.reason || r.sent != before.sent {
 			lines = append(lines, rejectRows{Reject: Reject{Reason: r.reason, Sent: r.sent}})

@@ -49,7 +49,7 @@ type rejects struct {
 	canceled   bool              // guarded by mu; has canceled rows
 	size       int64             // guarded by mu; bytes, including buf
 	synced     int64             // guarded by mu; durable bytes
-	brief      []briefReject     // guarded by mu; pending compact rows
+	compact    []compactReject   // guarded by mu; pending compact rows
 	first      []catalog.Failure // guarded by mu; lowest rows, ascending
 }
 
@@ -147,8 +147,8 @@ func (x *rejects) add(r Reject) (fresh bool, err error) {
 	x.dirty = true
 	if x.size < x.detailed {
 		x.lineLocked(encodeLine(&r))
-	} else if x.brief = append(x.brief, briefReject{r.Reason, r.Sent, r.Row}); len(x.brief) == briefRowsMax {
-		x.briefLocked()
+	} else if x.compact = append(x.compact, compactReject{r.Reason, r.Sent, r.Row}); len(x.compact) == briefRowsMax {
+		x.compactLocked()
 	}
 	return true, x.broken
 }
@@ -160,11 +160,11 @@ func (x *rejects) lineLocked(text []byte) {
 	x.writeLocked(bufferBytes)
 }
 
-func (x *rejects) briefLocked() {
-	for _, line := range briefLines(x.brief) {
+func (x *rejects) compactLocked() {
+	for _, line := range compactLines(x.compact) {
 		x.lineLocked(encodeLine(&line))
 	}
-	x.brief = x.brief[:0]
+	x.compact = x.compact[:0]
 }
 
 // writeLocked flushes the buffer if it has reached the given size.
@@ -183,7 +183,7 @@ func (x *rejects) sync() error {
 	if !x.dirty || x.broken != nil {
 		return x.broken
 	}
-	x.briefLocked()
+	x.compactLocked()
 	x.writeLocked(1)
 	if x.broken == nil {
 		x.broken = x.file.Sync()

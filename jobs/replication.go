@@ -242,8 +242,8 @@ func (r *Runner) Sweep(now time.Time) error {
 	}
 	wanted := r.neededUploads()
 	for _, name := range names {
-		whole := strings.TrimSuffix(strings.TrimSuffix(name, partSuffix), copySuffix)
-		if _, isRejects := rejectsOrdinal(whole); wanted[name] || !isUploadName(whole) && !(isRejects && name != whole) {
+		finalName := strings.TrimSuffix(strings.TrimSuffix(name, partSuffix), copySuffix)
+		if _, isRejects := rejectsOrdinal(finalName); wanted[name] || !isUploadName(finalName) && !(isRejects && name != finalName) {
 			continue
 		}
 		if info, err := r.cfg.FS.Stat(r.path(name)); err == nil && now.Sub(info.ModTime()) > orphanAge {

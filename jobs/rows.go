@@ -256,9 +256,9 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 		return nil, err
 	}
 	t, err := spreadsheet.Open(&contextReaderAt{s.ctx, f}, info.Size(), spreadsheet.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
-	var whole *spreadsheet.FileError
-	if errors.As(err, &whole) {
-		return nil, failf(wire.KeyInvalidPayload, "%s", whole.Message)
+	var fileErr *spreadsheet.FileError
+	if errors.As(err, &fileErr) {
+		return nil, failf(wire.KeyInvalidPayload, "%s", fileErr.Message)
 	}
 	if err != nil {
 		return nil, err

@@ -161,12 +161,12 @@ func openSpool(fs vfs.FS, dir string) ([]string, error) {
 func (r *Runner) removeOrphans() {
 	wanted := r.neededUploads()
 	for _, name := range r.inherited {
-		whole := strings.TrimSuffix(strings.TrimSuffix(name, partSuffix), copySuffix)
-		ordinal, isRejects := rejectsOrdinal(whole)
+		finalName := strings.TrimSuffix(strings.TrimSuffix(name, partSuffix), copySuffix)
+		ordinal, isRejects := rejectsOrdinal(finalName)
 		switch {
-		case !isUploadName(whole) && !isRejects:
+		case !isUploadName(finalName) && !isRejects:
 			r.cfg.Logger.Warn("jobs: unexpected file in the spool directory", "file", name)
-		case whole != name,
+		case finalName != name,
 			isUploadName(name) && !wanted[name],
 			isRejects && r.cfg.Host.Job(ordinal) == nil:
 			r.remove(name)

@@ -37,7 +37,7 @@ type jobRun struct {
 	reportMu sync.Mutex // keeps progress reports monotonic
 
 	replicateMu sync.Mutex // held while replicating the reject list
-	replicated  Standing   // replicated version; guarded by work.keeping
+	replicated  Standing   // replicated version; guarded by work.replicateMu
 }
 
 // failure fails a job with an error key. Other non-context errors become internal errors.

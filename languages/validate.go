@@ -36,10 +36,10 @@ func (l *Language) pruneInvalid(english *File) {
 
 func pruneSection[T any](l *Language, at string, translated, english map[string]T, fits func(at string, translated, english T) bool) {
 	for _, name := range slices.Sorted(maps.Keys(translated)) {
-		if was, known := english[name]; !known {
+		if previous, known := english[name]; !known {
 			l.reject(at+"."+name, msgUnknownKey)
 			delete(translated, name)
-		} else if !fits(at+"."+name, translated[name], was) {
+		} else if !fits(at+"."+name, translated[name], previous) {
 			delete(translated, name)
 		}
 	}

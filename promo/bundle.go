@@ -15,7 +15,7 @@ import (
 const bundleItemsMax = 5
 
 type bundleItem struct {
-	of        []Target // empty means any merchandise
+	targets   []Target // empty means any merchandise
 	quantity  int64
 	fullPrice bool // required, but not discounted
 }
@@ -43,7 +43,7 @@ func (d *Discount) validateBundle() error {
 		if item.quantity < 1 || item.quantity > coupon.AmountMax {
 			return invalid(bundlePath(i)+".quantity", amountRange)
 		}
-		if err := validateTargets(bundlePath(i)+".of", item.of); err != nil {
+		if err := validateTargets(bundlePath(i)+".of", item.targets); err != nil {
 			return err
 		}
 	}
@@ -73,10 +73,10 @@ func (d *Discount) discountedTargets() []Target {
 		if item.fullPrice {
 			continue
 		}
-		if len(item.of) == 0 {
+		if len(item.targets) == 0 {
 			return nil
 		}
-		targets = slices.Concat(targets, item.of)
+		targets = slices.Concat(targets, item.targets)
 	}
 	return targets
 }
@@ -85,7 +85,7 @@ func (d *Discount) discountedTargets() []Target {
 func (d *Discount) mapBundle(replace func([]Target) []Target) []bundleItem {
 	bundle := slices.Clone(d.bundle)
 	for i := range bundle {
-		bundle[i].of = replace(bundle[i].of)
+		bundle[i].targets = replace(bundle[i].targets)
 	}
 	return bundle
 }
@@ -95,10 +95,10 @@ func (d *Discount) mapBundle(replace func([]Target) []Target) []bundleItem {
 func (d *Discount) bundleAlsoFor(it *Item) *Discount {
 	for i, item := range d.bundle {
 		onlyDiscounted := !item.fullPrice && item.quantity == d.unitsPerBundle()
-		if onlyDiscounted && !anyMatches(item.of, it) && slices.ContainsFunc(item.of, func(t Target) bool { return t.Collection }) {
+		if onlyDiscounted && !anyMatches(item.targets, it) && slices.ContainsFunc(item.targets, func(t Target) bool { return t.Collection }) {
 			clone := *d
 			clone.bundle = slices.Clone(d.bundle)
-			clone.bundle[i].of = append(slices.Clip(item.of), targetOf(it))
+			clone.bundle[i].targets = append(slices.Clip(item.targets), targetOf(it))
 			return &clone
 		}
 	}
@@ -108,11 +108,11 @@ func (d *Discount) bundleAlsoFor(it *Item) *Discount {
 // bundleNeeds is Needs for a bundle. Items with the same products form one requirement.
 func (d *Discount) bundleNeeds(items []Item, all bool) (needs []wire.Need) {
 	for i, item := range d.bundle {
-		same := func(other bundleItem) bool { return slices.Equal(other.of, item.of) }
+		same := func(other bundleItem) bool { return slices.Equal(other.targets, item.targets) }
 		if slices.ContainsFunc(d.bundle[:i], same) {
 			continue
 		}
-		purchase := Discount{OfGoods: true, Buy: Buy{Of: item.of}}
+		purchase := Discount{OfGoods: true, Buy: Buy{Of: item.targets}}
 		for _, other := range d.bundle[i:] {
 			if same(other) {
 				purchase.Buy.Quantity = sumUnits(purchase.Buy.Quantity, other.quantity)
@@ -139,14 +139,14 @@ func (d *Discount) readBundle(items []wire.BundleItem) error {
 
 func (d *Discount) renderBundle(out *wire.Discount) {
 	for _, item := range d.bundle {
-		out.Bundle = append(out.Bundle, wire.BundleItem{Quantity: item.quantity, Of: ShownTargets(item.of), FullPrice: item.fullPrice})
+		out.Bundle = append(out.Bundle, wire.BundleItem{Quantity: item.quantity, Of: ShownTargets(item.targets), FullPrice: item.fullPrice})
 	}
 }
 
 func appendBundle(dst []byte, bundle []bundleItem) []byte {
 	dst = appendNumber(dst, int64(len(bundle)))
 	for _, item := range bundle {
-		dst = append(appendNumber(appendTargets(dst, item.of), item.quantity), flagOf(item.fullPrice))
+		dst = append(appendNumber(appendTargets(dst, item.targets), item.quantity), flagOf(item.fullPrice))
 	}
 	return dst
 }

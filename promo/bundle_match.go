@@ -21,7 +21,7 @@ type lot struct {
 // bundleFits returns one bit per bundle item that the line matches.
 func (d *Discount) bundleFits(it *Item) (fits int) {
 	for i, item := range d.bundle {
-		if it.IsGoods() && anyMatches(item.of, it) {
+		if it.IsGoods() && anyMatches(item.targets, it) {
 			fits |= 1 << i
 		}
 	}

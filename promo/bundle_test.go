@@ -149,7 +149,7 @@ func TestPropertyBundleCountIsMaximal(t *testing.T) {
 		var fill func(item *bundleItem, seen []bool) bool
 		fill = func(item *bundleItem, seen []bool) bool {
 			for i := range units {
-				if seen[i] || !anyMatches(item.of, &units[i]) {
+				if seen[i] || !anyMatches(item.targets, &units[i]) {
 					continue
 				}
 				seen[i] = true

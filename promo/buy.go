@@ -125,7 +125,7 @@ func (d *Discount) Demand() string {
 		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+describeTargets(d.Buy.Of))
 	}
 	for _, item := range d.bundle {
-		needs = append(needs, strconv.FormatInt(item.quantity, 10)+" paid units of "+describeTargets(item.of))
+		needs = append(needs, strconv.FormatInt(item.quantity, 10)+" paid units of "+describeTargets(item.targets))
 	}
 	if d.Effect.onItems() && len(d.bundle) == 0 && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
 		needs = append(needs, "an item of "+describeTargets(d.ApplicableTo))

@@ -69,7 +69,7 @@ func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
 
 // targetAmong returns a target for a matching line. If its ID would also cover a non-matching line,
 // such as a sale item, it targets the line's position. v1.1.0 discounts cover both.
-func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) Target {
+func (d *Discount) targetAmong(items []Item, line int, matches func(*Item) bool) Target {
 	t := targetOf(&items[line])
 	if !d.OfGoods {
 		return t
@@ -78,7 +78,7 @@ func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) T
 		t.SourceID = withoutSKU
 	}
 	for i := range items {
-		if i != line && t.matches(&items[i]) && !meant(&items[i]) {
+		if i != line && t.matches(&items[i]) && !matches(&items[i]) {
 			return targetAt(line + 1)
 		}
 	}
@@ -161,7 +161,7 @@ func byLine(targets []Target, items []Item, today *Discount) []Target {
 
 // hasTarget reports whether d or its scopes contain t.
 func (d *Discount) hasTarget(t Target) bool {
-	inBundle := slices.ContainsFunc(d.bundle, func(item bundleItem) bool { return slices.Contains(item.of, t) })
+	inBundle := slices.ContainsFunc(d.bundle, func(item bundleItem) bool { return slices.Contains(item.targets, t) })
 	return inBundle || slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
 		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(selection Selection) bool { return slices.Contains(selection.Of, t) })
 	})

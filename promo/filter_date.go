@@ -107,8 +107,8 @@ func (t *dateTest) meets(now time.Time, value []byte) bool {
 	}
 	for year := from.Year(); year <= to.Year(); year++ { // a week may lie in two years
 		// 29 February rolls over to 1 March
-		again := time.Date(year, day.Month(), day.Day(), 0, 0, 0, 0, time.UTC)
-		if !again.Before(from) && again.Before(to) {
+		anniversary := time.Date(year, day.Month(), day.Day(), 0, 0, 0, 0, time.UTC)
+		if !anniversary.Before(from) && anniversary.Before(to) {
 			return true
 		}
 	}

@@ -16,22 +16,22 @@ func (r *Rules) Lacks(q *RuleRequest) (needs []wire.Need, fixable bool) {
 	if r.mayMeet(q) {
 		return nil, true
 	}
-	return r.lacks(&r.logic, q, isMet)
+	return r.unmetNeeds(&r.logic, q, isMet)
 }
 
-func (r *Rules) lacks(l *logic, q *RuleRequest, want verdict) (needs []wire.Need, fixable bool) {
+func (r *Rules) unmetNeeds(l *logic, q *RuleRequest, want verdict) (needs []wire.Need, fixable bool) {
 	switch {
 	case r.verdict(l, q) == want:
 		return nil, true
 	case l.join == isCondition:
 		return r.conditions[l.leaf].lacks(q, want)
 	case l.join == joinNot:
-		return r.lacks(&l.parts[0], q, -want)
+		return r.unmetNeeds(&l.parts[0], q, -want)
 	}
 	all := (l.join == joinAnd) == (want == isMet)
 	fixable = all
 	for i := range l.parts {
-		more, can := r.lacks(&l.parts[i], q, want)
+		more, can := r.unmetNeeds(&l.parts[i], q, want)
 		switch {
 		case all:
 			needs, fixable = append(needs, more...), fixable && can

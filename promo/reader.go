@@ -29,16 +29,16 @@ func (r *reader) flag() bool {
 
 // number rejects non-minimal varints, keeping encodings canonical (M6).
 func (r *reader) number() int64 {
-	was := r.Rest()
+	previous := r.Rest()
 	n := r.Uvarint()
-	size := len(was) - r.Len()
+	size := len(previous) - r.Len()
 	switch {
 	case !r.Ok():
 		return 0
 	case n > coupon.AmountMax:
 		r.Fail("number too large")
 		return 0
-	case size > 1 && was[size-1] == 0:
+	case size > 1 && previous[size-1] == 0:
 		r.Fail("number not in its shortest form")
 		return 0
 	}

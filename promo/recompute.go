@@ -31,15 +31,15 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	if !some {
 		return retained
 	}
-	var again Stack
+	var recomputed Stack
 	var goods Goods
 	given := s.freeUnits(len(order.Items), -1)
-	again.Start(order)
+	recomputed.Start(order)
 	for i := range s.Steps {
 		step, outcome, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)
-			if again.Purchase(&goods, given, step.Discount); s.Meets != nil && !s.Meets(i, &goods) {
+			if recomputed.Purchase(&goods, given, step.Discount); s.Meets != nil && !s.Meets(i, &goods) {
 				continue
 			}
 			for line, units := range s.freeUnits(len(order.Items), i) {
@@ -47,19 +47,19 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 			}
 			limit := int64(coupon.AmountMax)
 			if step.Discount.OfGoods { // otherwise returning the free socks would make the coat free
-				unwanted = again.returnedFreeCost(step, returned)
+				unwanted = recomputed.returnedFreeCost(step, returned)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
-			retained.units[i] = again.CountUnits(step.Discount)
-			outcome = again.DiscountAtMost(step.Discount, limit, step.Lines)
+			retained.units[i] = recomputed.CountUnits(step.Discount)
+			outcome = recomputed.DiscountAtMost(step.Discount, limit, step.Lines)
 		} else {
-			outcome = again.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
+			outcome = recomputed.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}
 		if outcome == coupon.OK {
-			retained.steps[i] = max(again.steps[len(again.steps)-1].Taken()-unwanted, 0)
+			retained.steps[i] = max(recomputed.steps[len(recomputed.steps)-1].Taken()-unwanted, 0)
 		}
 	}
-	r := again.Result()
+	r := recomputed.Result()
 	r.coin, r.rounds = s.coin(), true
 	owed := r.amountsDue()
 	copy(retained.lines, owed[:len(order.Items)])
@@ -113,9 +113,9 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 		}
 		it, ordered := &retained.Items[i], Line{Quantity: line.InitialQuantity}
 		it.position = int32(i + 1)
-		back := max(0, returned.Units[i]-(line.Quantity-line.InitialQuantity))
-		it.Quantity = max(0, it.Quantity-back)
-		it.Amount -= partOf(it.Amount, back, &ordered)
+		returnedUnits := max(0, returned.Units[i]-(line.Quantity-line.InitialQuantity))
+		it.Quantity = max(0, it.Quantity-returnedUnits)
+		it.Amount -= partOf(it.Amount, returnedUnits, &ordered)
 		amount, _, _ := it.amount()
 		named += line.InitialAmount
 		left += amount
@@ -134,16 +134,16 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 }
 
 // unearnedUnitsCost returns the price of added units that the customer keeps but no longer earns.
-func unearnedUnitsCost(sold, again *Result, i int, returned int64, items int) int64 {
+func unearnedUnitsCost(sold, recomputed *Result, i int, returned int64, items int) int64 {
 	line := &sold.Lines[i]
 	retained := line.Quantity - line.InitialQuantity - returned
 	if i < items {
-		retained -= again.Lines[i].Quantity - again.Lines[i].InitialQuantity
+		retained -= recomputed.Lines[i].Quantity - recomputed.Lines[i].InitialQuantity
 	} else {
-		was := sold.Added[i-items]
-		for j := range again.Added {
-			now := again.Added[j]
-			if now.ProductID == was.ProductID && now.SKUID == was.SKUID && now.SourceID == was.SourceID {
+		previous := sold.Added[i-items]
+		for j := range recomputed.Added {
+			now := recomputed.Added[j]
+			if now.ProductID == previous.ProductID && now.SKUID == previous.SKUID && now.SourceID == previous.SourceID {
 				retained -= now.Quantity
 			}
 		}

@@ -41,7 +41,7 @@ func (c *condition) describeActual(q *RuleRequest) string {
 		}
 		return notKnown
 	}
-	met, chosen := 0, c.lines.of(q)
+	met, chosen := 0, c.lines.selector(q)
 	for i := range q.Items {
 		if chosen.counts(i) == isMet && (c.subject == linePresence || c.evalLine(q, i) == isMet) {
 			met++

@@ -90,7 +90,7 @@ type lineSelector struct {
 	known bool // all candidate lines are priced
 }
 
-func (l *lineQuery) of(q *RuleRequest) lineSelector {
+func (l *lineQuery) selector(q *RuleRequest) lineSelector {
 	c := lineSelector{lineQuery: *l, q: q, best: -1, known: true}
 	c.among, c.from = l.among.in(q), l.from.in(q)
 	if l.price == anyPrice {
@@ -187,7 +187,7 @@ func (c *condition) evalLines(q *RuleRequest) verdict {
 		return verdictOf(meetsNumber(c.testsIn(q.Currency), sum))
 	}
 	all, anyMet, some := isMet, isNotMet, false
-	chosen := c.lines.of(q)
+	chosen := c.lines.selector(q)
 	for i := range q.Items {
 		if !chosen.isCandidate(i) {
 			continue
@@ -253,7 +253,7 @@ func (q *RuleRequest) productMember(i int, name string) []byte {
 
 // sum adds up the units or the amounts of the lines that count.
 func (c *condition) sum(q *RuleRequest) (sum int64, known bool) {
-	chosen := c.lines.of(q)
+	chosen := c.lines.selector(q)
 	for i := range q.Items {
 		if !chosen.isCandidate(i) {
 			continue

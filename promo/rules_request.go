@@ -169,12 +169,12 @@ func didYouMean(name string, known []string) string {
 
 // describeJSONError describes a decodeStrictly error without Go terminology.
 func describeJSONError(err error) string {
-	var wrong *json.UnmarshalTypeError
-	if errors.As(err, &wrong) {
-		if wrong.Field == "" {
-			return "it is of the type " + wrong.Value
+	var typeErr *json.UnmarshalTypeError
+	if errors.As(err, &typeErr) {
+		if typeErr.Field == "" {
+			return "it is of the type " + typeErr.Value
 		}
-		return wrong.Field + " cannot be of the type " + wrong.Value
+		return typeErr.Field + " cannot be of the type " + typeErr.Value
 	}
 	return strings.TrimPrefix(err.Error(), "json: ")
 }

@@ -94,7 +94,7 @@ func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.Discou
 		}
 		return out
 	}
-	took := func(line int) bool { return line < len(step.Lines) && step.Lines[line] > 0 }
+	discounted := func(line int) bool { return line < len(step.Lines) && step.Lines[line] > 0 }
 	effect := SelectEvery
 	switch d.Effect {
 	case ApplyToCheapest:
@@ -102,10 +102,10 @@ func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.Discou
 	case ApplyToMostExpensive:
 		effect = SelectDearest
 	}
-	to = show(d.discountedTargets(), effect, took)
+	to = show(d.discountedTargets(), effect, discounted)
 	for i := range d.Scopes {
 		for _, selection := range d.Scopes[i].Included {
-			to = append(to, show(selection.Of, selection.Order, took)...)
+			to = append(to, show(selection.Of, selection.Order, discounted)...)
 		}
 		notTo = append(notTo, show(d.Scopes[i].Excluded, SelectEvery, func(int) bool { return true })...)
 	}

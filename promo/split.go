@@ -61,10 +61,10 @@ func (r *Result) discountOrder(off int64) {
 	r.UnitemisedDiscount += r.parts[len(r.Lines)].off
 }
 
-// allocate allocates whole across the parts by weight, using largest remainder with ties in order.
-// Shares add up to whole (M2) unless all weights are zero. If whole is at most the total weight, no
+// allocate allocates total across the parts by weight, using largest remainder with ties in order.
+// Shares add up to total (M2) unless all weights are zero. If total is at most the weight sum, no
 // share exceeds its weight.
-func (r *Result) allocate(whole int64) {
+func (r *Result) allocate(total int64) {
 	var weights int64
 	for i := range r.parts {
 		weights += r.parts[i].weight
@@ -72,13 +72,13 @@ func (r *Result) allocate(whole int64) {
 	if weights == 0 {
 		return
 	}
-	coin := r.allocationUnit(whole)
-	whole /= coin
-	left := whole
+	coin := r.allocationUnit(total)
+	total /= coin
+	left := total
 	r.remainders = r.remainders[:0]
 	for i := range r.parts {
 		p := &r.parts[i]
-		share, rest := mustDiv(coupon.MulDiv(whole, p.weight, weights))
+		share, rest := mustDiv(coupon.MulDiv(total, p.weight, weights))
 		if rest > 0 {
 			r.remainders = append(r.remainders, remainder{rest, i})
 		}
@@ -98,11 +98,11 @@ func (r *Result) allocate(whole int64) {
 	}
 }
 
-// allocateByUnits allocates whole by quantity, capping each part at its cost and redistributing the
-// excess. It reaches whole if the total cost allows.
-func (r *Result) allocateByUnits(whole int64) {
+// allocateByUnits allocates total by quantity, capping each part at its cost and redistributing the
+// excess. It reaches total if the costs allow.
+func (r *Result) allocateByUnits(total int64) {
 	for {
-		rest, units := whole, int64(0)
+		rest, units := total, int64(0)
 		for i := range r.parts {
 			rest -= r.parts[i].off
 			units += r.parts[i].weight

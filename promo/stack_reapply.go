@@ -64,28 +64,28 @@ func (r *Result) allocateCapped(step *Step, limit int64, had []int64) []int64 {
 // i. Without lines, amount is allocated like the discount or, if larger, across the merchandise. No
 // units are added. If the order or a line is too small, it undoes the discount and returns false.
 func (s *Stack) AsGiven(amount int64, lines []int64) bool {
-	was := s.steps[len(s.steps)-1]
-	adds := slices.ContainsFunc(was.Units, func(u StepUnits) bool { return u.Added > 0 })
-	if !adds && was.Taken() == amount && (len(lines) == 0 || slices.Equal(was.Lines, lines)) {
+	previous := s.steps[len(s.steps)-1]
+	adds := slices.ContainsFunc(previous.Units, func(u StepUnits) bool { return u.Added > 0 })
+	if !adds && previous.Taken() == amount && (len(lines) == 0 || slices.Equal(previous.Lines, lines)) {
 		return true
 	}
 	s.Undo()
-	r, step := &s.result, Step{Discount: was.Discount, Order: amount, Lines: lines}
+	r, step := &s.result, Step{Discount: previous.Discount, Order: amount, Lines: lines}
 	switch {
 	case amount > r.TotalAmount:
 		return false
 	case len(lines) > 0:
-	case adds || amount > was.Taken():
+	case adds || amount > previous.Taken():
 		s.Repeat(&step, false)
 		return true
 	default:
-		step.Lines = r.allocateCapped(&was, amount, nil)
+		step.Lines = r.allocateCapped(&previous, amount, nil)
 	}
 	rest := amount
 	for _, off := range step.Lines {
 		rest -= off
 	}
-	if rest == 0 && was.Items != 0 {
+	if rest == 0 && previous.Items != 0 {
 		step.Order, step.Items = 0, amount
 	}
 	before := s.begin()

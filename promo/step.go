@@ -40,16 +40,16 @@ func (s *Step) record(before, r *Result, lines []Line) {
 	s.Items = r.ItemsAppliedDiscountAmount - before.ItemsAppliedDiscountAmount
 	s.Lines, s.Units = s.Lines[:0], s.Units[:0]
 	for i := range r.Lines {
-		line, was := &r.Lines[i], Line{}
+		line, previous := &r.Lines[i], Line{}
 		if i < len(lines) {
-			was = lines[i]
+			previous = lines[i]
 		}
-		s.Lines = append(s.Lines, line.TotalDiscountAmount()-was.TotalDiscountAmount())
-		if line.DiscountQuantity == was.DiscountQuantity {
+		s.Lines = append(s.Lines, line.TotalDiscountAmount()-previous.TotalDiscountAmount())
+		if line.DiscountQuantity == previous.DiscountQuantity {
 			continue
 		}
-		u := StepUnits{Line: i, Free: line.DiscountQuantity - was.DiscountQuantity,
-			Added: line.Quantity - was.Quantity, Cost: line.Amount - was.Amount}
+		u := StepUnits{Line: i, Free: line.DiscountQuantity - previous.DiscountQuantity,
+			Added: line.Quantity - previous.Quantity, Cost: line.Amount - previous.Amount}
 		if i >= len(lines) {
 			u.New = r.Added[i-(len(r.Lines)-len(r.Added))]
 			u.New.Quantity = 0

@@ -82,12 +82,12 @@ func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy)
 	order := *s.Order
 	order.Items = slices.Clone(order.Items)
 	SetRoles(order.Items, own.Discount.Roles)
-	var again Stack
-	again.Start(&order)
+	var recomputed Stack
+	recomputed.Start(&order)
 	for i := range step {
-		again.Repeat(&s.Steps[i], true)
+		recomputed.Repeat(&s.Steps[i], true)
 	}
-	units := again.unitsByLine(own.Discount.AtMostUnits(redeemed))
+	units := recomputed.unitsByLine(own.Discount.AtMostUnits(redeemed))
 	for line := range sold.Lines {
 		n := at(units, line)
 		held -= min(n, s.Refunded.Left(&sold, line)) - min(n, returned.Left(&sold, line))

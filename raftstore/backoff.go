@@ -145,8 +145,8 @@ func (b *backoff) recheckLeader() {
 
 // pendingHeartbeats tracks a leader's in-flight heartbeats during backoff.
 type pendingHeartbeats struct {
-	mu sync.Mutex // guards of
-	of map[raft.ServerID]*pendingHeartbeat
+	mu     sync.Mutex // guards of
+	byNode map[raft.ServerID]*pendingHeartbeat
 }
 
 type pendingHeartbeat struct {
@@ -161,17 +161,17 @@ type pendingHeartbeat struct {
 // flight. A peer that voted for another leader reveals that by the term of any response.
 func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) error {
 	t.beats.mu.Lock()
-	b := t.beats.of[id]
+	b := t.beats.byNode[id]
 	if b == nil || b.term != q.Term {
 		b = &pendingHeartbeat{term: q.Term, done: make(chan struct{})}
-		if t.beats.of == nil {
-			t.beats.of = map[raft.ServerID]*pendingHeartbeat{}
+		if t.beats.byNode == nil {
+			t.beats.byNode = map[raft.ServerID]*pendingHeartbeat{}
 		}
 		if !t.peers.begin() {
 			t.beats.mu.Unlock()
 			return ErrClosed
 		}
-		t.beats.of[id] = b
+		t.beats.byNode[id] = b
 		body := encodeAppend(q)
 		go func() {
 			defer t.peers.requests.Done()
@@ -184,8 +184,8 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 		select {
 		case <-b.done:
 			t.beats.mu.Lock()
-			if t.beats.of[id] == b {
-				delete(t.beats.of, id)
+			if t.beats.byNode[id] == b {
+				delete(t.beats.byNode, id)
 			}
 			t.beats.mu.Unlock()
 			if b.err == nil {

@@ -42,7 +42,7 @@ type batch[R any] struct {
 
 	waiters waiters[R] // Submit callbacks
 
-	// Cluster only; see forward.go. Guarded by the proposer's lock, except for batch.tell.
+	// Cluster only; see forward.go. Guarded by the proposer's lock, except for respond.
 	submission *submission
 	merged     []*batch[R] // other batches in the same entry
 	claimed    bool        // committed and being applied
@@ -120,7 +120,7 @@ func (b *batch[R]) encode(stamp int64) {
 }
 
 // carries reports whether data is this batch's entry, by pointer identity. raft passes the leader's
-// FSM the slice that was proposed; raft_test.go checks this.
+// FSM the slice that was proposed.
 func (b *batch[R]) carries(data []byte) bool {
 	return len(data) > 0 && &data[0] == &b.entry[0]
 }

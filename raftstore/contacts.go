@@ -12,8 +12,8 @@ import (
 type contacts struct {
 	opened time.Time
 
-	mu sync.Mutex // guards of
-	of map[raft.ServerID]contact
+	mu     sync.Mutex // guards of
+	byNode map[raft.ServerID]contact
 }
 
 type contact struct {
@@ -21,13 +21,15 @@ type contact struct {
 	matchIndex uint64
 }
 
-func newContacts() *contacts { return &contacts{opened: time.Now(), of: map[raft.ServerID]contact{}} }
+func newContacts() *contacts {
+	return &contacts{opened: time.Now(), byNode: map[raft.ServerID]contact{}}
+}
 
 // recordAppend records an append response. A rejection also counts as contact.
 func (c *contacts) recordAppend(node raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	now := contact{time.Now(), c.of[node].matchIndex}
+	now := contact{time.Now(), c.byNode[node].matchIndex}
 	switch {
 	case q.PrevLogEntry == 0 && len(q.Entries) == 0: // heartbeat: no log information
 	case a.Success:
@@ -35,21 +37,21 @@ func (c *contacts) recordAppend(node raft.ServerID, q *raft.AppendEntriesRequest
 	default:
 		now.matchIndex = min(a.LastLog, q.PrevLogEntry)
 	}
-	c.of[node] = now
+	c.byNode[node] = now
 }
 
 // recordVote records a vote response.
 func (c *contacts) recordVote(node raft.ServerID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.of[node] = contact{time.Now(), c.of[node].matchIndex}
+	c.byNode[node] = contact{time.Now(), c.byNode[node].matchIndex}
 }
 
 // lookup returns the time since a member's last response, and its match index.
 func (c *contacts) lookup(node raft.ServerID, now time.Time) (silent time.Duration, matchIndex uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	last, ok := c.of[node]
+	last, ok := c.byNode[node]
 	if !ok {
 		last.at = c.opened
 	}
@@ -67,7 +69,7 @@ func (c *contacts) majorityAt(self string, members []Member) time.Time {
 		case m.Node == self:
 			at = append(at, time.Now())
 		default:
-			at = append(at, c.of[raft.ServerID(m.Node)].at)
+			at = append(at, c.byNode[raft.ServerID(m.Node)].at)
 		}
 	}
 	if len(at) == 0 {

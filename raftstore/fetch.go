@@ -152,10 +152,10 @@ func (p *peers) receiveFile(from string, q network.Frame, body io.Reader) networ
 
 func (f *download) take(r io.Reader) error {
 	f.mu.Lock()
-	again := f.started
+	restarted := f.started
 	f.started = true
 	f.mu.Unlock()
-	if again {
+	if restarted {
 		return errors.New("this file was already received")
 	}
 	for {

@@ -32,8 +32,8 @@ type forwarder[R any] struct {
 	leader func() (node string, term uint64)
 	// send sends a batch to a peer. Closing stop cancels the wait.
 	send func(stop <-chan struct{}, node string, body []byte) ([]byte, error)
-	// learn reports that the leader committed the entry at index in its own term.
-	learn func(leader string, term, index uint64)
+	// onCommit reports that the leader committed the entry at index in its own term.
+	onCommit func(leader string, term, index uint64)
 	// catchUp waits for committed entries to be applied, if there is a leader.
 	catchUp func(ctx context.Context)
 
@@ -160,7 +160,7 @@ func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 		}
 		switch {
 		case err == nil && h.state == forwardCommitted:
-			f.learn(t.to, h.term, h.index)
+			f.onCommit(t.to, h.term, h.index)
 		case err == nil && h.state == forwardNotReady, first && errors.Is(err, errNotSent):
 			f.requeue(b, t)
 			return
@@ -256,8 +256,8 @@ func (f *forwarder[R]) blockLocked() *batch[R] {
 }
 
 // requeueLocked returns batches to the head of the queue, to be resubmitted after a delay.
-func (f *forwarder[R]) requeueLocked(again ...*batch[R]) {
-	for _, b := range again {
+func (f *forwarder[R]) requeueLocked(batches ...*batch[R]) {
+	for _, b := range batches {
 		b.closed, b.position = false, nil // commands can be withdrawn again
 		for _, slot := range b.abandoned {
 			b.withdrawLocked(slot)
@@ -266,29 +266,29 @@ func (f *forwarder[R]) requeueLocked(again ...*batch[R]) {
 		f.p.queuedCount += b.live
 		f.p.queuedBytes += b.bytes
 	}
-	f.p.queue = append(slices.Clone(again), f.p.queue...)
+	f.p.queue = append(slices.Clone(batches), f.p.queue...)
 	f.pauseLocked()
 }
 
 // failedLocked handles a raft error for b's entry. It returns the batches that should fail with
 // err.
 func (f *forwarder[R]) failedLocked(b *batch[R], err error) (ended []*batch[R]) {
-	var again []*batch[R]
+	var batches []*batch[R]
 	for _, x := range b.entryBatches() {
 		switch {
 		case x.claimed: // applied despite the error
 		case x.respond != nil, f.p.closed, x.skipped, !IsUnknown(err) && !errors.Is(err, ErrNotLeader):
 			ended = append(ended, x)
 		case !IsUnknown(err), x.submission.term < f.reached:
-			again = append(again, x)
+			batches = append(batches, x)
 		default:
 			f.outstanding = append(f.outstanding, x)
 			f.p.notifiers.begin()
 			go f.awaitOutcome(x.submission)
 		}
 	}
-	if len(again) > 0 {
-		f.requeueLocked(again...)
+	if len(batches) > 0 {
+		f.requeueLocked(batches...)
 	}
 	return ended
 }
@@ -300,14 +300,14 @@ func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], re
 	p.mu.Lock()
 	if term > f.reached {
 		f.reached = term
-		var again []*batch[R]
+		var batches []*batch[R]
 		for _, b := range slices.Clone(f.outstanding) {
 			if b.submission.term < term && f.releaseLocked(b) {
-				again = append(again, b)
+				batches = append(batches, b)
 			}
 		}
-		if len(again) > 0 {
-			f.requeueLocked(again...)
+		if len(batches) > 0 {
+			f.requeueLocked(batches...)
 		}
 	}
 	at := 0

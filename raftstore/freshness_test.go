@@ -103,11 +103,11 @@ func TestLastQuorumContact(t *testing.T) {
 		t.Errorf("nobody has answered: %v", at)
 	}
 	start := time.Now()
-	c.of["b"], c.of["e"] = contact{at: start.Add(-time.Second)}, contact{at: start}
+	c.byNode["b"], c.byNode["e"] = contact{at: start.Add(-time.Second)}, contact{at: start}
 	if at := c.majorityAt("a", voters); !at.IsZero() {
 		t.Errorf("two of four: %v", at)
 	}
-	c.of["c"] = contact{at: start.Add(-time.Minute)}
+	c.byNode["c"] = contact{at: start.Add(-time.Minute)}
 	if at := c.majorityAt("a", voters); !at.Equal(start.Add(-time.Minute)) {
 		t.Errorf("%v", at)
 	}

@@ -67,15 +67,15 @@ func (f *fsm[R]) applyLog(l *raft.Log) {
 	if flight != nil && !flight.carries(l.Data) {
 		flight = nil
 	}
-	back := flight != nil && flight.kind == entryTurnBack // later entries need the rewound time
-	if flight != nil && f.prop.forward == nil && !back {
+	rewinds := flight != nil && flight.kind == entryTurnBack // later entries need the rewound time
+	if flight != nil && f.prop.forward == nil && !rewinds {
 		f.prop.committed(flight)
 	}
 	if err := f.entry(l, flight); err != nil {
 		f.failStop.fail("group %d: apply entry %d of term %d: %v", f.group, l.Index, l.Term, err)
 		return
 	}
-	if back {
+	if rewinds {
 		f.prop.committed(flight)
 	}
 	if f.decoded.kind == entryRaiseVersion && f.decoded.version == 0 {

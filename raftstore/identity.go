@@ -28,7 +28,7 @@ type identity struct {
 const (
 	identityFile = "IDENTITY"
 	// identityFormat is 2 only if Joined is set, which older binaries would ignore and bootstrap
-	// anew.
+	// again.
 	identityFormat   = 2
 	identityBytesMax = 4 << 10
 )

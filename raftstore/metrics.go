@@ -9,23 +9,23 @@ import (
 // metrics holds a host's collectors. groupMetrics resolves the group label once, to keep lookups
 // off the hot path.
 type metrics struct {
-	batchCommands    *prometheus.HistogramVec
-	batchBytes       *prometheus.HistogramVec
-	queueSeconds     *prometheus.HistogramVec
-	fsyncSeconds     *prometheus.HistogramVec
-	applySeconds     *prometheus.HistogramVec
-	cutSeconds       *prometheus.HistogramVec
-	snapshotSeconds  *prometheus.HistogramVec
-	snapshotBytes    *prometheus.GaugeVec
-	snapshotFailures *prometheus.CounterVec
-	snapshotsRefused *prometheus.CounterVec
-	installs         *prometheus.CounterVec
-	readIndexes      *prometheus.CounterVec
-	unknown          *prometheus.CounterVec
-	refused          *prometheus.CounterVec
-	leaderChanges    *prometheus.CounterVec
-	oldestWrite      prometheus.Gauge
-	slowWrites       prometheus.Counter
+	batchCommands     *prometheus.HistogramVec
+	batchBytes        *prometheus.HistogramVec
+	queueSeconds      *prometheus.HistogramVec
+	fsyncSeconds      *prometheus.HistogramVec
+	applySeconds      *prometheus.HistogramVec
+	cutSeconds        *prometheus.HistogramVec
+	snapshotSeconds   *prometheus.HistogramVec
+	snapshotBytes     *prometheus.GaugeVec
+	snapshotFailures  *prometheus.CounterVec
+	snapshotsRejected *prometheus.CounterVec
+	installs          *prometheus.CounterVec
+	readIndexes       *prometheus.CounterVec
+	unknown           *prometheus.CounterVec
+	rejected          *prometheus.CounterVec
+	leaderChanges     *prometheus.CounterVec
+	oldestWrite       prometheus.Gauge
+	slowWrites        prometheus.Counter
 }
 
 type groupMetrics struct {
@@ -65,13 +65,13 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 		snapshotSeconds: hist("image_seconds", "Time to write a snapshot in seconds.", secondsBuckets),
 		snapshotBytes: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Namespace: "scrip", Subsystem: "raftstore", Name: "image_bytes", Help: "Size of the latest snapshot in bytes."}, label),
-		snapshotFailures: counter("image_failures_total", "Failures to persist a snapshot."),
-		snapshotsRefused: counter("images_refused_total", "Snapshots refused for lack of disk space above the watermark. The log grows until one succeeds."),
-		installs:         counter("images_installed_total", "Snapshots installed from the leader because this node fell behind."),
-		readIndexes:      counter("proofs_total", "Proofs of leadership (read indexes) required for in-memory reads."),
-		unknown:          counter("unknown_total", "Entries with an unknown outcome, which callers must retry."),
-		refused:          counter("refused_total", "Proposals refused because the queue was full."),
-		leaderChanges:    counter("leader_changes_total", "Leader changes in which this node gained or lost leadership."),
+		snapshotFailures:  counter("image_failures_total", "Failures to persist a snapshot."),
+		snapshotsRejected: counter("images_refused_total", "Snapshots refused for lack of disk space above the watermark. The log grows until one succeeds."),
+		installs:          counter("images_installed_total", "Snapshots installed from the leader because this node fell behind."),
+		readIndexes:       counter("proofs_total", "Proofs of leadership (read indexes) required for in-memory reads."),
+		unknown:           counter("unknown_total", "Entries with an unknown outcome, which callers must retry."),
+		rejected:          counter("refused_total", "Proposals refused because the queue was full."),
+		leaderChanges:     counter("leader_changes_total", "Leader changes in which this node gained or lost leadership."),
 		oldestWrite: prometheus.NewGauge(prometheus.GaugeOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "oldest_write_seconds",
 			Help: "Age in seconds of the oldest pending file operation at the last watchdog check. The process exits at the stall limit."}),
 		slowWrites: prometheus.NewCounter(prometheus.CounterOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "slow_writes_total",
@@ -83,7 +83,7 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 	var errs []error
 	for _, c := range []prometheus.Collector{
 		m.batchCommands, m.batchBytes, m.queueSeconds, m.fsyncSeconds, m.applySeconds, m.cutSeconds, m.snapshotSeconds,
-		m.snapshotBytes, m.snapshotFailures, m.snapshotsRefused, m.installs, m.readIndexes, m.unknown, m.refused, m.leaderChanges, m.oldestWrite, m.slowWrites,
+		m.snapshotBytes, m.snapshotFailures, m.snapshotsRejected, m.installs, m.readIndexes, m.unknown, m.rejected, m.leaderChanges, m.oldestWrite, m.slowWrites,
 	} {
 		errs = append(errs, reg.Register(c))
 	}
@@ -101,11 +101,11 @@ func (m *metrics) group(name string) *groupMetrics {
 		snapshotSeconds:  m.snapshotSeconds.WithLabelValues(name),
 		snapshotBytes:    m.snapshotBytes.WithLabelValues(name),
 		snapshotFailures: m.snapshotFailures.WithLabelValues(name),
-		snapshotsRefused: m.snapshotsRefused.WithLabelValues(name),
+		snapshotsRefused: m.snapshotsRejected.WithLabelValues(name),
 		installs:         m.installs.WithLabelValues(name),
 		readIndexes:      m.readIndexes.WithLabelValues(name),
 		unknown:          m.unknown.WithLabelValues(name),
-		refused:          m.refused.WithLabelValues(name),
+		refused:          m.rejected.WithLabelValues(name),
 		leaderChanges:    m.leaderChanges.WithLabelValues(name),
 	}
 }

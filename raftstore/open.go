@@ -181,7 +181,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 		g.transport.name = g.cfg.Name
 		g.prop.forward = g.newForwarder()
 		g.log.boundary = g.snapshots.boundary
-		g.transport.learn.behind = func(index uint64) bool {
+		g.transport.commits.behind = func(index uint64) bool {
 			last, err := g.log.LastIndex()
 			return err == nil && index <= last && index > g.raft.CommitIndex()
 		}

@@ -37,7 +37,7 @@ type peerTransport struct {
 	contacts         *contacts
 	fresh            freshness
 	applied          *atomic.Uint64
-	learn            commitNotifier
+	commits          commitNotifier
 	backoff          *backoff
 	beats            pendingHeartbeats
 	heartbeats       heartbeats
@@ -60,7 +60,7 @@ func newPeerTransport(p *peers, group uint32, applied *atomic.Uint64) *peerTrans
 		peers: p, group: group, consumer: make(chan raft.RPC), inbox: make(chan inbound, inboxMax), stop: make(chan struct{}),
 		contacts: newContacts(), applied: applied, backoff: new(backoff),
 	}
-	t.learn.wake = make(chan struct{}, 1)
+	t.commits.wake = make(chan struct{}, 1)
 	t.loops.Go(t.deliver)
 	return t
 }
@@ -176,8 +176,8 @@ func (t *peerTransport) deliver() {
 		select {
 		case <-t.stop:
 			return
-		case <-t.learn.wake:
-			if q := t.learn.request(); q != nil {
+		case <-t.commits.wake:
+			if q := t.commits.request(); q != nil {
 				t.raftMu.Lock()
 				// the next append repeats the commit index
 				_, _ = t.toRaft(raft.RPC{Command: q}, time.Now().Add(t.peers.rpcTimeout))
@@ -190,7 +190,7 @@ func (t *peerTransport) deliver() {
 				continue
 			}
 			if a, ok := q.(*raft.AppendEntriesRequest); ok {
-				t.learn.raise(a)
+				t.commits.raise(a)
 			}
 			a, err := t.handle(in, q)
 			t.observeAppend(in, a)

@@ -30,7 +30,7 @@ func (g *Group[R]) followerReadIndex(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, fmt.Errorf("%w: query node %s: %w", ErrNotLeader, leader, err)
 	}
-	g.transport.learn.observe(leader, term, index)
+	g.transport.commits.observe(leader, term, index)
 	if err := g.reads.view.wait(ctx, index); err != nil {
 		return 0, fmt.Errorf("%w: wait for entry %d: %w", ErrNotProposed, index, err)
 	}
@@ -80,7 +80,7 @@ func (g *Group[R]) newForwarder() *forwarder[R] {
 		send: func(stop <-chan struct{}, node string, body []byte) ([]byte, error) {
 			return g.host.peers.roundTrip(stop, node, network.Frame{Kind: rpcForward, Group: g.cfg.ID, Body: body})
 		},
-		learn: g.transport.learn.observe,
+		onCommit: g.transport.commits.observe,
 		catchUp: func(ctx context.Context) {
 			_, _ = g.tryReadIndex(ctx) // the caller retries
 		},

@@ -25,23 +25,23 @@ const snapshotSpareName = "spare" + snapshotTmpSuffix // removed at startup
 
 // snapshotSpare is the file that the next snapshot is written over, if there is one.
 type snapshotSpare struct {
-	mu      sync.Mutex       // guards the fields below, and the names of files
-	was     retainedSnapshot // the file's contents; zero if there is no spare
-	readers int              // open snapshots, which must not be recycled
+	mu       sync.Mutex       // guards the fields below, and the names of files
+	contents retainedSnapshot // the file's contents; zero if there is no spare
+	readers  int              // open snapshots, which must not be recycled
 }
 
 // holds describes the spare, or returns zero if there is none.
 func (p *snapshotSpare) holds() SnapshotInfo {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.was.SnapshotInfo
+	return p.contents.SnapshotInfo
 }
 
 // requestSpace requests disk space for the next snapshot. grown, the log growth since the last one,
 // estimates state growth.
 func (s *snapshotStore) requestSpace(grown int64) error {
 	s.spare.mu.Lock()
-	old := s.spare.was.file
+	old := s.spare.contents.file
 	s.spare.mu.Unlock()
 	next := s.bytes.Load() + grown
 	if s.expect != nil {
@@ -58,11 +58,11 @@ func (s *snapshotStore) requestSpace(grown int64) error {
 func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err error) {
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()
-	if old = s.spare.was.file; old > 0 {
-		spare := s.spare.was.Path
+	if old = s.spare.contents.file; old > 0 {
+		spare := s.spare.contents.Path
 		if old <= s.bytes.Load()/8*9+snapshotBlockBytesMax {
 			if f, err = s.fs.ReuseForWrite(spare, path, vfs.WriteCategoryUnspecified); err == nil {
-				s.spare.was = retainedSnapshot{}
+				s.spare.contents = retainedSnapshot{}
 				return f, old, nil
 			}
 		}
@@ -70,7 +70,7 @@ func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err 
 		if err := errors.Join(s.removeIfThere(spare), s.removeIfThere(path)); err != nil {
 			return nil, 0, err
 		}
-		s.spare.was = retainedSnapshot{}
+		s.spare.contents = retainedSnapshot{}
 	}
 	f, err = s.fs.Create(path, vfs.WriteCategoryUnspecified)
 	return f, 0, err
@@ -104,8 +104,8 @@ func (s *snapshotStore) drop(snapshots []retainedSnapshot) error {
 		if err := durable.SyncDir(s.fs, s.dir); err != nil {
 			return err
 		}
-		s.spare.was = k
-		s.spare.was.Path = spare
+		s.spare.contents = k
+		s.spare.contents.Path = spare
 	}
 	return nil
 }

@@ -256,19 +256,19 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 		s.wasSent(k.Index)
 		return nil, nil, err
 	}
-	return k.meta(), &sentSnapshot{Reader: io.LimitReader(f, k.Bytes), f: f, of: s, index: k.Index}, nil
+	return k.meta(), &sentSnapshot{Reader: io.LimitReader(f, k.Bytes), f: f, store: s, index: k.Index}, nil
 }
 
 type sentSnapshot struct {
 	io.Reader
 	f     io.Closer
-	of    *snapshotStore
+	store *snapshotStore
 	index uint64
 	once  sync.Once
 }
 
 func (s *sentSnapshot) Close() error {
-	s.once.Do(func() { s.of.wasSent(s.index) })
+	s.once.Do(func() { s.store.wasSent(s.index) })
 	return s.f.Close()
 }
 

@@ -24,8 +24,8 @@ type generation struct {
 
 // Wave is a set of requests that arrived together. Ending the zero Wave is a no-op.
 type Wave struct {
-	of *Waves
-	in int8
+	waves *Waves
+	in    int8
 }
 
 // Begin starts a wave. End it promptly, because other commands wait for it.
@@ -38,7 +38,7 @@ func (w *Waves) Begin() Wave {
 
 // End ends the wave and releases the commands waiting for it.
 func (v Wave) End() {
-	w := v.of
+	w := v.waves
 	if w == nil {
 		return
 	}

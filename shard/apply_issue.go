@@ -35,7 +35,7 @@ func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	if !s.admit(h, s.fenceOf(q.Project, q.Campaign), r) {
 		return nil
 	}
-	r.Outcome = s.mayIssue(h.Slot, ordinal, old, h.Flags&FlagFree != 0, &s.codeView)
+	r.Outcome = s.checkIssue(h.Slot, ordinal, old, h.Flags&FlagFree != 0, &s.codeView)
 	if r.Outcome == coupon.OK && !s.campaignOpen(q.Project, q.Campaign) {
 		r.Outcome = coupon.ResourceNotFound
 	}
@@ -170,7 +170,7 @@ func (s *Shard) importOne(h *Header, issue uint32, q *Import, n *NewCode) (coupo
 	if err != nil {
 		return 0, err
 	}
-	if o := s.mayIssue(slot, ordinal, old, h.Flags&FlagFree != 0, &s.codeView); o != coupon.OK {
+	if o := s.checkIssue(slot, ordinal, old, h.Flags&FlagFree != 0, &s.codeView); o != coupon.OK {
 		return o, nil
 	}
 	if s.slots[slot].codes.n > codesPerSlotMax {
@@ -187,10 +187,10 @@ func (s *Shard) campaignOpen(project, campaign uint32) bool {
 	return campaign == 0 || c != nil && c.Project == project && !c.Ended
 }
 
-// mayIssue declines a text that belongs to a live or recently deleted code. If free is set, a
+// checkIssue declines a text that belongs to a live or recently deleted code. If free is set, a
 // deleted code that was never used does not block it. v is scratch space. The stripe must be held;
 // readers also need meta.
-func (s *Shard) mayIssue(slot uint16, ordinal uint32, old codeRow, free bool, v *CodeView) coupon.Outcome {
+func (s *Shard) checkIssue(slot uint16, ordinal uint32, old codeRow, free bool, v *CodeView) coupon.Outcome {
 	if old != nil {
 		s.view(slot, ordinal, old, v)
 		if !v.Deleted {

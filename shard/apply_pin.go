@@ -82,12 +82,12 @@ func (t pinTries) after(wrong coupon.PIN, now int64) pinTries {
 	if t.newest == uint32(wrong.Hash) {
 		return t
 	}
-	if t.wrong == math.MaxUint32 { // a multiple of pinTriesMax
-		t.wrong -= pinTriesMax
+	if t.failures == math.MaxUint32 { // a multiple of pinTriesMax
+		t.failures -= pinTriesMax
 	}
-	t.wrong, t.newest = t.wrong+1, uint32(wrong.Hash)
-	if t.wrong%pinTriesMax == 0 {
-		t.until = now + min(int64(pinWaitMillis)<<min(t.wrong/pinTriesMax-1, pinDoublingsMax), pinWaitMaxMillis)
+	t.failures, t.newest = t.failures+1, uint32(wrong.Hash)
+	if t.failures%pinTriesMax == 0 {
+		t.until = now + min(int64(pinWaitMillis)<<min(t.failures/pinTriesMax-1, pinDoublingsMax), pinWaitMaxMillis)
 	}
 	return t
 }

@@ -36,7 +36,7 @@ func (s *Shard) applyPublish(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.NotFound
 		return nil
 	}
-	dead, err := s.mayPublishAll(q, r)
+	dead, err := s.checkPublishAll(q, r)
 	if err != nil || r.Outcome != coupon.OK {
 		return err
 	}
@@ -127,11 +127,11 @@ func (s *Shard) customerExists(id coupon.ID) bool {
 	return id != coupon.ID{} && row != nil
 }
 
-// mayPublishAll checks every code and sets r.Part to the first one declined. For each new code it
+// checkPublishAll checks every code and sets r.Part to the first one declined. For each new code it
 // returns the deleted code that it replaces.
-func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error) {
+func (s *Shard) checkPublishAll(q *Publish, r *Reply) (dead []foundCode, err error) {
 	for i, p := range q.Codes {
-		if o := s.mayPublish(q, p); o != coupon.OK {
+		if o := s.checkPublish(q, p); o != coupon.OK {
 			if r.Part = uint8(i); !q.Named {
 				o = coupon.Reevaluate
 			}
@@ -145,7 +145,7 @@ func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error
 		if err != nil {
 			return nil, err
 		}
-		r.Outcome = s.mayIssue(n.Hash.Slot(), ordinal, old, false, &s.codeView)
+		r.Outcome = s.checkIssue(n.Hash.Slot(), ordinal, old, false, &s.codeView)
 		switch {
 		case r.Outcome != coupon.OK:
 		case !s.campaignOpen(q.Project, q.Campaign):
@@ -162,9 +162,9 @@ func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error
 	return dead, nil
 }
 
-// mayPublish checks that a code can be assigned. One chosen by the proposer must be unused and
+// checkPublish checks that a code can be assigned. One chosen by the proposer must be unused and
 // unreserved, or another shopper has seen it.
-func (s *Shard) mayPublish(q *Publish, p CodePlace) coupon.Outcome {
+func (s *Shard) checkPublish(q *Publish, p CodePlace) coupon.Outcome {
 	row := s.codeRow(p.Slot, p.Ordinal)
 	if row == nil {
 		return coupon.NotFound

@@ -55,8 +55,8 @@ func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []b
 		if f == nil || f.kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
 			return false
 		}
-		back := s.newestReversal(KindRollback, rec.ID)
-		return back == nil || back.flags()&RecordEnd == 0 || past && rec.IsPast()
+		rollback := s.newestReversal(KindRollback, rec.ID)
+		return rollback == nil || rollback.flags()&RecordEnd == 0 || past && rec.IsPast()
 	}
 	if len(source) == 0 {
 		return nil

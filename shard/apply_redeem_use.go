@@ -173,12 +173,12 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 	rec := s.newRecord(h)
 	rec.Kind, rec.Ref = KindRedeem, parent
 	rec.setRedemption(o, p, &c.view)
-	alone := parent == coupon.ID{}
-	if !alone {
+	standalone := parent == coupon.ID{}
+	if !standalone {
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
 		rec.Key = coupon.Hash{}
 	}
-	o.startDetails(p.Details, alone && o.own != nil)
+	o.startDetails(p.Details, standalone && o.own != nil)
 	o.takes = s.appendUsage(o.takes[:0], o, i)
 	if o.replaces != nil {
 		o.takes = o.replaces.appendCarried(o.takes, i)
@@ -208,7 +208,7 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 	if o.replaces != nil {
 		s.chargeCarried(o, i)
 	}
-	if alone {
+	if standalone {
 		r.fill(rec)
 		r.Version = c.row.version()
 		return

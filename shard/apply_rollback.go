@@ -5,8 +5,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// applyRollback refunds a redemption's uses, credits and limit usage, the last in its original
-// period. It restores the recorded amounts without reevaluating and ignores fences.
+// applyRollback refunds a redemption's uses, gift card credits, points and limit usage, the last in
+// its original period. It restores the recorded amounts without reevaluating and ignores fences.
 func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	var q Rollback
 	if err := decodeRollback(body, &q); err != nil {
@@ -214,13 +214,13 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 		rec.Uses--
 	}
 	invariant.Check(rec.Uses >= 0, "S5: more uses rolled back than redeemed")
-	back := b.lots()
-	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], back)
+	refundedLots := b.lots()
+	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], refundedLots)
 	rec.Details = appendDebt(rec.Details, 0, v.Debt)
 	s.commit(slot, rec)
 	s.restoreUse(slot, row, v, rec)
-	if len(back) > 0 {
-		s.setLots(slot, v.Ordinal, row, v.lots.merge(back))
+	if len(refundedLots) > 0 {
+		s.setLots(slot, v.Ordinal, row, v.lots.merge(refundedLots))
 	}
 	if end && red.Customer != (coupon.ID{}) && v.wasCounted(red) {
 		s.addUse(slot, red.Ordinal, red.Customer, -1)
@@ -237,7 +237,7 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 	return row
 }
 
-// recordDuePointsFor calls noteEnded for the refund's card. The stripe must be held.
+// recordDuePointsFor calls recordDuePoints for the refund's card. The stripe must be held.
 func (s *Shard) recordDuePointsFor(h *Header, b *refund) {
 	row := s.codeRow(b.red.ID.Slot, b.red.Ordinal)
 	if extra := s.extraOf(b.red.ID.Slot, row); extra != nil && (extra.lots() != nil || extra.pendings() != nil) {

@@ -114,7 +114,7 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 }
 
 func (s *Shard) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
-	room := coupon.AmountMax - to.Issued
+	headroom := coupon.AmountMax - to.Issued
 	repaysMoney := !q.Replaces && !to.InPoints() && to.Debt > 0
 	switch {
 	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces && !repaysMoney:
@@ -124,9 +124,9 @@ func (s *Shard) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.O
 	case repaysMoney && (from.Deleted || from.Disabled || from.Currency != to.Currency):
 		return 0, coupon.OK
 	case repaysMoney:
-		return min(to.Debt, from.free(), room), coupon.OK
+		return min(to.Debt, from.free(), headroom), coupon.OK
 	case !q.Replaces:
-		return min(to.Debt+q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), room), coupon.OK
+		return min(to.Debt+q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), headroom), coupon.OK
 	case from.Deleted || from.Project != q.Project || !from.IsGift || from.ID == to.ID:
 		return 0, coupon.NotFound
 	case from.Currency != to.Currency:
@@ -134,7 +134,7 @@ func (s *Shard) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.O
 	case !from.Disabled:
 		return 0, coupon.LookAgain
 	}
-	return min(from.Balance-from.ReservedBalance, room), coupon.OK
+	return min(from.Balance-from.ReservedBalance, headroom), coupon.OK
 }
 
 // sameMember reports whether two distinct cards share a program and holder.

@@ -55,20 +55,20 @@ func AppendReplace(dst []byte, r *Replace) []byte {
 
 // decodeReplace decodes a Replace into r and the reusable order and customer.
 func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error {
-	c, was := newCursor(b), r.Was[:0]
+	c, previous := newCursor(b), r.Was[:0]
 	if err := decodeOrderOf(c.Bytes(replaceBytesMax), order, customer, 0); err != nil {
 		return err
 	}
 	keeps := c.Uvarint()
 	r.BackUntil, r.Sale = c.i64(), nil // do not reset r.Order, which order may point to
 	for range c.Count(replacedMax) {
-		was = append(was, Rollback{})
-		c.rollback(&was[len(was)-1], false)
+		previous = append(previous, Rollback{})
+		c.rollback(&previous[len(previous)-1], false)
 	}
-	r.Was, r.SaleSlot = was, c.U16()
+	r.Was, r.SaleSlot = previous, c.U16()
 	sale := c.Bytes(longDetailsMax + recordOverheadMax)
 	switch {
-	case keeps>>len(order.Parts) != 0, order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(was) == 0:
+	case keeps>>len(order.Parts) != 0, order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(previous) == 0:
 		c.Fail("replacement order")
 	}
 	if err := c.end(); err != nil {

@@ -25,12 +25,12 @@ func (s *Shard) PrefetchIndex(h coupon.Hash) {
 func (s *Shard) Prefetch(hashes []coupon.Hash) {
 	for len(hashes) > 0 {
 		n := min(len(hashes), prefetchMax)
-		s.prefetchLooks(hashes[:n])
+		s.prefetchLookups(hashes[:n])
 		hashes = hashes[n:]
 	}
 }
 
-func (s *Shard) prefetchLooks(hashes []coupon.Hash) {
+func (s *Shard) prefetchLookups(hashes []coupon.Hash) {
 	var ordinals [prefetchMax]uint32
 	for i, h := range hashes {
 		p := s.rlock(h.Slot())

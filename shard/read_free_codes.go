@@ -56,8 +56,8 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlac
 	s.meta.RLock()
 	issues, order := s.issues, s.order // rows are immutable
 	s.meta.RUnlock()
-	for looked := 0; f.issue < issues.n; looked++ {
-		if looked == searchMax {
+	for scanned := 0; f.issue < issues.n; scanned++ {
+		if scanned == searchMax {
 			return dst, false
 		}
 		if row := issueRow(issues.at(s.common, f.issue, issueRowBytes)); row.campaign() != f.Campaign || f.Among != nil && !f.Among(row.stamp()) {

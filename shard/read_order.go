@@ -27,7 +27,7 @@ func (s *Shard) LookTakes(dst []MeterView, campaign uint32, takes []Take, custom
 		t := &takes[i]
 		var v MeterView
 		for _, person := range s.customerIDs(customer) {
-			one := s.lookMeter(campaign, t, person, session)
+			one := s.lookupMeter(campaign, t, person, session)
 			if !t.ByCustomer {
 				v = one
 				break
@@ -39,7 +39,7 @@ func (s *Shard) LookTakes(dst []MeterView, campaign uint32, takes []Take, custom
 	return dst
 }
 
-func (s *Shard) lookMeter(campaign uint32, t *Take, customer coupon.ID, session coupon.Hash) MeterView {
+func (s *Shard) lookupMeter(campaign uint32, t *Take, customer coupon.ID, session coupon.Hash) MeterView {
 	name := t.meterOf(campaign, customer)
 	p := s.rlock(name.Slot())
 	defer p.mu.RUnlock()

@@ -287,7 +287,7 @@ const (
 	TagEarned        Tag = 37 // balance change: see Earned
 	TagActor         Tag = 42 // audited balance change: catalog.Header.Actor
 	TagTexts         Tag = 43 // metadata encrypted with the customer's key
-	TagWhole         Tag = 45 // return spanning several requests: their redemptions, see offers.joinSales
+	TagWhole         Tag = 45 // return spanning several requests: their redemptions, see orderstate.JoinSales
 	TagWholeTook     Tag = 52 // with TagWhole: each one's share of the customer's payment, as uvarints
 	TagPlaces        Tag = 46 // order whose cards paid last: response order of the redemptions, a byte each
 	TagPast          Tag = 50 // historical sale, redemption or rollback: see IsPast

@@ -25,9 +25,9 @@ func (rf *refund) setUnits(q *Rollback, newest encodedRecord) {
 	if !counted {
 		return
 	}
-	var back Record
-	if newest != nil && DecodeRecord(newest, &back) == nil {
-		held, _ = back.Units()
+	var rollback Record
+	if newest != nil && DecodeRecord(newest, &rollback) == nil {
+		held, _ = rollback.Units()
 	}
 	retained, _ := unitsOf(q.Details)
 	rf.units = max(held-retained, 0)

@@ -68,13 +68,13 @@ func (s *Shard) readReservations(r *snapshotReader) {
 	}
 }
 
-func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPart {
+func (s *Shard) readReservedPart(r *snapshotReader, parent *reservation) reservedPart {
 	var p reservedPart
 	p.slot, p.ordinal = unpackPlace(r.u32())
 	p.campaign = r.u32()
 	switches := r.u8()
-	p.byCustomer, of.paying = switches&reservedByCustomer != 0, switches&reservedPaying != 0
-	of.multiCapture = switches&reservedMultiCapture != 0
+	p.byCustomer, parent.paying = switches&reservedByCustomer != 0, switches&reservedPaying != 0
+	parent.multiCapture = switches&reservedMultiCapture != 0
 	p.applied, p.gift = r.i64(), r.i64()
 	n := r.u8()
 	if s.codeRow(p.slot, p.ordinal) == nil || p.campaign != 0 && s.campaignOf(p.campaign) == nil ||

@@ -200,10 +200,10 @@ func (s *Shard) setLots(slot uint16, ordinal uint32, row codeRow, all lots) {
 
 func (s *Shard) setLotsAndPending(slot uint16, ordinal uint32, row codeRow, all lots, waiting pendings) {
 	extra := s.mutableExtra(slot, ordinal, row)
-	was, waited := extra.lots(), extra.pendings()
-	s.scheduleExpiry(slot, ordinal, nextDueTime(was, waited), nextDueTime(all, waiting))
-	if len(was) == len(all) && len(waited) == len(waiting) {
-		copy(was, all)
+	previous, waited := extra.lots(), extra.pendings()
+	s.scheduleExpiry(slot, ordinal, nextDueTime(previous, waited), nextDueTime(all, waiting))
+	if len(previous) == len(all) && len(waited) == len(waiting) {
+		copy(previous, all)
 		copy(waited, waiting)
 		return
 	}
@@ -234,16 +234,16 @@ type expirySchedule struct {
 }
 
 // scheduleExpiry updates the schedule when a card's nextDueTime changes. The stripe must be held.
-func (s *Shard) scheduleExpiry(slot uint16, ordinal uint32, was, is int64) {
+func (s *Shard) scheduleExpiry(slot uint16, ordinal uint32, previous, is int64) {
 	e := &s.slots[slot].expiries
 	switch {
-	case is == 0 && was == 0:
+	case is == 0 && previous == 0:
 		return
 	case is == 0:
 		delete(e.first, ordinal)
 		s.grow(-expiryEntryBytes)
 		return
-	case was == 0:
+	case previous == 0:
 		s.grow(expiryEntryBytes)
 	}
 	if e.first == nil {

@@ -180,10 +180,10 @@ func (c *Counters) counted(m Measure) int64 {
 	return net(c.credits, c.creditsBack)
 }
 
-// net returns sum - back. A saturated sum stays saturated and exceeds every limit.
-func net(sum, back int64) int64 {
+// net returns sum - refunded. A saturated sum stays saturated and exceeds every limit.
+func net(sum, refunded int64) int64 {
 	if sum == math.MaxInt64 {
 		return sum
 	}
-	return sum - back
+	return sum - refunded
 }

@@ -20,9 +20,9 @@ const (
 
 // pinTries tracks failures since the last correct PIN.
 type pinTries struct {
-	wrong  uint32
-	newest uint32 // low half of the last wrong hash
-	until  int64  // end of the lockout in replicated time, or 0
+	failures uint32
+	newest   uint32 // low half of the last wrong hash
+	until    int64  // end of the lockout in replicated time, or 0
 }
 
 func (b extraBlock) pin() pinRow {
@@ -45,7 +45,7 @@ func (p pinRow) write(pin coupon.PIN, t pinTries) {
 	le := binary.LittleEndian
 	le.PutUint64(p, pin.Hash)
 	le.PutUint32(p[8:], pin.Salt)
-	le.PutUint32(p[12:], t.wrong)
+	le.PutUint32(p[12:], t.failures)
 	le.PutUint32(p[16:], t.newest)
 	le.PutUint64(p[20:], uint64(t.until))
 }

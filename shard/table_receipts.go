@@ -37,8 +37,8 @@ func (s *Shard) isReceiptFor(now int64, f encodedRecord, kind Kind, key coupon.H
 	if f.flags()&RecordDerived == 0 {
 		return true
 	}
-	back := s.newestReversal(KindRollback, f.id())
-	return back == nil || back.flags()&RecordEnd == 0
+	rollback := s.newestReversal(KindRollback, f.id())
+	return rollback == nil || rollback.flags()&RecordEnd == 0
 }
 
 // receiptOfCode finds the receipt for (kind, code, key), or nil.
@@ -180,11 +180,11 @@ func (s *Shard) expireReceipt(f encodedRecord) {
 }
 
 // newestReversal returns the newest rollback or return of a record, or nil.
-func (s *Shard) newestReversal(kind Kind, of coupon.ID) encodedRecord {
+func (s *Shard) newestReversal(kind Kind, redemptionID coupon.ID) encodedRecord {
 	var found encodedRecord
-	s.slots[of.Slot].rollbacks.find(s.arenaOf(of.Slot), seqHash(of.Seq), func(seq uint64) bool {
+	s.slots[redemptionID.Slot].rollbacks.find(s.arenaOf(redemptionID.Slot), seqHash(redemptionID.Seq), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if f.kind() != kind || f.anchor() != packID(of) {
+		if f.kind() != kind || f.anchor() != packID(redemptionID) {
 			return false
 		}
 		found = f
@@ -234,7 +234,7 @@ func (s *Shard) freeKey(f encodedRecord) {
 
 func (s *Shard) allRolledBack(redemptions []coupon.ID) bool {
 	for _, id := range redemptions {
-		if back := s.newestReversal(KindRollback, id); back == nil || back.flags()&RecordEnd == 0 {
+		if rollback := s.newestReversal(KindRollback, id); rollback == nil || rollback.flags()&RecordEnd == 0 {
 			return false
 		}
 	}

@@ -44,15 +44,15 @@ func (p termsHistory) counted() uint64 {
 }
 
 // with returns a copy of p with a new entry for the terms in effect until seq.
-func (p termsHistory) with(was *Spec, seq, counted uint64) termsHistory {
+func (p termsHistory) with(previous *Spec, seq, counted uint64) termsHistory {
 	le := binary.LittleEndian
 	out := le.AppendUint64(make(termsHistory, 0, len(p)+64), seq)
 	out = le.AppendUint64(out, counted)
 	out = le.AppendUint64(out, seq)
-	out = le.AppendUint16(out, uint16(was.Mask&Terms))
-	out = binary.AppendVarint(out, was.Limit)
-	out = binary.AppendVarint(out, was.PerCustomer)
-	out = appendBytes(out, was.Discount)
+	out = le.AppendUint16(out, uint16(previous.Mask&Terms))
+	out = binary.AppendVarint(out, previous.Limit)
+	out = binary.AppendVarint(out, previous.PerCustomer)
+	out = appendBytes(out, previous.Discount)
 	if len(p) > 0 {
 		for rest := p[historyFixedBytes:]; len(rest) > 0; {
 			_, next, ok := rest.entry()
@@ -136,11 +136,11 @@ func (v *CodeView) wasCounted(red *Record) bool {
 
 // countedFrom returns the first record counted per customer after record next changes that limit,
 // or 0.
-func countedFrom(was int64, counted uint64, perCustomer int64, next uint64) uint64 {
+func countedFrom(previous int64, counted uint64, perCustomer int64, next uint64) uint64 {
 	switch {
 	case counted != 0:
 		return counted
-	case was > 0:
+	case previous > 0:
 		return 1
 	case perCustomer > 0:
 		return next

@@ -60,7 +60,7 @@ func (s *Shard) IsTextFree(q *Query, l *Look) bool {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	ordinal, exists := s.find(slot, q, l)
-	return !exists || s.mayIssue(slot, ordinal, s.codeRow(slot, ordinal), true, &l.View) == coupon.OK
+	return !exists || s.checkIssue(slot, ordinal, s.codeRow(slot, ordinal), true, &l.View) == coupon.OK
 }
 
 // indexCreation indexes a code's creation receipt so that it survives reuse of the text. The

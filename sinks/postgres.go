@@ -163,15 +163,15 @@ func (p *postgres) upsertSQL(t *table) string {
 }
 
 func (p *postgres) Put(ctx context.Context, b *Batch) ([]RefusedRow, error) {
-	refused, err := p.put(ctx, b, false)
+	rejected, err := p.put(ctx, b, false)
 	if isDataError(err) { // a deferred constraint failed at commit, which does not identify the row
 		return p.put(ctx, b, true)
 	}
-	return refused, err
+	return rejected, err
 }
 
 // put writes the batch in one transaction. If immediate is set, no constraint is deferred.
-func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused []RefusedRow, err error) {
+func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (rejected []RefusedRow, err error) {
 	err = pgx.BeginFunc(ctx, p.conn, func(tx pgx.Tx) error {
 		if immediate {
 			if _, err := tx.Exec(ctx, `SET CONSTRAINTS ALL IMMEDIATE`); err != nil {
@@ -195,7 +195,7 @@ func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused [
 			if err != nil {
 				return fmt.Errorf("write %s: %w", tables[i].name, err)
 			}
-			refused = append(refused, rows...)
+			rejected = append(rejected, rows...)
 		}
 		return p.applyDeletions(ctx, tx, b)
 	})
@@ -203,7 +203,7 @@ func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused [
 		return nil, err
 	}
 	p.position = b.Place
-	return refused, nil
+	return rejected, nil
 }
 
 func (p *postgres) truncate(ctx context.Context, tx pgx.Tx) error {
@@ -240,7 +240,7 @@ func (p *postgres) applyDeletions(ctx context.Context, tx pgx.Tx, b *Batch) erro
 }
 
 // putRows writes rows in bulk, falling back to one at a time if any is rejected.
-func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflect.Value) (refused []RefusedRow, err error) {
+func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflect.Value) (rejected []RefusedRow, err error) {
 	if rows.Len() == 0 {
 		return nil, nil
 	}
@@ -266,9 +266,9 @@ func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflec
 		if err == nil && len(omitted) > 0 {
 			reason = fmt.Sprintf("written without %s: %s", strings.Join(omitted, ", "), reason)
 		}
-		refused = append(refused, RefusedRow{t.name, row.Field(0).String(), reason})
+		rejected = append(rejected, RefusedRow{t.name, row.Field(0).String(), reason})
 	}
-	return refused, nil
+	return rejected, nil
 }
 
 // putStorableColumns writes a rejected row without the values that the database cannot represent,

@@ -121,9 +121,9 @@ func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message)
 		return nil, ctx.Err()
 	}
 	select {
-	case back, open := <-ch.returned:
+	case returned, open := <-ch.returned:
 		if open {
-			return ch, fmt.Errorf("no queue receives %s from the exchange %s: bind one with this routing key, or with #", back.RoutingKey, r.exchange)
+			return ch, fmt.Errorf("no queue receives %s from the exchange %s: bind one with this routing key, or with #", returned.RoutingKey, r.exchange)
 		}
 	default:
 	}

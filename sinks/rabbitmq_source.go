@@ -77,12 +77,12 @@ func (r *rabbitSource) consume(ctx context.Context, name string) error {
 		r.position = ""
 		err = r.consumeWith(ctx, name, amqp.Table{rabbitOffset: "first"})
 	}
-	var refused *amqp.Error
-	if errors.As(err, &refused) && refused.Code == amqp.PreconditionFailed {
+	var amqpErr *amqp.Error
+	if errors.As(err, &amqpErr) && amqpErr.Code == amqp.PreconditionFailed {
 		r.position = ""
 		err = r.consumeWith(ctx, name, nil)
 	}
-	if errors.As(err, &refused) && refused.Code == amqp.NotFound {
+	if errors.As(err, &amqpErr) && amqpErr.Code == amqp.NotFound {
 		return fmt.Errorf("there is no queue %s: create it", r.queue)
 	}
 	return err
@@ -149,15 +149,15 @@ func (r *rabbitSource) consumeWith(ctx context.Context, name string, args amqp.T
 func (r *rabbitSource) awaitExclusive(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, rabbitHandoverTimeout)
 	defer cancel()
-	again := time.NewTicker(rabbitPollInterval)
-	defer again.Stop()
+	poll := time.NewTicker(rabbitPollInterval)
+	defer poll.Stop()
 	for {
 		q, err := r.ch.QueueDeclarePassive(r.queue, true, false, false, false, nil)
 		if err != nil || q.Consumers == 0 {
 			return err
 		}
 		select {
-		case <-again.C:
+		case <-poll.C:
 		case <-ctx.Done():
 			return fmt.Errorf("the queue %s has another consumer, which would break message ordering", r.queue)
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// HeaderBranch carries the ID or source ID of the caller's store. A till's store is implied.
+// HeaderBranch carries the ID or source ID of the caller's store. A register's store is implied.
 const HeaderBranch = "X-Scrip-Branch"
 
 // Branch is a store. Scrip extension.
@@ -64,7 +64,7 @@ type BranchBudget struct {
 }
 
 // DaySums is the response to GET /v1/day-sums: redemptions, sales and reversals for one day in the
-// project's time zone. Per currency, tills add up to their branch, and branches to the total.
+// project's time zone. Per currency, registers add up to their store, and stores to the total.
 type DaySums struct {
 	Object string `json:"object"` // day_sums
 	Date   string `json:"date"`
@@ -72,7 +72,7 @@ type DaySums struct {
 	To     Time   `json:"to"`
 	// AsOf is the time up to which the data is complete. The totals are final once it reaches To.
 	AsOf Time `json:"as_of"`
-	// Till and Branch name the caller's location in GET /v1/till/day, which covers only that till.
+	// Till and Branch name the caller's location in GET /v1/till/day, which covers only that register.
 	Till   string `json:"till,omitempty"`
 	Branch string `json:"branch,omitempty"`
 

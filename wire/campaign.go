@@ -151,7 +151,7 @@ type CampaignTerms struct {
 
 // Values of CampaignTerms.AskPIN.
 const (
-	AskPINTyped  = "TYPED" // unless a server or till reports a scan
+	AskPINTyped  = "TYPED" // unless a server or POS reports a scan
 	AskPINAlways = "ALWAYS"
 	AskPINNever  = "NEVER"
 )

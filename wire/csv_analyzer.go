@@ -135,8 +135,8 @@ type dateStats struct {
 // cachedDate is a cached result of parseDate.
 type cachedDate struct {
 	parsedDate
-	none  bool
-	wrong string
+	none    bool
+	problem string
 	// noted is the column for which evidence was recorded. at caches the timestamp as a start and
 	// as an end.
 	noted string
@@ -155,7 +155,7 @@ func (a *analyzer) readDate(cell string) *cachedDate {
 		return d
 	}
 	d := new(cachedDate)
-	d.parsedDate, d.none, d.wrong = parseDate(cell)
+	d.parsedDate, d.none, d.problem = parseDate(cell)
 	if len(a.dateCache) < dateCacheMax {
 		a.dateCache[strings.Clone(cell)] = d // cell aliases the row buffer
 	}
@@ -164,8 +164,8 @@ func (a *analyzer) readDate(cell string) *cachedDate {
 
 func (a *analyzer) date(column, cell string, line int, end bool) (t Time, problem string) {
 	read := a.readDate(cell)
-	if read.none || read.wrong != "" {
-		return 0, read.wrong
+	if read.none || read.problem != "" {
+		return 0, read.problem
 	}
 	w := &read.parsedDate
 	if end && w.hasTime && w.clock == 0 && w.zone == nil {
@@ -283,11 +283,11 @@ func (a *analyzer) observeNumber(f *numeral, column, cell string, line int, mone
 }
 
 // observeAmount records evidence about the unit.
-func (a *analyzer) observeAmount(f *numeral, of *csvColumn, cell string, line int, currency string) {
-	if of.fromFix {
+func (a *analyzer) observeAmount(f *numeral, col *csvColumn, cell string, line int, currency string) {
+	if col.fromFix {
 		return
 	}
-	column := of.header
+	column := col.header
 	thousand := f.thousandsSeparator(currency)
 	if thousand >= 0 {
 		a.amounts.thousands[thousand].note(column, cell, line)
@@ -318,7 +318,7 @@ func (a *analyzer) observeAmount(f *numeral, of *csvColumn, cell string, line in
 			kind = &s.fraction
 		case f.hasSeparator:
 			kind = &s.zeros
-		case of.legacyName && !f.handwritten:
+		case col.legacyName && !f.handwritten:
 			kind = &s.known
 		default:
 			kind = &s.unknown

@@ -260,8 +260,8 @@ func (v *VoucherCSV) Struck() bool {
 
 // Declined reports whether the last rejected row was skipped by an answer.
 func (v *VoucherCSV) Declined() bool {
-	lacks := v.result.gap == gapOfMoney || v.result.gap == gapOfKind
-	return v.result.skipped || lacks && v.analyzer != nil && v.analyzer.NoBalance == MeansSkip
+	missing := v.result.gap == gapOfMoney || v.result.gap == gapOfKind
+	return v.result.skipped || missing && v.analyzer != nil && v.analyzer.NoBalance == MeansSkip
 }
 
 // Corrected reports whether the last row read has corrections.

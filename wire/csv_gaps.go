@@ -67,21 +67,21 @@ func (s *gapStats) add(v *VoucherCSV) {
 
 func (v *VoucherCSV) gapQuestions() (all []Doubt) {
 	if s := &v.analyzer.noKind; s.rows > 0 {
-		ways := []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}
+		choices := []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}
 		if s.unsure {
-			ways = append(ways, ImportChoice{Means: MeansPercent})
+			choices = append(choices, ImportChoice{Means: MeansPercent})
 		}
-		all = append(all, Doubt{Kind: QuestionGives, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: ways})
+		all = append(all, Doubt{Kind: QuestionGives, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: choices})
 	}
 	if s := &v.analyzer.limited; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionLimited, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}})
 	}
 	if s := &v.analyzer.noBalance; s.rows > 0 {
-		ways := []ImportChoice{{Means: MeansFull}, {Means: MeansSpent}, {Means: MeansSkip}}
+		choices := []ImportChoice{{Means: MeansFull}, {Means: MeansSpent}, {Means: MeansSkip}}
 		if s.unsure {
-			ways = append(ways, ImportChoice{Means: MeansAmount})
+			choices = append(choices, ImportChoice{Means: MeansAmount})
 		}
-		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: ways})
+		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: choices})
 	}
 	if s := &v.analyzer.minus; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionMinus, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first,
@@ -219,8 +219,8 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 // limit cards, and as a discount the full value would apply on every use.
 func (row *csvRow) isOnlyLimited() bool {
 	uses := &row.out.Redemption.Quantity
-	several := uses.Set && (uses.Null || uses.Value > 1) || row.maxUses.Set && row.maxUses != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
-	return several && !row.hasDiscountHint()
+	multiUse := uses.Set && (uses.Null || uses.Value > 1) || row.maxUses.Set && row.maxUses != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
+	return multiUse && !row.hasDiscountHint()
 }
 
 // resolveWithGap is csvRow.resolveAmounts for a row that may lack its balance.

@@ -151,9 +151,9 @@ func newColumn(header string, legacy bool) (c csvColumn, bad string) {
 		}
 		return c, ""
 	}
-	if meant := misspeltColumn(header); meant != "" && (legacy || !isName(vocabulary.CodeNames, foldName(header))) {
+	if suggestion := misspeltColumn(header); suggestion != "" && (legacy || !isName(vocabulary.CodeNames, foldName(header))) {
 		c.misspelt = true
-		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", truncateCell(header), meant, metadataPrefix, truncateCell(header))
+		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", truncateCell(header), suggestion, metadataPrefix, truncateCell(header))
 	}
 	if m.limits || !legacy && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
 		c.set, c.needed = unrecognizedSetter(c.plain, m.zeros)

@@ -135,20 +135,20 @@ func (v *VoucherCSV) recordUncorrectedTypes(cells []string) {
 func (v *VoucherCSV) kindQuestions() (all []Doubt) {
 	const shortMax = 3
 	for _, s := range v.unknownTypes {
-		ways := []string{MeansCard, MeansDiscount, MeansPercent, MeansAmount, MeansShipping, MeansNote, MeansSkip}
+		meanings := []string{MeansCard, MeansDiscount, MeansPercent, MeansAmount, MeansShipping, MeansNote, MeansSkip}
 		switch short := len(s.cell) <= shortMax && strings.ToLower(s.cell) != s.cell && strings.ToUpper(s.cell) == s.cell; {
 		case s.cell == DiscountFixed && s.column.name != "unit":
 			if v.usesAPITypes() {
 				continue
 			}
-			ways = append(ways, MeansFixedPrice)
+			meanings = append(meanings, MeansFixedPrice)
 		case s.column.name == "value":
-			ways = []string{MeansShipping, MeansSkip}
+			meanings = []string{MeansShipping, MeansSkip}
 		case s.column.name == "unit" && !s.column.hasTypeNames && !short && !mentionsShipping(s.cell) && !mentionsProducts(s.cell):
 			continue
 		}
-		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first, Costly: slices.Contains(ways, MeansFixedPrice)}
-		for _, means := range ways {
+		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first, Costly: slices.Contains(meanings, MeansFixedPrice)}
+		for _, means := range meanings {
 			d.Ways = append(d.Ways, ImportChoice{Means: means, Value: s.cell})
 		}
 		all = append(all, d)

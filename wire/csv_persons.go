@@ -114,8 +114,8 @@ func isPerson(name, cell string) bool {
 	if d, none, problem := parseDate(cell); !none && problem == "" && (d.separator != 0 || !d.instant.IsZero()) && strings.Trim(cell, digits) != "" {
 		return false
 	}
-	of := words(name)
-	if slices.ContainsFunc(of, func(word string) bool { return !hasWord(vocabulary.ContactWords, word) && len(word) > 1 }) {
+	nameWords := words(name)
+	if slices.ContainsFunc(nameWords, func(word string) bool { return !hasWord(vocabulary.ContactWords, word) && len(word) > 1 }) {
 		return true
 	}
 	return strings.ContainsFunc(cell, unicode.IsDigit) // a phone

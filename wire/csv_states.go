@@ -48,5 +48,5 @@ func (row *csvRow) isDay(cell string) bool {
 		return false
 	}
 	when := row.analyzer.readDate(cell)
-	return !when.none && when.wrong == ""
+	return !when.none && when.problem == ""
 }

@@ -247,7 +247,7 @@ func (row *csvRow) parseUsedAt(cell string) bool {
 		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(vocabulary.UsedWords, word) }) {
 		return false
 	}
-	if when := row.analyzer.readDate(cell); when.none || when.wrong != "" || strings.Trim(cell, digits) == "" {
+	if when := row.analyzer.readDate(cell); when.none || when.problem != "" || strings.Trim(cell, digits) == "" {
 		return false
 	}
 	row.usedAt = cell

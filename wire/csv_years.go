@@ -96,15 +96,15 @@ func (a *analyzer) dateOrderQuestion(s *dateStats) string {
 	if at.line == 0 {
 		at = s.turned
 	}
-	doubt := Doubt{Kind: QuestionDates, Column: at.column, Cell: at.cell, Line: at.line}
-	var ways []string
+	ambiguity := Doubt{Kind: QuestionDates, Column: at.column, Cell: at.cell, Line: at.line}
+	var choices []string
 	for _, o := range [...]dateOrder{dayMonthYear, monthDayYear, yearMonthDay} {
 		if s.as.orders&o != 0 || s.as.maybeYearFirst && o == yearMonthDay {
 			d := s.as.in(o)
-			ways = append(ways, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
-			doubt.Ways = append(doubt.Ways, ImportChoice{Means: o.name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day)})
+			choices = append(choices, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
+			ambiguity.Ways = append(ambiguity.Ways, ImportChoice{Means: o.name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day)})
 		}
 	}
-	a.questions = append(a.questions, doubt)
-	return fmt.Sprintf("%s, and the date format is ambiguous. Use %s", at, strings.Join(ways, " or "))
+	a.questions = append(a.questions, ambiguity)
+	return fmt.Sprintf("%s, and the date format is ambiguous. Use %s", at, strings.Join(choices, " or "))
 }

@@ -8,14 +8,16 @@ import (
 // Suggestions for JSON fields that use a CSV column name or another system's name.
 
 // termsInVoucher reports whether a request type nests its code terms under "voucher".
-func termsInVoucher(of string) bool { return of == "CampaignCreate" || of == "CampaignUpdate" }
+func termsInVoucher(typeName string) bool {
+	return typeName == "CampaignCreate" || typeName == "CampaignUpdate"
+}
 
 // suggestField completes "did you mean" with the field for column, and an example.
-func suggestField(of, column string, value []byte) string {
+func suggestField(typeName, column string, value []byte) string {
 	example := string(value)
 	switch column {
 	case "currency":
-		if termsInVoucher(of) {
+		if termsInVoucher(typeName) {
 			return "voucher.discount.currency or voucher.gift.currency?"
 		}
 		return "discount.currency or gift.currency?"
@@ -28,17 +30,17 @@ func suggestField(of, column string, value []byte) string {
 	case "blocked":
 		example = "false"
 	}
-	if termsInVoucher(of) && column == "code" {
+	if termsInVoucher(typeName) && column == "code" {
 		return "to add a code to the campaign? Use POST /v1/campaigns/{id}/vouchers/{code}."
 	}
 	path := strings.Split(fieldOf(column), ".")
-	if of == "VoucherUpdate" && path[0] == "gift" {
+	if typeName == "VoucherUpdate" && path[0] == "gift" {
 		return "to adjust a card's balance? Use POST /v1/vouchers/{code}/balance."
 	}
-	if termsInVoucher(of) && path[0] == "holder" {
+	if termsInVoucher(typeName) && path[0] == "holder" {
 		return "holder of a code? A campaign has none."
 	}
-	if termsInVoucher(of) && len(path) > 1 {
+	if termsInVoucher(typeName) && len(path) > 1 {
 		if path = append([]string{"voucher"}, path...); path[1] == "gift" {
 			path[2] = "amount" // initial value of each card
 		}

@@ -125,9 +125,9 @@ func ConditionsOf(rules []byte) *Conditions {
 			c.read(item.Name+" "+operator, values)
 		}
 	}
-	var was, is any
+	var previous, current any
 	text, err := c.Rules()
-	if err != nil || json.Unmarshal(rules, &was) != nil || json.Unmarshal(text, &is) != nil || !reflect.DeepEqual(was, is) {
+	if err != nil || json.Unmarshal(rules, &previous) != nil || json.Unmarshal(text, &current) != nil || !reflect.DeepEqual(previous, current) {
 		return nil
 	}
 	return c

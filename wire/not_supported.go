@@ -69,7 +69,7 @@ func notSupported(field, format string, args ...any) *FieldError {
 }
 
 // rejectUnsupported consumes an unsupported field and rejects it unless its value is empty.
-func (r *reader) rejectUnsupported(of, field string) *FieldError {
+func (r *reader) rejectUnsupported(typeName, field string) *FieldError {
 	r.d.Next()
 	v, err := r.d.Raw()
 	if err != nil {
@@ -78,15 +78,15 @@ func (r *reader) rejectUnsupported(of, field string) *FieldError {
 	if isEmptyValue(v) {
 		return nil
 	}
-	if place := placementHint(of, field); place != "" {
+	if place := placementHint(typeName, field); place != "" {
 		return notSupported("", "is not supported here and cannot be ignored; %s", place)
 	}
 	return notSupported("", "is not supported by this version and cannot be ignored")
 }
 
 // placementHint returns a hint for a field that belongs in another object.
-func placementHint(of, field string) string {
-	inVoucher := termsInVoucher(of)
+func placementHint(typeName, field string) string {
+	inVoucher := termsInVoucher(typeName)
 	switch field {
 	case "validation_rules":
 		return "assign the rule to a campaign or a single code"

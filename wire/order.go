@@ -201,7 +201,7 @@ func (r *reader) deferNumber(dst *jx.Raw) *FieldError {
 	return nil
 }
 
-// decodeDeferred decodes a value saved by reader.aside.
+// decodeDeferred decodes a value saved by reader.deferNumber.
 func (r *reader) decodeDeferred(value jx.Raw, read func(*reader) *FieldError) *FieldError {
 	item := reader{line: r.line, amounts: r.amounts}
 	item.d.ResetBytes(value)

@@ -135,9 +135,9 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 			return checkRestriction(typeName, name, value)
 		}
 	}
-	if beside, ok := settingsResponseFields[typeName]; ok {
+	if responseFields, ok := settingsResponseFields[typeName]; ok {
 		return func(name string, value []byte) *FieldError {
-			if slices.Contains(beside, name) || isEmptyValue(value) {
+			if slices.Contains(responseFields, name) || isEmptyValue(value) {
 				return nil
 			}
 			return notSupported("", "is not a setting and cannot be ignored; valid fields: %s", strings.Join(known, ", "))
@@ -159,14 +159,14 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 			return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to filter the export; valid fields: %s", strings.Join(known, ", "))
 		}
 	}
-	beside, closed := responseOnlyFields[typeName]
+	responseFields, closed := responseOnlyFields[typeName]
 	if !closed {
 		return nil
 	}
 	return func(name string, value []byte) *FieldError {
 		// Zero is significant for a remaining value but harmless for usage.
 		column := meaningOf(codeObject, name).name
-		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(beside, name) || isEmptyValue(value) && string(value) != "0" {
+		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(responseFields, name) || isEmptyValue(value) && string(value) != "0" {
 			return nil
 		}
 		return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to reduce the code's value; valid fields: %s", strings.Join(known, ", "))
@@ -174,8 +174,8 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 }
 
 // checkRestriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
-// disabled state or usage, based on column names. of is the enclosing type.
-func checkRestriction(of, name string, value []byte) *FieldError {
+// disabled state or usage, based on column names. typeName is the enclosing type.
+func checkRestriction(typeName, name string, value []byte) *FieldError {
 	switch name {
 	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder", "has_pin", "pin_wait_until":
 		return nil // harmless response fields
@@ -192,7 +192,7 @@ func checkRestriction(of, name string, value []byte) *FieldError {
 			return nil
 		}
 		if isName(vocabulary.DiscountNames, foldName(name)) {
-			return misplacedDiscount(of, name, string(value))
+			return misplacedDiscount(typeName, name, string(value))
 		}
 		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", truncateCell(cell))
 	case "began":
@@ -224,14 +224,14 @@ func checkRestriction(of, name string, value []byte) *FieldError {
 			return notSupported("", "is a condition: create a validation rule for it and add its ID to validation_rules")
 		}
 	}
-	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", suggestField(of, m.name, value))
+	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", suggestField(typeName, m.name, value))
 }
 
 // shortValue is the length up to which a value is repeated in an example.
 const shortValue = 40
 
 // misplacedDiscount returns an error that shows the correct discount syntax.
-func misplacedDiscount(of, name, value string) *FieldError {
+func misplacedDiscount(typeName, name, value string) *FieldError {
 	kind, field := DiscountAmount, "amount_off"
 	if strings.Contains(strings.ToLower(name), "percent") || strings.Contains(value, "%") {
 		kind, field = DiscountPercent, "percent_off"
@@ -240,7 +240,7 @@ func misplacedDiscount(of, name, value string) *FieldError {
 		value = "10"
 	}
 	example := fmt.Sprintf(`{"discount": {"type": %q, %q: %s}}`, kind, field, value)
-	if termsInVoucher(of) {
+	if termsInVoucher(typeName) {
 		example = `{"voucher": ` + example + `}`
 	}
 	return notSupported("", `must be inside discount: %s`, example)

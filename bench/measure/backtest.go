@@ -140,7 +140,7 @@ func (b *backtestRun) measureCheckouts(ctx context.Context, r *backtestResults) 
 		if _, err := b.target.usageWhenIdle(ctx); err != nil {
 			return err
 		}
-		alone, err := b.p99At(ctx, r.PeakRate/2)
+		baseline, err := b.p99At(ctx, r.PeakRate/2)
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (b *backtestRun) measureCheckouts(ctx context.Context, r *backtestResults) 
 		if err := b.awaitReplay(ctx, job.ID); err != nil {
 			return err
 		}
-		beside, err := b.p99At(ctx, r.PeakRate/2)
+		withBacktest, err := b.p99At(ctx, r.PeakRate/2)
 		if err != nil {
 			return err
 		}
@@ -161,7 +161,7 @@ func (b *backtestRun) measureCheckouts(ctx context.Context, r *backtestResults) 
 		if job.Status != wire.BacktestCancelled && !b.quick {
 			return errors.New("the backtest ended before the checkouts: use a shorter -duration")
 		}
-		r.P99Alone, r.P99Beside = append(r.P99Alone, alone), append(r.P99Beside, beside)
+		r.P99Alone, r.P99Beside = append(r.P99Alone, baseline), append(r.P99Beside, withBacktest)
 	}
 	return nil
 }
@@ -191,8 +191,8 @@ func (b *backtestRun) p99At(ctx context.Context, rate float64) (float64, error) 
 
 func (r *backtestResults) goals() []goal {
 	var slowdown []float64
-	for i, alone := range r.P99Alone {
-		slowdown = append(slowdown, r.P99Beside[i]/alone)
+	for i, baseline := range r.P99Alone {
+		slowdown = append(slowdown, r.P99Beside[i]/baseline)
 	}
 	return []goal{
 		newGoal("speed", "backtest rate relative to HTTP checkouts", 3, false, "×", []float64{float64(r.Orders[1]) / r.Seconds[1] / r.PeakRate}),

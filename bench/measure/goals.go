@@ -113,9 +113,9 @@ func ratios(above, below map[int]float64) (out []float64) {
 	return out
 }
 
-func values(of map[int]float64) (out []float64) {
-	for _, round := range slices.Sorted(maps.Keys(of)) {
-		out = append(out, of[round])
+func values(byRound map[int]float64) (out []float64) {
+	for _, round := range slices.Sorted(maps.Keys(byRound)) {
+		out = append(out, byRound[round])
 	}
 	return out
 }

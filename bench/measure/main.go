@@ -73,9 +73,9 @@ func (c *commonFlags) add(f *flag.FlagSet, name string) {
 // resolve makes paths absolute, since servers may use other working directories.
 func (c *commonFlags) resolve(f *flag.FlagSet) (err error) {
 	if c.quick {
-		asked := false
-		f.Visit(func(one *flag.Flag) { asked = asked || one.Name == "page" })
-		if !asked {
+		requested := false
+		f.Visit(func(one *flag.Flag) { requested = requested || one.Name == "page" })
+		if !requested {
 			c.page = ""
 		}
 	}

@@ -76,12 +76,12 @@ func (r *peersReport) fail(format string, args ...any) {
 }
 
 // byRound returns the best value among cells for each successful round.
-func (r *peersReport) byRound(of func(*sample) float64, cells ...*cell) map[int]float64 {
+func (r *peersReport) byRound(metric func(*sample) float64, cells ...*cell) map[int]float64 {
 	best := map[int]float64{}
 	for _, c := range cells {
 		for i := range c.Runs {
 			if s := &c.Runs[i]; s.Failure == "" {
-				best[s.Round] = math.Max(best[s.Round], of(s))
+				best[s.Round] = math.Max(best[s.Round], metric(s))
 			}
 		}
 	}
@@ -100,11 +100,11 @@ func (r *peersReport) find(system, load string, connections ...int) (out []*cell
 }
 
 // over is the spread of a figure over the runs that did not fail.
-func (c *cell) over(of func(*sample) float64) bench.Spread {
+func (c *cell) over(metric func(*sample) float64) bench.Spread {
 	var values []float64
 	for i := range c.Runs {
 		if c.Runs[i].Failure == "" {
-			values = append(values, of(&c.Runs[i]))
+			values = append(values, metric(&c.Runs[i]))
 		}
 	}
 	return bench.SpreadOf(values)

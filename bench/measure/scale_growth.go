@@ -272,13 +272,13 @@ func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, descrip
 		return nil, err
 	}
 	start := time.Now()
-	again, err := startScrip(ctx, r.Binary, s.data)
+	restarted, err := startScrip(ctx, r.Binary, s.data)
 	if err != nil {
 		return nil, err
 	}
 	r.goal("N8", fmt.Sprintf("restart with %s codes until ready, %s", thousands(float64(r.Codes)), description), goalRestart, " s", time.Since(start).Seconds())
-	return again, again.await(ctx, viewsWait, func(ctx context.Context) error {
-		n, err := again.admin.Count(ctx, p.name)
+	return restarted, restarted.await(ctx, viewsWait, func(ctx context.Context) error {
+		n, err := restarted.admin.Count(ctx, p.name)
 		if err == nil && n < had {
 			err = fmt.Errorf("%s the lists know %d of %d redemptions", description, n, had)
 		}

@@ -66,7 +66,7 @@ func millis(d time.Duration) float64 { return d.Seconds() * 1e3 }
 
 type pause struct{ used, wall time.Duration }
 
-func (p *pause) of(f func() error) error {
+func (p *pause) measure(f func() error) error {
 	start, used := time.Now(), threadTime()
 	err := f()
 	p.used, p.wall = max(p.used, threadTime()-used), max(p.wall, time.Since(start))
@@ -122,13 +122,13 @@ func (f *filler) add(p *pause) error {
 		f.created++
 	}
 	f.cmd = shard.AppendImport(shard.AppendHeader(f.cmd[:0], &f.header), &f.chunk)
-	return p.of(f.apply)
+	return p.measure(f.apply)
 }
 
 // snapshot takes one and writes it, and adds codes meanwhile.
 func (f *filler) snapshot(moment, beside *pause) error {
 	var taken *shard.Snapshot
-	if err := moment.of(func() (err error) { taken, err = f.s.Snapshot(); return err }); err != nil {
+	if err := moment.measure(func() (err error) { taken, err = f.s.Snapshot(); return err }); err != nil {
 		return err
 	}
 	written := make(chan error, 1)

@@ -34,17 +34,17 @@ const (
 func (r *scaleRun) lists(ctx context.Context, s *scrip, p *population) error {
 	for _, page := range []uint64{1, max(1, min(deepPage, p.count/pageSize))} {
 		query := url.Values{"campaign": {p.name}, "limit": {strconv.Itoa(pageSize)}, "page": {strconv.FormatUint(page, 10)}}
-		var took []float64
+		var durations []float64
 		for range pageReads {
 			start := time.Now()
 			if err := s.get(ctx, "/v1/vouchers?"+query.Encode()); err != nil {
 				return err
 			}
-			took = append(took, float64(time.Since(start))/float64(time.Millisecond))
+			durations = append(durations, float64(time.Since(start))/float64(time.Millisecond))
 		}
-		slices.Sort(took)
-		r.goal("N12", fmt.Sprintf("page %s of a list of %s codes, p50", thousands(float64(page)), thousands(float64(p.count))), goalPage, " ms", took[pageReads/2])
-		r.note("page %s of the list: p99 %.2f ms, the slowest of %d %.2f ms", thousands(float64(page)), took[pageReads*99/100], pageReads, took[pageReads-1])
+		slices.Sort(durations)
+		r.goal("N12", fmt.Sprintf("page %s of a list of %s codes, p50", thousands(float64(page)), thousands(float64(p.count))), goalPage, " ms", durations[pageReads/2])
+		r.note("page %s of the list: p99 %.2f ms, the slowest of %d %.2f ms", thousands(float64(page)), durations[pageReads*99/100], pageReads, durations[pageReads-1])
 	}
 	return nil
 }

@@ -53,13 +53,13 @@ func (p *Pair) Server() *tls.Config {
 func (p *Pair) End() time.Time { return p.Newest().Leaf.NotAfter }
 
 func (p *Pair) logValidity(message string, c *tls.Certificate) {
-	now, of := p.now(), c.Leaf
+	now, leaf := p.now(), c.Leaf
 	switch {
-	case now.After(of.NotAfter):
-		p.log.Warn(message+", but it has expired: clients will reject it", "file", p.file, "ended", of.NotAfter)
-	case now.Before(of.NotBefore):
-		p.log.Warn(message+", but it is not valid yet: clients will reject it", "file", p.file, "begins", of.NotBefore)
+	case now.After(leaf.NotAfter):
+		p.log.Warn(message+", but it has expired: clients will reject it", "file", p.file, "ended", leaf.NotAfter)
+	case now.Before(leaf.NotBefore):
+		p.log.Warn(message+", but it is not valid yet: clients will reject it", "file", p.file, "begins", leaf.NotBefore)
 	default:
-		p.log.Info(message, "file", p.file, "ends", of.NotAfter)
+		p.log.Info(message, "file", p.file, "ends", leaf.NotAfter)
 	}
 }

@@ -63,11 +63,11 @@ func (w *watched[T]) Newest() T {
 
 func (w *watched[T]) differ() (bool, error) {
 	for i, name := range w.names {
-		is, err := os.Stat(name)
+		current, err := os.Stat(name)
 		if err != nil {
 			return false, err
 		}
-		if was := w.files[i]; !os.SameFile(was, is) || was.Size() != is.Size() || !was.ModTime().Equal(is.ModTime()) {
+		if previous := w.files[i]; !os.SameFile(previous, current) || previous.Size() != current.Size() || !previous.ModTime().Equal(current.ModTime()) {
 			return true, nil
 		}
 	}

@@ -76,22 +76,22 @@ func showCampaign(t *table, m *wire.Campaign, currency string) {
 func limitText(l *wire.CampaignLimit, used wire.Opt[int64], currency string) string {
 	amount := func(n int64) string { return money(n, currency) }
 	count := func(n int64) string { return strconv.FormatInt(n, 10) }
-	limit, format, of := l.DiscountAmount, amount, "off orders"
+	limit, format, label := l.DiscountAmount, amount, "off orders"
 	switch {
 	case l.Redemptions.Set:
-		limit, format, of = l.Redemptions, count, "redemptions"
+		limit, format, label = l.Redemptions, count, "redemptions"
 	case l.Units.Set:
-		limit, format, of = l.Units, count, "units"
+		limit, format, label = l.Units, count, "units"
 	case l.Customers.Set:
-		limit, format, of = l.Customers, count, "customers"
+		limit, format, label = l.Customers, count, "customers"
 	case l.DurationInMonths.Set:
-		limit, format, of = l.DurationInMonths, count, "months from the first use"
+		limit, format, label = l.DurationInMonths, count, "months from the first use"
 	case l.GiftAmount.Set:
-		limit, of = l.GiftAmount, "from gift cards"
+		limit, label = l.GiftAmount, "from gift cards"
 	case l.OrderAmount.Set:
-		limit, of = l.OrderAmount, "of orders"
+		limit, label = l.OrderAmount, "of orders"
 	}
-	text := format(limit.Or(0)) + " " + of + ", " + strings.TrimSpace(l.Scope+" "+l.Identifier)
+	text := format(limit.Or(0)) + " " + label + ", " + strings.TrimSpace(l.Scope+" "+l.Identifier)
 	if l.Period != "" {
 		text += " a " + l.Period
 	}

@@ -186,8 +186,8 @@ func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err e
 		if n.cmd == nil {
 			continue
 		}
-		look, cancel := context.WithTimeout(ctx, 3*time.Second)
-		err = (&opsConnection{Ops: n.ops}).call(look, http.MethodGet, "/cluster", nil, &s)
+		probeCtx, cancel := context.WithTimeout(ctx, 3*time.Second)
+		err = (&opsConnection{Ops: n.ops}).call(probeCtx, http.MethodGet, "/cluster", nil, &s)
 		cancel()
 		if err == nil {
 			return s, nil

@@ -109,14 +109,14 @@ func (r *fileResolver) read(m *yaml.Node) (errs []error) {
 	known := r.settings()
 	for i := 0; i+1 < len(m.Content); i += 2 {
 		key, value := m.Content[i], m.Content[i+1]
-		switch _, twice := r.values[key.Value]; {
+		switch _, duplicate := r.values[key.Value]; {
 		case !slices.Contains(known, key.Value):
 			text := fmt.Sprintf("line %d: unknown setting %q", key.Line, key.Value)
 			if near := wire.Nearest(key.Value, known); near != "" {
 				text += fmt.Sprintf("; did you mean %q?", near)
 			}
 			errs = append(errs, errors.New(text))
-		case twice:
+		case duplicate:
 			errs = append(errs, fmt.Errorf("line %d: %s is set twice", key.Line, key.Value))
 		case value.Kind != yaml.ScalarNode || value.Tag == "!!null":
 			errs = append(errs, fmt.Errorf("line %d: %s must have one value", key.Line, key.Value))

@@ -22,7 +22,7 @@ func closedTerminal(in *os.File) func() bool {
 
 // onHangup returns a context that is also canceled when the terminal closes, and a channel of other
 // SIGHUPs, coalesced. end removes the handler.
-func (a *app) onHangup() (ctx context.Context, again <-chan struct{}, end func()) {
+func (a *app) onHangup() (ctx context.Context, reload <-chan struct{}, end func()) {
 	ctx, stop := context.WithCancel(a.ctx)
 	signals, requested, done := make(chan os.Signal, 1), make(chan struct{}, 1), make(chan struct{})
 	signal.Notify(signals, syscall.SIGHUP)

@@ -141,14 +141,14 @@ func sumOf(sum string) string {
 
 // advise suggests commands that resolve a rejection. It repeats the dry run, since a job truncates
 // its reasons.
-func (c *importCmd) advise(a *app, try dryRunFunc, refusal error) {
-	if a.json || !isRejectedFile(refusal) {
+func (c *importCmd) advise(a *app, try dryRunFunc, rejection error) {
+	if a.json || !isRejectedFile(rejection) {
 		return
 	}
 	if r, err := try(); err == nil {
 		c.printResolution(a, r)
 	} else { // the rejection is reported regardless
-		c.printCommands(a, refusal.Error())
+		c.printCommands(a, rejection.Error())
 	}
 }
 

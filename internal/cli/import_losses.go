@@ -8,8 +8,8 @@ import (
 )
 
 // promptLosses prompts to skip or drop each unsupported column. The import reports other rejections.
-func (a *app) promptLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
-	for _, reason := range refused {
+func (a *app) promptLosses(rejected []string, all []wire.ImportLoss, codes *importCmd) (rerun bool, err error) {
+	for _, reason := range rejected {
 		found := losses.FindStringSubmatch(reason)
 		if found == nil || codes == nil || slices.Contains(slices.Concat(codes.Drop, codes.Skip), unquoted(found[1])) {
 			continue
@@ -27,9 +27,9 @@ func (a *app) promptLosses(refused []string, all []wire.ImportLoss, codes *impor
 				codes.Drop = append(codes.Drop, unquoted(found[1]))
 			}
 		}
-		again = true
+		rerun = true
 	}
-	return again, nil
+	return rerun, nil
 }
 
 // printLosses previews the codes that would lose a column.

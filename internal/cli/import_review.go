@@ -22,8 +22,8 @@ func (try dryRunFunc) from(file io.Seeker) dryRunFunc {
 			return nil, err
 		}
 		r, err := try()
-		_, back := file.Seek(0, io.SeekStart)
-		return r, errors.Join(err, back)
+		_, seekErr := file.Seek(0, io.SeekStart)
+		return r, errors.Join(err, seekErr)
 	}
 }
 
@@ -64,7 +64,7 @@ func (a *app) review(try dryRunFunc, m *mappingFlags, codes *importCmd) error {
 			return nil // the import reports any errors
 		}
 		validMap, validFixes = len(m.Map), len(*fixes)
-		if again, err := a.reviewOnce(r, m, codes, shown); !again || err != nil {
+		if rerun, err := a.reviewOnce(r, m, codes, shown); !rerun || err != nil {
 			return err
 		}
 	}
@@ -81,8 +81,8 @@ func needsReview(r *wire.ImportReport) bool {
 		})
 }
 
-// reviewOnce shows a report and reads one edit or the confirmation. again reports an edit.
-func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd, shown map[string]bool) (again bool, err error) {
+// reviewOnce shows a report and reads one edit or the confirmation. rerun reports an edit.
+func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd, shown map[string]bool) (rerun bool, err error) {
 	if r.Mapping == nil && r.Questions != nil {
 		a.printQuestions(r.Questions)
 		return false, errUnanswered
@@ -93,9 +93,9 @@ func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd
 		for _, no := range r.Rejects {
 			reasons = append(reasons, no.Details)
 		}
-		again, err = a.promptLosses(reasons, r.Losses, codes)
-		if again || err != nil || r.Mapping == nil && len(r.Refused) > 0 {
-			return again, err
+		rerun, err = a.promptLosses(reasons, r.Losses, codes)
+		if rerun || err != nil || r.Mapping == nil && len(r.Refused) > 0 {
+			return rerun, err
 		}
 	}
 	if err := a.show(r, func(t *table) { showMapping(t, r) }); err != nil {
@@ -104,11 +104,11 @@ func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd
 	ready, prompt := open == nil && len(r.Refused) == 0, "Enter NAME=MEANING, NAME=? for options, accept for the suggestions, or no: "
 	if ready {
 		a.printChanges(summaryOf(r), r.Review, shown)
-		ways := "yes, no, NAME=MEANING or NAME=?"
+		choices := "yes, no, NAME=MEANING or NAME=?"
 		if codes != nil {
-			ways += "; fix, fix CODE or fix line 7 corrects rows"
+			choices += "; fix, fix CODE or fix line 7 corrects rows"
 		}
-		prompt = fmt.Sprintf("Import %d of %d rows? (%s): ", importedRows(r), r.Rows, ways)
+		prompt = fmt.Sprintf("Import %d of %d rows? (%s): ", importedRows(r), r.Rows, choices)
 	} else if open == nil {
 		a.notef("%s", server.OneLine(strings.Join(r.Refused, ". ")))
 	}

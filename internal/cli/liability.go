@@ -30,17 +30,17 @@ func (c *liabilityCmd) Run(a *app) error {
 			return err
 		}
 	}
-	owed, err := cl.Liability(a.ctx, client.LiabilityQuery{Campaign: c.Campaign, From: wire.Time(c.From), To: wire.Time(c.To)})
+	liability, err := cl.Liability(a.ctx, client.LiabilityQuery{Campaign: c.Campaign, From: wire.Time(c.From), To: wire.Time(c.To)})
 	if err != nil {
 		return err
 	}
-	return a.show(owed, func(t *table) { showLiability(t, owed) })
+	return a.show(liability, func(t *table) { showLiability(t, liability) })
 }
 
 // showLiability prints one column per currency, summing to Closing, with a breakdown by origin
 // unless all funds were sold.
-func showLiability(t *table, owed *wire.Liability) {
-	if len(owed.Data) == 0 {
+func showLiability(t *table, liability *wire.Liability) {
+	if len(liability.Data) == 0 {
 		t.row("No outstanding liability or transactions.")
 	}
 	for _, row := range []struct {
@@ -56,27 +56,27 @@ func showLiability(t *table, owed *wire.Liability) {
 		{"Deleted", func(l *wire.CurrencyLiability) int64 { return -l.Deleted }},
 		{"Closing", func(l *wire.CurrencyLiability) int64 { return l.Closing }},
 	} {
-		liabilityRow(t, owed, row.name, "", row.amount)
+		liabilityRow(t, liability, row.name, "", row.amount)
 		if row.name == "Issued" || row.name == "Closing" {
-			for _, origin := range originsOf(owed) {
-				liabilityRow(t, owed, "  "+strings.ToLower(strings.ReplaceAll(origin, "_", " ")), origin, row.amount)
+			for _, origin := range originsOf(liability) {
+				liabilityRow(t, liability, "  "+strings.ToLower(strings.ReplaceAll(origin, "_", " ")), origin, row.amount)
 			}
 		}
 	}
 	t.blank()
-	t.field("From", owed.From)
-	t.field("To", owed.To)
-	t.field("As of", owed.AsOf)
+	t.field("From", liability.From)
+	t.field("To", liability.To)
+	t.field("As of", liability.AsOf)
 }
 
 // liabilityRow prints amounts for one origin, or all if origin is empty.
-func liabilityRow(t *table, owed *wire.Liability, name, origin string, amount func(*wire.CurrencyLiability) int64) {
+func liabilityRow(t *table, liability *wire.Liability, name, origin string, amount func(*wire.CurrencyLiability) int64) {
 	cells := []any{name}
-	for _, l := range owed.Data {
+	for _, l := range liability.Data {
 		if origin != "" {
-			i := slices.IndexFunc(owed.Origins, func(o wire.OriginLiability) bool { return o.Origin == origin && o.Currency == l.Currency })
+			i := slices.IndexFunc(liability.Origins, func(o wire.OriginLiability) bool { return o.Origin == origin && o.Currency == l.Currency })
 			if l = (wire.CurrencyLiability{Currency: l.Currency}); i >= 0 {
-				l = owed.Origins[i].CurrencyLiability
+				l = liability.Origins[i].CurrencyLiability
 			}
 		}
 		cells = append(cells, money(amount(&l), l.Currency))
@@ -87,9 +87,9 @@ func liabilityRow(t *table, owed *wire.Liability, name, origin string, amount fu
 }
 
 // originsOf lists the origins of funds, or nil if all were sold.
-func originsOf(owed *wire.Liability) (origins []string) {
+func originsOf(liability *wire.Liability) (origins []string) {
 	for _, origin := range []string{wire.OriginSold, wire.OriginGiven, wire.OriginGoodwill, wire.OriginBrought} {
-		if slices.ContainsFunc(owed.Origins, func(o wire.OriginLiability) bool { return o.Origin == origin }) {
+		if slices.ContainsFunc(liability.Origins, func(o wire.OriginLiability) bool { return o.Origin == origin }) {
 			origins = append(origins, origin)
 		}
 	}

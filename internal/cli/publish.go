@@ -82,7 +82,7 @@ func (c *publishCmd) Run(a *app) error {
 }
 
 // output opens the --csv destination. The returned function commits or discards it atomically.
-func (c *publishCmd) output(a *app) (io.Writer, func(whole bool) error, error) {
+func (c *publishCmd) output(a *app) (io.Writer, func(complete bool) error, error) {
 	if c.CSV == "-" {
 		return a.out, func(bool) error { return nil }, nil
 	}
@@ -90,8 +90,8 @@ func (c *publishCmd) output(a *app) (io.Writer, func(whole bool) error, error) {
 	if err != nil {
 		return nil, nil, fmt.Errorf("--csv: %w", err)
 	}
-	return f, func(whole bool) error {
-		if err := f.Close(); err != nil || !whole {
+	return f, func(complete bool) error {
+		if err := f.Close(); err != nil || !complete {
 			return errors.Join(err, os.Remove(f.Name()))
 		}
 		return os.Rename(f.Name(), c.CSV)
@@ -245,8 +245,8 @@ func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
 	values := map[string]any{}
 	for i, cell := range row[:min(len(row), len(columns))] {
 		cell = headers.Cell(cell)
-		if wrong := headers.CheckIdentifier(columns[i].Member, cell); wrong != "" {
-			return wire.Customer{}, fmt.Errorf("%s is %q, which %s", columns[i].Member, cell, wrong)
+		if problem := headers.CheckIdentifier(columns[i].Member, cell); problem != "" {
+			return wire.Customer{}, fmt.Errorf("%s is %q, which %s", columns[i].Member, cell, problem)
 		}
 		values[columns[i].MemberOf(cell)] = cell
 	}

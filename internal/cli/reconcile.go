@@ -185,9 +185,9 @@ func (r *reconcileRow) classifyRefund(ctx context.Context, e *engine.Engine) err
 	if r.Kind != kindRedemption || !r.use.RolledBack && r.use.GivenBack == 0 {
 		return nil
 	}
-	back := r.use
-	back.BackOnly = true
-	there, err := e.Reconcile(ctx, &back, false)
+	refund := r.use
+	refund.BackOnly = true
+	there, err := e.Reconcile(ctx, &refund, false)
 	if err == nil && !there {
 		r.Kind = kindRefund
 	}
@@ -212,8 +212,8 @@ func (g refundTotals) add(row *reconcileRow) {
 
 // check rejects refunds that exceed a redemption known only from the file.
 func (g refundTotals) check(row *reconcileRow) error {
-	if took, sum := row.parent.use.Credits, g[g.name(row)]+row.refundAmount; took > 0 && sum > took {
-		return fmt.Errorf("%d was refunded from a redemption of %d", sum, took)
+	if charged, sum := row.parent.use.Credits, g[g.name(row)]+row.refundAmount; charged > 0 && sum > charged {
+		return fmt.Errorf("%d was refunded from a redemption of %d", sum, charged)
 	}
 	return nil
 }

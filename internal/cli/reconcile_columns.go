@@ -66,7 +66,7 @@ func newColumns(header []string) (c columnMapping) {
 			}
 			continue
 		}
-		if first, twice := c.at[column.key]; twice {
+		if first, duplicate := c.at[column.key]; duplicate {
 			c.NotRead = append(c.NotRead, fmt.Sprintf("%s (%s is read as %s)", name, header[first], column.label))
 			continue
 		}

@@ -99,8 +99,8 @@ func (l *rowParser) row(line int) (row *reconcileRow, reason string) {
 	state, kind := strings.ToUpper(l.cell("state")), strings.ToUpper(l.cell("object")+" "+l.cell("kind"))
 	row = &reconcileRow{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
 	for _, column := range [...]string{"order", "customer"} {
-		if wrong := headers.CheckIdentifier("source_id", l.cell(column)); wrong != "" {
-			row.fail(l.cell(column) + " " + wrong)
+		if problem := headers.CheckIdentifier("source_id", l.cell(column)); problem != "" {
+			row.fail(l.cell(column) + " " + problem)
 		}
 	}
 	is := func(words ...string) bool {
@@ -253,14 +253,14 @@ func (l *rowParser) fillUse(row *reconcileRow) {
 // fillRefund parses a refund. An empty amount means a full refund.
 func (l *rowParser) fillRefund(row *reconcileRow) (reason string) {
 	row.use = engine.KnownRedemption{Key: l.cell("key"), ID: l.cell("id"), Code: row.Code, Order: row.Order, Project: l.project, BackOnly: true}
-	if of := l.cell("of"); of != "" || strings.HasPrefix(row.use.ID, coupon.PrefixRollback) {
-		row.use.ID, row.refund = of, row.use.ID // the id column identifies the refund
+	if parentID := l.cell("of"); parentID != "" || strings.HasPrefix(row.use.ID, coupon.PrefixRollback) {
+		row.use.ID, row.refund = parentID, row.use.ID // the id column identifies the refund
 	}
-	back, present := l.amount(row, "amount")
-	if present && back == 0 && row.State != stateFailed {
+	refunded, present := l.amount(row, "amount")
+	if present && refunded == 0 && row.State != stateFailed {
 		return skipZeroAmount
 	}
-	if row.refundAmount = back; row.use.ID == "" && row.use.Order == "" {
+	if row.refundAmount = refunded; row.use.ID == "" && row.use.Order == "" {
 		row.fail("has no order or ID that identifies the refunded redemption")
 	}
 	return ""

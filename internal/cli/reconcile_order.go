@@ -171,11 +171,11 @@ func (r *reconcileRow) returned() (sum int64) {
 	if r.use.RolledBack || r.Kind == kindRefund {
 		return math.MaxInt64
 	}
-	for _, back := range r.refunds {
-		if back.refundAmount == 0 {
+	for _, refund := range r.refunds {
+		if refund.refundAmount == 0 {
 			return math.MaxInt64
 		}
-		sum += min(back.refundAmount, math.MaxInt64-sum)
+		sum += min(refund.refundAmount, math.MaxInt64-sum)
 	}
 	return max(sum, r.use.GivenBack)
 }

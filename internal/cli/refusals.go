@@ -59,7 +59,7 @@ func (c *refusalsCmd) check(now time.Time) (since wire.Time, err error) {
 	return since, nil
 }
 
-type refusalList struct {
+type declineList struct {
 	Refusals []wire.Refusal     `json:"refusals"`
 	Kept     *wire.RefusalsKept `json:"kept"`
 	// More reports that older matches are retained.
@@ -71,7 +71,7 @@ func (c *refusalsCmd) list(a *app, cl *client.Client, since wire.Time) error {
 	if c.Limit > 0 {
 		q.Limit = min(c.Limit, 100)
 	}
-	out := refusalList{Refusals: []wire.Refusal{}}
+	out := declineList{Refusals: []wire.Refusal{}}
 	read := func(p client.Page) (*wire.List[wire.Refusal], error) {
 		q.Cursor = p.Cursor
 		page, err := cl.Refusals(a.ctx, q)
@@ -94,7 +94,7 @@ func (c *refusalsCmd) list(a *app, cl *client.Client, since wire.Time) error {
 			return err
 		}
 	}
-	return a.show(out, func(t *table) { showRefusals(t, &out, campaignNames(a.ctx, cl)) })
+	return a.show(out, func(t *table) { showDeclines(t, &out, campaignNames(a.ctx, cl)) })
 }
 
 // noSuchCampaign returns an error if the campaign does not exist. Call it only for empty results,
@@ -123,7 +123,7 @@ func campaignNames(ctx context.Context, cl *client.Client) func(id string) strin
 	}
 }
 
-func showRefusals(t *table, out *refusalList, name func(id string) string) {
+func showDeclines(t *table, out *declineList, name func(id string) string) {
 	t.row("TIME", "ERROR", "CODE", "CAMPAIGN", "CUSTOMER", "ORDER", "REQUEST")
 	for _, r := range out.Refusals {
 		code := r.CodeLastFour

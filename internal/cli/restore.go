@@ -66,14 +66,14 @@ func (c *restoreCmd) list(a *app) error {
 
 // showSpans prints the restorable time ranges, by cluster if there are several.
 func showSpans(t *table, spans []engine.BackupSpan) {
-	several := slices.ContainsFunc(spans, func(s engine.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
-	if !several {
+	multiCluster := slices.ContainsFunc(spans, func(s engine.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
+	if !multiCluster {
 		t.row("FROM", "UNTIL")
 	} else {
 		t.row("FROM", "UNTIL", "CLUSTER")
 	}
 	for _, s := range spans {
-		if !several {
+		if !multiCluster {
 			t.row(s.From, s.Until)
 		} else {
 			t.row(s.From, s.Until, s.Cluster)

@@ -218,8 +218,8 @@ func (s *demoShop) issueCard(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	worth := []int64{2500, 5000, 5000, 10000}[s.rng.IntN(4)]
-	card, err := s.e.AddVoucher(ctx, s.call, "gift-cards", "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(worth)}})
+	faceValue := []int64{2500, 5000, 5000, 10000}[s.rng.IntN(4)]
+	card, err := s.e.AddVoucher(ctx, s.call, "gift-cards", "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(faceValue)}})
 	if err != nil {
 		return err
 	}

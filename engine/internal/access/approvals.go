@@ -331,7 +331,7 @@ func (p *Service) renderRequest(c *core.Call, d *catalog.Document) *wire.Request
 		return out
 	}
 	out.Status, out.RequestSubject, out.Reason, out.AskedBy = p.statusOf(d, body), body.Need.RequestSubject, body.Reason, p.renderActor(c, body.Requester)
-	out.Mine, out.MayDecide = p.core.Actor(c) == body.Requester, out.Status == wire.RequestWaiting && p.mayDecide(c, body) == nil
+	out.Mine, out.MayDecide = p.core.Actor(c) == body.Requester, out.Status == wire.RequestWaiting && p.authorizeDecision(c, body) == nil
 	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = decisionMessage(body, out.Status), body.Result, body.SendAgain, wire.Time(body.DecidedAt)
 	if body.Person != 0 && body.Requester&catalog.ActorStaff == 0 {
 		out.AskedAs = new(p.renderActor(c, body.Person|catalog.ActorStaff))

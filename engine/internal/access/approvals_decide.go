@@ -30,8 +30,8 @@ func (p *Service) RepeatBy(by Repeater) { p.repeater.Store(&by) }
 // approvalPollInterval is how often the leader polls for unapplied approvals.
 const approvalPollInterval = 5 * time.Second
 
-// mayDecide requires an owner or admin other than the requester.
-func (p *Service) mayDecide(c *core.Call, body *approvalRequest) error {
+// authorizeDecision requires an owner or admin other than the requester.
+func (p *Service) authorizeDecision(c *core.Call, body *approvalRequest) error {
 	v := p.core.Catalog.View()
 	person := personOf(v, p.core.Actor(c))
 	switch role := p.roleOf(v.Document(person)); {
@@ -86,7 +86,7 @@ func (p *Service) decide(ctx context.Context, c *core.Call, id, status, comment 
 		switch {
 		case err != nil:
 		case status != wire.RequestWithdrawn:
-			err = p.mayDecide(c, body)
+			err = p.authorizeDecision(c, body)
 		case actor != body.Requester:
 			err = core.Fail(c, wire.KeyForbidden, "Only the requester can withdraw a request")
 		}
@@ -273,10 +273,10 @@ func (e *Service) runRequests(ctx context.Context) {
 
 // pruneRequests persists effective statuses and deletes old closed requests, freeing the given
 // number of slots.
-func (p *Service) pruneRequests(ctx context.Context, project uint32, room int) error {
+func (p *Service) pruneRequests(ctx context.Context, project uint32, headroom int) error {
 	var failed []error
 	c, v := core.SystemCall(project), p.core.Catalog.View()
-	excess := v.CountDocuments(project, requestKind.Kind) + room - requestsMax
+	excess := v.CountDocuments(project, requestKind.Kind) + headroom - requestsMax
 	p.eachRequest(project, func(d *catalog.Document, stored *approvalRequest) {
 		body := *stored
 		if body.Status = p.statusOf(d, stored); body.Status != stored.Status {
@@ -296,15 +296,15 @@ func (p *Service) pruneRequests(ctx context.Context, project uint32, room int) e
 
 // patchApprovals adds approval settings to body. Tightening them requires two approvers.
 func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdate], body *catalog.UpdateProject) error {
-	was := domain.ProjectOf(c, p.core.Catalog.View()).Releases
-	now, req := was, &input.Value
+	previous := domain.ProjectOf(c, p.core.Catalog.View()).Releases
+	now, req := previous, &input.Value
 	if input.Null {
 		now = catalog.Releases{}
 	}
 	if req.Campaigns.Set {
 		now.Campaigns = req.Campaigns.Value
 	}
-	stricter := []bool{now.Campaigns && !was.Campaigns}
+	stricter := []bool{now.Campaigns && !previous.Campaigns}
 	for _, b := range [...]struct {
 		name string
 		said wire.Opt[int64]
@@ -322,7 +322,7 @@ func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdat
 	if slices.Contains(stricter, true) && p.Deciders() < 2 {
 		return core.Field(c, wire.KeyInvalidPayload, "releases", "needs two owners or admins who can sign in")
 	}
-	if now != was { // clients echo the setting, and older nodes cannot decode it
+	if now != previous { // clients echo the setting, and older nodes cannot decode it
 		body.Releases = catalog.Set(now)
 	}
 	return nil

@@ -33,7 +33,7 @@ type AuditQuery struct {
 
 // Audit lists audit entries, newest first. Some roles see only their own actions.
 func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	before, err := strconv.ParseUint("0"+q.Cursor, 10, 64)
@@ -132,7 +132,7 @@ const auditLinesMax = 200
 // AuditRecords returns the chained audit records after a sequence number, for external archiving.
 func (p *Service) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
 	c := p.campaigns.Default()
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	records, _ := p.core.Catalog.View().JournalAfter(after, auditLinesMax)

@@ -33,21 +33,21 @@ func (p *Service) formatChanges(v catalog.View, r *catalog.Record) []wire.AuditC
 			out = append(out, wire.AuditChange{Field: c.Field})
 			continue
 		}
-		was, is := c.Before, c.After
+		previous, current := c.Before, c.After
 		if c.Field == offField && strings.HasSuffix(r.Kind, ".updated") { // false is left out
-			was, is = orFalse(was), orFalse(is)
+			previous, current = orFalse(previous), orFalse(current)
 		}
-		before.read(c.Field, was)
-		after.read(c.Field, is)
+		before.read(c.Field, previous)
+		after.read(c.Field, current)
 	}
 	all := maps.Clone(before.values)
 	maps.Copy(all, after.values)
 	for _, field := range slices.Sorted(maps.Keys(all)) {
-		was, is := before.values[field], after.values[field]
-		if bytes.Equal(was.text, is.text) {
+		previous, current := before.values[field], after.values[field]
+		if bytes.Equal(previous.text, current.text) {
 			continue
 		}
-		out = append(out, wire.AuditChange{Field: field, Before: was.text, After: is.text, Currency: all[field].currency})
+		out = append(out, wire.AuditChange{Field: field, Before: previous.text, After: current.text, Currency: all[field].currency})
 	}
 	return out
 }
@@ -109,7 +109,7 @@ func (s *auditSide) read(field string, text json.RawMessage) {
 	if len(text) == 0 || d.Decode(&value) != nil {
 		return
 	}
-	// format written by noteEnded
+	// format written by vouchers.ForfeitedBalanceChanges
 	if card, currency, ok := strings.Cut(field, "."); ok && card == vouchers.BalanceField {
 		s.put(card, value, currency)
 		return
@@ -212,8 +212,8 @@ func (s *auditSide) putList(path, name string, list []any, currency string) {
 	s.set(path, strings.Join(words, ", "), "")
 }
 
-func numbered(path string, i, of int) string {
-	if of == 1 {
+func numbered(path string, i, total int) string {
+	if total == 1 {
 		return path
 	}
 	return fmt.Sprintf("%s.%d", path, i+1)

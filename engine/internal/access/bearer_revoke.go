@@ -57,7 +57,7 @@ func (p *Service) ownBearer(ctx context.Context, c *core.Call, token string) ([]
 		return nil, err
 	}
 	b := decodeBearer(token)
-	if of, ok := p.bearerCaller(p.core.Catalog.View(), b); !ok || of.Key != c.Caller.Key {
+	if owner, ok := p.bearerCaller(p.core.Catalog.View(), b); !ok || owner.Key != c.Caller.Key {
 		return nil, nil
 	}
 	return b, nil

@@ -52,12 +52,12 @@ type keyGuesses struct {
 
 // guesses tracks local and gossiped wrong guesses.
 type guesses struct {
-	gossip  *gossip // nil on a standalone node
-	log     *slog.Logger
-	now     func() int64
-	wrong   prometheus.Counter
-	refused prometheus.Counter
-	alarms  prometheus.Counter
+	gossip   *gossip // nil on a standalone node
+	log      *slog.Logger
+	now      func() int64
+	failures prometheus.Counter
+	rejected prometheus.Counter
+	alarms   prometheus.Counter
 
 	mu       sync.Mutex
 	guessers map[core.BruteForceKey]*guesser // guarded by mu
@@ -74,9 +74,9 @@ func newGuesses(reg prometheus.Registerer, log *slog.Logger, now func() int64) *
 		return c
 	}
 	g := &guesses{log: log, now: now, guessers: map[core.BruteForceKey]*guesser{}, keys: map[uint32]*keyGuesses{},
-		wrong:   counter("wrong_guesses_total", "Wrong guesses: codes tried with public keys and declined without a reason."),
-		refused: counter("guessers_refused_total", "Requests with public keys refused by brute-force protection."),
-		alarms:  counter("guess_alarms_total", "Alarms raised for a high rate of wrong guesses through one public key."),
+		failures: counter("wrong_guesses_total", "Wrong guesses: codes tried with public keys and declined without a reason."),
+		rejected: counter("guessers_refused_total", "Requests with public keys refused by brute-force protection."),
+		alarms:   counter("guess_alarms_total", "Alarms raised for a high rate of wrong guesses through one public key."),
 	}
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "scrip_engine_guessers_stopped",
 		Help: "Networks and customers currently stopped by brute-force protection."}, g.blockedCount))
@@ -110,7 +110,7 @@ func (g *guesses) admit(c *core.Call) error {
 	if left <= 0 {
 		return nil
 	}
-	g.refused.Inc()
+	g.rejected.Inc()
 	return rateLimitError(c, left, "Too many attempts with invalid codes")
 }
 
@@ -127,7 +127,7 @@ func (p *Service) WrongGuess(c *core.Call, code uint64) {
 }
 
 func (g *guesses) record(c *core.Call, keyID string, code uint64) {
-	g.wrong.Inc()
+	g.failures.Inc()
 	now := g.now()
 	g.mu.Lock()
 	alarm := g.recordKey(c.Caller.Key, now)
@@ -206,7 +206,7 @@ func (g *guesses) evict(now int64) {
 		return
 	}
 	var least core.BruteForceKey
-	fewest, looked := domain.WrongGuessesMax+1, 0
+	fewest, scanned := domain.WrongGuessesMax+1, 0
 	for key, client := range g.guessers { // random sample
 		if client.expired(now) {
 			least = key
@@ -215,7 +215,7 @@ func (g *guesses) evict(now int64) {
 		if client.count < fewest {
 			least, fewest = key, client.count
 		}
-		if looked++; looked == evictionSampleSize {
+		if scanned++; scanned == evictionSampleSize {
 			break
 		}
 	}
@@ -238,7 +238,7 @@ func (p *Service) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Gu
 
 // ForgetGuesser lifts a brute-force block.
 func (p *Service) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	if !p.guesses.reset(p, p.core.Catalog.View(), c.Caller.Project, id) {

@@ -24,7 +24,7 @@ const shopsSince = 3
 // CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
 // the secret.
 func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	own := *req
@@ -106,7 +106,7 @@ func (p *Service) validateNewKey(c *core.Call, req *wire.APIKeyCreate) error {
 func parseNetworks(c *core.Call, texts []string) (networks []string, err error) {
 	for i, text := range texts {
 		network, err := netip.ParsePrefix(text)
-		if addr, wrong := netip.ParseAddr(text); wrong == nil && addr.Zone() == "" {
+		if addr, addrErr := netip.ParseAddr(text); addrErr == nil && addr.Zone() == "" {
 			network, err = addr.Prefix(addr.BitLen())
 		}
 		field := fmt.Sprintf("networks[%d]", i)
@@ -130,7 +130,7 @@ func (p *Service) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey
 
 // FilteredKeys lists the keys that match filters, which has the syntax used in Page.
 func (p *Service) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()
@@ -204,7 +204,7 @@ func (p *Service) RevokeKey(ctx context.Context, c core.Call, id string) error {
 }
 
 func (p *Service) findKey(ctx context.Context, c *core.Call, id string) (*catalog.Key, error) {
-	if err := p.campaigns.MayAdminister(ctx, c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, c); err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()

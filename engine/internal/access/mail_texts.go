@@ -64,7 +64,7 @@ func (p *Service) renderMailText(v catalog.View, project uint32, kind *mails.Kin
 
 // PutMailText sets a custom email template. ref has the form name.language.
 func (p *Service) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	name, tag, _ := strings.Cut(ref, mailTextSeparator)
@@ -94,7 +94,7 @@ func (p *Service) PutMailText(ctx context.Context, c core.Call, ref string, req 
 // DeleteMailText deletes a custom email template, restoring the built-in one if the language has
 // one.
 func (p *Service) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	return p.core.DeleteDocument(ctx, &c, mailTextKind, ref)

@@ -199,14 +199,14 @@ func (e *Service) configuredShopName(p *catalog.Project) string {
 // Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
 // so reading it requires permission to manage the team.
 func (p *Service) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail], error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	v, out := p.core.Catalog.View(), lists.EmptyList[wire.Mail](wire.ListData)
-	whole := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
+	showFull := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
 	all := v.ListDocuments(catalog.DocumentMail, catalog.Query[catalog.Document]{Project: c.Caller.Project, Limit: mailListLimit, Descending: true})
 	for _, d := range all.Items {
-		out.Data = append(out.Data, p.renderMail(v, d, whole))
+		out.Data = append(out.Data, p.renderMail(v, d, showFull))
 	}
 	out.Total, out.HasMore = int64(all.Total), all.Total > len(out.Data)
 	return out, nil
@@ -214,7 +214,7 @@ func (p *Service) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail]
 
 const mailListLimit = 100
 
-func (p *Service) renderMail(v catalog.View, d *catalog.Document, whole bool) wire.Mail {
+func (p *Service) renderMail(v catalog.View, d *catalog.Document, showFull bool) wire.Mail {
 	out := wire.Mail{ID: d.ID, State: wire.MailWaiting, CreatedAt: wire.Time(d.Created), Object: "mail"}
 	body, ok := p.mailQueue.bodies.Of(d)
 	if !ok {
@@ -224,7 +224,7 @@ func (p *Service) renderMail(v catalog.View, d *catalog.Document, whole bool) wi
 	if body.State == wire.MailWaiting {
 		out.NextAt, out.EndsAt = wire.Time(body.Next), wire.Time(body.Until)
 	}
-	if !whole || body.State != wire.MailShown {
+	if !showFull || body.State != wire.MailShown {
 		return out
 	}
 	if m, err := p.composeMail(v, d, body); err == nil {

@@ -88,11 +88,11 @@ func (p *Service) addRewardTerms(ctx context.Context, r redemption.Qualifier, pr
 	return nil
 }
 
-func (p *Service) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, refusal *wire.Error) wire.WalletOffer {
+func (p *Service) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, decline *wire.Error) wire.WalletOffer {
 	c := ev.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: p.render.CampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: domain.DisplayName(ev.Call, c), Terms: ev.TermsForShopper(),
-		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(refusal)}
+		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: decline, DisplayName: domain.DisplayName(ev.Call, c), Terms: ev.TermsForShopper(),
+		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(decline)}
 }
 
 func (p *Service) walletCode(ctx context.Context, ev *redemption.Evaluation, o *redemption.Offer) (out wire.WalletCode, err error) {

@@ -29,7 +29,7 @@ func (p *Service) Project(ctx context.Context, c core.Call) (*wire.Project, erro
 
 // UpdateProject updates the project's settings. They apply to redemptions once it returns.
 func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
-	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	if err := checkFixed(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {

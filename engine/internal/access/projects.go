@@ -29,10 +29,10 @@ func (p *Service) hasGlobalAccess(v catalog.View, c *core.Caller) bool {
 	return k != nil && ok && k.Project == first.Ordinal && c.Role == core.RoleAdmin && c.Limits == 0
 }
 
-// requireGlobalAccess is MayAdminister for shared resources. It switches c to the first project, which stores
+// requireGlobalAccess is RequireAdmin for shared resources. It switches c to the first project, which stores
 // them.
 func (p *Service) requireGlobalAccess(ctx context.Context, c *core.Call) error {
-	if err := p.campaigns.MayAdminister(ctx, c); err != nil {
+	if err := p.campaigns.RequireAdmin(ctx, c); err != nil {
 		return err
 	}
 	v := p.core.Catalog.View()
@@ -105,7 +105,7 @@ func (p *Service) CreateProject(ctx context.Context, c core.Call, req *wire.Mana
 	}
 	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
 		Defaults: cmp.Or(req.Defaults, domain.ProjectOf(&c, v).Defaults)}
-	if err := p.campaigns.NewProject(ctx, project); err != nil {
+	if err := p.campaigns.ApplyProjectDefaults(ctx, project); err != nil {
 		return nil, core.Replication(&c, err)
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
@@ -142,7 +142,7 @@ func checkProjectName(c *core.Call, name string) error {
 
 // UpdateManagedProject changes the caller's project.
 func (e *Service) UpdateManagedProject(ctx context.Context, c core.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	p := domain.ProjectOf(&c, e.core.Catalog.View())
@@ -212,9 +212,9 @@ func (e *Service) projectSettings(c *core.Call, p *catalog.Project, req *wire.Ma
 }
 
 func renderManagedProject(p *catalog.Project) *wire.ManagedProject {
-	may := func(act string) bool { return slices.Contains(p.PublicKeys.Allow, act) }
+	allows := func(act string) bool { return slices.Contains(p.PublicKeys.Allow, act) }
 	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: domain.ZoneName(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
-		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: may(redemption.AllowRedeem), ClientPublishEnabled: may(redemption.AllowPublish),
-		ClientCreateCustomerEnabled: may(redemption.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(redemption.AllowTrack), CreatedAt: wire.Time(p.Created),
+		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: allows(redemption.AllowRedeem), ClientPublishEnabled: allows(redemption.AllowPublish),
+		ClientCreateCustomerEnabled: allows(redemption.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: allows(redemption.AllowTrack), CreatedAt: wire.Time(p.Created),
 		Defaults: domain.DefaultsName(p)}
 }

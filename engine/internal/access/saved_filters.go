@@ -110,8 +110,8 @@ func (e *Service) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Sav
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d saved filters; delete some", count))
 	}
 	d, err := e.domain.UpsertDocument(ctx, &c, savedFilterKind, domain.Upsert{Key: key, Request: req, Edit: func(old []byte) ([]byte, error) {
-		var was savedFilter
-		if len(old) > 0 && domain.ReadContent(old, &was) == nil && was.Member != f.Member {
+		var previous savedFilter
+		if len(old) > 0 && domain.ReadContent(old, &previous) == nil && previous.Member != f.Member {
 			return nil, &wire.FieldError{Key: wire.KeyDuplicateFound, Field: "name", Message: "is already used by another user's shared filter"}
 		}
 		return json.Marshal(&f)

@@ -35,8 +35,8 @@ type attemptKey struct {
 }
 
 type failureCount struct {
-	wrong int
-	since int64
+	failures int
+	since    int64
 }
 
 // signInGuard counts wrong passwords, and bounds how many are checked at once.
@@ -104,7 +104,7 @@ func (s *signInAttempt) lockoutMillis() int64 {
 // lockoutMillis returns the remaining lockout in milliseconds. The caller holds mu.
 func (g *signInGuard) lockoutMillis(key attemptKey, limit int) int64 {
 	n, ok := g.counts[key]
-	if !ok || n.wrong < limit {
+	if !ok || n.failures < limit {
 		return 0
 	}
 	return n.since + attemptWindow.Milliseconds() - g.now()
@@ -134,7 +134,7 @@ func (g *signInGuard) add(key attemptKey) {
 		var evict attemptKey
 		oldest := int64(math.MaxInt64)
 		for old, m := range g.counts { // random order
-			if now-m.since >= attemptWindow.Milliseconds() || m.wrong < wrongPasswordsMax {
+			if now-m.since >= attemptWindow.Milliseconds() || m.failures < wrongPasswordsMax {
 				evict = old
 				break
 			}
@@ -147,7 +147,7 @@ func (g *signInGuard) add(key attemptKey) {
 	if now-n.since >= attemptWindow.Milliseconds() {
 		n = failureCount{since: now}
 	}
-	n.wrong++
+	n.failures++
 	g.counts[key] = n
 }
 

@@ -86,7 +86,7 @@ func (e *Service) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Co
 		return err
 	}
 	err = change(ctx, func(given map[string]int64, sum int64) error {
-		if _, again := given[key]; again {
+		if _, duplicate := given[key]; duplicate {
 			return nil
 		}
 		if left := p.GoodwillADay - sum; amount > left || len(given) >= goodwillsMax {

@@ -22,9 +22,9 @@ const (
 	mailCounterPrefix = "mail to "
 )
 
-// mayMailTo counts and rate limits unauthenticated emails per address and network. A known device
+// checkRecipient counts and rate limits unauthenticated emails per address and network. A known device
 // has its own counter.
-func (p *Service) mayMailTo(c *core.Call, to string, from *Visitor) error {
+func (p *Service) checkRecipient(c *core.Call, to string, from *Visitor) error {
 	tries := p.signIns.attempt(mailCounterPrefix+to, from.Network, p.knownDevice(to, from.Device))
 	tries.limit = mailsPerAddressMax
 	if left := tries.lockoutMillis(); left > 0 {
@@ -61,7 +61,7 @@ func (p *Service) ResetStaffPassword(_ context.Context, c core.Call, from Visito
 	if err := checkMember(&c, email, ""); err != nil {
 		return err
 	}
-	if err := p.mayMailTo(&c, email, &from); err != nil {
+	if err := p.checkRecipient(&c, email, &from); err != nil {
 		return err
 	}
 	// Every request is queued, so that a full queue does not reveal membership.

@@ -78,7 +78,7 @@ func (p *Service) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffM
 	if err := checkMember(&c, email, name); err != nil {
 		return nil, err
 	}
-	role, err := mayGrant(&c, req.Role)
+	role, err := authorizeRoleGrant(&c, req.Role)
 	if err != nil {
 		return nil, err
 	}
@@ -137,8 +137,8 @@ const addressDelimiters = `,;<>()"@`
 
 func unusable(r rune) bool { return unicode.IsControl(r) || unicode.IsSpace(r) }
 
-// mayGrant parses a role. Only owners may grant the owner role.
-func mayGrant(c *core.Call, name string) (staff.Role, error) {
+// authorizeRoleGrant parses a role. Only owners may grant the owner role.
+func authorizeRoleGrant(c *core.Call, name string) (staff.Role, error) {
 	role, err := staff.ParseRole(name)
 	if err != nil {
 		return 0, core.Field(c, wire.KeyInvalidPayload, "role", err.Error())
@@ -176,7 +176,7 @@ func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *
 		return nil, err
 	}
 	if req.Role.Set {
-		if _, err := mayGrant(&c, req.Role.Value); err != nil {
+		if _, err := authorizeRoleGrant(&c, req.Role.Value); err != nil {
 			return nil, err
 		}
 	}
@@ -185,9 +185,9 @@ func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *
 	}
 	before := p.renderMember(d)
 	d, err = p.editMember(ctx, &c, d.Ordinal, func(d *catalog.Document, body *staffBody) error {
-		was := *body
+		previous := *body
 		body.Name, body.Role, body.Disabled = req.Name.Or(body.Name), req.Role.Or(body.Role), req.Disabled.Or(body.Disabled)
-		if was.Role == staff.Owner.String() && (body.Role != was.Role || body.Disabled) {
+		if previous.Role == staff.Owner.String() && (body.Role != previous.Role || body.Disabled) {
 			return p.requireOtherOwner(&c, d)
 		}
 		return nil

@@ -148,8 +148,8 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 		if err != nil {
 			return nil, err
 		}
-		was, wasOn := a.Kinds[k.name]
-		if on.Since = was.Since; !wasOn {
+		previous, wasOn := a.Kinds[k.name]
+		if on.Since = previous.Since; !wasOn {
 			on.Since, started = wire.Time(p.now()), append(started, k.name)
 		}
 		a.Kinds[k.name], needsConsent = on, needsConsent || k.name != wire.AutomationBudget
@@ -187,7 +187,7 @@ func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (w
 		return bad("campaign", "is a promotion, which has no codes")
 	}
 	on.Campaign = m.ID
-	return on, vouchers.MayIssueCards(c, domain.IsCardCampaign(m))
+	return on, vouchers.AuthorizeCardIssue(c, domain.IsCardCampaign(m))
 }
 
 // checkConsent requires an existing consent, so that customers can subscribe and unsubscribe.

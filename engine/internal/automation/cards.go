@@ -34,8 +34,8 @@ func (p *project) followOrders(ctx context.Context) error {
 			return nil
 		}
 		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
-			of := rec.Ref
-			if ok, err := domain.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
+			ref := rec.Ref
+			if ok, err := domain.Event(p.core.ShardOf(ref.Slot), ref, rec); !ok {
 				return errors.Join(node.ErrHistory, err)
 			}
 		}
@@ -199,12 +199,12 @@ func (p *project) transition(ctx context.Context, k *card) error {
 	default:
 		err = p.renew(ctx, k, code)
 	}
-	var refusal *wire.Error
+	var rejection *wire.Error
 	// A rejected cancellation is a race with spending, and a conflict is a race with another
 	// leader.
-	if domain.IsPermanentError(err) && errors.As(err, &refusal) && !k.isActive() && !isTransient(refusal) {
+	if domain.IsPermanentError(err) && errors.As(err, &rejection) && !k.isActive() && !isTransient(rejection) {
 		failed := k.newAction(wire.EventCardFailed, k.Amount, code)
-		failed.Text = core.SendError(cmp.Or(refusal.Details, refusal.Message))
+		failed.Text = core.SendError(cmp.Or(rejection.Details, rejection.Message))
 		p.core.Log.Warn("failed to issue a paid gift card", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
 		err = p.recordAction(ctx, k.actionName(k.transitions), failed)
 	}
@@ -215,8 +215,8 @@ func (p *project) transition(ctx context.Context, k *card) error {
 }
 
 // isTransient reports whether a rejection is unrelated to the request's content.
-func isTransient(refusal *wire.Error) bool {
-	return refusal.Key == wire.KeyIdempotencyKeyConflict || refusal.Key == wire.KeyUnauthorized || core.IsReevaluate(refusal)
+func isTransient(rejection *wire.Error) bool {
+	return rejection.Key == wire.KeyIdempotencyKeyConflict || rejection.Key == wire.KeyUnauthorized || core.IsReevaluate(rejection)
 }
 
 // issue creates a card with a generated code.

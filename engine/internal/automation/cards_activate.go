@@ -89,7 +89,7 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 func (p *project) awaitCard(ctx context.Context, c *core.Call, order string) (*card, error) {
 	t := time.NewTicker(roundInterval / 4)
 	defer t.Stop()
-	for giveUp := time.Now().Add(activationWait); time.Now().Before(giveUp) && ctx.Err() == nil; <-t.C {
+	for deadline := time.Now().Add(activationWait); time.Now().Before(deadline) && ctx.Err() == nil; <-t.C {
 		_, cards, err := p.cardsOf(ctx, c, order)
 		if err != nil {
 			break // the order is written

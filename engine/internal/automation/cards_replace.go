@@ -29,7 +29,7 @@ func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
 // that card. Repeated calls return the same card, unless funds were added since, which go to
 // another new card.
 func (s *Service) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
-	if err := s.mayReplace(ctx, &c); err != nil {
+	if err := s.authorizeReplacement(ctx, &c); err != nil {
 		return nil, err
 	}
 	c.Key = "" // steps are idempotent, and an old receipt would be wrong for a re-enabled card
@@ -71,8 +71,8 @@ func (s *Service) ReplaceCard(ctx context.Context, c core.Call, ref string, req 
 	return out, nil
 }
 
-// mayReplace checks the preconditions before any change.
-func (s *Service) mayReplace(ctx context.Context, c *core.Call) error {
+// authorizeReplacement checks the preconditions before any change.
+func (s *Service) authorizeReplacement(ctx context.Context, c *core.Call) error {
 	if err := s.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}

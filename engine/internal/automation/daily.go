@@ -106,8 +106,8 @@ func (d *dailyScan) checkCustomer(ctx context.Context, id coupon.ID) error {
 	if cust == nil || err != nil {
 		return err
 	}
-	for _, look := range [...]func(context.Context, *customer) error{d.birthday, d.absence, d.expirations} {
-		if err := look(ctx, cust); err != nil {
+	for _, check := range [...]func(context.Context, *customer) error{d.birthday, d.absence, d.expirations} {
+		if err := check(ctx, cust); err != nil {
 			return err
 		}
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// All customer messages go through project.tell and depend on the project's consent. If it is
+// All customer messages go through project.notify and depend on the project's consent. If it is
 // granted, all kinds are sent; if unset, only those about the customer's own orders, codes, cards
 // and points; if declined or unsubscribed, none.
 
@@ -84,9 +84,9 @@ func (p *project) publishCode(ctx context.Context, kind, campaign, name string, 
 			Campaign: &wire.PublishedCampaign{ID: campaign}, Channel: wire.EventOfAutomation + kind})
 		return err
 	})
-	var refusal *wire.Error
-	if errors.As(err, &refusal) && !isTransient(refusal) && (domain.IsPermanentError(err) || refusal.Key == wire.KeyVoucherDisabled) {
-		err = p.recordFailure(ctx, kind, cmp.Or(refusal.Details, refusal.Message))
+	var rejection *wire.Error
+	if errors.As(err, &rejection) && !isTransient(rejection) && (domain.IsPermanentError(err) || rejection.Key == wire.KeyVoucherDisabled) {
+		err = p.recordFailure(ctx, kind, cmp.Or(rejection.Details, rejection.Message))
 	}
 	if err != nil {
 		return err

@@ -27,12 +27,12 @@ const timersPerRoundMax = 200
 // setTimer schedules an order's reconciliation; 0 cancels it.
 func (p *project) setTimer(ctx context.Context, order string, at int64) error {
 	d, isSet := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentTimer, order)
-	switch was, ok := p.Service.timers.Of(d); {
+	switch previous, ok := p.Service.timers.Of(d); {
 	case at == 0 && isSet:
 		_, err := p.core.Change(ctx, catalog.Header{NotAfter: p.core.NotAfter(), Actor: p.core.Actor(&p.call)},
 			&catalog.DeleteDocument{Project: p.ordinal, Kind: d.Kind, Document: d.Ordinal})
 		return err
-	case at == 0, ok && was.At == at:
+	case at == 0, ok && previous.At == at:
 		return nil
 	}
 	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentTimer, order, d, &timer{at})

@@ -45,7 +45,7 @@ func (b *Base) FinishProject(ctx context.Context, name string) error {
 // runAsLeader calls finish once this node leads the catalog or bootstrap is complete, retrying across
 // leader changes.
 func (b *Base) runAsLeader(ctx context.Context, project string, finish func() error) error {
-	for again := false; ; {
+	for retried := false; ; {
 		for !b.Core.IsStandalone() && !b.isBootstrapped(project) && b.Core.CatLog.Leader() != b.Core.Host.NodeID() {
 			select {
 			case <-time.After(node.PollInterval):
@@ -59,8 +59,8 @@ func (b *Base) runAsLeader(ctx context.Context, project string, finish func() er
 			}
 		}
 		err := finish()
-		if core.IsDuplicate(err) && !b.Core.IsStandalone() && !again {
-			again = true // another node may have created it
+		if core.IsDuplicate(err) && !b.Core.IsStandalone() && !retried {
+			retried = true // another node may have created it
 			continue
 		}
 		if err == nil || b.Core.IsStandalone() || ctx.Err() != nil || b.Core.CatLog.Leader() == b.Core.Host.NodeID() || b.isBootstrapped(project) {
@@ -107,7 +107,7 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 	project, ok := b.Core.Catalog.View().ProjectByRef(name)
 	if !ok {
 		created := &catalog.CreateProject{Name: name, Currency: b.cfg.Currency, CaseSensitive: b.cfg.CaseSensitive, Defaults: b.cfg.Defaults}
-		err := b.Campaigns.NewProject(ctx, created)
+		err := b.Campaigns.ApplyProjectDefaults(ctx, created)
 		if err == nil {
 			_, err = b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, created)
 		}

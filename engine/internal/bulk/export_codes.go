@@ -37,15 +37,15 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	if err != nil {
 		return err
 	}
-	q, of := views.CodeQuery{Project: p.Ordinal}, p.ID
+	q, scopeID := views.CodeQuery{Project: p.Ordinal}, p.ID
 	if campaign != "" {
 		found, ok := v.CampaignByRef(p.Ordinal, campaign)
 		if !ok {
 			return core.Missing(&c, "campaign", campaign)
 		}
-		q.Campaign, of = found.Ordinal, found.ID
+		q.Campaign, scopeID = found.Ordinal, found.ID
 	}
-	b.domain.Audit(ctx, &c, "code_list.exported", of)
+	b.domain.Audit(ctx, &c, "code_list.exported", scopeID)
 	if err := b.customers.AwaitViews(ctx); err != nil {
 		return domain.ViewError(&c, err)
 	}
@@ -57,8 +57,8 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	written := make(map[uint32]bool) // campaigns whose terms are already written
 	return b.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
 		row := b.exportRow(v, code)
-		if of := code.Campaign; of != 0 && !written[of] {
-			written[of], row[terms] = true, b.campaignCell(v, v.Campaign(of))
+		if ordinal := code.Campaign; ordinal != 0 && !written[ordinal] {
+			written[ordinal], row[terms] = true, b.campaignCell(v, v.Campaign(ordinal))
 		}
 		return row
 	})
@@ -215,9 +215,9 @@ func discountCells(d *wire.Discount) []string {
 	}
 	plain := wire.Discount{Type: d.Type, Effect: d.Effect, AmountOff: d.AmountOff, PercentOff: d.PercentOff, AmountLimit: d.AmountLimit,
 		FixedAmount: d.FixedAmount, UnitOff: d.UnitOff, UnitType: d.UnitType}
-	whole := d.AppendJSON(nil)
-	if value == "" || !bytes.Equal(plain.AppendJSON(nil), whole) {
-		return []string{"", "", "", "", "", string(whole)}
+	encoded := d.AppendJSON(nil)
+	if value == "" || !bytes.Equal(plain.AppendJSON(nil), encoded) {
+		return []string{"", "", "", "", "", string(encoded)}
 	}
 	return []string{d.Type, value, optionalCell(d.AmountLimit), wire.GuardedText(d.UnitType), d.Effect, ""}
 }

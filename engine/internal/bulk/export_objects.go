@@ -221,13 +221,13 @@ func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p lists.Page, c
 			continue
 		}
 		card := currencyOfVoucher(domain.ProjectOf(&c, b.core.Catalog.View()))(&l.Data[i])
-		of := lists.Page{Limit: lists.ExportPage, Order: p.Order, Filters: p.Filters}
-		for more := true; more; more = of.Cursor != "" {
-			entries, err := b.vouchers.Transactions(ctx, c, l.Data[i].ID, of)
+		listPage := lists.Page{Limit: lists.ExportPage, Order: p.Order, Filters: p.Filters}
+		for more := true; more; more = listPage.Cursor != "" {
+			entries, err := b.vouchers.Transactions(ctx, c, l.Data[i].ID, listPage)
 			if core.IsKey(err, wire.KeyNotFound) {
 				break // deleted concurrently
 			}
-			if of.Cursor, err = eachObject(entries, err, inCurrency(withCode(l.Data[i].Code), func(*wire.Transaction) string { return card }), visit); err != nil {
+			if listPage.Cursor, err = eachObject(entries, err, inCurrency(withCode(l.Data[i].Code), func(*wire.Transaction) string { return card }), visit); err != nil {
 				return "", err
 			}
 		}

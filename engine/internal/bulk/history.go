@@ -22,7 +22,7 @@ import (
 // ImportHistory starts a job that imports historical orders or redemptions from another system. It
 // uses only the Dates and Answers hints.
 func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	if err := b.mayImportHistory(ctx, &c); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
 		return nil, err
 	}
 	if err := b.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
@@ -48,14 +48,14 @@ func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportH
 
 // TryHistory is a dry run of ImportHistory.
 func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	if err := b.mayImportHistory(ctx, &c); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
 		return nil, err
 	}
 	put, report, _, err := b.spoolHistory(ctx, &c, opts, body)
-	var refused *wire.Error
+	var rejected *wire.Error
 	switch {
-	case errors.As(err, &refused) && refused.Key == wire.KeyInvalidPayload:
-		report.Refused = []string{jobs.Sentence(refused)}
+	case errors.As(err, &rejected) && rejected.Key == wire.KeyInvalidPayload:
+		report.Refused = []string{jobs.Sentence(rejected)}
 		return report, nil
 	case err != nil:
 		return nil, err
@@ -64,9 +64,9 @@ func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHint
 	return b.dryRunEach(ctx, c, put.Spool, put.Kind, &jobs.ImportParams{Format: jobs.FormatLines}, report)
 }
 
-// mayImportHistory checks permissions up front, because the job runs as the system. The balances
+// authorizeHistoryImport checks permissions up front, because the job runs as the system. The balances
 // scope is needed since rolling back an imported card payment credits the card.
-func (b *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
+func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call) error {
 	if err := b.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}

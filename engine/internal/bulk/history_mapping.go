@@ -43,7 +43,7 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 		}
 		return t, err
 	}
-	for again := true; again; again = err != nil && session.Doubts(file.Ambiguities(), &opts) {
+	for reparse := true; reparse; reparse = err != nil && session.Doubts(file.Ambiguities(), &opts) {
 		o.Dates, o.Amounts, o.Meanings = opts.Dates, opts.Amounts, opts.Meanings
 		file, err = orders.Open(rewritten, o)
 	}

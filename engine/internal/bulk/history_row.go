@@ -56,24 +56,24 @@ func customerOf(o *orders.Order) *wire.Customer {
 // cancellation is applied. It returns true if the order was canceled or exchanged, in which case
 // the file's codes no longer apply.
 func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
-	was, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
+	previous, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
 	if err != nil {
 		return false, err
 	}
 	req := &wire.OrderPut{Order: wire.Order{SourceID: o.Number, Status: o.Status}, Past: wire.Some(true)}
-	switch sale := was.Sale; {
-	case sale == nil || !was.IsPast(): // PutOrder rejects the latter
+	switch sale := previous.Sale; {
+	case sale == nil || !previous.IsPast(): // PutOrder rejects the latter
 		req.Currency, req.Amount, req.DiscountAmount, req.Items = o.Currency, wire.Some(o.Amount), wire.Some(o.Discount), o.Items
 		req.Customer, req.CreatedAt = customerOf(o), wire.Some(o.Placed)
 	case sale.IsCancelled():
 		return true, nil
 	case o.Status == wire.OrderCreated, o.Status != wire.OrderCanceled && sale.Counted().Orders > 0:
-		return was.WasChanged(), nil
+		return previous.WasChanged(), nil
 	}
 	if _, err = b.orders.PutOrder(ctx, c, req); errors.Is(err, core.ErrDryRun) {
 		err = nil
 	}
-	return o.Status == wire.OrderCanceled || was.WasChanged(), err
+	return o.Status == wire.OrderCanceled || previous.WasChanged(), err
 }
 
 // writeHistoricalCodes records a redemption per known code and lists unknown codes in its error.

@@ -289,8 +289,8 @@ func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportReq
 		return err == nil && b.exists(p, code)
 	}
 	q.LimitsEach = func(row *wire.VoucherImport) bool {
-		of := b.campaignFor(p, campaign, row)
-		return row.Redemption.PerCustomer.Or(0) > 0 || !row.Redemption.PerCustomer.Set && of != nil && of.Voucher.PerCustomer > 0
+		target := b.campaignFor(p, campaign, row)
+		return row.Redemption.PerCustomer.Or(0) > 0 || !row.Redemption.PerCustomer.Set && target != nil && target.Voucher.PerCustomer > 0
 	}
 	check := func() jobs.RowCheck { return b.rowCheck(ctx, c, p, campaign) }
 	if req.DryRun {
@@ -312,8 +312,8 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		if b.domain.IsID(code.Folded) {
 			return core.AsWire(c, domain.ErrCodeIsID(c)), nil
 		}
-		of := b.campaignFor(p, campaign, row)
-		terms, err := b.checkRow(c, p, of, row)
+		target := b.campaignFor(p, campaign, row)
+		terms, err := b.checkRow(c, p, target, row)
 		if err == nil && row.PIN != "" {
 			err = b.core.CheckWrite(c, shard.PINVersion)
 		}
@@ -324,7 +324,7 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		var differs []wire.ImportDifference
 		if exists {
 			id := b.domain.VoucherID(l.View.Slot, l.View.Ordinal)
-			differs = append(terms.differences(b.termsOfCode(p, &l.View), b.formatterFor(p, of), id), b.diffConditions(ctx, c, p, row, &l.View, id)...)
+			differs = append(terms.differences(b.termsOfCode(p, &l.View), b.formatterFor(p, target), id), b.diffConditions(ctx, c, p, row, &l.View, id)...)
 		}
 		if err != nil {
 			return core.AsWire(c, err), differs
@@ -335,9 +335,9 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		if err := b.checkVerbatimDuplicate(c, p, row); err != nil {
 			return core.AsWire(c, err), nil
 		}
-		if _, twice := before[r.Query.Hash]; twice {
+		if _, duplicate := before[r.Query.Hash]; duplicate {
 			if first, stored := input[r.Query.Hash]; stored {
-				differs = terms.differences(first, b.formatterFor(p, of), "")
+				differs = terms.differences(first, b.formatterFor(p, target), "")
 			}
 			return core.Fail(c, wire.KeyDuplicateFound, "The code appears twice in the file"), differs
 		}
@@ -345,7 +345,7 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 			before[r.Query.Hash] = struct{}{}
 		}
 		if len(input) < comparedRowsMax {
-			input[r.Query.Hash] = terms.inherit(of)
+			input[r.Query.Hash] = terms.inherit(target)
 		}
 		return nil, nil
 	}

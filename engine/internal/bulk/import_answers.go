@@ -66,11 +66,11 @@ func (b *Bulk) saveAnswers(ctx context.Context, c *core.Call, learned map[string
 	own, known := core.Call{Caller: c.Caller, RequestID: c.RequestID}, b.savedAnswers(c)
 	for _, key := range slices.Sorted(maps.Keys(learned)) {
 		answer := learned[key]
-		was, is := known[key]
-		if !is && len(known) >= answersMax {
+		previous, ok := known[key]
+		if !ok && len(known) >= answersMax {
 			return []string{"the answers were not saved because the project has too many saved answers: delete some"}
 		}
-		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
+		if known[key] = answer; ok && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&previous, &answer) {
 			continue // the other two kinds are rewritten, since the newest wins
 		}
 		put := domain.Upsert{Key: key, Request: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
@@ -86,7 +86,7 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 	return a.Kind == b.Kind && a.Means == b.Means && slices.Equal(a.Works, b.Works) && slices.Equal(a.Off, b.Off)
 }
 
-// stopAtQuestions refuses a file with open questions where the project says so.
+// stopAtQuestions rejects a file with open questions if the project requires it.
 func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 	var open []string
 	for _, q := range r.Questions {

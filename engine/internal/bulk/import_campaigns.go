@@ -32,28 +32,28 @@ func (b *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 	size, last := 0, "" // last is the first campaign that does not fit
 	for _, f := range found {
 		rendered := wire.ImportCampaign{Name: f.Name, Codes: f.Codes}
-		refuse := func(text string) { plan.rejected = append(plan.rejected, "the campaign "+f.Name+" "+text) }
+		reject := func(text string) { plan.rejected = append(plan.rejected, "the campaign "+f.Name+" "+text) }
 		existing, exists := v.CampaignByRef(p.Ordinal, f.Name)
 		switch {
 		case f.Wrong != "":
-			refuse("has conflicting rows: " + f.Wrong)
+			reject("has conflicting rows: " + f.Wrong)
 		case exists:
 			rendered.ID = existing.ID
 			if no := b.campaignConflict(v, existing, f); no != "" {
-				refuse(no)
+				reject(no)
 			}
 			plan.notes = append(plan.notes, b.closedNote(existing)...)
 		case exported && f.Text == "":
-			refuse("cannot be recreated: the row with its terms is missing. To derive the terms from its codes, use --drop 'Campaign Terms'")
+			reject("cannot be recreated: the row with its terms is missing. To derive the terms from its codes, use --drop 'Campaign Terms'")
 		default:
 			input, err := b.campaignRequest(c, f)
 			if err != nil {
-				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
+				reject("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
 			body, err := b.campaigns.CompileCampaign(c, p, &input.Campaign)
 			if err != nil {
-				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
+				reject("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
 			rendered.Create = &input.Campaign
@@ -86,15 +86,15 @@ func (b *Bulk) campaignConflict(v catalog.View, campaign *catalog.Campaign, f *j
 	case f.Text == "":
 		return ""
 	}
-	was := new(campaignCopy)
+	previous := new(campaignCopy)
 	is, err := b.copyCampaign(v, campaign)
 	if err == nil {
-		err = wire.Decode([]byte(f.Text), was)
+		err = wire.Decode([]byte(f.Text), previous)
 	}
 	if err != nil {
 		return "cannot be compared with the campaign in the file: " + err.Error()
 	}
-	if field := is.differs(was); field != "" {
+	if field := is.differs(previous); field != "" {
 		return "already exists with a different " + field + " than in the file" + other + ", or add the codes to it with --drop 'Campaign Terms'"
 	}
 	return ""

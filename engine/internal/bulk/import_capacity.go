@@ -124,7 +124,7 @@ func (w *memoryEstimate) addCustomer(id string, person *wire.Person) {
 	if err != nil || customer.ID != (coupon.ID{}) || customer.Requested == nil {
 		return
 	}
-	if _, again := w.customers[customer.Source]; again {
+	if _, seen := w.customers[customer.Source]; seen {
 		return
 	}
 	if len(w.customers) < duplicatesMax {

@@ -227,7 +227,7 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	if count < 1 || count > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "vouchers_count", fmt.Sprintf("must be from 1 to %d", coupon.GenerateCountMax))
 	}
-	if err := b.vouchers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
+	if err := b.vouchers.AuthorizePINWrite(ctx, &c, req.DrawPIN); err != nil {
 		return nil, err
 	}
 	b.domain.ResolveDates(domain.ProjectOf(&c, b.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)

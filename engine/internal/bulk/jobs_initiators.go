@@ -10,8 +10,8 @@ import (
 
 // initiators caches the initiator of each active job.
 type initiators struct {
-	mu sync.Mutex
-	of map[uint32]uint32 // guarded by mu; keyed by job ordinal
+	mu    sync.Mutex
+	byJob map[uint32]uint32 // guarded by mu; keyed by job ordinal
 }
 
 func systemCall(project uint32) core.Call {
@@ -30,12 +30,12 @@ func (j *jobRunner) callOf(project, job uint32) core.Call {
 	s := &j.initiators
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	by, known := s.of[job]
+	by, known := s.byJob[job]
 	if !known {
-		if by = domain.JobCreator(j.e.core.Catalog.View(), job); s.of == nil || len(s.of) >= catalog.JobsActiveMax {
-			s.of = map[uint32]uint32{}
+		if by = domain.JobCreator(j.e.core.Catalog.View(), job); s.byJob == nil || len(s.byJob) >= catalog.JobsActiveMax {
+			s.byJob = map[uint32]uint32{}
 		}
-		s.of[job] = by
+		s.byJob[job] = by
 	}
 	if by != 0 {
 		core.CallerState(&c.Caller).Actor = by

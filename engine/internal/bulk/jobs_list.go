@@ -49,7 +49,7 @@ func (b *Bulk) undoneAt(job *catalog.Job) (at int64) {
 		if undo.Project != job.Project || undo.Ordinal < job.Ordinal || undo.Status != catalog.JobDone {
 			continue
 		}
-		if of := deleteParams(undo).Undoes; of != nil && of.Job == job.Ordinal {
+		if undone := deleteParams(undo).Undoes; undone != nil && undone.Job == job.Ordinal {
 			at = undo.FinishedAt
 		}
 	}

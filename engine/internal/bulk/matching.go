@@ -146,15 +146,15 @@ func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any
 }
 
 type matching struct {
-	e     *Bulk
-	c     *core.Call
-	p     *catalog.Project
-	req   *wire.MatchingChange
-	set   wire.CodeFields
-	query lists.VoucherQuery
-	many  campaigns.BulkChange
-	count int64            // changed codes
-	owed  map[string]int64 // their balances by currency
+	e        *Bulk
+	c        *core.Call
+	p        *catalog.Project
+	req      *wire.MatchingChange
+	set      wire.CodeFields
+	query    lists.VoucherQuery
+	many     campaigns.BulkChange
+	count    int64            // changed codes
+	balances map[string]int64 // their balances by currency
 }
 
 func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, error) {
@@ -203,7 +203,7 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 		return nil, core.AsWire(m.c, err)
 	}
 	found, sum, c := &wire.MatchingPreview{Object: "matching_preview"}, sha256.New(), *m.c
-	m.count, m.owed, m.many = 0, map[string]int64{}, campaigns.BulkChange{Request: m.req}
+	m.count, m.balances, m.many = 0, map[string]int64{}, campaigns.BulkChange{Request: m.req}
 	for q := m.query; ; {
 		list, err := m.e.vouchers.Vouchers(ctx, c, q)
 		if err != nil {
@@ -236,17 +236,17 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 	if r.Lookup(&l); !l.View.Found || m.e.domain.IsDeleted(&l.View) {
 		return nil
 	}
-	if err := vouchers.MayChangeCard(m.c, &l.View, m.set); err != nil {
+	if err := vouchers.AuthorizeCardChange(m.c, &l.View, m.set); err != nil {
 		return err
 	}
 	found.Matched++
 	row := matchingRow{ID: v.ID, Code: v.Code}
-	if was := fieldsLike(&m.set, &l.View); !m.req.Delete {
-		if was == m.set {
+	if previous := fieldsLike(&m.set, &l.View); !m.req.Delete {
+		if previous == m.set {
 			return nil
 		}
 		set, err := json.Marshal(&m.set)
-		before, err2 := json.Marshal(&was)
+		before, err2 := json.Marshal(&previous)
 		if err := errors.Join(err, err2); err != nil {
 			return err
 		}
@@ -257,7 +257,7 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 	m.many.Add(&l.View, row.Set)
 	if l.View.IsGift && l.View.Balance > 0 {
 		found.WithBalance++
-		m.owed[coupon.Currency(l.View.Currency).String()] += l.View.Balance
+		m.balances[coupon.Currency(l.View.Currency).String()] += l.View.Balance
 	}
 	_, _ = io.WriteString(sum, v.ID+"\n") // hash writes cannot fail
 	return out.Write([]string{row.ID, row.Code, row.Set, row.Was})
@@ -297,11 +297,11 @@ func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) 
 
 func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error) {
 	var row matchingRow
-	var set, was wire.CodeFields
+	var set, previous wire.CodeFields
 	if err := wire.Decode(text, &row); err != nil {
 		return r, err
 	}
-	if err := errors.Join(json.Unmarshal([]byte(row.Set), &set), json.Unmarshal([]byte(row.Was), &was)); err != nil {
+	if err := errors.Join(json.Unmarshal([]byte(row.Set), &set), json.Unmarshal([]byte(row.Was), &previous)); err != nil {
 		return r, core.AsWire(c, err)
 	}
 	c.Key = ""
@@ -313,7 +313,7 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 		switch now := fieldsLike(&set, &l.View); now {
 		case set:
 			return nil
-		case was:
+		case previous:
 		default:
 			return core.Fail(&c, wire.KeyOutdatedCopy, "It has been modified since")
 		}
@@ -365,7 +365,7 @@ func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 			if len(row.Cells) != len(matchingHeader) {
 				return core.Fail(c, wire.KeyInternalError, "The list of changes cannot be read")
 			}
-			if err := b.vouchers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
+			if err := b.vouchers.AuthorizeCardRestore(c, row.Cells[0], row.Cells[3]); err != nil {
 				return err
 			}
 			var l shard.Look
@@ -387,7 +387,7 @@ func (m *matching) audit(ctx context.Context, job string) {
 	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: vouchers.JSONNumber(m.count)}}
 	if m.req.Delete {
 		event = "vouchers.deleted"
-		changes = append(changes, vouchers.ForfeitedBalanceChanges(m.owed)...)
+		changes = append(changes, vouchers.ForfeitedBalanceChanges(m.balances)...)
 	} else if set, err := json.Marshal(&m.set); err == nil {
 		for field, value := range vouchers.FieldsOfJSON(set) {
 			changes = append(changes, catalog.NewChange(field, nil, value))

@@ -50,7 +50,7 @@ func (b *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherI
 	if row.DrawPIN {
 		return drawPINError(c)
 	}
-	return b.vouchers.MayWritePIN(ctx, c, row.PIN != "")
+	return b.vouchers.AuthorizePINWrite(ctx, c, row.PIN != "")
 }
 
 // PINsCSV streams the codes and PINs that a job generated, omitting cards since deleted or given a

@@ -77,8 +77,8 @@ type KnownCredits struct {
 // reconciledRows maps redemptions to the identified rows they matched, since a card may pay several
 // times per order.
 type reconciledRows struct {
-	mu sync.Mutex
-	of map[string]string // guarded by mu; keyed by record ID
+	mu       sync.Mutex
+	byRecord map[string]string // guarded by mu; keyed by record ID
 }
 
 func (l *reconciledRows) claim(record, row string) {
@@ -87,17 +87,17 @@ func (l *reconciledRows) claim(record, row string) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.of == nil {
-		l.of = map[string]string{}
+	if l.byRecord == nil {
+		l.byRecord = map[string]string{}
 	}
-	l.of[record] = row
+	l.byRecord[record] = row
 }
 
 // isFree reports whether no other row has claimed record.
 func (l *reconciledRows) isFree(record, row string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	by, taken := l.of[record]
+	by, taken := l.byRecord[record]
 	return !taken || by == row
 }
 

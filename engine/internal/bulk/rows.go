@@ -247,8 +247,8 @@ func (b *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req
 	return b.ImportRows(ctx, c, kind, FormatJSON, bytes.NewReader(body))
 }
 
-// mayChangeCards checks card permissions for every row before the job is created.
-func (b *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
+// authorizeCardChanges checks card permissions for every row before the job is created.
+func (b *Bulk) authorizeCardChanges(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
 	if domain.CanGrantValue(c) {
 		return nil
 	}
@@ -264,8 +264,8 @@ func (b *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.Pu
 		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
 		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
-			return vouchers.MayIssueCards(c, l.View.IsGift && l.View.Balance > 0)
+			return vouchers.AuthorizeCardIssue(c, l.View.IsGift && l.View.Balance > 0)
 		}
-		return vouchers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
+		return vouchers.AuthorizeCardChange(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
 	})
 }

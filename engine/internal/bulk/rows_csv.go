@@ -39,7 +39,7 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 		if member == "" {
 			name = "metadata." + name // metadata.price does not conflict with price
 		}
-		if first, twice := seen[name]; twice {
+		if first, duplicate := seen[name]; duplicate {
 			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "Duplicate column: "+strconv.Quote(first)+" and "+strconv.Quote(cell))
 		}
 		seen[name] = cell
@@ -80,8 +80,8 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		}
 		column := columns[i]
 		column.Member, cell = column.MemberOf(cell), headers.Plain(column.Member, cell)
-		if wrong := headers.CheckIdentifier(column.Member, cell); wrong != "" {
-			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+wrong)
+		if problem := headers.CheckIdentifier(column.Member, cell); problem != "" {
+			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		switch part, isAddress := strings.CutPrefix(column.Member, "address."); {
 		case cell == "" || column.As == headers.Ignored || column.As == headers.ProjectCurrency:
@@ -196,15 +196,15 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 		if err != nil {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 		}
-		amount, wrong := wire.MajorAmount(cell, unit.String())
-		if wrong != "" {
-			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
+		amount, problem := wire.MajorAmount(cell, unit.String())
+		if problem != "" {
+			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		return amount, nil
 	case headers.Date:
-		day, wrong := wire.BirthdateIn(cell, dates)
-		if wrong != "" {
-			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
+		day, problem := wire.BirthdateIn(cell, dates)
+		if problem != "" {
+			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		return day, nil
 	case headers.List:

@@ -65,8 +65,8 @@ func rowsBytesMax(format ImportFormat) int64 {
 }
 
 func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, put *catalog.PutJob) (err error) {
-	if refused := file.report.Refused; len(refused) > 0 {
-		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(refused, ". "))
+	if rejected := file.report.Refused; len(rejected) > 0 {
+		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(rejected, ". "))
 	}
 	if err := b.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
 		return err
@@ -76,7 +76,7 @@ func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 		return core.AsWire(c, err)
 	}
 	if put.Kind == wire.AsyncVouchersUpdate {
-		return b.mayChangeCards(ctx, c, put)
+		return b.authorizeCardChanges(ctx, c, put)
 	}
 	return nil
 }

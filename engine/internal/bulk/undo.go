@@ -48,9 +48,9 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 		return nil, err
 	}
 	list, into := io.Pipe()
-	created, of := make(chan int64, 1), makerOf(job)
+	created, maker := make(chan int64, 1), makerOf(job)
 	go func() {
-		n, err := b.writeCreated(into, of)
+		n, err := b.writeCreated(into, maker)
 		into.CloseWithError(err)
 		created <- n
 	}()
@@ -66,7 +66,7 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	}
 	opts := &jobs.ImportParams{Format: FormatCSV, Withdraws: job.Made}
 	if err := b.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
-		opts.Undoes = of
+		opts.Undoes = maker
 	} else if !errors.Is(err, core.ErrOlderNodes) { // older nodes delete without withdrawing first
 		return nil, core.Replication(&c, err)
 	}
@@ -91,12 +91,12 @@ func makerOf(job *catalog.Job) *jobs.Maker {
 	return &jobs.Maker{Job: job.Ordinal, Campaign: job.Campaign, Named: named, From: job.EnqueuedAt - coupon.StampJumpMillisMax, Until: job.FinishedAt + coupon.StampJumpMillisMax}
 }
 
-func (b *Bulk) writeCreated(to io.Writer, of *jobs.Maker) (n int64, err error) {
+func (b *Bulk) writeCreated(to io.Writer, maker *jobs.Maker) (n int64, err error) {
 	out := csv.NewWriter(to)
 	if err := out.Write([]string{"id", "code"}); err != nil {
 		return 0, err
 	}
-	err = b.eachCreated(of, func(_ *core.ShardGroup, created []shard.CodeView) error {
+	err = b.eachCreated(maker, func(_ *core.ShardGroup, created []shard.CodeView) error {
 		for i := range created {
 			if err := out.Write([]string{b.domain.VoucherID(created[i].Slot, created[i].Ordinal), string(created[i].Code)}); err != nil {
 				return err
@@ -110,12 +110,12 @@ func (b *Bulk) writeCreated(to io.Writer, of *jobs.Maker) (n int64, err error) {
 }
 
 // eachCreated visits a job's remaining codes by chunk. The callback must not retain them.
-func (b *Bulk) eachCreated(of *jobs.Maker, visit func(*core.ShardGroup, []shard.CodeView) error) error {
-	created, looks := make([]shard.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
-	return b.eachChunk(of, func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error {
+func (b *Bulk) eachCreated(maker *jobs.Maker, visit func(*core.ShardGroup, []shard.CodeView) error) error {
+	created, lookups := make([]shard.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
+	return b.eachChunk(maker, func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error {
 		created = created[:0]
 		for i, at := range locations {
-			l := &looks[i]
+			l := &lookups[i]
 			g.State.Look(&shard.Query{Project: project, ByPlace: true, Slot: at.Slot, Ordinal: at.Ordinal}, l)
 			if l.View.Found && !l.View.Deleted {
 				created = append(created, l.View)
@@ -127,15 +127,15 @@ func (b *Bulk) eachCreated(of *jobs.Maker, visit func(*core.ShardGroup, []shard.
 
 // eachChunk visits the locations of a job's codes by chunk, including deleted ones. The callback
 // may retain them.
-func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error) error {
+func (b *Bulk) eachChunk(maker *jobs.Maker, visit func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error) error {
 	var rec shard.Record
 	for _, g := range b.core.Shards {
-		for _, seq := range g.State.IssuedWithin(func(campaign uint32) bool { return campaign == of.Campaign || of.Campaign == 0 && of.Named }, of.From, of.Until) {
+		for _, seq := range g.State.IssuedWithin(func(campaign uint32) bool { return campaign == maker.Campaign || maker.Campaign == 0 && maker.Named }, maker.From, maker.Until) {
 			if ok, err := domain.Record(g, seq, &rec); !ok || err != nil {
 				return errors.Join(err, node.ErrHistory)
 			}
 			by := shard.DetailOf(rec.Details, shard.TagJob)
-			if rec.Kind != shard.KindImport || len(by) != 8 || binary.LittleEndian.Uint64(by) != uint64(of.Job) {
+			if rec.Kind != shard.KindImport || len(by) != 8 || binary.LittleEndian.Uint64(by) != uint64(maker.Job) {
 				continue
 			}
 			locations := make([]shard.CodePlace, rec.Uses)
@@ -153,15 +153,15 @@ func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project 
 var undoCells = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}}
 
 func (b *Bulk) undoRow(c *core.Call, row []byte) (r parsedRow, err error) {
-	var of struct {
+	var stored struct {
 		ID   string `json:"id"`
 		Code string `json:"code"`
 	}
-	if err := wire.Decode(row, &of); err != nil {
+	if err := wire.Decode(row, &stored); err != nil {
 		return r, err
 	}
 	c.Key = ""
-	return parsedRow{of.Code, orderingKey(of.ID), func(ctx context.Context, c core.Call) error { return b.deleteUnused(ctx, &c, of.ID) }}, nil
+	return parsedRow{stored.Code, orderingKey(stored.ID), func(ctx context.Context, c core.Call) error { return b.deleteUnused(ctx, &c, stored.ID) }}, nil
 }
 
 // deleteUnused deletes an unused code, ignoring missing codes.

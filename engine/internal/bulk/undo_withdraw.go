@@ -23,9 +23,9 @@ import (
 
 // withdrawal is the set of codes withdrawn pending deletion.
 type withdrawal struct {
-	of   *jobs.Maker // the job being undone, if any
-	used bool        // include codes in use
-	each func(visit codeVisitor) error
+	maker *jobs.Maker // the job being undone, if any
+	used  bool        // include codes in use
+	each  func(visit codeVisitor) error
 }
 
 // codeVisitor receives up to coupon.ImportChunkCodesMax codes of one shard and may retain them.
@@ -37,7 +37,7 @@ func (b *Bulk) withdrawalOf(ctx context.Context, job *catalog.Job) (*withdrawal,
 	opts := deleteParams(job)
 	switch {
 	case opts.Undoes != nil:
-		return &withdrawal{of: opts.Undoes, each: func(visit codeVisitor) error {
+		return &withdrawal{maker: opts.Undoes, each: func(visit codeVisitor) error {
 			return b.eachChunk(opts.Undoes, func(g *core.ShardGroup, _ uint32, codes []shard.CodePlace) error { return visit(g, codes) })
 		}}, nil
 	case !opts.Listed:
@@ -100,7 +100,7 @@ func (b *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 	if out == nil {
 		return nil
 	}
-	for _, other := range b.concurrentUndos(out.of, job) {
+	for _, other := range b.concurrentUndos(out.maker, job) {
 		if isEnding(other) { // it would reinstate these codes
 			return core.Fail(c, wire.KeyOutcomeUnknown, "An undo of the same import is being canceled. Retry with the same idempotency key")
 		}
@@ -186,7 +186,7 @@ func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error
 }
 
 // withdrawAll idempotently withdraws or reinstates codes.
-func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal, back bool) error {
+func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal, restore bool) error {
 	c := core.SystemCall(project)
 	if err := b.awaitShards(ctx, &c); err != nil {
 		return err
@@ -197,7 +197,7 @@ func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal,
 		if len(failed) > 0 {
 			return nil
 		}
-		q := &shard.Withdraw{Project: project, Back: back, Used: out.used, Codes: codes}
+		q := &shard.Withdraw{Project: project, Back: restore, Used: out.used, Codes: codes}
 		slots <- struct{}{}
 		sent.Go(func() {
 			defer func() { <-slots }()
@@ -250,7 +250,7 @@ func (b *Bulk) reinstate(ctx context.Context, job *catalog.Job, out *withdrawal,
 	if _, err := b.core.CatLog.ReadIndex(ctx); err != nil {
 		return err
 	}
-	for _, other := range b.concurrentUndos(out.of, job) {
+	for _, other := range b.concurrentUndos(out.maker, job) {
 		if !isEnding(other) {
 			return nil
 		}

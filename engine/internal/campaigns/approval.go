@@ -40,8 +40,8 @@ func (svc *Service) pendingSettingsChange(p *catalog.Project, b *catalog.UpdateP
 	if p == nil {
 		return nil
 	}
-	was, now := p.Releases, p.Releases
-	b.Releases.Apply(&now)
+	previous, current := p.Releases, p.Releases
+	b.Releases.Apply(&current)
 	requested := vouchers.FieldsOfJSON([]byte(domain.MustJSON(b)))
 	delete(requested, "project")
 	delete(requested, "releases")
@@ -49,9 +49,9 @@ func (svc *Service) pendingSettingsChange(p *catalog.Project, b *catalog.UpdateP
 	maps.DeleteFunc(before, func(name string, _ json.RawMessage) bool { return requested[name] == nil })
 	n := &core.PendingChange{}
 	n.About = wire.RequestAbout{Type: "project", ID: p.ID, Name: p.Name}
-	n.Changes = append(fieldChanges(approvalFields(was), approvalFields(now)), fieldChanges(before, requested)...)
-	looser := func(was, now int64) bool { return was != 0 && (now == 0 || now > was) }
-	if (was.Campaigns && !now.Campaigns || looser(was.BudgetFrom, now.BudgetFrom) || looser(was.CardFrom, now.CardFrom) || looser(was.CodesFrom, now.CodesFrom)) &&
+	n.Changes = append(fieldChanges(approvalFields(previous), approvalFields(current)), fieldChanges(before, requested)...)
+	looser := func(previous, current int64) bool { return previous != 0 && (current == 0 || current > previous) }
+	if (previous.Campaigns && !current.Campaigns || looser(previous.BudgetFrom, current.BudgetFrom) || looser(previous.CardFrom, current.CardFrom) || looser(previous.CodesFrom, current.CodesFrom)) &&
 		svc.domain.Hooks.Team.Deciders() > 1 {
 		n.Kind = wire.RequestSetting
 	}
@@ -90,8 +90,8 @@ func fieldChanges(before, after map[string]json.RawMessage) []wire.RequestChange
 	}
 	changes := []wire.RequestChange{}
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		if was, is := exists(before[name]), exists(after[name]); string(was) != string(is) {
-			changes = append(changes, wire.RequestChange{Field: name, Before: was, After: is})
+		if previous, current := exists(before[name]), exists(after[name]); string(previous) != string(current) {
+			changes = append(changes, wire.RequestChange{Field: name, Before: previous, After: current})
 		}
 	}
 	return changes

@@ -73,13 +73,13 @@ func (svc *Service) CheckBulkApproval(c *core.Call, b *catalog.PutJob, many *Bul
 func (m *BulkChange) describe(v catalog.View, n *core.PendingChange) {
 	var names []string
 	for _, ordinal := range slices.Sorted(maps.Keys(m.campaigns)) {
-		switch of := v.Campaign(ordinal); {
-		case of == nil:
+		switch campaign := v.Campaign(ordinal); {
+		case campaign == nil:
 			n.Changes = append(n.Changes, vouchers.ChangeTo("without_campaign", true))
 		case len(m.campaigns) == 1:
-			n.About = NewCampaignChange(v, of).About
+			n.About = NewCampaignChange(v, campaign).About
 		default:
-			names = append(names, of.Name)
+			names = append(names, campaign.Name)
 		}
 	}
 	if len(names) > 0 {

@@ -105,13 +105,13 @@ func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {
 // pendingCampaignChange describes a campaign change; old is nil for a new one. A draft can be edited
 // freely and is reviewed in full when it starts. Only its cards have value before that.
 func (svc *Service) pendingCampaignChange(v catalog.View, rules catalog.Releases, old, now *catalog.Campaign) *core.PendingChange {
-	was := cmp.Or(old, &catalog.Campaign{Draft: true})
-	begins, starts := was.Draft && !now.Draft, now.Active && !was.Active
+	previous := cmp.Or(old, &catalog.Campaign{Draft: true})
+	begins, starts := previous.Draft && !now.Draft, now.Active && !previous.Active
 	n := NewCampaignChange(v, cmp.Or(old, now))
-	before, limits := svc.campaignFields(v, was), was.Limits
+	before, limits := svc.campaignFields(v, previous), previous.Limits
 	if starts || old == nil { // show every field
 		before, n.Codes = nil, svc.expectedCodes(v, now)
-		if !was.Draft { // resuming after a pause
+		if !previous.Draft { // resuming after a pause
 			before = map[string]json.RawMessage{"active": json.RawMessage("false")}
 		}
 		if now.Voucher.Type == wire.VoucherGift {
@@ -127,9 +127,9 @@ func (svc *Service) pendingCampaignChange(v catalog.View, rules catalog.Releases
 		n.Kind = wire.RequestCampaign
 	case !now.Draft && raisesBudget(limits, now.Limits, rules.BudgetFrom):
 		n.Kind = wire.RequestBudget
-	case rules.Campaigns && now.Active && increasesValue(v, was, now, rules.BudgetFrom != 0):
+	case rules.Campaigns && now.Active && increasesValue(v, previous, now, rules.BudgetFrom != 0):
 		n.Kind = wire.RequestCampaign
-	case now.Voucher.Type == wire.VoucherGift && now.Voucher.GiftAmount > was.Voucher.GiftAmount && vouchers.Reaches(now.Voucher.GiftAmount, rules.CardFrom):
+	case now.Voucher.Type == wire.VoucherGift && now.Voucher.GiftAmount > previous.Voucher.GiftAmount && vouchers.Reaches(now.Voucher.GiftAmount, rules.CardFrom):
 		n.Kind = wire.RequestCard
 	case begins && vouchers.Reaches(svc.expectedCodes(v, now), rules.CodesFrom):
 		n.Kind = wire.RequestCodes
@@ -167,18 +167,18 @@ func sameLimit(all []catalog.Limit, l catalog.Limit) *catalog.Limit {
 }
 
 // raisesBudget reports whether a budget is removed, or set or raised to the threshold.
-func raisesBudget(was, now []catalog.Limit, from int64) bool {
-	removed := slices.ContainsFunc(was, func(l catalog.Limit) bool { return isBudget(&l) && sameLimit(now, l) == nil })
+func raisesBudget(previous, now []catalog.Limit, from int64) bool {
+	removed := slices.ContainsFunc(previous, func(l catalog.Limit) bool { return isBudget(&l) && sameLimit(now, l) == nil })
 	return from != 0 && removed || slices.ContainsFunc(now, func(l catalog.Limit) bool {
-		old := sameLimit(was, l)
+		old := sameLimit(previous, l)
 		return isBudget(&l) && vouchers.Reaches(l.Most, from) && (old == nil || l.Most > old.Most)
 	})
 }
 
 // increasesValue reports whether a change may increase a running campaign's value. butBudgets excludes
 // budgets, which then have their own threshold.
-func increasesValue(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool {
-	gives := func(m *catalog.Campaign) *domain.Grant {
+func increasesValue(v catalog.View, previous, current *catalog.Campaign, butBudgets bool) bool {
+	grantOf := func(m *catalog.Campaign) *domain.Grant {
 		g := &domain.Grant{Claimable: m.Claimable, From: m.Start, Until: m.End, Sum: m.Voucher.GiftAmount,
 			Terms: domain.MustJSON([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor})}
 		for i := range m.Rules {
@@ -186,15 +186,17 @@ func increasesValue(v catalog.View, was, now *catalog.Campaign, butBudgets bool)
 		}
 		return g
 	}
-	more := func(was, now, none int64) bool { return was != none && (now == none || now > was) }
-	own := slices.ContainsFunc(now.Limits, func(l catalog.Limit) bool { // overrides the limit for all stores
-		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(was.Limits, l) == nil && !(butBudgets && isBudget(&l))
+	more := func(previous, current, none int64) bool {
+		return previous != none && (current == none || current > previous)
+	}
+	own := slices.ContainsFunc(current.Limits, func(l catalog.Limit) bool { // overrides the limit for all stores
+		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(previous.Limits, l) == nil && !(butBudgets && isBudget(&l))
 	})
-	elsewhere := len(was.Branches) > 0 && (len(now.Branches) == 0 || slices.ContainsFunc(now.Branches, func(id string) bool { return !slices.Contains(was.Branches, id) }))
-	a, b := &was.Voucher, &now.Voucher
-	return own || elsewhere || now.InStore && !was.InStore || gives(now).Exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
-		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || was.Exclusive && !now.Exclusive || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
-		after := sameLimit(now.Limits, l)
+	elsewhere := len(previous.Branches) > 0 && (len(current.Branches) == 0 || slices.ContainsFunc(current.Branches, func(id string) bool { return !slices.Contains(previous.Branches, id) }))
+	a, b := &previous.Voucher, &current.Voucher
+	return own || elsewhere || current.InStore && !previous.InStore || grantOf(current).Exceeds(grantOf(previous)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
+		a.HolderOnly && !b.HolderOnly || previous.JoinOnce && !current.JoinOnce || previous.Exclusive && !current.Exclusive || slices.ContainsFunc(previous.Limits, func(l catalog.Limit) bool {
+		after := sameLimit(current.Limits, l)
 		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
 	})
 }
@@ -264,11 +266,11 @@ func pendingRuleChange(v catalog.View, rules catalog.Releases, b *catalog.Update
 	if rule == nil {
 		return nil
 	}
-	was, now := domain.ReadDefinition(rule).Rules, domain.ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules
+	previous, current := domain.ReadDefinition(rule).Rules, domain.ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules
 	v.EachAssignment(rule.Ordinal, func(a *catalog.RuleAssignment) {
-		if m := v.Campaign(a.Campaign); n == nil && m.Active && string(was) != string(now) {
+		if m := v.Campaign(a.Campaign); n == nil && m.Active && string(previous) != string(current) {
 			n = NewCampaignChange(v, m)
-			n.Changes = []wire.RequestChange{vouchers.ChangeTo("rule", rule.Name), {Field: "conditions", Before: json.RawMessage(was), After: json.RawMessage(now)}}
+			n.Changes = []wire.RequestChange{vouchers.ChangeTo("rule", rule.Name), {Field: "conditions", Before: json.RawMessage(previous), After: json.RawMessage(current)}}
 		}
 	})
 	if n != nil && rules.Campaigns {

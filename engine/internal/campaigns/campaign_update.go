@@ -128,9 +128,8 @@ func (svc *Service) guardCampaign(c *core.Call, campaign *catalog.Campaign, req 
 	return svc.domain.CheckStaleCopy(c, svc.beginCampaignEdit(campaign), &copied, svc.campaignSnapshot(body.On(campaign)))
 }
 
-// campaignNotices describes how updated limits interact with earlier redemptions. was is the
-// previous version.
-func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, was *catalog.Campaign, ordinal uint32, body *catalog.UpdateCampaign) (out []string) {
+// campaignNotices describes how updated limits interact with earlier redemptions.
+func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, previous *catalog.Campaign, ordinal uint32, body *catalog.UpdateCampaign) (out []string) {
 	now := svc.core.Catalog.View().Campaign(ordinal)
 	if now == nil || now.Deleted != 0 {
 		return nil
@@ -144,10 +143,10 @@ func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, was *cata
 		used += info.Redeemed - info.RolledBack
 	}
 	limit := now.Voucher.Quantity
-	if before := was.Voucher.Quantity; limit != catalog.Unlimited && (before == catalog.Unlimited || limit < before) && used >= limit {
+	if before := previous.Voucher.Quantity; limit != catalog.Unlimited && (before == catalog.Unlimited || limit < before) && used >= limit {
 		out = append(out, fmt.Sprintf("Codes that were redeemed %s or more can no longer be redeemed.", domain.FormatTimes(limit)))
 	}
-	if now.Voucher.PerCustomer > 0 && was.Voucher.PerCustomer == 0 && used > 0 {
+	if now.Voucher.PerCustomer > 0 && previous.Voucher.PerCustomer == 0 && used > 0 {
 		out = append(out, "Earlier uses of the codes do not count toward the new per-customer limit.")
 	}
 	if body.Limits.IsZero() {

@@ -21,7 +21,7 @@ func (svc *Service) PutCategory(ctx context.Context, c core.Call, ref string, re
 	if ref == "" && req.Name.Value == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "is required")
 	}
-	if err := svc.mayRename(&c, ref, req); err != nil {
+	if err := svc.checkRename(&c, ref, req); err != nil {
 		return nil, err
 	}
 	d, err := svc.domain.UpsertDocument(ctx, &c, categoryKind, domain.Upsert{Ref: ref, Key: req.Name.Value, Request: req,
@@ -39,9 +39,9 @@ func (svc *Service) PutCategory(ctx context.Context, c core.Call, ref string, re
 	return domain.RenderCategory(d), nil
 }
 
-// mayRename rejects renaming a category that campaigns or stacking rules use, because they refer to
+// checkRename rejects renaming a category that campaigns or stacking rules use, because they refer to
 // it by name.
-func (svc *Service) mayRename(c *core.Call, ref string, req *wire.CategoryPut) error {
+func (svc *Service) checkRename(c *core.Call, ref string, req *wire.CategoryPut) error {
 	v := svc.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentCategory, ref)
 	if !ok || req.Name.Value == "" || req.Name.Value == d.Key {

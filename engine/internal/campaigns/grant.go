@@ -54,7 +54,7 @@ func (svc *Service) AuthorizeCatalogGrant(c *core.Call, body catalog.Body) error
 		case wire.AsyncVoucherImport, wire.AsyncCampaignImport: // the file may contain cards
 			return domain.AuthorizeGrant(c, nil, new(domain.Grant))
 		case wire.AsyncGenerate:
-			return vouchers.MayIssueCards(c, campaign != nil && domain.IsCardCampaign(campaign))
+			return vouchers.AuthorizeCardIssue(c, campaign != nil && domain.IsCardCampaign(campaign))
 		}
 	case *catalog.UpdateProject:
 		return svc.authorizeProjectGrant(c, v, b)
@@ -94,23 +94,23 @@ func (svc *Service) authorizeRuleChange(c *core.Call, v catalog.View, b *catalog
 	if rule == nil {
 		return nil
 	}
-	was, now := &domain.Grant{Terms: string(domain.ReadDefinition(rule).Rules)}, &domain.Grant{Terms: string(domain.ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules)}
-	gives := false
+	previous, current := &domain.Grant{Terms: string(domain.ReadDefinition(rule).Rules)}, &domain.Grant{Terms: string(domain.ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules)}
+	grants := false
 	v.EachAssignment(rule.Ordinal, func(a *catalog.RuleAssignment) {
-		gives = gives || campaignGrant(v, v.Campaign(a.Campaign)) != nil
+		grants = grants || campaignGrant(v, v.Campaign(a.Campaign)) != nil
 	})
 	v.EachDocument(rule.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
 		r, ok := svc.domain.Earnings.Of(d)
-		gives = gives || ok && r.Rule == rule.ID
+		grants = grants || ok && r.Rule == rule.ID
 	})
 	v.EachDocument(rule.Project, catalog.DocumentTerms, func(d *catalog.Document) {
 		t, ok := svc.domain.Terms.Of(d)
-		gives = gives || ok && t.Rule == rule.ID && svc.vouchers.HasBalance(v.Project(rule.Project), t.Code)
+		grants = grants || ok && t.Rule == rule.ID && svc.vouchers.HasBalance(v.Project(rule.Project), t.Code)
 	})
-	if !gives {
+	if !grants {
 		return nil
 	}
-	return domain.AuthorizeGrant(c, was, now)
+	return domain.AuthorizeGrant(c, previous, current)
 }
 
 // authorizeDocumentGrant guards earning rules, loyalty tiers, rewards and gift card products.
@@ -120,15 +120,15 @@ func (svc *Service) authorizeDocumentGrant(c *core.Call, v catalog.View, b *cata
 	if old != nil {
 		now.Parent = old.Parent
 	}
-	was, err := documentGrant(v, old)
+	previous, err := documentGrant(v, old)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	gives, err := documentGrant(v, now)
+	grants, err := documentGrant(v, now)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	return domain.AuthorizeGrant(c, was, gives)
+	return domain.AuthorizeGrant(c, previous, grants)
 }
 
 func documentGrant(v catalog.View, d *catalog.Document) (*domain.Grant, error) {
@@ -203,5 +203,5 @@ func (svc *Service) authorizeProjectGrant(c *core.Call, v catalog.View, b *catal
 	taken := v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Limit: 1, Match: func(m *catalog.Campaign) bool {
 		return m.JoinOnce && domain.IsCardCampaign(m)
 	}})
-	return vouchers.MayIssueCards(c, taken.Total > 0)
+	return vouchers.AuthorizeCardIssue(c, taken.Total > 0)
 }

@@ -16,20 +16,20 @@ func (svc *Service) Default() core.Call {
 	return core.Call{Caller: core.Caller{Project: p.Ordinal, Role: core.RoleAdmin}}
 }
 
-func (svc *Service) MayAdminister(ctx context.Context, c *core.Call) error {
+func (svc *Service) RequireAdmin(ctx context.Context, c *core.Call) error {
 	if err := svc.core.Admit(ctx, c, core.RoleAdmin); err != nil {
 		return err
 	}
 	return core.StillAllowed(c, svc.core.Catalog.View())
 }
 
-// NewProject sets a new project's redemption settings to the latest that every node supports.
-func (svc *Service) NewProject(ctx context.Context, p *catalog.CreateProject) error {
+// ApplyProjectDefaults sets a new project's redemption settings to the latest that every node supports.
+func (svc *Service) ApplyProjectDefaults(ctx context.Context, p *catalog.CreateProject) error {
 	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
 	p.Defaults = domain.StoredDefaults(p.Defaults)
 	p.NoEffect = domain.DefaultsOf(&catalog.Project{Defaults: p.Defaults}).NoEffect
-	known, err := svc.redemption.OrdersEnabled(ctx)
-	if known {
+	ordersEnabled, err := svc.redemption.OrdersEnabled(ctx)
+	if ordersEnabled {
 		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast
 		p.SessionsTakeOver = true
 	}

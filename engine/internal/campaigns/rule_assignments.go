@@ -85,7 +85,7 @@ func (svc *Service) allAssigned(v catalog.View, p *catalog.Project, rule string)
 		v.EachValidationRule(p.Ordinal, func(r *catalog.ValidationRule) { v.EachAssignment(r.Ordinal, add) })
 	}
 	v.EachDocument(p.Ordinal, catalog.DocumentTerms, func(d *catalog.Document) {
-		if of := ruleOfTerms(d); of != "" && (rule == "" || of == rule) {
+		if assigned := ruleOfTerms(d); assigned != "" && (rule == "" || assigned == rule) {
 			all = append(all, &assignmentEntry{created: d.Created, id: d.ID, terms: d})
 		}
 	})

@@ -83,8 +83,8 @@ func (g *ShardGroup) isReleased(receipt *shard.Record) (bool, error) {
 		ids = shard.Children(nil, receipt)
 	}
 	for _, id := range ids {
-		var back shard.Record
-		if found, err := g.NewestReversal(shard.KindRollback, id, receipt.Seq, &back); !found || back.Flags&shard.RecordEnd == 0 {
+		var reversal shard.Record
+		if found, err := g.NewestReversal(shard.KindRollback, id, receipt.Seq, &reversal); !found || reversal.Flags&shard.RecordEnd == 0 {
 			return false, err
 		}
 	}
@@ -92,16 +92,16 @@ func (g *ShardGroup) isReleased(receipt *shard.Record) (bool, error) {
 }
 
 // NewestReversal reads the newest rollback or return of a record whose sequence is at least from.
-func (g *ShardGroup) NewestReversal(kind shard.Kind, of coupon.ID, from uint64, rec *shard.Record) (bool, error) {
-	if g.State.NewestReversal(kind, of, rec) {
+func (g *ShardGroup) NewestReversal(kind shard.Kind, redemptionID coupon.ID, from uint64, rec *shard.Record) (bool, error) {
+	if g.State.NewestReversal(kind, redemptionID, rec) {
 		return true, nil
 	}
 	if from > g.Evicted() {
 		return false, nil
 	}
-	return g.newestArchived(shard.ReversalTrace(kind, of), from, rec, func(b []byte) bool {
-		var back shard.Record
-		return shard.DecodeRecord(b, &back) == nil && back.Kind == kind && back.Ref == of
+	return g.newestArchived(shard.ReversalTrace(kind, redemptionID), from, rec, func(b []byte) bool {
+		var reversal shard.Record
+		return shard.DecodeRecord(b, &reversal) == nil && reversal.Kind == kind && reversal.Ref == redemptionID
 	})
 }
 

@@ -88,8 +88,8 @@ const (
 	OpRequest          Operation = 77
 	OpReservedCodes    Operation = 78
 
-	OpBranch Operation = 90
-	OpTill   Operation = 91
+	OpBranch   Operation = 90
+	OpRegister Operation = 91
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

@@ -78,7 +78,7 @@ func (co *Core) fenceAll(ctx context.Context) error {
 // CheckLeaderTerm fails if ctx belongs to leader work of an earlier term. Call it after building the
 // command.
 func (co *Core) CheckLeaderTerm(ctx context.Context) error {
-	if led := raftstore.LedTerm(ctx); led != 0 && led != co.CatLog.Term() {
+	if leaderTerm := raftstore.LedTerm(ctx); leaderTerm != 0 && leaderTerm != co.CatLog.Term() {
 		return fmt.Errorf("%w any more", raftstore.ErrNotLeader)
 	}
 	return nil

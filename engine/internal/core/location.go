@@ -73,14 +73,14 @@ func (co *Core) LocationOf(c *Call, v catalog.View) (at shard.Spot, err error) {
 		return at, nil
 	}
 	branch, isKnown := v.DocumentByRef(project, catalog.DocumentBranch, c.Branch)
-	switch till := co.RegisterOf(v, project, callerID(c, v)); {
-	case till != nil:
-		content := co.LocationContent(till)
+	switch register := co.RegisterOf(v, project, callerID(c, v)); {
+	case register != nil:
+		content := co.LocationContent(register)
 		own, ok := v.DocumentByRef(project, catalog.DocumentBranch, content.Branch)
 		if !ok {
 			return at, Missing(c, "branch", content.Branch)
 		}
-		if at = (shard.Spot{Branch: own.Ordinal, Till: till.Ordinal}); content.Closed {
+		if at = (shard.Spot{Branch: own.Ordinal, Till: register.Ordinal}); content.Closed {
 			return at, locationForbidden(c, "This register is closed: "+content.Name)
 		}
 		if c.Branch != "" && branch != own {

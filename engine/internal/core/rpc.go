@@ -7,7 +7,7 @@ const (
 	RPCClusterChange = 2  // to the catalog leader: ClusterChange
 	RPCGroupChange   = 3  // to a group's leader: groupChange
 	RPCClock         = 10 // current time: milliseconds, 8 bytes
-	RPCMemory        = 11 // whether a budget (8 bytes) fits; the response is lacksMemory
+	RPCMemory        = 11 // whether a budget (8 bytes) fits; the response is memoryShortfall
 	RPCGossip        = 12 // brute-force protection state
 	RPCHistory       = 20 // Fetch: a shard's history after a record
 	RPCWriteHistory  = 21 // Ask: write the history up to a record and report progress

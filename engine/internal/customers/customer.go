@@ -284,10 +284,10 @@ func (svc *Service) checkErasable(c *core.Call) error {
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}
-	switch room, err := svc.node.Erasures.HasCapacity(); {
+	switch hasCapacity, err := svc.node.Erasures.HasCapacity(); {
 	case err != nil:
 		return core.Fail(c, wire.KeyUnavailable, "The erasure list cannot be written; restart the server")
-	case !room:
+	case !hasCapacity:
 		return core.Fail(c, wire.KeyCapacity, "The erasure list is full")
 	}
 	return nil

@@ -60,12 +60,12 @@ func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, customer
 	q := shard.Sale{Project: p.Ordinal, Customer: customerID, Currency: new(domain.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
 		Details: shard.AppendDetail(nil, shard.TagOrderName, name)}
 	if found.Sale != (views.Ref{}) {
-		var was shard.Record
-		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, &was); !ok {
+		var previous shard.Record
+		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, &previous); !ok {
 			return domain.HistoryError(c, err)
 		}
-		q.Order = was.OrderID()
-		q.Details = shard.AppendDetail(shard.AppendBefore(nil, was.Counted()), shard.TagOrderName, name)
+		q.Order = previous.OrderID()
+		q.Details = shard.AppendDetail(shard.AppendBefore(nil, previous.Counted()), shard.TagOrderName, name)
 	}
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err

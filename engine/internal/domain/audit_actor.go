@@ -86,11 +86,11 @@ func (svc *Service) LookupTeamMember(v catalog.View, ordinal uint32) (id, email 
 	}
 	p, _ := v.ProjectByRef(DefaultProject) // the team spans all projects
 	d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentFormerStaff, strconv.FormatUint(uint64(ordinal), 10))
-	var was formerMember
-	if !ok || json.Unmarshal(d.Body, &was) != nil {
+	var previous formerMember
+	if !ok || json.Unmarshal(d.Body, &previous) != nil {
 		return "", ""
 	}
-	return was.ID, was.Email
+	return previous.ID, previous.Email
 }
 
 // ArchiveTeamMember stores a team member's identity before deletion. It does nothing while the cluster

@@ -53,17 +53,17 @@ func IsShared(c *catalog.Campaign) bool {
 }
 
 // LocationIDs returns the store and register IDs of a location; "" means none.
-func LocationIDs(v catalog.View, at shard.Spot) (branch, till string) {
+func LocationIDs(v catalog.View, at shard.Spot) (store, register string) {
 	if at.Branch == 0 {
 		return "", ""
 	}
 	if d := v.Document(at.Branch); d != nil {
-		branch = d.ID
+		store = d.ID
 	}
 	if d := v.Document(at.Till); d != nil {
-		till = d.ID
+		register = d.ID
 	}
-	return branch, till
+	return store, register
 }
 
 // ReferralProgramOf returns a campaign's referral program, or nil.

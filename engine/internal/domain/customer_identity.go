@@ -37,14 +37,14 @@ func (svc *Service) RequestIdentifiers(names []shard.Name, p *catalog.Project, r
 	if requested.ID == "" && requested.SourceID != "" {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(requested.SourceID)), Kind: shard.NameSource})
 	}
-	several := len(svc.core.Shards) > 1
-	if several && (len(names) > 0 || requested.ID != "") {
+	multiShard := len(svc.core.Shards) > 1
+	if multiShard && (len(names) > 0 || requested.ID != "") {
 		return names
 	}
 	if mail := coupon.EmailName(requested.Email, p.EmailIdentity == EmailMailbox); mail != "" {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: shard.NameEmail})
 	}
-	if phone := coupon.PhoneName(requested.Phone); phone != "" && !(several && len(names) > 0) {
+	if phone := coupon.PhoneName(requested.Phone); phone != "" && !(multiShard && len(names) > 0) {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
 	}
 	return names

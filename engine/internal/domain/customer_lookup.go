@@ -48,8 +48,8 @@ func (n CustomerName) Find(state *shard.Shard, project uint32) (coupon.ID, bool)
 	if n.ID == (coupon.ID{}) {
 		return state.CustomerBySource(n.Source)
 	}
-	of, ok := state.CustomerProject(n.ID)
-	return state.Lead(n.ID), ok && of == project
+	owner, ok := state.CustomerProject(n.ID)
+	return state.Lead(n.ID), ok && owner == project
 }
 
 // InSlot moves a random hash to a slot.

@@ -247,10 +247,10 @@ func (svc *Service) decryptOrRedact(rec *shard.Record) {
 		rec.Details = shard.ChangeDetails(rec.Details, isMetadata, t.redact)
 		return
 	}
-	whole, err := t.decrypt(rec.Details, encrypted, &owner)
+	decrypted, err := t.decrypt(rec.Details, encrypted, &owner)
 	if err != nil {
 		svc.core.Log.Error("failed to decrypt metadata; omitting its strings", "record", rec.Seq, "error", err)
 		return
 	}
-	rec.Details = whole
+	rec.Details = decrypted
 }

@@ -12,11 +12,11 @@ import (
 
 // resolveDates converts dates to instants.
 func resolveDates(p *catalog.Project, zone *time.Location, start, end *wire.Time) {
-	whole := p.WholeDays
-	if !whole {
+	wholeDays := p.WholeDays
+	if !wholeDays {
 		zone = time.UTC
 	}
-	*start, *end = start.In(zone, false), end.In(zone, whole)
+	*start, *end = start.In(zone, false), end.In(zone, wholeDays)
 }
 
 // ResolveDates is resolveDates for a campaign's code. campaign is nil for a standalone code.

@@ -26,15 +26,15 @@ type Grant struct {
 	Rules       []string // conditions on recipients and spending
 }
 
-// Exceeds reports whether g grants anything that was does not.
-func (g *Grant) Exceeds(was *Grant) bool {
-	if g == nil || was == nil {
+// Exceeds reports whether g grants anything that previous does not.
+func (g *Grant) Exceeds(previous *Grant) bool {
+	if g == nil || previous == nil {
 		return g != nil
 	}
 	end := func(until int64) int64 { return cmp.Or(until, math.MaxInt64) }
-	dropped := slices.ContainsFunc(was.Rules, func(rule string) bool { return !slices.Contains(g.Rules, rule) })
-	return g.On && !was.On || g.Claimable && !was.Claimable || g.From < was.From || end(g.Until) > end(was.Until) || dropped ||
-		g.Sum > was.Sum || g.Terms != was.Terms
+	dropped := slices.ContainsFunc(previous.Rules, func(rule string) bool { return !slices.Contains(g.Rules, rule) })
+	return g.On && !previous.On || g.Claimable && !previous.Claimable || g.From < previous.From || end(g.Until) > end(previous.Until) || dropped ||
+		g.Sum > previous.Sum || g.Terms != previous.Terms
 }
 
 // CanGrantValue reports whether the caller may change balances. Shoppers pass, since they claim only
@@ -44,8 +44,8 @@ func CanGrantValue(c *core.Call) bool {
 }
 
 // AuthorizeGrant rejects an unauthorized change that grants more money or points.
-func AuthorizeGrant(c *core.Call, was, now *Grant) error {
-	if CanGrantValue(c) || !now.Exceeds(was) {
+func AuthorizeGrant(c *core.Call, previous, current *Grant) error {
+	if CanGrantValue(c) || !current.Exceeds(previous) {
 		return nil
 	}
 	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance")

@@ -34,17 +34,17 @@ func Latest(a, b Moment) Moment {
 }
 
 // RollbackAsOf reads the last rollback of a redemption up to a moment.
-func (svc *Service) RollbackAsOf(red *shard.Record, at Moment, back *shard.Record) (bool, error) {
+func (svc *Service) RollbackAsOf(red *shard.Record, at Moment, rollback *shard.Record) (bool, error) {
 	page, err := svc.Views.List(views.ListQuery{Kind: views.Rollbacks, Project: red.Project, Customer: red.Customer, From: red.Stamp, Until: at.stamp + 1,
 		Code: &views.Place{Slot: red.ID.Slot, Ordinal: red.Ordinal}, Descending: true, Limit: LedgerScanMax})
 	if err != nil {
 		return false, err
 	}
 	for _, ref := range page.Refs {
-		if ok, err := Record(svc.core.Shards[ref.Shard], ref.Seq, back); !ok {
+		if ok, err := Record(svc.core.Shards[ref.Shard], ref.Seq, rollback); !ok {
 			return false, errors.Join(node.ErrHistory, err)
 		}
-		if back.Ref == red.ID && !at.IsBefore(back) {
+		if rollback.Ref == red.ID && !at.IsBefore(rollback) {
 			return true, nil
 		}
 	}

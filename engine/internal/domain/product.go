@@ -120,8 +120,8 @@ func (svc *Service) AtPricesOf(p *catalog.Project, items, before []wire.OrderIte
 		}
 		for k := range before { // try the same position first
 			had := &before[(i+k)%len(before)]
-			if was, of := ToItem(had), svc.LineProduct(v, p.Ordinal, had); was.HasPrice && of.Product == g.Product && of.Sku == g.Sku {
-				items[i].Price = wire.Some(was.Price)
+			if previous, resolved := ToItem(had), svc.LineProduct(v, p.Ordinal, had); previous.HasPrice && resolved.Product == g.Product && resolved.Sku == g.Sku {
+				items[i].Price = wire.Some(previous.Price)
 				break
 			}
 		}

@@ -60,8 +60,8 @@ func (f *CustomerFacts) Field(name string) []byte {
 	if path, ok := strings.CutPrefix(name, summaryField); ok {
 		return memberAt(f.Summary, path)
 	}
-	if of := customerSegmentFields[name]; of != nil {
-		return JSONText(of(f.Profile))
+	if getter := customerSegmentFields[name]; getter != nil {
+		return JSONText(getter(f.Profile))
 	}
 	return nil
 }

@@ -35,8 +35,8 @@ func (z *zones) Find(name string) (*time.Location, error) {
 	return zone, nil
 }
 
-// IsZone returns an error if name is not a time zone.
-func IsZone(name string) error {
+// ValidateTimeZone returns an error if name is not a time zone.
+func ValidateTimeZone(name string) error {
 	_, err := new(zones).Find(name)
 	return err
 }

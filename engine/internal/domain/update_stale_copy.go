@@ -43,7 +43,7 @@ type recentEdit struct {
 	project, by   uint32 // by is the API key
 	kind, id      string
 	before, after wire.Time // updated_at
-	was           []byte
+	previous      []byte
 }
 
 type recentEdits struct {
@@ -53,12 +53,12 @@ type recentEdits struct {
 }
 
 // Record tracks a committed edit and the object's new update time.
-func (s *recentEdits) Record(c *core.Call, of *Edit, updated wire.Time) {
-	was, err := json.Marshal(of.Was)
-	if err != nil || len(was) > recentEditBytesMax || updated == of.Updated {
+func (s *recentEdits) Record(c *core.Call, edit *Edit, updated wire.Time) {
+	was, err := json.Marshal(edit.Was)
+	if err != nil || len(was) > recentEditBytesMax || updated == edit.Updated {
 		return // safe: a stale copy is then rejected
 	}
-	change := recentEdit{c.Caller.Project, c.Caller.Key, of.Kind, of.ID, of.Updated, updated, was}
+	change := recentEdit{c.Caller.Project, c.Caller.Key, edit.Kind, edit.ID, edit.Updated, updated, was}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.ring) < recentEditsMax {
@@ -71,20 +71,20 @@ func (s *recentEdits) Record(c *core.Call, of *Edit, updated wire.Time) {
 
 // since returns the guarded fields as of copied. It returns false if another or an unknown key has
 // changed the object since.
-func (s *recentEdits) since(c *core.Call, of *Edit, copied wire.Time) (was []byte, own bool) {
+func (s *recentEdits) since(c *core.Call, edit *Edit, copied wire.Time) (was []byte, own bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	at := of.Updated
+	at := edit.Updated
 	for i := range s.ring { // newest first
 		ch := &s.ring[(s.next+len(s.ring)-1-i)%len(s.ring)]
-		if ch.after != at || ch.id != of.ID || ch.kind != of.Kind || ch.project != c.Caller.Project {
+		if ch.after != at || ch.id != edit.ID || ch.kind != edit.Kind || ch.project != c.Caller.Project {
 			continue
 		}
 		switch at = ch.before; {
 		case ch.by != c.Caller.Key || at < copied:
 			return nil, false
 		case at == copied:
-			return ch.was, true
+			return ch.previous, true
 		}
 	}
 	return nil, false

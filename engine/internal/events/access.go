@@ -25,7 +25,7 @@ func (e *Events) readsData(c *core.Call) bool {
 	return c.Caller.May(staff.Codes, staff.Read) && c.Caller.May(staff.Customers, staff.Read)
 }
 
-// requireProjectAdmin narrows MayAdminister to callers who can create any key of the project, and
+// requireProjectAdmin narrows RequireAdmin to callers who can create any key of the project, and
 // who therefore gain nothing from a source or sink.
 func (e *Events) requireProjectAdmin(c *core.Call) error {
 	if e.readsData(c) && c.Caller.May(staff.Access, staff.Change) {

@@ -28,7 +28,7 @@ func TestQueuesRequireAccessToProjectData(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	ctx, project, source := t.Context(), w.Call.Caller.Project, state().ID
 	create := &catalog.CreateProject{Name: "other", Currency: "USD"}
-	w.OK(w.Campaigns.NewProject(ctx, create))
+	w.OK(w.Campaigns.ApplyProjectDefaults(ctx, create))
 	other, err := w.Core.Change(ctx, catalog.Header{NotAfter: w.Core.NotAfter()}, create)
 	w.OK(err)
 	sink, err := w.events.CreateSink(ctx, w.Call, &wire.SinkPut{Address: "nats://queue.internal"})

@@ -157,20 +157,20 @@ var pinField = regexp.MustCompile(`(?i)("pin"\s*:\s*)(?:"(?:[^"\\]|\\.)*"?|[\w.]
 // redactPINs masks PINs for display. The stored body keeps them for retries.
 func redactPINs(body string) string { return pinField.ReplaceAllString(body, `$1"…"`) }
 
-func (e *Events) findDeadLetter(ctx context.Context, c *core.Call, source, id string) (of, letter *catalog.Document, err error) {
-	if of, err = e.core.FindDocument(ctx, c, sourceKind, source, core.RoleAdmin); err != nil {
+func (e *Events) findDeadLetter(ctx context.Context, c *core.Call, source, id string) (sourceDoc, letter *catalog.Document, err error) {
+	if sourceDoc, err = e.core.FindDocument(ctx, c, sourceKind, source, core.RoleAdmin); err != nil {
 		return nil, nil, err
 	}
 	letter, err = e.core.FindDocument(ctx, c, deadLetterKind, id, core.RoleAdmin)
-	if err == nil && letter.Parent != of.Ordinal {
+	if err == nil && letter.Parent != sourceDoc.Ordinal {
 		err = core.Missing(c, deadLetterKind.Name, id)
 	}
-	return of, letter, err
+	return sourceDoc, letter, err
 }
 
 // DropDeadLetter discards a dead letter.
 func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id string) error {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	_, d, err := e.findDeadLetter(ctx, &c, source, id)
@@ -190,18 +190,18 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 // RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
 // command is applied or declined; a decline is returned as the error.
 func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id string) error {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	if err := e.requireProjectAdmin(&c); err != nil {
 		return err
 	}
-	of, d, err := e.findDeadLetter(ctx, &c, source, id)
+	sourceDoc, d, err := e.findDeadLetter(ctx, &c, source, id)
 	if err != nil {
 		return err
 	}
 	var l deadLetter
-	body, ok := e.sources.bodies.Of(of)
+	body, ok := e.sources.bodies.Of(sourceDoc)
 	if !ok || json.Unmarshal(d.Body, &l) != nil {
 		return core.Fail(&c, wire.KeyNotSupported, "The dead letter was written by a newer version and cannot be read")
 	}
@@ -218,7 +218,7 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	}
 	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: input})
 	m.dedupKey = cmp.Or(l.KnownBy, m.dedupKey)
-	policy := body.policy(e.sourceState(of))
+	policy := body.policy(e.sourceState(sourceDoc))
 	policy.requireIDs = false // the operator has reviewed this command
 	outcome, cause, err := e.executeMessage(ctx, caller, m, policy)
 	if errors.Is(err, errStreamChanged) {

@@ -57,7 +57,7 @@ var sinkKind = core.DocumentKind{Kind: catalog.DocumentSink, Name: "sink", Op: c
 
 // Sinks lists the project's event sinks.
 func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink], error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	out := lists.EmptyList[wire.Sink](wire.ListData)
@@ -79,7 +79,7 @@ func (e *Events) Sink(ctx context.Context, c core.Call, id string) (*wire.Sink, 
 
 // CreateSink creates a sink for future events.
 func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut) (*wire.Sink, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSink) >= sinksMax {
@@ -124,7 +124,7 @@ func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wi
 }
 
 func (e *Events) editSink(ctx context.Context, c core.Call, id string, input any, change func(*sinkBody) error) (*wire.Sink, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	d, err := e.core.EditDocument(ctx, &c, sinkKind, id, input, func(d *catalog.Document) (string, json.RawMessage, error) {
@@ -205,7 +205,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 
 // DeleteSink deletes a sink.
 func (e *Events) DeleteSink(ctx context.Context, c core.Call, id string) error {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, sinkKind, id)

@@ -79,12 +79,12 @@ func (l *sinkWorker) publishInLanes(ctx context.Context, batch []*sinks.Message)
 				failed := l.to.Publish(sending, m)
 				cancel()
 				mu.Lock()
-				var refusal *sinks.Refusal
+				var rejection *sinks.Refusal
 				switch {
 				case failed == nil:
 					l.countSent(1)
-				case errors.As(failed, &refusal):
-					l.reject(m.ID, m.Type, refusal.Reason)
+				case errors.As(failed, &rejection):
+					l.reject(m.ID, m.Type, rejection.Reason)
 				default:
 					left, err = append(left, lane[i:]...), failed
 					mu.Unlock()

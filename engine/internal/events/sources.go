@@ -48,7 +48,7 @@ var sourceKind = core.DocumentKind{Kind: catalog.DocumentSource, Name: "source",
 
 // Sources lists the project's command sources.
 func (e *Events) Sources(ctx context.Context, c core.Call) (*wire.List[wire.Source], error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	out := lists.EmptyList[wire.Source](wire.ListData)
@@ -70,7 +70,7 @@ func (e *Events) Source(ctx context.Context, c core.Call, id string) (*wire.Sour
 
 // CreateSource creates a command source that starts at the queue's oldest message.
 func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.SourcePut) (*wire.Source, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSource) >= sourcesMax {
@@ -102,7 +102,7 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 
 // UpdateSource updates the fields set in req. A re-enabled source resumes at its last position.
 func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *wire.SourcePut) (*wire.Source, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	d, err := e.core.EditDocument(ctx, &c, sourceKind, id, req, func(d *catalog.Document) (string, json.RawMessage, error) {
@@ -164,7 +164,7 @@ func (e *Events) generation() uint16 { return e.core.Catalog.View().Cluster().Ge
 
 // DeleteSource deletes a source and its dead letters.
 func (e *Events) DeleteSource(ctx context.Context, c core.Call, id string) error {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, sourceKind, id)

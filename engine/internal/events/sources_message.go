@@ -167,27 +167,27 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	if err == nil {
 		return messageApplied, nil, e.redemption.RecordMessage(ctx, &c, known, nil)
 	}
-	refusal := core.AsWire(&c, err)
-	info, _ := wire.Lookup(refusal.Key)
+	rejection := core.AsWire(&c, err)
+	info, _ := wire.Lookup(rejection.Key)
 	switch {
 	// another message may have taken the ID since the lookup
-	case refusal.Key == wire.KeyIdempotencyKeyConflict && !m.conflict:
+	case rejection.Key == wire.KeyIdempotencyKeyConflict && !m.conflict:
 		m.conflict = true
 		return e.executeMessage(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
-		return messageDeclined, refusal, e.redemption.RecordMessage(ctx, &c, known, m.declineDetails(refusal))
-	case info.Family == wire.FamilyRequest && refusal.Key != wire.KeyUnauthorized:
-		return messageDead, refusal, nil
-	case refusal.Key == wire.KeyInternalError:
+		return messageDeclined, rejection, e.redemption.RecordMessage(ctx, &c, known, m.declineDetails(rejection))
+	case info.Family == wire.FamilyRequest && rejection.Key != wire.KeyUnauthorized:
+		return messageDead, rejection, nil
+	case rejection.Key == wire.KeyInternalError:
 		if m.tries++; m.tries >= internalErrorsMax {
-			return messageDead, refusal, nil
+			return messageDead, rejection, nil
 		}
 	}
-	return "", nil, refusal
+	return "", nil, rejection
 }
 
 // declineDetails encodes the details for a declined message's record and event.
-func (m *inMessage) declineDetails(refusal *wire.Error) (details []byte) {
+func (m *inMessage) declineDetails(rejection *wire.Error) (details []byte) {
 	var input struct {
 		Order struct {
 			SourceID string `json:"source_id"`
@@ -197,7 +197,7 @@ func (m *inMessage) declineDetails(refusal *wire.Error) (details []byte) {
 	if id := input.Order.SourceID; len(id) <= coupon.SourceIDBytesMax {
 		details = shard.AppendDetail(details, shard.TagOrderSource, []byte(id))
 	}
-	details = shard.AppendDetail(details, shard.TagReason, []byte(refusal.Key))
+	details = shard.AppendDetail(details, shard.TagReason, []byte(rejection.Key))
 	details = shard.AppendDetail(details, shard.TagMessage, []byte(m.id))
 	return shard.AppendDetail(details, shard.TagCommand, []byte(m.command.Type))
 }

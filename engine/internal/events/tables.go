@@ -107,7 +107,7 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 		return false, err
 	}
 	batch.Place, batch.Until, batch.Anew = l.e.reports.EventCursorText(at), time.UnixMilli(touched.until), l.rebuild
-	refused, err := l.tables.Put(ctx, batch)
+	rejected, err := l.tables.Put(ctx, batch)
 	if errors.Is(err, sinks.ErrMoved) {
 		l.disconnect() // another leader wrote; reload the position
 		return true, nil
@@ -120,11 +120,11 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	if l.replay != 0 { // the database now holds the replay's position
 		s.Replay, l.replay = l.replay, 0
 	}
-	for _, r := range refused {
+	for _, r := range rejected {
 		l.e.sinks.total.WithLabelValues("refused").Inc()
 		s.addRejection(sinkRejection{ID: r.ID, Type: r.Table, At: l.e.core.Clock.UnixMilli(), Reason: core.SendError(r.Reason)})
 	}
-	rows := batch.Rows() - len(refused)
+	rows := batch.Rows() - len(rejected)
 	l.e.sinks.total.WithLabelValues("sent").Add(float64(rows))
 	s.Sent += int64(rows)
 	s.clearFailure()

@@ -85,8 +85,8 @@ func (r *rowReader) campaign(ordinal uint32) {
 	}
 	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
 		Metadata: m.Metadata, CreatedAt: columnTime(m.Created), Deleted: m.Deleted != 0}
-	if gives, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !domain.IsPromotion(m) {
-		row.Gives = gives
+	if template, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !domain.IsPromotion(m) {
+		row.Gives = template
 	}
 	r.out.Campaigns = append(r.out.Campaigns, row)
 }
@@ -165,11 +165,11 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	default:
 		row.GiftAmount, taken = red.Gift, red.Gift
 	}
-	var back shard.Record
-	found, err := domain.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &back)
+	var rollback shard.Record
+	found, err := domain.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &rollback)
 	if found {
-		row.GivenBack = red.CreditsFor(back.Applied)
-		if row.RolledBack = back.Flags&shard.RecordEnd != 0; row.RolledBack {
+		row.GivenBack = red.CreditsFor(rollback.Applied)
+		if row.RolledBack = rollback.Flags&shard.RecordEnd != 0; row.RolledBack {
 			row.GivenBack = taken
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // SendTestEvent sends a sample event to listening streams, one receiver or all subscribers, and
 // returns the results.
 func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestEventSend) (*wire.TestEventSent, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	kind, known := eventtypes.Of(req.Type)

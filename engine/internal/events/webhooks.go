@@ -43,7 +43,7 @@ var webhookKind = core.DocumentKind{Kind: catalog.DocumentWebhook, Name: "webhoo
 
 // Webhooks lists the project's webhooks.
 func (e *Events) Webhooks(ctx context.Context, c core.Call) (*wire.List[wire.Webhook], error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	out := lists.EmptyList[wire.Webhook](wire.ListData)
@@ -65,7 +65,7 @@ func (e *Events) Webhook(ctx context.Context, c core.Call, id string) (*wire.Web
 
 // CreateWebhook creates a webhook for future events.
 func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.WebhookPut) (*wire.Webhook, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentWebhook) >= webhooksMax {
@@ -89,7 +89,7 @@ func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.Webho
 
 // UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
 func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req *wire.WebhookPut) (*wire.Webhook, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	secret := ""
@@ -155,7 +155,7 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 
 // DeleteWebhook deletes a webhook.
 func (e *Events) DeleteWebhook(ctx context.Context, c core.Call, id string) error {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, webhookKind, id)
@@ -211,7 +211,7 @@ func (s *webhookAttempt) render() wire.WebhookDelivery {
 
 // SendWebhookAgain redelivers a recent event and returns the result.
 func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event string) (*wire.WebhookDelivery, error) {
-	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
 	d, err := e.core.FindDocument(ctx, &c, webhookKind, id, core.RoleAdmin)
@@ -227,8 +227,8 @@ func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event st
 	if at < 0 {
 		return nil, core.Missing(&c, "delivery", event)
 	}
-	again := e.rebuildTestEvent(&last[at], d.Project)
-	if again == nil {
+	rebuilt := e.rebuildTestEvent(&last[at], d.Project)
+	if rebuilt == nil {
 		page, err := e.Events(ctx, core.SystemCall(d.Project), last[at].Before, 1)
 		if err != nil {
 			return nil, err
@@ -236,9 +236,9 @@ func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event st
 		if len(page.Data) == 0 || page.Data[0].ID != event {
 			return nil, core.Missing(&c, "event", event)
 		}
-		again = &page.Data[0]
+		rebuilt = &page.Data[0]
 	}
-	sent, _ := e.sendEvent(ctx, body, again, last[at].Before) // sent has the error, too
+	sent, _ := e.sendEvent(ctx, body, rebuilt, last[at].Before) // sent has the error, too
 	e.recordDelivery(ctx, d, body, sent)
 	out := sent.render()
 	return &out, nil

@@ -178,12 +178,12 @@ func (l *webhookWorker) send(ctx context.Context) {
 	if l.state.Tries > 0 {
 		limit = 1
 	}
-	for _, again := range []bool{false, true} {
+	for _, retry := range []bool{false, true} {
 		for _, w := range slices.Clone(l.pending) {
-			if l.inFlight >= limit || again && l.retrying >= webhookRetryConcurrency || l.state.Next > now {
+			if l.inFlight >= limit || retry && l.retrying >= webhookRetryConcurrency || l.state.Next > now {
 				return
 			}
-			if !w.inFlight && w.next <= now && (w.since != 0) == again {
+			if !w.inFlight && w.next <= now && (w.since != 0) == retry {
 				l.begin(ctx, w)
 			}
 		}
@@ -265,9 +265,9 @@ func (l *webhookWorker) handleResult(ctx context.Context, a *webhookResult) (end
 // backoff returns the delay that the receiver requested. On overload it pauses all events.
 func (l *webhookWorker) backoff(a *webhookResult, now int64) time.Duration {
 	var pause time.Duration
-	var refusal *webhooks.Refusal
-	if errors.As(a.err, &refusal) {
-		pause = min(refusal.After, webhookRetryAfterMax)
+	var rejection *webhooks.Refusal
+	if errors.As(a.err, &rejection) {
+		pause = min(rejection.After, webhookRetryAfterMax)
 	}
 	if a.sent.Status != http.StatusTooManyRequests && (a.sent.Status != http.StatusServiceUnavailable || pause == 0) {
 		return pause

@@ -122,10 +122,10 @@ func (e *Events) isCurrent(d *catalog.Document) bool {
 }
 
 // putState stores a worker's state in a child document and updates *ordinal and *version.
-func (e *Events) putState(ctx context.Context, of *catalog.Document, kind catalog.DocumentKind, text []byte, ordinal *uint32, version *uint64) error {
-	put := &catalog.PutDocument{Project: of.Project, Kind: kind, Document: *ordinal, Basis: *version, Key: of.ID, Body: text}
+func (e *Events) putState(ctx context.Context, owner *catalog.Document, kind catalog.DocumentKind, text []byte, ordinal *uint32, version *uint64) error {
+	put := &catalog.PutDocument{Project: owner.Project, Kind: kind, Document: *ordinal, Basis: *version, Key: owner.ID, Body: text}
 	if *ordinal == 0 {
-		put.Parent = of.Ordinal
+		put.Parent = owner.Ordinal
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), core.DeliveryWriteTimeout)
 	defer cancel()

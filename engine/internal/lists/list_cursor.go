@@ -18,7 +18,7 @@ const (
 	cursorList      cursorKind = 2
 	CursorCodes     cursorKind = 3
 	CursorCatalog   cursorKind = 4
-	CursorRefusals  cursorKind = 5
+	CursorDeclines  cursorKind = 5
 	CursorExport    cursorKind = 6 // a download link
 	CursorPoints    cursorKind = 7
 	cursorBytesMax             = 2048

@@ -58,8 +58,8 @@ func (svc *Service) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, requ
 	}
 	w := &ListFilter{paths: map[string]string{}, now: svc.core.Clock.Now().UnixMilli(), zone: svc.domain.ZoneOf(p, &catalog.Campaign{}), at: svc.MemberReader(p)}
 	for _, text := range filters {
-		if looked, ok := readSearch(text); ok {
-			w.search = append(w.search, looked)
+		if search, ok := readSearch(text); ok {
+			w.search = append(w.search, search)
 			continue
 		}
 		f, err := promo.ReadFilter("filters", wire.Raw(text))
@@ -90,8 +90,8 @@ func (w *ListFilter) Matches(object []byte) bool {
 		return false
 	}
 	w.members.Read(object)
-	of := func(field string) []byte { return w.at(&w.members, w.paths[field]) }
-	return !slices.ContainsFunc(w.filters, func(f *promo.Filter) bool { return !f.Meets(w.now, w.zone, of) })
+	fieldValue := func(field string) []byte { return w.at(&w.members, w.paths[field]) }
+	return !slices.ContainsFunc(w.filters, func(f *promo.Filter) bool { return !f.Meets(w.now, w.zone, fieldValue) })
 }
 
 // Only returns the single value that the filters allow for a field, for an index lookup.
@@ -165,9 +165,9 @@ func SelectPage[T any](e *Service, c *core.Call, p Page, l *Listing[T]) (*wire.L
 	}
 	s.all = info.Total
 	s.out.AsOf = wire.Time(info.AsOf)
-	whole := info.Total <= SelectMax
+	complete := info.Total <= SelectMax
 	switch {
-	case whole:
+	case complete:
 	case s.order != "":
 		return nil, core.Field(c, wire.KeyQueryTooLarge, "order", fmt.Sprintf(
 			"Only lists of up to %d objects can be sorted by %s; this one has %d. Filter by campaign, customer or date", SelectMax, field, info.Total))
@@ -177,12 +177,12 @@ func SelectPage[T any](e *Service, c *core.Call, p Page, l *Listing[T]) (*wire.L
 		err = s.prependExactMatches()
 	}
 	for ; err == nil; batch, info, err = l.Read(info.Next, selectBatch, s.descending) {
-		done, err := s.scan(batch, whole)
+		done, err := s.scan(batch, complete)
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
 		if done || !info.More {
-			s.finish(e, whole, done || info.More)
+			s.finish(e, complete, done || info.More)
 			return s.out, nil
 		}
 	}
@@ -226,14 +226,14 @@ func (s *selection[T]) start(e *Service, c *core.Call, p Page) (err error) {
 }
 
 // scan scans a batch and reports whether the page is complete.
-func (s *selection[T]) scan(batch []Entry[T], whole bool) (done bool, err error) {
+func (s *selection[T]) scan(batch []Entry[T], complete bool) (done bool, err error) {
 	for i := range batch {
-		if !whole && (len(s.out.Data) == s.limit || s.seen == SelectMax) {
+		if !complete && (len(s.out.Data) == s.limit || s.seen == SelectMax) {
 			return true, nil
 		}
 		entry := &batch[i]
 		s.seen++
-		if !whole {
+		if !complete {
 			s.next = entry.At
 		}
 		if s.Filter != nil || s.order != "" {
@@ -266,13 +266,13 @@ func (s *selection[T]) scan(batch []Entry[T], whole bool) (done bool, err error)
 	return false, nil
 }
 
-func (s *selection[T]) finish(e *Service, whole, more bool) {
+func (s *selection[T]) finish(e *Service, complete, more bool) {
 	s.out.Total, s.out.HasMore = s.found, s.more
 	switch {
 	case s.order != "":
 		s.sort(e)
 		return
-	case !whole:
+	case !complete:
 		s.out.HasMore, s.out.TotalIsEstimate = more, true
 		s.out.Total = max(s.found, s.all*s.found/max(s.seen, 1)) + int64(len(s.first))
 	}

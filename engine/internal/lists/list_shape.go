@@ -64,14 +64,14 @@ func hasMember(t reflect.Type, path string) bool {
 	}
 	key, rest, deeper := strings.Cut(path, ".")
 	found := false
-	eachField(t, func(name string, of reflect.Type) {
-		found = found || name == key && (!deeper || hasMember(of, rest))
+	eachField(t, func(name string, fieldType reflect.Type) {
+		found = found || name == key && (!deeper || hasMember(fieldType, rest))
 	})
 	return found
 }
 
 // eachField visits a struct's JSON fields, including embedded ones.
-func eachField(t reflect.Type, see func(name string, of reflect.Type)) {
+func eachField(t reflect.Type, see func(name string, fieldType reflect.Type)) {
 	if t.Kind() != reflect.Struct {
 		return
 	}
@@ -107,11 +107,11 @@ type MemberReader func(m *wire.Members, path string) []byte
 
 func (svc *Service) MemberReader(p *catalog.Project) MemberReader {
 	return func(m *wire.Members, path string) []byte {
-		of, isSource := strings.CutPrefix(path, sourceOf)
+		sourcePath, isSource := strings.CutPrefix(path, sourceOf)
 		if !isSource {
 			return m.At(path)
 		}
-		id, ok := svc.core.Secret.ParseID(coupon.PrefixCustomer, strings.Trim(string(m.At(of)), `"`))
+		id, ok := svc.core.Secret.ParseID(coupon.PrefixCustomer, strings.Trim(string(m.At(sourcePath)), `"`))
 		if !ok {
 			return nil
 		}

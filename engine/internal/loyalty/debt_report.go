@@ -133,15 +133,15 @@ func (ly *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earnin
 		return nil, err
 	}
 	for _, by := range o.earned {
-		back, err := ly.pendingReversal(ctx, c, o, by, triggers, rec)
+		reversal, err := ly.pendingReversal(ctx, c, o, by, triggers, rec)
 		if err != nil {
 			return nil, err
 		}
-		item := claimOn(&by.card, back)
-		if item.expired, err = ly.expiredUnspent(ctx, by, back); err != nil {
+		item := claimOn(&by.card, reversal)
+		if item.expired, err = ly.expiredUnspent(ctx, by, reversal); err != nil {
 			return nil, err
 		}
-		if back > 0 || by.indebted {
+		if reversal > 0 || by.indebted {
 			claims = append(claims, item)
 		}
 	}

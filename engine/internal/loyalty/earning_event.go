@@ -138,8 +138,8 @@ func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *domain.Ea
 			return 0, nil
 		}
 		sample := &reports.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.domain.CustomerID(rec.Customer)}}}
-		tried, err := ly.reports.TryRule(ctx, *c, rule, rules, sample)
-		if err != nil || !tried.Valid {
+		result, err := ly.reports.TryRule(ctx, *c, rule, rules, sample)
+		if err != nil || !result.Valid {
 			return 0, err
 		}
 	}

@@ -43,8 +43,8 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 		if d.Updated > t.purchase.Stamp && o.earnedBefore(d.Updated) {
 			continue // the rule may apply only because of the edit
 		}
-		card, looked := cards[program.Ordinal]
-		if !looked {
+		card, cached := cards[program.Ordinal]
+		if !cached {
 			var err error
 			if card, err = ly.memberOf(rec.Project, o.customer, program, t.purchase.Stamp); err != nil {
 				return err
@@ -165,8 +165,8 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.Ea
 		if o.requestCustomer != nil {
 			req.Customer = o.requestCustomer
 		}
-		tried, err := ly.reports.TryRule(ctx, *c, rule, rules, &reports.RuleSample{Req: req})
-		if err != nil || !tried.Valid {
+		result, err := ly.reports.TryRule(ctx, *c, rule, rules, &reports.RuleSample{Req: req})
+		if err != nil || !result.Valid {
 			return 0, err
 		}
 	}
@@ -234,8 +234,8 @@ func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, 
 	project := ly.core.Catalog.View().Project(rec.Project)
 	eligible := domain.EvaluationOf(project) < wire.Evaluation3 || ly.redemption.IsMerchandise(rec.Project, item)
 	for _, t := range targets {
-		of := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
-		if of.Covers(&it) && (eligible || !of.Collection) {
+		target := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
+		if target.Covers(&it) && (eligible || !target.Collection) {
 			return true
 		}
 	}

@@ -76,8 +76,8 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 		}{found.ID, req[i]}
 		put := &catalog.PutDocument{Project: found.Project, Kind: earningRuleKind.Kind, Campaign: found.Ordinal, Body: body}
 		if tooMany { // unless this is a retry
-			refusal := core.Fail(&c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(earningRulesMax)+" earning rules")
-			if _, err := ly.core.ReplayOrReject(ctx, refusal, &item, core.OpEarningRule, input, put); err != nil {
+			rejection := core.Fail(&c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(earningRulesMax)+" earning rules")
+			if _, err := ly.core.ReplayOrReject(ctx, rejection, &item, core.OpEarningRule, input, put); err != nil {
 				return nil, err
 			}
 		}

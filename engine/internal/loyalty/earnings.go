@@ -114,8 +114,8 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 	first := orderstate.RedeemedOn{Group: g, Rec: *rec}
 	for first.Rec.Kind == shard.KindRollback || first.Rec.Kind == shard.KindOrderRollback || first.Rec.Kind == shard.KindReturn ||
 		first.Rec.Kind == shard.KindRedeem && first.Rec.Flags&shard.RecordChild != 0 {
-		of := first.Rec.Ref
-		if ok, err := domain.Event(g, of, &first.Rec); !ok {
+		ref := first.Rec.Ref
+		if ok, err := domain.Event(g, ref, &first.Rec); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
 	}
@@ -163,11 +163,11 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 			}
 			continue // from an earlier placement
 		}
-		back, err := returnedValue(r.Group, &r.Rec, o.until)
+		returned, err := returnedValue(r.Group, &r.Rec, o.until)
 		if err != nil {
 			return err
 		}
-		o.returned = max(o.returned, back)
+		o.returned = max(o.returned, returned)
 	}
 	if o.Sale != nil {
 		if o.Sale.Customer != (coupon.ID{}) {
@@ -185,19 +185,19 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 
 // returnedValue returns the pre-discount value of a redemption's items returned by until.
 func returnedValue(g *core.ShardGroup, red *shard.Record, until domain.Moment) (value int64, err error) {
-	var back shard.Record
-	if ok, err := domain.NewestReversal(g, shard.KindReturn, red, &back); !ok {
+	var reversal shard.Record
+	if ok, err := domain.NewestReversal(g, shard.KindReturn, red, &reversal); !ok {
 		return 0, err
 	}
-	done, err := orderstate.DecodeReturn(&back)
-	for err == nil && until.IsBefore(&back) {
+	done, err := orderstate.DecodeReturn(&reversal)
+	for err == nil && until.IsBefore(&reversal) {
 		if done.Before == 0 {
 			return 0, nil
 		}
-		if ok, err := domain.Record(g, done.Before, &back); !ok {
+		if ok, err := domain.Record(g, done.Before, &reversal); !ok {
 			return 0, errors.Join(node.ErrHistory, err)
 		}
-		done, err = orderstate.DecodeReturn(&back)
+		done, err = orderstate.DecodeReturn(&reversal)
 	}
 	if err != nil {
 		return 0, err
@@ -312,12 +312,12 @@ func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder
 	case due > last.Stands:
 		return max(due-by.sum, 0), entry, nil
 	}
-	back := min(last.Stands-due, by.sum)
-	byHand, err := ly.deductedManually(by, back)
+	deduction := min(last.Stands-due, by.sum)
+	byHand, err := ly.deductedManually(by, deduction)
 	if byHand {
-		back, entry.ByHand = 0, back
+		deduction, entry.ByHand = 0, deduction
 	}
-	return -back, entry, err
+	return -deduction, entry, err
 }
 
 // deductedManually reports whether the shop has manually deducted exactly these points since they were

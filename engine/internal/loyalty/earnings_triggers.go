@@ -155,16 +155,16 @@ func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (
 	if err != nil {
 		return nil, err
 	}
-	was, same := &orderstate.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
+	previous, same := &orderstate.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
 	for _, r := range o.Redemptions {
 		if same = same && !r.Reversed && !at.IsBefore(&r.Rec); !at.IsBefore(&r.Rec) {
-			was.Redemptions = append(was.Redemptions, orderstate.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
+			previous.Redemptions = append(previous.Redemptions, orderstate.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
 		}
 	}
 	if same {
 		return o, nil
 	}
-	then := &earningOrder{ShopOrder: was, until: at}
+	then := &earningOrder{ShopOrder: previous, until: at}
 	if err := ly.summarizeOrder(c, then); err != nil {
 		return nil, err
 	}

@@ -149,8 +149,8 @@ func (ly *Loyalty) isReversed(ctx context.Context, c *core.Call, red *shard.Reco
 		return false, err
 	}
 	if o == nil {
-		back, err := ly.finalRollback(red)
-		return back != nil, err
+		rollback, err := ly.finalRollback(red)
+		return rollback != nil, err
 	}
 	active, err := ly.referralsOn(o, red.Campaign)
 	return !o.isActive() || !slices.ContainsFunc(active, func(item *shard.Record) bool { return item.ID == red.ID }), err

@@ -18,23 +18,23 @@ func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custo
 	if req.Referral == nil || req.Referral.Code+req.Referral.ReferrerID == "" {
 		return nil, nil
 	}
-	l, refusal, err := ly.referralCode(ctx, c, req)
+	l, decline, err := ly.referralCode(ctx, c, req)
 	switch {
 	case err != nil:
 		return nil, err
-	case refusal == nil && ly.campaigns.IsReferrer(&l.View, customer, ""):
-		refusal = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "Customers cannot use their own referral code")
-	case refusal == nil:
-		refusal = ly.checkReferralActive(c, l)
+	case decline == nil && ly.campaigns.IsReferrer(&l.View, customer, ""):
+		decline = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "Customers cannot use their own referral code")
+	case decline == nil:
+		decline = ly.checkReferralActive(c, l)
 	}
-	if refusal != nil {
+	if decline != nil {
 		if core.AsShopper(c) != nil {
 			return nil, nil
 		}
-		if refusal.Field == "" {
-			refusal.Field = "referral.code"
+		if decline.Field == "" {
+			decline.Field = "referral.code"
 		}
-		return nil, refusal
+		return nil, decline
 	}
 	campaign := ly.core.Catalog.View().Campaign(l.View.Campaign)
 	if campaign == nil || !campaigns.ConvertsOn(domain.ReferralProgramOf(campaign), req.Event) {
@@ -44,7 +44,7 @@ func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custo
 }
 
 // referralCode finds an event's referral code, directly or through the referrer.
-func (ly *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.CustomEvent) (l *shard.Look, refusal *wire.Error, err error) {
+func (ly *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.CustomEvent) (l *shard.Look, decline *wire.Error, err error) {
 	if req.Referral.Code == "" {
 		return ly.codeOfReferrer(ctx, c, req)
 	}

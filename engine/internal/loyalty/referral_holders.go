@@ -42,7 +42,7 @@ type referee struct {
 
 // findReferral finds a referral code by text or ID. It must belong to program, unless that is "".
 func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
-	of := uint32(0)
+	ordinal := uint32(0)
 	if program != "" {
 		found, err := ly.domain.FindCampaign(ctx, c, program, role)
 		if err != nil {
@@ -51,7 +51,7 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 		if found.CampaignType != wire.CampaignReferralProgram {
 			return nil, core.Missing(c, "referral program", program)
 		}
-		of = found.Ordinal
+		ordinal = found.Ordinal
 	} else if err := ly.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 	if err != nil {
 		return nil, err
 	}
-	if !l.View.Referral || of != 0 && l.View.Campaign != of {
+	if !l.View.Referral || ordinal != 0 && l.View.Campaign != ordinal {
 		return nil, core.Missing(c, "referral code", ref)
 	}
 	return &l.View, nil

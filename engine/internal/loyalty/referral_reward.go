@@ -87,8 +87,8 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 	if err != nil || o != nil && !o.isActive() {
 		return err
 	}
-	var back shard.Record
-	if returned, err := domain.NewestRollback(g, rec, &back); err != nil || o != nil && returned && back.Flags&shard.RecordEnd != 0 {
+	var rollback shard.Record
+	if returned, err := domain.NewestRollback(g, rec, &rollback); err != nil || o != nil && returned && rollback.Flags&shard.RecordEnd != 0 {
 		return err // the order was placed again
 	}
 	if o != nil { // an older node accepts several referral codes on one order

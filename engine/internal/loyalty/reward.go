@@ -21,7 +21,7 @@ var (
 
 // CreateReward creates a reward.
 func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.RewardPut) (*wire.Reward, error) {
-	if err := ly.mayPayWithPoints(ctx, &c, req); err != nil {
+	if err := ly.checkPayWithPoints(ctx, &c, req); err != nil {
 		return nil, err
 	}
 	text, err := ly.rewardBody(&c, &domain.RewardContent{}, req)
@@ -37,7 +37,7 @@ func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewa
 
 // UpdateReward updates the given fields of a reward.
 func (ly *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
-	if err := ly.mayPayWithPoints(ctx, &c, req); err != nil {
+	if err := ly.checkPayWithPoints(ctx, &c, req); err != nil {
 		return nil, err
 	}
 	plain := *req // exclude the base version from the idempotency check
@@ -147,7 +147,7 @@ func (ly *Loyalty) DeleteReward(ctx context.Context, c core.Call, id string) err
 
 // AssignReward adds a reward to a program at a price in points.
 func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
-	of, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
+	campaign, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -165,8 +165,8 @@ func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, rewar
 	input := struct {
 		Program, Reward string
 		*wire.RewardAssign
-	}{of.ID, d.ID, req}
-	created, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: domain.AssignmentKey(d.ID, of.ID), Parent: d.Ordinal, Campaign: of.Ordinal, Body: text})
+	}{campaign.ID, d.ID, req}
+	created, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: domain.AssignmentKey(d.ID, campaign.ID), Parent: d.Ordinal, Campaign: campaign.Ordinal, Body: text})
 	if err != nil {
 		return nil, err
 	}

@@ -119,20 +119,20 @@ func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record)
 	if campaign == "" {
 		return nil, nil
 	}
-	back, err := ly.finalRollback(red)
+	rollback, err := ly.finalRollback(red)
 	reward := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
-	if back == nil || reward == nil {
+	if rollback == nil || reward == nil {
 		return nil, err
 	}
 	card := ly.codeAt(red.Project, red.ID.Slot, red.Ordinal)
-	ch, err := ly.readCharge(ctx, card, back, ly.rollbackID(back), "the reward was used before its points were refunded")
+	ch, err := ly.readCharge(ctx, card, rollback, ly.rollbackID(rollback), "the reward was used before its points were refunded")
 	if err != nil {
 		return nil, err
 	}
 	spent, value, err := ly.spentOf(reward)
 	if spent > 0 {
 		price := red.Gift - shareOf(red.Gift, value-spent, value)
-		ch.due = max(price-back.EndedAtOnce(), 0)
+		ch.due = max(price-rollback.EndedAtOnce(), 0)
 	}
 	return ch, err
 }
@@ -164,8 +164,8 @@ func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewa
 // order, once it is rolled back.
 func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *shard.Record) (*charge, error) {
 	campaign, exists := ly.core.Catalog.View().CampaignByRef(red.Project, reward.Parent.ID)
-	back, err := ly.finalRollback(red)
-	if back == nil || !exists {
+	rollback, err := ly.finalRollback(red)
+	if rollback == nil || !exists {
 		return nil, err
 	}
 	if err := ly.customers.AwaitViews(ctx); err != nil {
@@ -183,7 +183,7 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 		if credit.charged >= 0 {
 			continue
 		}
-		ch, err := ly.readCharge(ctx, card, back, ly.rollbackID(back), "the referral was rolled back")
+		ch, err := ly.readCharge(ctx, card, rollback, ly.rollbackID(rollback), "the referral was rolled back")
 		if err == nil {
 			ch.due = -credit.charged
 		}
@@ -194,15 +194,15 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 
 // finalRollback returns the rollback that left nothing of a redemption, or nil.
 func (ly *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
-	back := new(shard.Record)
-	if ok, err := domain.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
+	rollback := new(shard.Record)
+	if ok, err := domain.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, rollback); !ok || rollback.Flags&shard.RecordEnd == 0 {
 		return nil, err
 	}
-	return back, nil
+	return rollback, nil
 }
 
-func (ly *Loyalty) rollbackID(back *shard.Record) string {
-	return ly.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
+func (ly *Loyalty) rollbackID(rollback *shard.Record) string {
+	return ly.core.Secret.FormatID(coupon.PrefixRollback, rollback.ID)
 }
 
 // originOf returns the channel in which a code was published, and the redemption that earned or

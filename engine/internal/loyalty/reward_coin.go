@@ -22,9 +22,9 @@ func paysWithPoints(q *wire.RewardParameters) bool {
 	return q != nil && q.Coin != nil && *q.Coin != wire.RewardCoin{}
 }
 
-// mayPayWithPoints requires coinSince, since older nodes would roll such redemptions back
+// checkPayWithPoints requires coinSince, since older nodes would roll such redemptions back
 // differently.
-func (ly *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
+func (ly *Loyalty) checkPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
 	if !paysWithPoints(req.Parameters) {
 		return nil
 	}
@@ -38,11 +38,11 @@ func (ly *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire
 }
 
 func setCoin(c *core.Call, r *domain.RewardContent, q *wire.RewardParameters) error {
-	worth, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
+	exchangeRatio, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
 	switch {
 	case q.Campaign != nil || q.Product != nil:
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin", "cannot be combined with campaign or product")
-	case worth < 1 || worth > ratioMax*100:
+	case exchangeRatio < 1 || exchangeRatio > ratioMax*100:
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.exchange_ratio", "must be from 0.01 to 1,000,000,000: the value of the points")
 	case points < 1 || points > ratioMax:
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.points_ratio", "must be from 1 to 1,000,000,000")

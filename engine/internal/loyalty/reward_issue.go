@@ -97,8 +97,8 @@ func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *sha
 	if len(ly.render.RewardCodes(red.Project, campaign, id)) > 0 {
 		return nil
 	}
-	var back shard.Record
-	if ok, err := domain.NewestRollback(g, red, &back); err != nil || ok && back.Flags&shard.RecordEnd != 0 {
+	var rollback shard.Record
+	if ok, err := domain.NewestRollback(g, red, &rollback); err != nil || ok && rollback.Flags&shard.RecordEnd != 0 {
 		return err // already refunded
 	}
 	c := core.SystemCall(red.Project)
@@ -108,8 +108,8 @@ func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *sha
 		return err
 	}
 	ly.core.Log.Warn("failed to issue a reward; refunding its points", "redemption", id, "error", err)
-	if _, back := ly.orders.Rollback(ctx, c, id, &wire.RollbackRequest{Reason: "the reward could not be given"}); back != nil && !core.IsKey(back, wire.KeyAlreadyRolledBack) {
-		return back
+	if _, rollbackErr := ly.orders.Rollback(ctx, c, id, &wire.RollbackRequest{Reason: "the reward could not be given"}); rollbackErr != nil && !core.IsKey(rollbackErr, wire.KeyAlreadyRolledBack) {
+		return rollbackErr
 	}
 	return err
 }

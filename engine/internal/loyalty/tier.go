@@ -201,7 +201,7 @@ func (ly *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, 
 	if _, err := ly.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err
 	}
-	if err := vouchers.MayIssueCards(&c, true); err != nil { // its members may earn more without it
+	if err := vouchers.AuthorizeCardIssue(&c, true); err != nil { // its members may earn more without it
 		return err
 	}
 	return ly.core.DeleteDocument(ctx, &c, tierKind, id)

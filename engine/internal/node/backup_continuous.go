@@ -212,15 +212,15 @@ func (n *Node) ReportBackup(k *backups.Keeper, err error) {
 			err = k.Owes()
 		}
 	}
-	was, now := n.BackupState.recordRound(wire.Time(until), err)
+	previous, current := n.BackupState.recordRound(wire.Time(until), err)
 	if err == nil && !begins && !k.Mends() {
 		n.BackupState.markHealthy(wire.Time(from))
 	}
 	if err != nil {
-		if _, due := n.LogLimiter.Due("backup", time.Now()); due || was == "" {
-			n.Log.Error("the backup is not up to date; retrying", "to", now.To, "everything_until", formatUntil(now.Until), "error", err)
+		if _, due := n.LogLimiter.Due("backup", time.Now()); due || previous == "" {
+			n.Log.Error("the backup is not up to date; retrying", "to", current.To, "everything_until", formatUntil(current.Until), "error", err)
 		}
-	} else if was != "" && !begins {
-		n.Log.Info("backup resumed", "to", now.To, "everything_until", formatUntil(now.Until))
+	} else if previous != "" && !begins {
+		n.Log.Info("backup resumed", "to", current.To, "everything_until", formatUntil(current.Until))
 	}
 }

@@ -32,7 +32,7 @@ func (n *Node) MayBegin(ctx context.Context) error {
 	if err != nil || !fresh {
 		return err
 	}
-	return n.mayBegin(ctx)
+	return n.checkCanBootstrap(ctx)
 }
 
 // isNew reports whether a data directory is uninitialized.
@@ -45,7 +45,7 @@ func isNew(fsys vfs.FS, dir string) (bool, error) {
 	return raftstore.IsNew(fsys, fsys.PathJoin(dir, ReplicaDir))
 }
 
-func (n *Node) mayBegin(ctx context.Context) error {
+func (n *Node) checkCanBootstrap(ctx context.Context) error {
 	if n.BackupState.Store == nil {
 		return nil
 	}

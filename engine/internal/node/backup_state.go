@@ -129,17 +129,17 @@ func (b *BackupTracker) Behind(now int64) int64 {
 
 // recordRound records a round's progress (0 if unknown) and error. It returns the previous error and the
 // new status.
-func (b *BackupTracker) recordRound(until wire.Time, err error) (was string, now KeptBackup) {
+func (b *BackupTracker) recordRound(until wire.Time, err error) (previous string, now KeptBackup) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if until != 0 {
 		b.state.Until = until
 	}
-	was = b.state.Error
+	previous = b.state.Error
 	if b.state.Error = ""; err != nil {
 		b.state.Error = err.Error()
 	}
-	return was, b.state
+	return previous, b.state
 }
 
 // recordOpen records the state of a newly opened destination.

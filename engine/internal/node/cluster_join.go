@@ -109,7 +109,7 @@ func (n *Nodes) joinOrBootstrap(ctx context.Context) (cluster string, joins bool
 			if err := n.checkNoExistingCluster(ctx); err != nil {
 				return "", false, err
 			}
-			if err := n.node.mayBegin(ctx); err != nil {
+			if err := n.node.checkCanBootstrap(ctx); err != nil {
 				return "", false, err
 			}
 			n.node.Log.Info("bootstrapping a cluster")

@@ -11,7 +11,7 @@ import (
 func TestRepliesFromOtherClustersAreIgnored(t *testing.T) {
 	f := func(r discoveryReply, want int) {
 		t.Helper()
-		if got := ofCluster("ours", []discoveryReply{r}); len(got) != want {
+		if got := filterByCluster("ours", []discoveryReply{r}); len(got) != want {
 			t.Errorf("%+v: %d replies are left", r, len(got))
 		}
 	}

@@ -69,7 +69,7 @@ func (n *Nodes) Admit(ctx context.Context, peer MemberRecord) (member bool, err 
 	case known >= 0 && all[known].State == memberRemoved:
 		err = errRemoved
 	case named >= 0 && known < 0 && n.isEvictable(all[named]):
-		if err = n.mayJoin(ctx, peer); err == nil {
+		if err = n.checkCanJoin(ctx, peer); err == nil {
 			old := all[named]
 			old.Name, old.State = old.Node, memberGone // the name is free
 			err = n.Write(ctx, old, peer)
@@ -78,7 +78,7 @@ func (n *Nodes) Admit(ctx context.Context, peer MemberRecord) (member bool, err 
 		err = fmt.Errorf("node %s already exists with another data directory. If it is running, give this node another name. "+
 			"If its disk is lost, so is its voting record: replace it with scrip cluster replace %s %s", peer.Name, peer.Name, peer.Name)
 	case known < 0:
-		if err = n.mayJoin(ctx, peer); err == nil {
+		if err = n.checkCanJoin(ctx, peer); err == nil {
 			err = n.Write(ctx, peer)
 		}
 	default:
@@ -87,7 +87,7 @@ func (n *Nodes) Admit(ctx context.Context, peer MemberRecord) (member bool, err 
 		if o == all[known] {
 			break
 		}
-		if err = n.mayJoin(ctx, o); err == nil {
+		if err = n.checkCanJoin(ctx, o); err == nil {
 			err = n.Write(ctx, o)
 		}
 		if err == nil && all[known].Name != peer.Name {
@@ -116,7 +116,7 @@ func (n *Nodes) recordJoinRequest(node string, listed []MemberRecord) {
 // records completed membership changes.
 func (n *Nodes) follow(ctx context.Context) {
 	self := n.node.selfRecord()
-	var again backoff
+	var retry backoff
 	left := false                    // already logged
 	silent := map[string]time.Time{} // see evictUnreachable
 	n.repeat(ctx, func() {
@@ -124,14 +124,14 @@ func (n *Nodes) follow(ctx context.Context) {
 		if !leads {
 			clear(silent)
 		}
-		if leads && again.due() {
+		if leads && retry.due() {
 			err := errors.Join(n.removeFormer(ctx), n.removeDuplicates(ctx))
 			if err == nil {
 				_, err = n.Admit(ctx, self)
 			}
 			err = errors.Join(err, n.evictUnreachable(ctx, silent), n.finish(ctx))
-			if again.record(err); err != nil && ctx.Err() == nil {
-				n.node.Log.Warn("the list of nodes is not up to date", "error", n.readable(err), "tried_again_in", again.delay.String())
+			if retry.record(err); err != nil && ctx.Err() == nil {
+				n.node.Log.Warn("the list of nodes is not up to date", "error", n.readable(err), "tried_again_in", retry.delay.String())
 			}
 		}
 		records := n.Listed()
@@ -253,15 +253,15 @@ func (n *Nodes) converge(ctx context.Context, g core.RaftGroup) {
 // convergeNode keeps one node's membership in g in line with its record.
 func (n *Nodes) convergeNode(ctx context.Context, g core.RaftGroup, o MemberRecord) {
 	defer n.recordError(g.Status().Name, o, nil) // the next leader reports its own errors
-	var again backoff
+	var retry backoff
 	n.repeat(ctx, func() {
-		if !again.due() {
+		if !retry.due() {
 			return
 		}
 		step, cancel := context.WithTimeout(ctx, memberStepTimeout)
 		err := n.step(step, g, o)
 		cancel()
-		again.record(err)
+		retry.record(err)
 		if errors.Is(err, errNoVote) && o.Replaces == "" {
 			err = nil // intentionally non-voting
 		}
@@ -293,7 +293,7 @@ func (n *Nodes) step(ctx context.Context, g core.RaftGroup, o MemberRecord) erro
 		}
 	}
 	if !is.Voter {
-		if err := n.mayVote(ctx, g, o); err != nil {
+		if err := n.checkCanVote(ctx, g, o); err != nil {
 			return err
 		}
 	}
@@ -313,8 +313,8 @@ func isBeingReplaced(records []MemberRecord, node string) bool {
 	return slices.ContainsFunc(records, func(o MemberRecord) bool { return o.Replaces == node && o.Node != node && o.State != memberLeaving })
 }
 
-// mayVote checks that a learner may be promoted, retrying while it is still starting.
-func (n *Nodes) mayVote(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
+// checkCanVote checks that a learner may be promoted, retrying while it is still starting.
+func (n *Nodes) checkCanVote(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
 	if o.NoVote {
 		return checkPromotion(o, "", nil)
 	}

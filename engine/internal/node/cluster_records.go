@@ -126,7 +126,7 @@ func (n *Nodes) Write(ctx context.Context, records ...MemberRecord) error {
 			o.CopyRate = rate // inherit the cluster's rate
 		}
 		d := catalog.DocumentEntry{Kind: catalog.DocumentNode, Key: o.Name}
-		if i := slices.IndexFunc(all, func(was memberDocument) bool { return was.Node == o.Node }); i >= 0 {
+		if i := slices.IndexFunc(all, func(previous memberDocument) bool { return previous.Node == o.Node }); i >= 0 {
 			d.Document, d.Basis = all[i].in.Ordinal, all[i].in.Version
 		}
 		var err error
@@ -176,16 +176,16 @@ func (n *Nodes) deleteRecord(ctx context.Context, node string) error {
 func (n *Nodes) removeDuplicates(ctx context.Context) error {
 	first := map[string]memberDocument{}
 	for _, o := range n.documents() {
-		was, twice := first[o.Node]
-		if !twice || o.Name != o.Node {
+		previous, duplicate := first[o.Node]
+		if !duplicate || o.Name != o.Node {
 			first[o.Node] = o // keep the one with a readable name
 		} else {
-			was = o
+			previous = o
 		}
-		if !twice {
+		if !duplicate {
 			continue
 		}
-		if err := n.Change(ctx, &catalog.DeleteDocument{Project: was.in.Project, Kind: catalog.DocumentNode, Document: was.in.Ordinal}); err != nil {
+		if err := n.Change(ctx, &catalog.DeleteDocument{Project: previous.in.Project, Kind: catalog.DocumentNode, Document: previous.in.Ordinal}); err != nil {
 			return err
 		}
 	}

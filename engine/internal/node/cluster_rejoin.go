@@ -18,12 +18,12 @@ func (n *Nodes) maintainMembership(ctx context.Context) {
 	remind, rejected := reminder{at: time.Now().Add(reminderDelay)}, false
 	leader := ""
 	for {
-		response, any, err := n.requestMembership(ctx, leader)
+		response, hasPeers, err := n.requestMembership(ctx, leader)
 		switch {
 		case response.Removed:
 			n.leave()
 			return
-		case response.Member || !any: // it is alone, or leads
+		case response.Member || !hasPeers: // sole node or leader
 			n.watchMembership(ctx)
 			return
 		}
@@ -31,8 +31,8 @@ func (n *Nodes) maintainMembership(ctx context.Context) {
 		if err != nil {
 			n.node.reportWaiting("cluster membership: " + n.readable(err))
 		}
-		if is := errors.Is(err, network.ErrRefused); is && !rejected || err != nil && remind.due(time.Now()) {
-			rejected = is // log the first rejection immediately
+		if isRejection := errors.Is(err, network.ErrRefused); isRejection && !rejected || err != nil && remind.due(time.Now()) {
+			rejected = isRejection // log the first rejection immediately
 			n.node.Log.Warn("this node is not a cluster member yet", "error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		}
 		select {
@@ -43,9 +43,9 @@ func (n *Nodes) maintainMembership(ctx context.Context) {
 	}
 }
 
-// requestMembership sends a join request to the leader or, if that is unknown, to all peers. any is false if
-// there are none.
-func (n *Nodes) requestMembership(ctx context.Context, leader string) (response discoveryResponse, any bool, err error) {
+// requestMembership sends a join request to the leader or, if that is unknown, to all peers. hasPeers is
+// false if there are none.
+func (n *Nodes) requestMembership(ctx context.Context, leader string) (response discoveryResponse, hasPeers bool, err error) {
 	addresses := slices.Clone(n.node.Settings.Cluster.Join)
 	for _, o := range n.others() {
 		addresses = append(addresses, o.Address)
@@ -54,10 +54,10 @@ func (n *Nodes) requestMembership(ctx context.Context, leader string) (response 
 		addresses = []string{leader}
 	}
 	slices.Sort(addresses)
-	knows := func(r *discoveryReply) bool { // the reply has this node's status or the leader
+	isConclusive := func(r *discoveryReply) bool { // the reply has this node's status or the leader
 		return r.err == nil && r.peer.Cluster == n.node.Host.ClusterID() && (r.response.Member || r.response.Removed || r.response.Leader != "")
 	}
-	replies := ofCluster(n.node.Host.ClusterID(), n.queryAll(ctx, slices.Compact(addresses), &discoveryRequest{First: n.first(), Join: true, NoVote: n.node.Settings.Cluster.NoVote}, 0, knows))
+	replies := filterByCluster(n.node.Host.ClusterID(), n.queryAll(ctx, slices.Compact(addresses), &discoveryRequest{First: n.first(), Join: true, NoVote: n.node.Settings.Cluster.NoVote}, 0, isConclusive))
 	var errs []error
 	for _, r := range replies {
 		if r.err != nil {
@@ -69,27 +69,27 @@ func (n *Nodes) requestMembership(ctx context.Context, leader string) (response 
 			return r.response, true, nil
 		}
 		response.Leader = cmp.Or(r.response.Leader, response.Leader)
-		n.learn(r.response.Nodes)
+		n.addPeers(r.response.Nodes)
 	}
 	return response, len(replies) > 0, errors.Join(errs...)
 }
 
-// ofCluster drops replies from other clusters.
-func ofCluster(id string, replies []discoveryReply) []discoveryReply {
+// filterByCluster drops replies from other clusters.
+func filterByCluster(id string, replies []discoveryReply) []discoveryReply {
 	return slices.DeleteFunc(replies, func(r discoveryReply) bool { return r.err == nil && r.peer.Cluster != "" && r.peer.Cluster != id })
 }
 
 // updateAddress adopts a peer's self-reported address while there is no leader. All nodes may have moved at
 // once, making the catalog stale.
 func (n *Nodes) updateAddress(peer network.Caller) {
-	led := n.catalogOpen.Load() && n.node.CatLog.Leader() != ""
-	if !led && peer.Node != "" && peer.Address != "" && peer.Cluster == n.node.Host.ClusterID() && peer.Node != n.node.Host.NodeID() {
+	hasLeader := n.catalogOpen.Load() && n.node.CatLog.Leader() != ""
+	if !hasLeader && peer.Node != "" && peer.Address != "" && peer.Cluster == n.node.Host.ClusterID() && peer.Node != n.node.Host.NodeID() {
 		n.listener.SetPeer(peer.Node, peer.Address)
 	}
 }
 
-// learn adds the addresses of unknown nodes. The catalog takes precedence.
-func (n *Nodes) learn(records []MemberRecord) {
+// addPeers adds the addresses of unknown nodes. The catalog takes precedence.
+func (n *Nodes) addPeers(records []MemberRecord) {
 	for _, o := range records {
 		known := slices.ContainsFunc(*n.Records.Load(), func(k MemberRecord) bool { return k.Node == o.Node })
 		if !known && o.Node != n.node.Host.NodeID() && o.Address != "" {

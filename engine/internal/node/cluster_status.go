@@ -54,7 +54,7 @@ const (
 
 // report handles the status RPC.
 func (n *Node) report(context.Context, string, []byte) ([]byte, error) {
-	r := report{Version: n.Settings.Version, Supports: n.Settings.Supports, DiskFreeBytes: n.Disk.Free.Load(), Lacks: n.lacksMemory(n.MemoryBudget())}
+	r := report{Version: n.Settings.Version, Supports: n.Settings.Supports, DiskFreeBytes: n.Disk.Free.Load(), Lacks: n.memoryShortfall(n.MemoryBudget())}
 	r.Ready, r.Reasons = n.Ready()
 	r.Refuses, r.BackupFails = n.capacityRejection(), n.BackupState.failing()
 	for _, g := range n.Groups() {
@@ -180,14 +180,14 @@ func nameOf(records []MemberRecord, node string) string {
 // summarizeGroup merges all nodes' reports on a group. The leader's member list overrides the local one.
 func summarizeGroup(name string, members []raftstore.Member, records []MemberRecord, reports []report, errs []error) ClusterGroup {
 	out := ClusterGroup{Name: name}
-	of := map[string]groupReport{}
+	byName := map[string]groupReport{}
 	var leads groupReport
 	for i, o := range records {
 		for _, g := range reports[i].Groups {
 			if errs[i] != nil || g.Name != name {
 				continue
 			}
-			of[o.Node] = g
+			byName[o.Node] = g
 			if g.Leads && g.Term >= leads.Term { // a partitioned leader has an older term
 				leads, out.Leader, members = g, o.Name, g.Members
 			}
@@ -195,7 +195,7 @@ func summarizeGroup(name string, members []raftstore.Member, records []MemberRec
 	}
 	out.ActiveVersion = leads.ActiveVersion
 	for _, m := range members {
-		g, reached := of[m.Node]
+		g, reached := byName[m.Node]
 		r := GroupReplica{Node: nameOf(records, m.Node), Voter: m.Voter, Behind: leads.Commit - min(leads.Commit, g.Applied)}
 		r.Current = reached && out.Leader != "" && g.Term == leads.Term && r.Behind <= replicaLagMax
 		out.Members = append(out.Members, r)

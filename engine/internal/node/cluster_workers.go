@@ -11,7 +11,7 @@ import (
 // value is ready to use. It is not safe for concurrent use.
 type nodeWorkers struct {
 	running sync.WaitGroup
-	of      map[string]*nodeWork // by the node's id
+	byNode  map[string]*nodeWork // by the node's id
 }
 
 // nodeWork is one node's worker. It is replaced when the node's record changes.
@@ -25,7 +25,7 @@ type nodeWork struct {
 // sync starts and cancels workers to match the given nodes. A replacement waits for its
 // predecessor, whose stale steps could otherwise undo its own.
 func (n *nodeWorkers) sync(ctx context.Context, records []MemberRecord, work func(context.Context, MemberRecord)) {
-	maps.DeleteFunc(n.of, func(_ string, w *nodeWork) bool {
+	maps.DeleteFunc(n.byNode, func(_ string, w *nodeWork) bool {
 		if !w.ended && slices.Contains(records, w.record) {
 			return false
 		}
@@ -39,16 +39,16 @@ func (n *nodeWorkers) sync(ctx context.Context, records []MemberRecord, work fun
 		}
 	})
 	for _, o := range records {
-		before := n.of[o.Node]
+		before := n.byNode[o.Node]
 		if before != nil && !before.ended {
 			continue
 		}
-		if n.of == nil {
-			n.of = map[string]*nodeWork{}
+		if n.byNode == nil {
+			n.byNode = map[string]*nodeWork{}
 		}
 		ctx, cancel := context.WithCancel(ctx)
 		w := &nodeWork{record: o, cancel: cancel, done: make(chan struct{})}
-		n.of[o.Node] = w
+		n.byNode[o.Node] = w
 		n.running.Go(func() {
 			defer close(w.done)
 			if before != nil {

@@ -222,8 +222,8 @@ func (n *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) er
 	defer cancel()
 	for _, node := range n.Others() {
 		for {
-			ask, end := context.WithTimeout(ctx, historyRPCTimeout)
-			b, err := n.Host.Ask(ask, node, core.RPCApplied, binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, index), 0))
+			rpcCtx, end := context.WithTimeout(ctx, historyRPCTimeout)
+			b, err := n.Host.Ask(rpcCtx, node, core.RPCApplied, binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, index), 0))
 			end()
 			r := binread.New(b)
 			if has := r.U64(); err != nil || has >= applied {

@@ -37,13 +37,13 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 		return err // the extra quarter is for indexes
 	}
 	var b []byte
-	ways := HistoryIndexer(n.Core, g.History)
+	indexer := HistoryIndexer(n.Core, g.History)
 	return g.History.Write(upTo, func(seq uint64, out *history.Entry) error {
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return fmt.Errorf("record %d is not in memory", seq)
 		}
 		out.Record = b
-		return errors.Join(ways(b, out), ctx.Err())
+		return errors.Join(indexer(b, out), ctx.Err())
 	})
 }
 

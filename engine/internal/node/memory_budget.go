@@ -110,9 +110,9 @@ func (n *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 		return core.Replication(c, err)
 	}
 	for _, node := range n.Host.Nodes() {
-		lacks, err := n.Host.Ask(ctx, node, core.RPCMemory, binary.LittleEndian.AppendUint64(nil, uint64(bytes)))
-		if err == nil && len(lacks) > 0 {
-			err = errors.New(string(lacks))
+		shortfall, err := n.Host.Ask(ctx, node, core.RPCMemory, binary.LittleEndian.AppendUint64(nil, uint64(bytes)))
+		if err == nil && len(shortfall) > 0 {
+			err = errors.New(string(shortfall))
 		}
 		if err != nil {
 			return core.Field(c, wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("cannot be %d MiB on node %s: %v", bytes>>20, nameOf(n.Nodes.present(), node), err))
@@ -143,8 +143,8 @@ func (n *Node) MemoryBudget() (bytes int64) {
 	return bytes
 }
 
-// lacksMemory explains why budget exceeds this node's memory or configured budget, or returns "".
-func (n *Node) lacksMemory(budget int64) string {
+// memoryShortfall explains why budget exceeds this node's memory or configured budget, or returns "".
+func (n *Node) memoryShortfall(budget int64) string {
 	own := n.Settings.MemoryBudgetBytes
 	if n.Settings.BudgetDerived && n.Settings.Memory.Fits(budget) || !n.Settings.BudgetDerived && own >= budget {
 		return ""
@@ -157,5 +157,5 @@ func (n *Node) handleMemory(_ context.Context, _ string, request []byte) ([]byte
 	if len(request) < 8 {
 		return nil, errors.New("no budget in the request")
 	}
-	return []byte(n.lacksMemory(int64(binary.LittleEndian.Uint64(request)))), nil
+	return []byte(n.memoryShortfall(int64(binary.LittleEndian.Uint64(request)))), nil
 }

@@ -161,10 +161,10 @@ func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q 
 		if err != nil {
 			return nil, info, domain.ViewError(&c, err)
 		}
-		var look shard.Look
+		var lookup shard.Look
 		for i, ref := range page.Codes {
-			svc.domain.LookupRef(p, ref, &look)
-			found = append(found, lists.Entry[wire.HeldRedeemable]{At: page.At[i], Object: svc.heldRedeemable(v, &look, ref.Created)})
+			svc.domain.LookupRef(p, ref, &lookup)
+			found = append(found, lists.Entry[wire.HeldRedeemable]{At: page.At[i], Object: svc.heldRedeemable(v, &lookup, ref.Created)})
 		}
 		return found, page.PageInfo, nil
 	}

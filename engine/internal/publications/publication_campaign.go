@@ -41,9 +41,9 @@ func (pub *Request) openPool(reserved shard.Spans) {
 	pub.reserved, pub.pool = reserved, pub.Service.redemption.CodePools.Of(pub.Group, pub.campaign.Ordinal, pub.body.Shared, reserved)
 }
 
-// checkReserved rechecks export reservations in v, the view whose index the shard fences. again means
+// checkReserved rechecks export reservations in v, the view whose index the shard fences. retry means
 // that new candidates are needed.
-func (pub *Request) checkReserved(v catalog.View) (again bool, err error) {
+func (pub *Request) checkReserved(v catalog.View) (retry bool, err error) {
 	switch reserved := pub.Service.domain.ReservedSpans(v, pub.campaign); {
 	case pub.pool == nil && reserved.Has(pub.issued):
 		return false, core.Fail(pub.Call, wire.KeyNoVoucherSuitableForPublishing, "The code is reserved for an export")

@@ -172,7 +172,7 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 		return err
 	}
 	v := &l.View
-	if err := vouchers.MayPublishCards(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
+	if err := vouchers.AuthorizeCardPublication(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
 		return err
 	}
 	if r.Group != pub.Group {
@@ -182,8 +182,8 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 		pub.campaign = pub.Service.core.Catalog.View().Campaign(v.Campaign)
 	}
 	if input := pub.Req.Campaign; input != nil {
-		of, ok := pub.Service.core.Catalog.View().CampaignByRef(pub.Project.Ordinal, cmp.Or(input.ID, input.Name))
-		if !ok || of.Ordinal != v.Campaign || input.Count.Or(1) != 1 {
+		campaign, ok := pub.Service.core.Catalog.View().CampaignByRef(pub.Project.Ordinal, cmp.Or(input.ID, input.Name))
+		if !ok || campaign.Ordinal != v.Campaign || input.Count.Or(1) != 1 {
 			return core.Field(pub.Call, wire.KeyInvalidPublishParams, "voucher", "cannot be combined with campaign unless it is a single code of that campaign")
 		}
 	}
@@ -205,7 +205,7 @@ func (pub *Request) resolveCampaign(ctx context.Context) (err error) {
 	if domain.IsPromotion(pub.campaign) {
 		return domain.ErrPromotionHasNoCodes(pub.Call)
 	}
-	if err = vouchers.MayPublishCards(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
+	if err = vouchers.AuthorizeCardPublication(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
 		return err
 	}
 	pub.want = int(input.Count.Or(1))
@@ -268,7 +268,7 @@ func (pub *Request) propose(ctx context.Context) (shard.Reply, error) {
 		} else if pub.campaign = now; !now.Active {
 			return shard.Reply{}, core.Declined(pub.Call, coupon.VoucherDisabled, "The campaign is disabled")
 		}
-		if again, err := pub.checkReserved(v); again || err != nil {
+		if retry, err := pub.checkReserved(v); retry || err != nil {
 			return shard.Reply{Outcome: coupon.Stale}, err
 		}
 	}

@@ -94,19 +94,19 @@ func (svc *Service) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, 
 
 // auditedSet is the set of shard changes audited since a given time.
 type auditedSet struct {
-	of     map[string]bool
-	oldest int64 // older changes count as audited
+	entries map[string]bool
+	oldest  int64 // older changes count as audited
 }
 
-func (n *auditedSet) has(change string, at int64) bool { return n.of[change] || at < n.oldest }
+func (n *auditedSet) has(change string, at int64) bool { return n.entries[change] || at < n.oldest }
 
 // auditedSince scans the audit log backward. An entry follows its change, except for clock skew.
 func (svc *Service) auditedSince(at int64) *auditedSet {
-	n := &auditedSet{of: make(map[string]bool)}
+	n := &auditedSet{entries: make(map[string]bool)}
 	svc.core.Catalog.View().JournalBefore(0, func(r *catalog.Record) bool {
 		var summary struct{ Of string }
 		if json.Unmarshal(r.Summary, &summary) == nil && summary.Of != "" {
-			n.of[summary.Of] = true
+			n.entries[summary.Of] = true
 		}
 		n.oldest = r.Stamp
 		return r.Stamp >= at-vouchers.ClockSkewMax.Milliseconds()

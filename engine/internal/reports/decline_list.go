@@ -70,7 +70,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (
 	}
 	out.Total, out.HasMore = int64(found.Total), found.More
 	if found.More {
-		out.NextCursor = svc.lists.SignCursor(lists.CursorRefusals, appendPositions(next))
+		out.NextCursor = svc.lists.SignCursor(lists.CursorDeclines, appendPositions(next))
 	}
 	return out, nil
 }
@@ -117,7 +117,7 @@ func (svc *Service) declineCursor(c *core.Call, cursor string) ([]declinePositio
 	if cursor == "" {
 		return nil, nil
 	}
-	b, err := svc.lists.OpenCursor(c, lists.CursorRefusals, cursor)
+	b, err := svc.lists.OpenCursor(c, lists.CursorDeclines, cursor)
 	if err != nil {
 		return nil, err
 	}

@@ -56,11 +56,11 @@ func (svc *Service) productCarts(p *catalog.Project) (carts []wire.Order) {
 
 // addRequiredItems adds the products that a campaign requires to the n-th sample, and reports whether it
 // did.
-func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
-	if lacks == nil || !lacks.NotYet {
+func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfall *wire.Lacks, n int) (added bool) {
+	if shortfall == nil || !shortfall.NotYet {
 		return false
 	}
-	for _, need := range lacks.Needs {
+	for _, need := range shortfall.Needs {
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}

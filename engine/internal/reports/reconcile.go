@@ -78,9 +78,9 @@ func (svc *Service) MatchRedemption(ctx context.Context, c core.Call, code, id, 
 
 // redemptionRecords returns the record of a redemption, or the children of a stacked one.
 func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
-	again, err := svc.redemption.ReconciledRecords(ctx, c, id)
-	if len(again) > 0 || err != nil {
-		return again, err
+	reconciled, err := svc.redemption.ReconciledRecords(ctx, c, id)
+	if len(reconciled) > 0 || err != nil {
+		return reconciled, err
 	}
 	g := svc.core.ShardOf(id.Slot)
 	var rec shard.Record
@@ -97,9 +97,9 @@ func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coup
 		if ok, err := domain.Event(g, child, &record); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
-		again = append(again, record)
+		reconciled = append(reconciled, record)
 	}
-	return again, nil
+	return reconciled, nil
 }
 
 // firstMatch returns the first redemption of code that fits.

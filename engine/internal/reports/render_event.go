@@ -126,11 +126,11 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 	case changed:
 		d.DifferenceDue = wire.Some(due.Difference)
 	case rec.Kind == shard.KindReturn:
-		_, back, err := orders.ReadReturn(g, rec)
+		_, returned, err := orders.ReadReturn(g, rec)
 		if err != nil {
 			return err
 		}
-		d.RefundAmount = wire.Some(back.Total())
+		d.RefundAmount = wire.Some(returned.Total())
 		fallthrough
 	case rec.Kind == shard.KindOrderRollback:
 		of = new(shard.Record)

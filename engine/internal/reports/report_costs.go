@@ -54,6 +54,6 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	return out, nil
 }
 
-func discountSums(given, back int64) wire.DiscountSums {
-	return wire.DiscountSums{DiscountAmount: given, DiscountReturned: back, Cost: given - back}
+func discountSums(given, refunded int64) wire.DiscountSums {
+	return wire.DiscountSums{DiscountAmount: given, DiscountReturned: refunded, Cost: given - refunded}
 }

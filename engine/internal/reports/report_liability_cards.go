@@ -29,23 +29,23 @@ type OwedCardsQuery struct {
 	Limit  int
 }
 
-// owedStepsMax bounds the work per page. If most cards are empty, a page may be short and still
+// liabilityStepsMax bounds the work per page. If most cards are empty, a page may be short and still
 // have a cursor.
-const owedStepsMax = 200
+const liabilityStepsMax = 200
 
-type owedCards struct {
-	e    *Service
-	c    *core.Call
-	q    views.OwedQuery
-	mask func(string) string
-	of   string // campaign or project ID
-	more bool
+type liabilityScan struct {
+	e       *Service
+	c       *core.Call
+	q       views.OwedQuery
+	mask    func(string) string
+	scopeID string // campaign or project ID
+	more    bool
 }
 
 // OwedCards lists cards with a balance at a given time, newest first. Their total equals the
 // closing balance of Liability.
 func (svc *Service) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (*wire.OwedCards, error) {
-	o, err := svc.beginOwed(ctx, &c, &q)
+	o, err := svc.newLiabilityScan(ctx, &c, &q)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (svc *Service) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery
 		}
 	}
 	out := &wire.OwedCards{Object: "list", DataRef: wire.ListData, Data: []wire.OwedCard{}}
-	for step := 0; o.more && len(out.Data) < limit && step < owedStepsMax; step++ {
+	for step := 0; o.more && len(out.Data) < limit && step < liabilityStepsMax; step++ {
 		if out.Data, err = o.next(ctx, out.Data, limit-len(out.Data)); err != nil {
 			return nil, err
 		}
@@ -72,12 +72,12 @@ func (svc *Service) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery
 
 // OwedCardsCSV streams all of OwedCards in constant memory.
 func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQuery, w io.Writer) error {
-	o, err := svc.beginOwed(ctx, &c, &q)
+	o, err := svc.newLiabilityScan(ctx, &c, &q)
 	if err != nil {
 		return err
 	}
 	if q.Mask == nil {
-		svc.domain.Audit(ctx, &c, "code_list.exported", o.of)
+		svc.domain.Audit(ctx, &c, "code_list.exported", o.scopeID)
 	}
 	out := csv.NewWriter(svc.WhileOpen(&c, w))
 	rows := [][]string{{"Code", "Voucher Id", "Campaign", "Money Origin", "Created At", "Expiration Date", "Currency", "Owed"}}
@@ -86,7 +86,7 @@ func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQu
 			return err
 		}
 		for i := range cards {
-			rows = append(rows, owedCells(&cards[i]))
+			rows = append(rows, liabilityCells(&cards[i]))
 		}
 		if err := out.WriteAll(rows); err != nil {
 			return core.AsWire(&c, err)
@@ -95,25 +95,25 @@ func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQu
 	return nil
 }
 
-func owedCells(k *wire.OwedCard) []string {
+func liabilityCells(k *wire.OwedCard) []string {
 	in, _ := coupon.ParseCurrency(k.Currency) // always valid
 	return []string{wire.GuardedText(k.Code), k.VoucherID, wire.GuardedText(k.Campaign), k.Origin, k.CreatedAt.String(), k.ExpirationDate.String(),
 		k.Currency, in.Decimal(k.Owed)}
 }
 
-// beginOwed waits until the views are complete up to q.To, capped at the present.
-func (svc *Service) beginOwed(ctx context.Context, c *core.Call, q *OwedCardsQuery) (*owedCards, error) {
+// newLiabilityScan waits until the views are complete up to q.To, capped at the present.
+func (svc *Service) newLiabilityScan(ctx context.Context, c *core.Call, q *OwedCardsQuery) (*liabilityScan, error) {
 	_, p, err := svc.lists.BeginList(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	o := &owedCards{e: svc, c: c, q: views.OwedQuery{Project: p.Ordinal}, mask: q.Mask, of: p.ID, more: true}
+	o := &liabilityScan{e: svc, c: c, q: views.OwedQuery{Project: p.Ordinal}, mask: q.Mask, scopeID: p.ID, more: true}
 	if q.Campaign != "" {
 		campaign, err := svc.domain.FindCampaign(ctx, c, q.Campaign, core.RoleViewer)
 		if err != nil {
 			return nil, err
 		}
-		o.q.Campaign, o.of = campaign.Ordinal, campaign.ID
+		o.q.Campaign, o.scopeID = campaign.Ordinal, campaign.ID
 	}
 	for _, g := range svc.core.Shards {
 		complete, err := svc.domain.AwaitViewsUntil(ctx, c, g, int64(q.To))
@@ -129,7 +129,7 @@ func (svc *Service) beginOwed(ctx context.Context, c *core.Call, q *OwedCardsQue
 }
 
 // next scans a bounded number of cards and appends those that had a balance.
-func (o *owedCards) next(ctx context.Context, out []wire.OwedCard, maximum int) ([]wire.OwedCard, error) {
+func (o *liabilityScan) next(ctx context.Context, out []wire.OwedCard, maximum int) ([]wire.OwedCard, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, core.Fail(o.c, wire.KeyUnavailable, err.Error())
 	}
@@ -153,7 +153,7 @@ func (o *owedCards) next(ctx context.Context, out []wire.OwedCard, maximum int) 
 	return out, nil
 }
 
-func (o *owedCards) render(v catalog.View, card *views.OwedCard) wire.OwedCard {
+func (o *liabilityScan) render(v catalog.View, card *views.OwedCard) wire.OwedCard {
 	code := &card.View
 	out := wire.OwedCard{VoucherID: o.e.domain.VoucherID(code.Slot, code.Ordinal), Code: string(code.Code), Origin: domain.OriginNames[code.Mask.Origin()],
 		Currency: coupon.Currency(code.Currency).String(), Owed: card.Owed, CreatedAt: wire.Time(code.Created), Deleted: code.Deleted}

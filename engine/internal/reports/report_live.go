@@ -29,8 +29,8 @@ const (
 
 // liveViews holds the watched campaigns by ordinal.
 type liveViews struct {
-	mu sync.Mutex
-	of map[uint32]*liveView // guarded by mu
+	mu      sync.Mutex
+	entries map[uint32]*liveView // guarded by mu
 }
 
 type liveView struct {
@@ -74,17 +74,17 @@ func (svc *Service) CampaignLive(ctx context.Context, c core.Call, ref string) (
 func (svc *Service) watch(campaign *catalog.Campaign) *liveView {
 	svc.liveViews.mu.Lock()
 	defer svc.liveViews.mu.Unlock()
-	l := svc.liveViews.of[campaign.Ordinal]
+	l := svc.liveViews.entries[campaign.Ordinal]
 	if l == nil {
-		if len(svc.liveViews.of) >= liveMax {
+		if len(svc.liveViews.entries) >= liveMax {
 			return nil
 		}
 		l = &liveView{campaign: campaign.Ordinal, ready: make(chan struct{})}
 		l.stats.Store(new(clusterStats))
-		if svc.liveViews.of == nil {
-			svc.liveViews.of = map[uint32]*liveView{}
+		if svc.liveViews.entries == nil {
+			svc.liveViews.entries = map[uint32]*liveView{}
 		}
-		svc.liveViews.of[campaign.Ordinal] = l
+		svc.liveViews.entries[campaign.Ordinal] = l
 		c := svc.campaigns.Default()
 		c.Caller.Project, c.Stale = campaign.Project, true
 		svc.core.GoWork(func(ctx context.Context) { svc.runLiveView(ctx, c, l) })
@@ -100,7 +100,7 @@ func (svc *Service) unwatchIfIdle(l *liveView, gone bool) bool {
 	if !gone && svc.core.Clock.UnixMilli()-l.lastRequest.Load() < liveIdleTimeout.Milliseconds() {
 		return false
 	}
-	delete(svc.liveViews.of, l.campaign)
+	delete(svc.liveViews.entries, l.campaign)
 	return true
 }
 

@@ -31,8 +31,8 @@ const (
 type codeSums struct {
 	countMu sync.Mutex // serializes background counts
 
-	mu sync.Mutex
-	of map[codeSumKey]codeSum // guarded by mu
+	mu      sync.Mutex
+	entries map[codeSumKey]codeSum // guarded by mu
 }
 
 // codeSumKey includes the default limit, which a preflight may override.
@@ -172,7 +172,7 @@ func (svc *Service) countUses(ctx context.Context, m *catalog.Campaign, sum code
 func (s *codeSums) get(key codeSumKey) codeSum {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.of[key]
+	return s.entries[key]
 }
 
 func (s *codeSums) put(key codeSumKey, sum codeSum) {
@@ -182,17 +182,17 @@ func (s *codeSums) put(key codeSumKey, sum codeSum) {
 }
 
 func (s *codeSums) putLocked(key codeSumKey, sum codeSum) {
-	if s.of == nil || len(s.of) >= codeSumsMax {
-		s.of = map[codeSumKey]codeSum{}
+	if s.entries == nil || len(s.entries) >= codeSumsMax {
+		s.entries = map[codeSumKey]codeSum{}
 	}
-	s.of[key] = sum
+	s.entries[key] = sum
 }
 
 // begin claims a due recount. Only one caller succeeds until put is called.
 func (s *codeSums) begin(key codeSumKey, now int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	sum := s.of[key]
+	sum := s.entries[key]
 	if now < sum.next {
 		return false
 	}

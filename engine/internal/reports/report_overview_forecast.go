@@ -96,15 +96,15 @@ func costRatio(former, now []byte) (times float64, known bool) {
 	}
 	a, _, errA := promo.DecodeDiscount(former)
 	b, _, errB := promo.DecodeDiscount(now)
-	was, is := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // only one is set
+	previous, current := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // only one is set
 	a.PercentOff, a.AmountOff = b.PercentOff, b.AmountOff
-	if errA != nil || errB != nil || was == 0 || !reflect.DeepEqual(a, b) {
+	if errA != nil || errB != nil || previous == 0 || !reflect.DeepEqual(a, b) {
 		return 1, false
 	}
 	if b.AmountLimit > 0 || b.AggregatedAmountLimit > 0 {
-		return max(1, is/was), true // capped orders may stay capped
+		return max(1, current/previous), true // capped orders may stay capped
 	}
-	return is / was, true
+	return current / previous, true
 }
 
 // forecastLimit extrapolates the usage in an interval to the limit's exhaustion time and its shortfall at

@@ -34,12 +34,12 @@ func (svc *Service) CampaignTotals(ctx context.Context, c core.Call, ref string)
 		}
 		out.AmountRedeemed, out.AmountRolledBack = wire.Some(n.Gift), wire.Some(n.GiftBack)
 	case wire.VoucherLoyalty:
-		var spent, back int64
+		var spent, refunded int64
 		for _, g := range svc.core.Shards {
 			info, _ := g.State.Campaign(campaign.Ordinal)
-			spent, back = spent+info.Credits, back+info.CreditsBack
+			spent, refunded = spent+info.Credits, refunded+info.CreditsBack
 		}
-		out.PointsRedeemed, out.PointsRolledBack = wire.Some(spent), wire.Some(back)
+		out.PointsRedeemed, out.PointsRolledBack = wire.Some(spent), wire.Some(refunded)
 	}
 	return out, nil
 }

@@ -41,9 +41,9 @@ func (svc *Service) Find(ctx context.Context, c core.Call, text string) (*wire.L
 		find func(context.Context) error
 	}{
 		{staff.Code, f.code}, {staff.Codes, f.spellings}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
-		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.refusals},
+		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines},
 	} {
-		if !f.may(kind.area) {
+		if !f.canRead(kind.area) {
 			continue
 		}
 		if err := kind.find(ctx); err != nil {
@@ -55,8 +55,8 @@ func (svc *Service) Find(ctx context.Context, c core.Call, text string) (*wire.L
 	return out, nil
 }
 
-// may reports whether the caller can read an area.
-func (f *finder) may(area staff.Area) bool {
+// canRead reports whether the caller can read an area.
+func (f *finder) canRead(area staff.Area) bool {
 	return f.c.Caller.May(area, staff.Read)
 }
 
@@ -124,12 +124,12 @@ func (f *finder) suffix(context.Context) error {
 }
 
 func (f *finder) addCodes(found []views.CodeRef, by string) {
-	var look shard.Look
+	var lookup shard.Look
 	for _, ref := range found {
-		if f.e.domain.LookupRef(f.p, ref, &look); look.View.Found && !f.e.domain.IsDeleted(&look.View) {
-			f.addCode(f.e.render.Voucher(f.v, &look.View), by)
-		} else if by == wire.FoundByLastFour && f.e.lists.CanReadDeleted(f.c, &look.View) {
-			f.addDeleted(&look.View, by)
+		if f.e.domain.LookupRef(f.p, ref, &lookup); lookup.View.Found && !f.e.domain.IsDeleted(&lookup.View) {
+			f.addCode(f.e.render.Voucher(f.v, &lookup.View), by)
+		} else if by == wire.FoundByLastFour && f.e.lists.CanReadDeleted(f.c, &lookup.View) {
+			f.addDeleted(&lookup.View, by)
 		}
 	}
 }
@@ -148,7 +148,7 @@ func (f *finder) customer(context.Context) error {
 		return err
 	}
 	f.out = append(f.out, wire.Found{Object: a.Object, ID: a.ID, By: by, Name: a.Name, SourceID: a.SourceID, Email: a.Email, CreatedAt: a.CreatedAt})
-	if !f.may(staff.Codes) {
+	if !f.canRead(staff.Codes) {
 		return nil
 	}
 	cards, err := f.e.domain.Views.Codes(views.CodeQuery{Project: f.p.Ordinal, Holder: id, Descending: true, Limit: lists.FoundCards})
@@ -216,8 +216,8 @@ func (f *finder) campaigns(context.Context) error {
 	return nil
 }
 
-// refusals finds declines by request ID.
-func (f *finder) refusals(ctx context.Context) error {
+// declines finds declines by request ID.
+func (f *finder) declines(ctx context.Context) error {
 	found, err := f.e.Refusals(ctx, *f.c, RefusalQuery{RequestID: f.text, Limit: lists.FoundMax})
 	if err != nil {
 		return err

@@ -159,7 +159,7 @@ func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) err
 			if ok, err := domain.Record(g, seq, &rec); !ok {
 				return errors.Join(errors.New("a part of the job cannot be read"), err)
 			}
-			if of := shard.DetailOf(rec.Details, shard.TagJob); len(of) != 8 || uint32(binary.LittleEndian.Uint64(of)) != job.Ordinal {
+			if jobTag := shard.DetailOf(rec.Details, shard.TagJob); len(jobTag) != 8 || uint32(binary.LittleEndian.Uint64(jobTag)) != job.Ordinal {
 				continue
 			}
 			if err := shard.EachIssued(&rec, func(s shard.Issued) error {
@@ -175,16 +175,16 @@ func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) err
 }
 
 // AuditBalance audits a balance change, idempotently by transaction ID.
-func (svc *Service) AuditBalance(ctx context.Context, c *core.Call, actor uint32, of coupon.ID, out *wire.BalanceResponse) error {
-	id := svc.core.Secret.FormatID(coupon.PrefixTransaction, of)
+func (svc *Service) AuditBalance(ctx context.Context, c *core.Call, actor uint32, transactionID coupon.ID, out *wire.BalanceResponse) error {
+	id := svc.core.Secret.FormatID(coupon.PrefixTransaction, transactionID)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.balance_changed", Object: out.RelatedObject.ID, Of: id,
 		Changes: []catalog.Change{{Field: BalanceField, Before: JSONNumber(out.Balance - out.Amount), After: JSONNumber(out.Balance)}}}
 	return svc.AuditOnce(ctx, c, actor, body)
 }
 
 // auditOwnBalanceChange audits the caller's balance change. The leader backfills it on failure.
-func (svc *Service) auditOwnBalanceChange(ctx context.Context, c *core.Call, of coupon.ID, out *wire.BalanceResponse) {
-	if err := svc.AuditBalance(ctx, c, svc.core.Actor(c), of, out); err != nil {
+func (svc *Service) auditOwnBalanceChange(ctx context.Context, c *core.Call, transactionID coupon.ID, out *wire.BalanceResponse) {
+	if err := svc.AuditBalance(ctx, c, svc.core.Actor(c), transactionID, out); err != nil {
 		svc.domain.LogAuditDeferred(err)
 	}
 }

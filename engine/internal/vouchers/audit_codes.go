@@ -51,13 +51,13 @@ func (svc *Service) auditVoucher(ctx context.Context, c *core.Call, event string
 	if c.Caller.Staff == 0 {
 		return
 	}
-	was, is := auditedValues(before), auditedValues(after)
-	all := maps.Clone(was)
-	maps.Copy(all, is)
+	previous, current := auditedValues(before), auditedValues(after)
+	all := maps.Clone(previous)
+	maps.Copy(all, current)
 	var changes []catalog.Change
 	for _, field := range slices.Sorted(maps.Keys(all)) {
-		if string(was[field]) != string(is[field]) {
-			changes = append(changes, catalog.NewChange(field, was[field], is[field]))
+		if string(previous[field]) != string(current[field]) {
+			changes = append(changes, catalog.NewChange(field, previous[field], current[field]))
 		}
 	}
 	if len(changes) > 0 {
@@ -116,11 +116,11 @@ func (svc *Service) AuditForfeitedBalances(ctx context.Context, c *core.Call, jo
 	if err != nil {
 		return domain.ViewError(c, err)
 	}
-	owed := map[string]int64{}
+	balances := map[string]int64{}
 	for i := range found {
-		owed[coupon.Currency(found[i].Currency).String()] += found[i].Closing
+		balances[coupon.Currency(found[i].Currency).String()] += found[i].Closing
 	}
-	changes := ForfeitedBalanceChanges(owed)
+	changes := ForfeitedBalanceChanges(balances)
 	if len(changes) == 0 {
 		return nil
 	}
@@ -137,14 +137,14 @@ func (svc *Service) AuditForfeitedBalances(ctx context.Context, c *core.Call, jo
 }
 
 // ForfeitedBalanceChanges lists forfeited balances by currency.
-func ForfeitedBalanceChanges(owed map[string]int64) (changes []catalog.Change) {
-	for _, currency := range slices.Sorted(maps.Keys(owed)) {
+func ForfeitedBalanceChanges(balances map[string]int64) (changes []catalog.Change) {
+	for _, currency := range slices.Sorted(maps.Keys(balances)) {
 		field := BalanceField + "." + currency
 		if currency == "" {
 			field = "points"
 		}
-		if owed[currency] != 0 {
-			changes = append(changes, catalog.Change{Field: field, Before: JSONNumber(owed[currency]), After: JSONNumber(0)})
+		if balances[currency] != 0 {
+			changes = append(changes, catalog.Change{Field: field, Before: JSONNumber(balances[currency]), After: JSONNumber(0)})
 		}
 	}
 	return changes

@@ -53,7 +53,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if err != nil {
 		return nil, err
 	}
-	if err := svc.mayChangeBalance(&c, l, req); err != nil {
+	if err := svc.checkBalanceChange(&c, l, req); err != nil {
 		return nil, err
 	}
 	cause, err := svc.causeOf(ctx, &c, &l.View, req, soldBy)
@@ -108,9 +108,9 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 	return nil
 }
 
-// mayChangeBalance rejects codes without a balance, currency mismatches and top-ups that need
+// checkBalanceChange rejects codes without a balance, currency mismatches and top-ups that need
 // approval.
-func (svc *Service) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
+func (svc *Service) checkBalanceChange(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	if !l.View.IsGift {
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is not a gift or loyalty card, so it has no balance")
 	}

@@ -28,13 +28,13 @@ func (svc *Service) CardToAdd(ctx context.Context, c *core.Call, req *wire.Porta
 	}
 	fits := err == nil && !ref.Query.ByPlace && svc.isAddableCard(&l.View, core.AsShopper(c).Customer) // IDs are not secret
 	if fits && !l.View.PIN.IsZero() {
-		tried := redemption.TriedPIN{Outcome: coupon.PINRequired}
+		pinResult := redemption.TriedPIN{Outcome: coupon.PINRequired}
 		if strings.TrimSpace(req.PIN) != "" && !svc.domain.IsPINLocked(&l.View) {
-			if err := svc.redemption.TryPIN(ctx, c, &l.View, req.PIN, &tried); err != nil {
+			if err := svc.redemption.TryPIN(ctx, c, &l.View, req.PIN, &pinResult); err != nil {
 				return nil, err
 			}
 		}
-		fits = tried.Outcome == coupon.OK
+		fits = pinResult.Outcome == coupon.OK
 	}
 	if !fits {
 		return nil, svc.DeclineCardAdd(c, req)

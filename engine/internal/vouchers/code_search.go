@@ -43,7 +43,7 @@ func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Pro
 	}
 	// In a case-sensitive project, case is part of the secret for roles that cannot see codes.
 	anyCase := !p.CaseSensitive || c.Caller.Staff == 0 || c.Caller.Staff.SeesCodes()
-	var look shard.Look
+	var lookup shard.Look
 	for _, end := range possibleSuffixes(requested) {
 		refs, err := svc.domain.Views.CodesEnding(p.Ordinal, end, lists.FoundMax, func(o *shard.CodeView) bool {
 			code := domain.StripSeparators(string(o.Code))
@@ -53,8 +53,8 @@ func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Pro
 			return nil, domain.ViewError(c, err)
 		}
 		for _, ref := range refs {
-			if svc.domain.LookupRef(p, ref, &look); look.View.Found {
-				add(*svc.render.FullVoucher(v, &look.View))
+			if svc.domain.LookupRef(p, ref, &lookup); lookup.View.Found {
+				add(*svc.render.FullVoucher(v, &lookup.View))
 			}
 		}
 	}

@@ -62,15 +62,15 @@ func (svc *Service) ChangeTerms(ctx context.Context, c *core.Call, issued string
 				return nil, core.AsWire(c, err)
 			}
 		}
-		was := terms
+		previous := terms
 		if err := edit(&terms); err != nil {
 			return nil, err
 		}
-		err := svc.mayChangeTerms(c, p, &was, &terms)
+		err := svc.authorizeTermsChange(c, p, &previous, &terms)
 		switch empty := terms.Rule == "" && len(terms.Schedule) == 0; {
 		case err != nil:
 			return nil, err
-		case reflect.DeepEqual(was, terms):
+		case reflect.DeepEqual(previous, terms):
 			return old, nil
 		case empty:
 			return nil, svc.DropTerms(ctx, &quiet, old)
@@ -152,11 +152,11 @@ func (svc *Service) CreateTerms(ctx context.Context, c *core.Call, ref *domain.C
 	if ref.Known && (ref.Query.ByPlace || !ref.Group.State.IsTextFree(&ref.Query, &l)) {
 		return nil
 	}
-	of := uint32(0)
+	ordinal := uint32(0)
 	if campaign != nil {
-		of = campaign.Ordinal
+		ordinal = campaign.Ordinal
 	}
-	_, err = svc.ChangeTerms(ctx, c, issued, of, func(t *domain.CodeTerms) error {
+	_, err = svc.ChangeTerms(ctx, c, issued, ordinal, func(t *domain.CodeTerms) error {
 		t.Schedule = requested.Schedule
 		return svc.SetTermsRule(c, t, requested.Rule)
 	})

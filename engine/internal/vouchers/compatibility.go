@@ -17,9 +17,9 @@ func (svc *Service) ignoresPIN(c *core.Call) bool {
 	return c.Caller.Key != 0 && c.Caller.Staff == 0 && svc.core.IsLegacy(domain.ProjectOf(c, svc.core.Catalog.View()))
 }
 
-// mayUpdateCard rejects an update that makes a card easier to spend, unless the caller may change
+// authorizeCardUpdate rejects an update that makes a card easier to spend, unless the caller may change
 // balances. Legacy rights cover every update except that of a PIN.
-func mayUpdateCard(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+func authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
 	if c.Caller.LegacyRights && !changesPIN(q) {
 		return nil
 	}

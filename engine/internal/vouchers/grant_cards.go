@@ -14,20 +14,20 @@ import (
 
 // This file applies AuthorizeGrant to creating, assigning and reactivating single cards.
 
-// MayIssueCards authorizes creating or assigning cards. It passes if some is false.
-func MayIssueCards(c *core.Call, some bool) error {
+// AuthorizeCardIssue authorizes creating or assigning cards. It passes if some is false.
+func AuthorizeCardIssue(c *core.Call, some bool) error {
 	if !some {
 		return nil
 	}
 	return domain.AuthorizeGrant(c, nil, new(domain.Grant))
 }
 
-// MayPublishCards is MayIssueCards for a publication, which v1.1.0 allowed with the scope codes.
-func MayPublishCards(c *core.Call, some bool) error {
+// AuthorizeCardPublication is AuthorizeCardIssue for a publication, which v1.1.0 allowed with the scope codes.
+func AuthorizeCardPublication(c *core.Call, some bool) error {
 	if c.Caller.LegacyRights && c.Caller.May(staff.Codes, staff.Change) {
 		return nil
 	}
-	return MayIssueCards(c, some)
+	return AuthorizeCardIssue(c, some)
 }
 
 // cardGrant returns a card's grant after update q.
@@ -56,17 +56,17 @@ func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
 	return l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
 }
 
-// mayChangeTerms guards removing a rule or schedule from a card with a balance.
-func (svc *Service) mayChangeTerms(c *core.Call, p *catalog.Project, was, now *domain.CodeTerms) error {
-	dropped := was.Rule != "" && was.Rule != now.Rule || len(was.Schedule) > 0 && !bytes.Equal(was.Schedule, now.Schedule)
+// authorizeTermsChange guards removing a rule or schedule from a card with a balance.
+func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previous, current *domain.CodeTerms) error {
+	dropped := previous.Rule != "" && previous.Rule != current.Rule || len(previous.Schedule) > 0 && !bytes.Equal(previous.Schedule, current.Schedule)
 	if !dropped || domain.CanGrantValue(c) || c.Caller.LegacyRights {
 		return nil
 	}
-	return MayIssueCards(c, svc.HasBalance(p, was.Code))
+	return AuthorizeCardIssue(c, svc.HasBalance(p, previous.Code))
 }
 
-// MayChangeCard is AuthorizeGrant for one card of a bulk update.
-func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
+// AuthorizeCardChange is AuthorizeGrant for one card of a bulk update.
+func AuthorizeCardChange(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	if domain.CanGrantValue(c) {
 		return nil
 	}
@@ -76,22 +76,22 @@ func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	if on, ok := set.Active.Get(); ok && on {
 		q.Clear |= shard.SpecDisabled
 	}
-	return mayUpdateCard(c, v, &q)
+	return authorizeCardUpdate(c, v, &q)
 }
 
-// MayRestoreCard is MayChangeCard for undoing an update.
-func (svc *Service) MayRestoreCard(c *core.Call, id, was string) error {
+// AuthorizeCardRestore is AuthorizeCardChange for undoing an update.
+func (svc *Service) AuthorizeCardRestore(c *core.Call, id, previous string) error {
 	var set wire.CodeFields
 	var l shard.Look
 	if domain.CanGrantValue(c) {
 		return nil
 	}
-	if err := json.Unmarshal([]byte(was), &set); err != nil {
+	if err := json.Unmarshal([]byte(previous), &set); err != nil {
 		return core.AsWire(c, err)
 	}
 	r := svc.domain.Resolve(domain.ProjectOf(c, svc.core.Catalog.View()), id, nil)
 	if r.Lookup(&l); !l.View.Found {
 		return nil
 	}
-	return MayChangeCard(c, &l.View, set)
+	return AuthorizeCardChange(c, &l.View, set)
 }

@@ -24,13 +24,13 @@ func (svc *Service) FindProgram(ctx context.Context, c *core.Call, ref, role str
 }
 
 func (svc *Service) FindMember(ctx context.Context, c *core.Call, program, ref string) (*shard.Look, error) {
-	of := uint32(0)
+	ordinal := uint32(0)
 	if program != "" {
 		found, err := svc.FindProgram(ctx, c, program, core.RoleViewer)
 		if err != nil {
 			return nil, err
 		}
-		of = found.Ordinal
+		ordinal = found.Ordinal
 	} else if err := svc.core.Admit(ctx, c, core.RoleViewer); err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func (svc *Service) FindMember(ctx context.Context, c *core.Call, program, ref s
 	if err != nil {
 		return nil, err
 	}
-	if !l.View.InPoints() || of != 0 && l.View.Campaign != of {
+	if !l.View.InPoints() || ordinal != 0 && l.View.Campaign != ordinal {
 		return nil, core.Missing(c, "member", ref)
 	}
 	return l, nil

@@ -48,8 +48,8 @@ func (svc *Service) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.Vo
 
 func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN }
 
-// MayWritePIN verifies that every node supports PINs, if has is set.
-func (svc *Service) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
+// AuthorizePINWrite verifies that every node supports PINs, if has is set.
+func (svc *Service) AuthorizePINWrite(ctx context.Context, c *core.Call, has bool) error {
 	if !has {
 		return nil
 	}

@@ -166,7 +166,7 @@ func (vc *voucherCreation) prepare(ctx context.Context) (err error) {
 	if vc.campaign, err = vc.findCampaign(ctx); err != nil {
 		return err
 	}
-	if err = MayIssueCards(vc.c, domain.VoucherKind(vc.campaign, vc.req) != wire.VoucherDiscount); err != nil {
+	if err = AuthorizeCardIssue(vc.c, domain.VoucherKind(vc.campaign, vc.req) != wire.VoucherDiscount); err != nil {
 		return err
 	}
 	if vc.spec, err = vc.e.CompileSpec(vc.c, vc.p, vc.campaign, vc.req); err != nil {
@@ -181,7 +181,7 @@ func (vc *voucherCreation) prepare(ctx context.Context) (err error) {
 	if vc.req.DrawPIN {
 		vc.spec.PIN = vc.e.core.Secret.DrawPIN(vc.id.Key)
 	}
-	if err = vc.e.MayWritePIN(ctx, vc.c, !vc.spec.PIN.IsZero()); err != nil {
+	if err = vc.e.AuthorizePINWrite(ctx, vc.c, !vc.spec.PIN.IsZero()); err != nil {
 		return err
 	}
 	if err = vc.e.CompileOpening(ctx, vc.c, vc.p, vc.campaign, vc.req, &vc.spec); err != nil {

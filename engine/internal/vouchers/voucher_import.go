@@ -133,22 +133,22 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 			perCustomer = campaign.Voucher.PerCustomer
 		}
 	}
-	refuse := func(field, text string, args ...any) (priorUsage, error) {
+	reject := func(field, text string, args ...any) (priorUsage, error) {
 		return requested, core.Field(c, wire.KeyInvalidVoucher, field, fmt.Sprintf(text, args...))
 	}
 	switch {
 	case named > uses:
-		return refuse("redemption.redeemed_by", "lists %d uses, but the total is %d", named, uses)
+		return reject("redemption.redeemed_by", "lists %d uses, but the total is %d", named, uses)
 	case uses > coupon.IntMax:
-		return refuse("redemption.redeemed_quantity", "must be at most %d", int64(coupon.IntMax))
+		return reject("redemption.redeemed_quantity", "must be at most %d", int64(coupon.IntMax))
 	case len(by) > coupon.CarriedCustomersMax:
-		return refuse("redemption.redeemed_by", "has more than %d customers", coupon.CarriedCustomersMax)
+		return reject("redemption.redeemed_by", "has more than %d customers", coupon.CarriedCustomersMax)
 	case sp.Opening == nil && domain.VoucherKind(campaign, w) != wire.VoucherDiscount:
-		return refuse("gift.balance", "is missing: the card was used %s, so its remaining balance is unknown", domain.FormatTimes(uses))
+		return reject("gift.balance", "is missing: the card was used %s, so its remaining balance is unknown", domain.FormatTimes(uses))
 	case sp.Mask&shard.SpecLimit == 0 && limit != shard.Unlimited && uses > limit:
-		return refuse("redemption.quantity", "is missing: the code was used %s, but by default it can be used %s; write null for no limit", domain.FormatTimes(uses), domain.FormatTimes(limit))
+		return reject("redemption.quantity", "is missing: the code was used %s, but by default it can be used %s; write null for no limit", domain.FormatTimes(uses), domain.FormatTimes(limit))
 	case perCustomer > 0 && r.RedeemedBy == nil:
-		return refuse("redemption.redeemed_by", "is missing: each customer can use the code %s, so past users could use "+
+		return reject("redemption.redeemed_by", "is missing: each customer can use the code %s, so past users could use "+
 			"it again. List them, or accept this with an empty list (for a file, --drop 'Redeemed By')", domain.FormatTimes(perCustomer))
 	}
 	return priorUsage{uses, by, perCustomer}, nil

@@ -139,10 +139,10 @@ func (svc *Service) codeListing(v catalog.View, p *catalog.Project, c *core.Call
 			return nil, page.PageInfo, domain.ViewError(c, err)
 		}
 		found := make([]lists.Entry[wire.Voucher], len(page.Codes))
-		var look shard.Look
+		var lookup shard.Look
 		for i, ref := range page.Codes {
-			svc.domain.LookupRef(p, ref, &look)
-			found[i] = lists.Entry[wire.Voucher]{At: page.At[i], Object: *svc.render.FullVoucher(v, &look.View)}
+			svc.domain.LookupRef(p, ref, &lookup)
+			found[i] = lists.Entry[wire.Voucher]{At: page.At[i], Object: *svc.render.FullVoucher(v, &lookup.View)}
 		}
 		return found, page.PageInfo, nil
 	}
@@ -200,10 +200,10 @@ func (svc *Service) codesByText(c *core.Call, v catalog.View, p *catalog.Project
 		if err != nil {
 			return nil, domain.ViewError(c, err)
 		}
-		var look shard.Look
+		var lookup shard.Look
 		for _, ref := range ending {
-			if svc.domain.LookupRef(p, ref, &look); look.View.Found {
-				add(svc.render.FullVoucher(v, &look.View))
+			if svc.domain.LookupRef(p, ref, &lookup); lookup.View.Found {
+				add(svc.render.FullVoucher(v, &lookup.View))
 			}
 		}
 		return found, nil

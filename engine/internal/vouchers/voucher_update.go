@@ -129,10 +129,10 @@ func (svc *Service) checkVoucherUpdate(ctx context.Context, c *core.Call, v *sha
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
-	if err := mayUpdateCard(c, v, q); err != nil {
+	if err := authorizeCardUpdate(c, v, q); err != nil {
 		return err
 	}
-	return svc.MayWritePIN(ctx, c, changesPIN(q))
+	return svc.AuthorizePINWrite(ctx, c, changesPIN(q))
 }
 
 // datesInOrder reports whether q leaves the dates unchanged or in order.
@@ -249,7 +249,7 @@ func (svc *Service) SetVoucherEnabled(ctx context.Context, c core.Call, ref stri
 		return nil, err
 	}
 	if on && !l.HasReceipt {
-		if err := mayUpdateCard(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
+		if err := authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
 			return nil, err
 		}
 	}

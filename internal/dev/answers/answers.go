@@ -105,16 +105,16 @@ func (s *Server) Send(ctx context.Context, q *Exchange) (*Exchange, error) {
 	return &now, err
 }
 
-// Diff returns the JSON paths of values in was that are missing or changed in q.
-func (q *Exchange) Diff(was *Exchange) []string {
-	if q.Status != was.Status {
+// Diff returns the JSON paths of values in previous that are missing or changed in q.
+func (q *Exchange) Diff(previous *Exchange) []string {
+	if q.Status != previous.Status {
 		return []string{"status"}
 	}
-	if len(was.Answer) == 0 {
+	if len(previous.Answer) == 0 {
 		return nil
 	}
 	var now, then any
-	if json.Unmarshal(q.Answer, &now) != nil || json.Unmarshal(was.Answer, &then) != nil {
+	if json.Unmarshal(q.Answer, &now) != nil || json.Unmarshal(previous.Answer, &then) != nil {
 		return []string{"no JSON"}
 	}
 	return missing(nil, "", then, now)

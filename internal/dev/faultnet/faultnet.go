@@ -121,9 +121,9 @@ func (d *Node) Open(self network.Self, r network.Receiver) error {
 // Close implements network.Network. It notifies reachable nodes of the shutdown.
 func (d *Node) Close() error {
 	d.receiving.Lock()
-	was := d.closed.Swap(true)
+	previous := d.closed.Swap(true)
 	d.receiving.Unlock()
-	if was || d.to == nil {
+	if previous || d.to == nil {
 		return nil
 	}
 	var others []*Node

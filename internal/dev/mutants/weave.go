@@ -41,10 +41,10 @@ func (w *weaver) add(name, content string) bool {
 	}
 	var changed []int
 	for i, d := range mutated.decls {
-		switch was := w.original.decls[i]; {
-		case d.head != was.head || d.labels || was.labels:
+		switch previous := w.original.decls[i]; {
+		case d.head != previous.head || d.labels || previous.labels:
 			return false
-		case d.body != was.body:
+		case d.body != previous.body:
 			changed = append(changed, i)
 		}
 	}

@@ -83,7 +83,7 @@ func currencyRows() ([]currencyRow, error) {
 	slices.SortFunc(rows, func(a, b currencyRow) int { return bytes.Compare([]byte(a.code), []byte(b.code)) })
 	seen := map[int]string{}
 	for i, row := range rows {
-		if other, twice := seen[row.numeric]; twice || i > 0 && rows[i-1].code == row.code {
+		if other, duplicate := seen[row.numeric]; duplicate || i > 0 && rows[i-1].code == row.code {
 			return nil, fmt.Errorf("currencies %s and %s have one number or one code", other, row.code)
 		}
 		seen[row.numeric] = row.code

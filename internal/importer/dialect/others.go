@@ -27,15 +27,15 @@ var talonOne = system{
 		if isYes(r.cell("deleted")) {
 			return "was deleted in the source system"
 		}
-		worth := r.cell("discount_limitval")
-		if isNeutral(worth) {
+		faceValue := r.cell("discount_limitval")
+		if isNeutral(faceValue) {
 			return ""
 		}
 		if !r.has("discount_counter") {
 			return "has a balance, but the column discount_counter (amount spent) is missing: include it in the export"
 		}
-		r.out[kind], r.out[giftAmount] = giftCard, worth
-		r.out[giftBalance], rejection = subtract(worth, firstNonEmpty(r.cell("discount_counter"), "0"))
+		r.out[kind], r.out[giftAmount] = giftCard, faceValue
+		r.out[giftBalance], rejection = subtract(faceValue, firstNonEmpty(r.cell("discount_counter"), "0"))
 		return rejection
 	},
 }

@@ -35,8 +35,8 @@ var shopifyDiscounts = system{
 }
 
 func finishShopify(r *row) (rejection string) {
-	gives := fold(r.cell("Type"))
-	switch gives {
+	discountType := fold(r.cell("Type"))
+	switch discountType {
 	case "", "amountoff", "buyxgety":
 	case "freeshipping":
 		r.addLoss("Type", "free shipping may be limited by country or rate, which the file does not specify")
@@ -46,7 +46,7 @@ func finishShopify(r *row) (rejection string) {
 	if strings.Contains(r.out[code], " ") {
 		return "is the title of an automatic discount, not a code: create a promotion for it"
 	}
-	if class := fold(r.cell("Discount Class")); class != "" && class != "order" && gives != "freeshipping" {
+	if class := fold(r.cell("Discount Class")); class != "" && class != "order" && discountType != "freeshipping" {
 		r.addLoss("Discount Class", r.o.sys.describe("Discount Class"))
 	}
 	if minimum := r.cell("Minimum Purchase Requirements"); !isNeutral(minimum) && strings.Trim(minimum, "0123456789") != "" {
@@ -71,9 +71,9 @@ func finishShopify(r *row) (rejection string) {
 		r.out[status] = state
 	}
 	switch valueType := fold(r.cell("Value Type")); {
-	case gives == "freeshipping":
+	case discountType == "freeshipping":
 		return r.setFreeShipping()
-	case gives == "buyxgety":
+	case discountType == "buyxgety":
 		return r.setBuyXGetY()
 	case valueType == "percentage":
 		return r.setDiscount(percentOff, r.cell("Value"))

@@ -57,7 +57,7 @@ func finishVoucherify(r *row) (rejection string) {
 		r.addLoss("customer_id", "is Voucherify's internal ID for the owner: include customer_source_id in the export")
 	}
 	r.out[kind] = r.cell("voucher_type")
-	worth, balance := r.cell("value"), giftBalance
+	faceValue, balance := r.cell("value"), giftBalance
 	switch fold(r.out[kind]) {
 	case "loyaltycard":
 		balance = loyaltyBalance
@@ -65,24 +65,24 @@ func finishVoucherify(r *row) (rejection string) {
 	case "giftvoucher":
 		r.out[giftBalance] = r.cell("gift_balance")
 	default:
-		r.out[discountType], r.out[value] = r.cell("discount_type"), worth
+		r.out[discountType], r.out[value] = r.cell("discount_type"), faceValue
 		return ""
 	}
 	spent, has := r.cell("redeemed_amount"), r.has("redeemed_amount")
 	if !has || r.out[balance] != "" {
-		r.out[balance] = firstNonEmpty(r.out[balance], worth)
+		r.out[balance] = firstNonEmpty(r.out[balance], faceValue)
 		return ""
 	}
 	if spent == "" {
 		spent = "0"
 	}
-	rest, bad := subtract(worth, spent)
+	rest, bad := subtract(faceValue, spent)
 	if bad != "" {
-		return "value is " + worth + " and redeemed_amount " + spent + ": " + bad
+		return "value is " + faceValue + " and redeemed_amount " + spent + ": " + bad
 	}
 	r.out[balance] = rest
 	if balance == giftBalance {
-		r.out[giftAmount] = worth
+		r.out[giftAmount] = faceValue
 	}
 	return ""
 }

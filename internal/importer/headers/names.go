@@ -25,23 +25,23 @@ func (t *Table) allAliases() []vocabulary.Column {
 
 // orderNames returns order-specific aliases, then generic fallbacks.
 func orderNames() []vocabulary.Column {
-	of := vocabulary.NamesOf
+	namesOf := vocabulary.NamesOf
 	return slices.Concat(vocabulary.Orders, []vocabulary.Column{
 		{Name: "source_id", Names: vocabulary.ReceiptNames},
 		{Name: "created_at", Names: vocabulary.DayNames},
 		{Name: "total_amount", Names: vocabulary.AmountNames},
-		{Name: "status", Names: of(vocabulary.Codes, "status")},
+		{Name: "status", Names: namesOf(vocabulary.Codes, "status")},
 		{Name: "status", Names: vocabulary.PaymentNames},
-		{Name: "cancelled_at", Names: of(vocabulary.Codes, "blocked")},
-		{Name: "currency", Names: " currency" + of(vocabulary.Codes, "currency")},
-		{Name: "voucher_code", Names: " code" + of(vocabulary.Codes, "code")},
-		{Name: "customer.source_id", Names: of(vocabulary.Customers, "source_id")},
-		{Name: "customer.email", Names: " email" + of(vocabulary.Customers, "email")},
+		{Name: "cancelled_at", Names: namesOf(vocabulary.Codes, "blocked")},
+		{Name: "currency", Names: " currency" + namesOf(vocabulary.Codes, "currency")},
+		{Name: "voucher_code", Names: " code" + namesOf(vocabulary.Codes, "code")},
+		{Name: "customer.source_id", Names: namesOf(vocabulary.Customers, "source_id")},
+		{Name: "customer.email", Names: " email" + namesOf(vocabulary.Customers, "email")},
 		{Name: "customer.email", Names: vocabulary.BuyerNames},
-		{Name: "customer.phone", Names: " phone customerphone" + of(vocabulary.Customers, "phone")},
-		{Name: "items.source_id", Names: of(vocabulary.Products, "source_id")},
-		{Name: "items.name", Names: of(vocabulary.Products, "name")},
-		{Name: "items.price", Names: " price" + of(vocabulary.Products, "price")},
+		{Name: "customer.phone", Names: " phone customerphone" + namesOf(vocabulary.Customers, "phone")},
+		{Name: "items.source_id", Names: namesOf(vocabulary.Products, "source_id")},
+		{Name: "items.name", Names: namesOf(vocabulary.Products, "name")},
+		{Name: "items.price", Names: " price" + namesOf(vocabulary.Products, "price")},
 	})
 }
 

@@ -23,13 +23,13 @@ var ambiguityLetters = map[string]string{
 
 // Doubts raises questions for parsing ambiguities and reports whether answers changed how, which
 // requires another pass. Answers are saved per header, since one system's 50 may be another's 5000.
-func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
-	for _, d := range doubts {
+func (t *Talk) Doubts(ambiguities []wire.Doubt, how *wire.ImportReading) (reparse bool) {
+	for _, d := range ambiguities {
 		if d.Kind == wire.QuestionKind {
-			again = t.raiseKind(&d, how) || again
+			reparse = t.raiseKind(&d, how) || reparse
 			continue
 		}
-		if d.Rows > 0 && again {
+		if d.Rows > 0 && reparse {
 			break // that answer may change the affected rows
 		}
 		mapped := t.Setting(d.Kind)
@@ -58,9 +58,9 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 		if d.Kind == wire.QuestionTwice {
 			how.Outdated = d.Lines[q.means()]
 		}
-		again = true
+		reparse = true
 	}
-	return again
+	return reparse
 }
 
 // waitsFor reports whether to defer a row question that an open column question may settle.

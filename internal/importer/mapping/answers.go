@@ -295,15 +295,15 @@ func (t *Talk) Read(how *wire.ImportReading) (leftOut []string) {
 
 // Wrong returns invalid and unmatched answers (Q2). Call it after raising all questions.
 func (t *Talk) Wrong() []string {
-	wrong := slices.Clone(t.badAnswers)
+	invalid := slices.Clone(t.badAnswers)
 	for id, letters := range t.answers {
 		// the rows may have settled these
 		if !slices.ContainsFunc(ambiguityKinds[:], func(kind string) bool { return id == t.ambiguityIDs[kind] }) {
-			wrong = append(wrong, id+letters)
+			invalid = append(invalid, id+letters)
 		}
 	}
-	slices.Sort(wrong)
-	return wrong
+	slices.Sort(invalid)
+	return invalid
 }
 
 // Learned returns the answers to save, keyed for NewTalk.

@@ -88,16 +88,16 @@ func newColumnQuestion(field string, candidates []*column, orNone bool) *questio
 func newValueQuestion(candidates []*column, cards bool) *question {
 	q := &question{kind: wire.QuestionWorth, field: "value"}
 	for _, c := range candidates[:min(len(candidates), choicesMax/4)] {
-		ways := []string{"gift_balance", wire.MeansAmount, wire.MeansPercent, "loyalty_balance"}
+		meanings := []string{"gift_balance", wire.MeansAmount, wire.MeansPercent, "loyalty_balance"}
 		switch {
 		case c.isMixedDiscounts():
-			ways = []string{"value"}
+			meanings = []string{"value"}
 		case c.any(isPercent):
-			ways = []string{wire.MeansPercent}
+			meanings = []string{wire.MeansPercent}
 		case cards:
-			ways = []string{"gift_balance", "loyalty_balance"}
+			meanings = []string{"gift_balance", "loyalty_balance"}
 		}
-		for _, means := range ways {
+		for _, means := range meanings {
 			opt := q.add(means)
 			opt.column, opt.Column = c, c.header
 		}

@@ -21,7 +21,7 @@ var kindChoiceTexts = map[string]string{
 
 // raiseKind asks what an unknown type value means and reports whether how changed. The answer is
 // saved per column and value (Q3).
-func (t *Talk) raiseKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
+func (t *Talk) raiseKind(d *wire.Doubt, how *wire.ImportReading) (reparse bool) {
 	word := wire.CellValue(d.Cell)
 	if t.entry(valueTarget(d.Column, word)).means != "" || slices.ContainsFunc(t.raised, func(q *question) bool {
 		return q.kind == d.Kind && q.ambiguity.Column == d.Column && wire.CellValue(q.ambiguity.Cell) == word

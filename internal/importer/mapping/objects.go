@@ -61,12 +61,12 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		for _, v := range c.values {
 			cells = append(cells, v.text)
 		}
-		order, doubt := wire.OrderOfDays(c.header, cells)
+		order, ambiguity := wire.OrderOfDays(c.header, cells)
 		if how.Dates == "" {
 			how.Dates = order
 		}
-		if how.Dates == "" && doubt != nil {
-			t.Doubts([]wire.Doubt{*doubt}, how)
+		if how.Dates == "" && ambiguity != nil {
+			t.Doubts([]wire.Doubt{*ambiguity}, how)
 		}
 	}
 }

@@ -81,11 +81,11 @@ func SampleOrder(v *wire.VoucherImport, balance int64, currency string) (before,
 	default:
 		currency = cmp.Or(d.Currency, currency)
 	}
-	total, wrong := wire.MajorAmount("100", currency)
+	total, problem := wire.MajorAmount("100", currency)
 	total = max(total, c.MinimumAmount.Or(0))
 	off := balance
 	switch {
-	case wrong != "":
+	case problem != "":
 		return "", ""
 	case !v.Active.Or(true):
 		off = 0

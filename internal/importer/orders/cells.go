@@ -30,12 +30,12 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 	if amount, ok := plainCents(text); ok && r.hasCents(o.Currency) && coupon.CheckAmount(amount) == nil {
 		return amount
 	}
-	amount, wrong := major(text, o.Currency)
-	if wrong == "" && coupon.CheckAmount(amount) != nil {
-		wrong = "is outside the allowed range for amounts"
+	amount, problem := major(text, o.Currency)
+	if problem == "" && coupon.CheckAmount(amount) != nil {
+		problem = "is outside the allowed range for amounts"
 	}
-	if wrong != "" {
-		r.rejectCell(o, fld, cell, ", which "+wrong)
+	if problem != "" {
+		r.rejectCell(o, fld, cell, ", which "+problem)
 		return 0
 	}
 	return amount
@@ -53,7 +53,7 @@ func (f *File) hasCents(currency string) bool {
 }
 
 // major converts 12.50 to 1250, rounding half up.
-func major(text, currency string) (amount int64, wrong string) {
+func major(text, currency string) (amount int64, problem string) {
 	exact, ok := new(big.Rat), decimal.MatchString(text)
 	if ok {
 		_, ok = exact.SetString(text)
@@ -61,12 +61,12 @@ func major(text, currency string) (amount int64, wrong string) {
 	if !ok {
 		return wire.MajorAmount(text, currency)
 	}
-	unit, wrong := wire.MajorAmount("1", currency)
+	unit, problem := wire.MajorAmount("1", currency)
 	exact.Add(exact.Mul(exact, big.NewRat(unit, 1)), big.NewRat(1, 2))
 	if rounded := new(big.Int).Quo(exact.Num(), exact.Denom()); rounded.IsInt64() {
-		return rounded.Int64(), wrong
+		return rounded.Int64(), problem
 	}
-	return -1, wrong
+	return -1, problem
 }
 
 // count parses an integer, or 0 if empty.

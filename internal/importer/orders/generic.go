@@ -64,7 +64,7 @@ func (f *File) initGeneric() error {
 		f.format.minor, f.unitKnown = cents || f.options.Amounts == wire.AmountsMinor, cents || unit != "" || f.options.Amounts != ""
 		if _, err := coupon.ParseCurrency(wire.CurrencyOf(unit)); err == nil {
 			f.options.Currency = wire.CurrencyOf(unit)
-		} else if _, wrong := wire.MajorAmount("1 "+unit, f.options.Currency); wrong != "" {
+		} else if _, problem := wire.MajorAmount("1 "+unit, f.options.Currency); problem != "" {
 			return fileErrorf("%s is not in %s and its currency is ambiguous: use a currency code, such as USD", f.header[at], f.options.Currency)
 		}
 	}
@@ -87,7 +87,7 @@ func (r *row) inferUnit() {
 			name := r.header[r.indexes[fld][0]]
 			r.unitError = fmt.Sprintf("%s is %q in line %d, and the unit of amounts is ambiguous: rename the column to %q or %q",
 				name, cell, r.line, name+" ("+in.String()+")", name+" (cents)")
-			if major, wrong := wire.MajorAmount(cell, in.String()); wrong == "" {
+			if major, problem := wire.MajorAmount(cell, in.String()); problem == "" {
 				minor, _ := strconv.ParseInt(cell, 10, 64) // validated above
 				r.ambiguities = []wire.Doubt{{Kind: wire.QuestionAmounts, Column: name, Cell: cell, Line: r.line,
 					Ways: []wire.ImportChoice{{Means: wire.AmountsMajor, Value: wire.Money(major, in.String())}, {Means: wire.AmountsMinor, Value: wire.Money(minor, in.String())}}}}

@@ -36,7 +36,7 @@ type Order struct {
 	Bad string `json:"bad,omitempty"`
 
 	lineSum  int64     // of all lines, even if TooLong
-	firstRow [5]string // for row.agrees
+	firstRow [5]string // for row.checkConsistent
 }
 
 // Code is a code redeemed on an order.
@@ -83,8 +83,8 @@ func (r *row) begin(o *Order) bool {
 		r.rejectCell(o, number, o.Number, ", but every order needs a number")
 	}
 	for _, fld := range [...]field{number, sourceID, phone} {
-		if wrong := headers.CheckIdentifier("source_id", r.get(fld)); wrong != "" {
-			r.rejectCell(o, fld, r.get(fld), ", which "+wrong)
+		if problem := headers.CheckIdentifier("source_id", r.get(fld)); problem != "" {
+			r.rejectCell(o, fld, r.get(fld), ", which "+problem)
 		}
 	}
 	if yes, isBool := spelling.YesNo(r.get(cancelled)); yes || !isBool && wire.CellValue(r.get(cancelled)) != "" {
@@ -151,14 +151,14 @@ func (r *row) readMoney(o *Order, is state) {
 		r.rejectCell(o, total, "", "")
 	}
 	paid := o.Amount - o.Discount - cards
-	back := r.get(refunded)
-	if all, isBool := spelling.YesNo(back); isBool && !strings.ContainsAny(back, spelling.Digits) {
-		back, is.refunded = "", is.refunded || all
+	refundCell := r.get(refunded)
+	if all, isBool := spelling.YesNo(refundCell); isBool && !strings.ContainsAny(refundCell, spelling.Digits) {
+		refundCell, is.refunded = "", is.refunded || all
 	}
-	if o.Refunded = min(o.Refunded+r.money(o, refunded, back), paid); is.refunded {
+	if o.Refunded = min(o.Refunded+r.money(o, refunded, refundCell), paid); is.refunded {
 		o.Refunded = paid
 	}
 	// The sum of the lines is not known yet, so a refund cannot be deducted from it.
-	summed := r.sumsLines() && !is.refunded && r.money(o, refunded, back) == 0
+	summed := r.sumsLines() && !is.refunded && r.money(o, refunded, refundCell) == 0
 	o.Unclear = o.Unclear || r.format.generic && !r.has(total, gross) && !summed || o.Refunded == 0 && (is.partly || is.refunded)
 }

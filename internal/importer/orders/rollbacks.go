@@ -46,9 +46,9 @@ func (b *rollbacks) record(r *row) error {
 	if b.when == nil {
 		b.when = map[rollbackKey][]wire.Time{}
 	}
-	of := r.rolledBack()
-	i, _ := slices.BinarySearch(b.when[of], at)
-	b.when[of] = slices.Insert(b.when[of], i, at)
+	original := r.rolledBack()
+	i, _ := slices.BinarySearch(b.when[original], at)
+	b.when[original] = slices.Insert(b.when[original], i, at)
 	return nil
 }
 
@@ -57,11 +57,11 @@ func (b *rollbacks) undoes(r *row) bool {
 	if r.isRollback() {
 		return true
 	}
-	of, at := r.rolledBack(), r.date(new(Order))
-	i, _ := slices.BinarySearch(b.when[of], at)
-	if at == 0 || i == len(b.when[of]) {
+	original, at := r.rolledBack(), r.date(new(Order))
+	i, _ := slices.BinarySearch(b.when[original], at)
+	if at == 0 || i == len(b.when[original]) {
 		return false
 	}
-	b.when[of] = slices.Delete(b.when[of], i, i+1)
+	b.when[original] = slices.Delete(b.when[original], i, i+1)
 	return true
 }

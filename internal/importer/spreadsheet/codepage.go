@@ -161,11 +161,11 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 		if isLetter(c) {
 			seen[unicode.ToLower(c)] += n
 		}
-		beside := contextCost(before, c, after)
-		if shared += n * beside; isLetter(c) || beside > costSign {
+		neighborCost := contextCost(before, c, after)
+		if shared += n * neighborCost; isLetter(c) || neighborCost > costSign {
 			letters += n
 		} else {
-			signs += n * beside
+			signs += n * neighborCost
 		}
 	}
 	costs := make([][]int, len(languages)) // by language, then letter

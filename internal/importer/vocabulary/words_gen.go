@@ -2,416 +2,415 @@
 
 package vocabulary
 
-// CodeNames: What the column of codes is called where none has a name of "codes: code".
+// CodeNames: Fallback headers of the code column, if none matches "codes: code".
 const CodeNames = " codes couponcodes vouchercodes promocodes discountcodes giftcardcodes giftcodes giftvouchercode cardnumber cardno cardid giftcardnumber giftcardno vouchernumber voucherno couponnumber redemptioncode promotioncode gan geschenkkartencode geschenkkartennummer gutscheinnummer gutscheinnr kartennummer kartennr rabattcode gutscheincodes ndecarte codecartecadeau codecarte codepromo codederéduction numérodecarte código codigo codigodescuento códigodedescuento códigopromocional númerodetarjeta codice codicesconto codicebuono numerocarta cadeaukaartcode cadeaukaartnummer kortingscode kaartnummer kod kodrabatowy numerkarty númerodocartão kartnumarası hediyekartınumarası kuponnumarası kód číslokarty presentkortsnummer gavekortnummer kártyaszám kuponszám utalványszám ajándékkártyaszám "
 
-// CardNames: What it is called where no other column can have the codes: else the name of a card may stand there.
+// CardNames: Last-resort headers of the code column, which may otherwise contain a card's name.
 const CardNames = " giftcard giftvoucher voucher coupon promo card geschenkkarte geschenkgutschein gutschein karte cartecadeau carte tarjetaregalo tarjeta cupón cartaregalo carta cadeaukaart cadeaubon kaart kartapodarunkowa karta kupon cupom hediyekartı kupón kupong presentkort gavekort kártya utalvány ajándékkártya ajándékutalvány "
 
-// NumberNames: What it is called by a till that writes the number of a card and what it has left.
+// NumberNames: Headers of the code column in POS exports of card numbers and balances.
 const NumberNames = " number nummer numéro número numero numer "
 
-// GiftCardNames: Names of the column of codes that nobody gives to discounts.
+// GiftCardNames: Headers of the code column that are never used for discounts.
 const GiftCardNames = " giftcard giftcards giftcardcode giftcardnumber giftcardno giftcardid giftvoucher giftvouchercode geschenkkarte geschenkkartencode geschenkkartennummer geschenkgutschein cartecadeau codecartecadeau tarjetaregalo cartaregalo cadeaukaart cadeaukaartcode cadeaukaartnummer kartapodarunkowa hediyekartı hediyekartıkodu hediyekartınumarası presentkort presentkortskod presentkortsnummer gavekort gavekortkode gavekortnummer ajándékkártya ajándékkártyakód ajándékkártyaszám ajándékutalvány ajándékutalványkód "
 
-// CardNumberNames: Names of the column of codes that say that these are cards, whose money can be spent in parts.
+// CardNumberNames: Headers of the code column that imply cards with a balance.
 const CardNumberNames = " cardnumber cardno cardid cardcode kartennummer kartennr kartencode kaartnummer kaartcode kartnumarası kartkodu kortnummer kortnr kortkod kortkode kártyaszám kártyakód kártyaazonosító "
 
-// AmountNames: Money, where the name does not say of what.
+// AmountNames: Amounts of unspecified meaning.
 const AmountNames = " amount betrag montant importe importo bedrag kwota tutar miktar částka belopp beløb beløp összeg "
 
-// DiscountNames: What a code takes off, where the unit is in the name or in the cell.
+// DiscountNames: Discount values, with the unit in the header or cell.
 const DiscountNames = " percentoff percentageoff percent percentage percentdiscount percentagediscount pctoff amountoff discountpercent discountpercentage discountamount discountvalue prozent rabatt nachlass pourcentage remise réduction porcentaje descuento percentuale sconto procent korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
 
-// EitherNames: Two columns of which each row fills one: per cent or money.
+// EitherNames: Percentage and amount columns, of which each row fills one.
 const EitherNames = " percentoff percentageoff percent percentage percentdiscount discountpercent discountpercentage amountoff amountdiscount discountamount "
 
-// AmountOffNames: Those of them that have money.
+// AmountOffNames: The amount columns among EitherNames.
 const AmountOffNames = " amountoff discountamount "
 
-// UnitNames: A column that says what the number beside it is: %, EUR.
+// UnitNames: The unit of the adjacent number: %, EUR.
 const UnitNames = " unit discountunit valueunit amountunit einheit art gutscheinart gutscheintyp unité unidad tipo unità eenheid soort jednostka rodzaj tür druh egység típus fajta jelleg "
 
-// ValidNames: Whether a code works, until when, or from when to when.
+// ValidNames: An active flag, expiration date or validity period.
 const ValidNames = " valid validity validitydates validitydate validdates validityperiod isvalid gültigkeit gültigkeitszeitraum gültig validité valide validez válido validità valido geldigheid geldig ważność ważny validade geçerli érvényesség érvényes "
 
-// CreditNames: What a card has left.
+// CreditNames: A card's balance.
 const CreditNames = " credit "
 
-// UsableNames: How often a code can still be used, whether it can, or until when.
+// UsableNames: Remaining uses, an active flag or an expiration date.
 const UsableNames = " usable redeemable einlösbar verwendbar nutzbar utilisable utilizable canjeable utilizzabile riscattabile bruikbaar inwisselbaar użyteczny utilizável resgatável kullanılabilir použitelný použitelné uplatnitelný användbar inlösbar anvendelig brukbar felhasználható beváltható használható "
 
-// OftenNames: How often, where the name does not say whether a code can be used or was.
+// OftenNames: Either a usage limit or a usage count.
 const OftenNames = " howoften howmanytimes wieoft combiendefois cuántasveces quantevolte hoevaak ilerazy quantasvezes kaçkez kaçkere kaçdefa kolikrát hurofta hurmångagånger hvorofte hvormangegange hvormangeganger hányszor hányalkalom hányalkalommal "
 
-// LastingNames: How long a code works, or how often in which time.
+// LastingNames: A validity duration, or a limit per period.
 const LastingNames = " duration period dauer laufzeit gültigkeitsdauer periode durée période duración periodo durata looptijd duração időtartam "
 
-// LeftNames: The money that cards have left, or the uses that other codes have.
+// LeftNames: The balance of cards, or the remaining uses of other codes.
 const LeftNames = " outstanding left remaining rest remainder übrig nochübrig verbleibend verbleibt restlich restant restante restants reste quedan queda residuo restanti rimanente rimanenti rimasto rimane resterend resterende overgebleven over pozostało pozostała pozostałe pozostaje zostało resta kalan zbývá zbývající zbytek kvar återstående resterer tilbage gjenstående igjen maradék fennmaradó maradt megmaradt maradó hátralévő hátralevő "
 
-// LoadedNames: The day on which a card got its money.
+// LoadedNames: The date a card was funded.
 const LoadedNames = " activationdate activatedat activatedon dateactivated loaddate loadedat loadedon aktiviertam aktivierungsdatum datedactivation fechadeactivación datadiattivazione activatiedatum aktiválásdátuma feltöltésdátuma "
 
-// ActivatedNames: Whether a card works, or since when.
+// ActivatedNames: An active flag or activation date.
 const ActivatedNames = " activated aktiviert activée activada attivata geactiveerd aktywowana aktiválva "
 
-// EndedNames: Names of "codes: blocked" under which a day is the end of a code.
+// EndedNames: Headers of "codes: blocked" whose dates are expiration dates.
 const EndedNames = " expired abgelaufen expiré caducado scaduto verlopen "
 
-// PointNames: The points that a loyalty card has left.
+// PointNames: A loyalty card's balance.
 const PointNames = " points pointsbalance pointbalance balanceofpoints currentpoints availablepoints remainingpoints pointsleft pointsremaining loyaltypointsbalance punkte punktestand punkteguthaben restpunkte soldedepoints pointsrestants puntos saldodepuntos puntosdisponibles punti saldopunti punten puntensaldo punkty saldopunktów pontok pontegyenleg "
 
-// TierNames: What a customer has reached in a program, or gets in it.
+// TierNames: A loyalty tier or its benefits.
 const TierNames = " tier tiername loyaltytier viptier membershiptier membertier customertier level levelname loyaltylevel viplevel vipstatus membershiplevel membershipstatus memberlevel customerlevel loyaltystatus reward rewards rewardname stufe statusstufe vipstufe prämie prämien belohnung niveau récompense nivel recompensa premio livello poziom nagroda "
 
-// TargetNames: What a discount may be for.
+// TargetNames: Possible discount targets.
 const TargetNames = " product item article collection brand artikel produkt marke produit producto prodotto "
 
-// LimitingNames: Names that say as a whole that a code is limited.
+// LimitingNames: Full headers that indicate a restriction.
 const LimitingNames = " appliesto condition conditions notwith notcombinable onlyfor newcustomers amount amountoff customer customers idcustomer customerselection recipientintegrationid days timewindow firstorder firsttimetransaction freeshipping partialuse productids productcategories productskus couponamount betrag montant importe importo "
 
-// BetweenNames: From when or until when, where they stand alone.
+// BetweenNames: A start or expiration date, when used as the full header.
 const BetweenNames = " from to by start begin von bis ab de du au à desde hasta dal al van tot od do até från till fra til "
 
-// PersonNames: Who has a code.
+// PersonNames: The owner of a code.
 const PersonNames = " issuedto sentto sendto givento belongsto "
 
-// OwnNames: Columns with the names of persons.
+// OwnNames: Personal names.
 const OwnNames = " firstname givenname lastname surname familyname fullname fromname toname vorname nachname familienname prénom apellido apellidos achternaam voornaam nazwisko imię keresztnév vezetéknév családnév " + PersonNames
 
-// ThingWords: What a code goes by, before what the column says of it: Card balance.
+// ThingWords: Nouns for a code that prefix a header: Card balance.
 const ThingWords = " voucher coupon promo promotion discount gutschein " + CardThingWords
 
-// CardThingWords: Those of them behind which the name of a coupon's column means something else: a card's type may be plastic.
+// CardThingWords: ThingWords that change the header's meaning: a card's type may be plastic.
 const CardThingWords = " gift card cards giftcard code karte karten "
 
-// CardWords: The column of codes has cards.
+// CardWords: Indicate that the code column contains cards.
 const CardWords = " card cards certificate certificates karte karten carte cartes tarjeta tarjetas carta kaart kaarten karta karty cartão kart kartı kort kortet kártya "
 
-// CodeThingWords: With one of CodeNumberWords they name the column of codes: Gift voucher no.
+// CodeThingWords: Identify the code column, with one of CodeNumberWords: Gift voucher no.
 const CodeThingWords = " gift card voucher coupon certificate promo "
 
 // CodeNumberWords: See CodeThingWords.
 const CodeNumberWords = " code number num no "
 
-// NumberWords: A column that may have the codes.
+// NumberWords: Indicate a possible code column.
 const NumberWords = " serial number numbers no nr id key ean barcode nummer numéro número numero numer "
 
-// CentWords: Money in the smallest unit.
+// CentWords: Minor currency units.
 const CentWords = " cents cent ct pence "
 
-// PercentWords: A discount in per cent.
+// PercentWords: A percentage discount.
 const PercentWords = " percent percentage prozent pourcentage porcentaje percentuale procent percentual yüzde procento százalék "
 
-// RemarkWords: What stands in brackets behind a name, and changes nothing: Active (Y/N).
+// RemarkWords: Ignored in parentheses after a header: Active (Y/N).
 const RemarkWords = " yn yesno truefalse utc gmt gross net incl inclusive including jn janein brutto netto inklusive inkl on ouinon ttc ht inclus compris sn incluido tn "
 
-// CountWords: They stand beside the name of a number of uses: Used (pcs).
+// CountWords: Units of a usage count: Used (pcs).
 const CountWords = " x pc pcs piece pieces qty quantity count time times number stk stck stück anzahl menge mal pièces nb nombre quantité fois ud uds unidades cantidad veces pz pezzi quantità volte st stuks aantal keer szt sztuk sztuki ilość liczba razy un unid quantidade vezes ad adet sayı kez kere ks kus kusů kusy počet krát antal gånger gange antall ganger db darab darabszám mennyiség alkalom alkalommal "
 
-// UsesLimitWords: This section and the next four read sentences like "Maximum number of uses per customer". These words say that it is a limit.
+// UsesLimitWords: Indicate a limit. This section and the next four parse "Maximum number of uses per customer".
 const UsesLimitWords = " max maximum limit limits allowed permitted "
 
-// UsesWords: These say that uses are counted.
+// UsesWords: Indicate a number of uses.
 const UsesWords = " use uses usage usages redemption redemptions redeem "
 
-// UsesPastWords: These say that they have happened.
+// UsesPastWords: Indicate past uses.
 const UsesPastWords = " used redeemed "
 
-// UsesPersonWords: These say for whom.
+// UsesPersonWords: Indicate a count per customer.
 const UsesPersonWords = " customer customers user users person client "
 
-// UsesOtherWords: These may stand between them.
+// UsesOtherWords: Filler words in usage headers.
 const UsesOtherWords = " of in total number no count times time the a this coupon code voucher discount per each every can be how often many overall global current so far "
 
-// QuantityWords: Words of LimitingWords under which a zero says something.
+// QuantityWords: LimitingWords for which zero is significant.
 const QuantityWords = " limit limits max maximum quantity remaining balance left "
 
-// LimitingWords: The column limits, ends or spends a code, or is for somebody or something alone. It refuses a list until somebody answers.
+// LimitingWords: Indicate a limit, expiration, usage or restriction. The file is rejected until the column is mapped.
 const LimitingWords = " min minimum once only exclude excludes excluded exclusive restrict restricted restriction restrictions rule rules combines individual valid validity invalid until expire expires expired expiry expiration uses used usage redeem redeemed redemption redemptions redeemable discount percent percentage reduction enabled disabled deactivated blocked locked suspended cancelled canceled revoked deleted void voided archived consumed spent debited weekday weekdays products categories collections brands countries segments assigned rabatt gesperrt storniert eingelöst verbraucht " + QuantityWords
 
-// SpendingWords: What is left or was used, unless one of TermsWords stands beside them.
+// SpendingWords: Indicate a balance or usage, unless combined with TermsWords.
 const SpendingWords = " remaining balance left uses used usage redeemed redemption redemptions consumed spent debited eingelöst verbraucht "
 
-// UsedWords: Those of them beside which a day is that of a use.
+// UsedWords: SpendingWords whose dates are redemption dates.
 const UsedWords = " used redeemed redemption eingelöst verbraucht "
 
 // TermsWords: See SpendingWords.
 const TermsWords = " limit limits max maximum min minimum once only exclude excludes excluded restrict restricted restriction restrictions rule rules valid validity until expire expires expired expiry expiration days categories collections brands countries segments products "
 
-// WeighingWords: Figures under them may be money, a limit, an end or a state. They refuse a list until somebody answers.
+// WeighingWords: Numbers here may be an amount, limit, expiration or status. The file is rejected until the column is mapped.
 const WeighingWords = " until till since end ends ending stop last final finish close closes closed date dates day days deadline duration term terms period due most least limit limits max min maximum minimum cap capped quota budget allowance ceiling threshold count counts counter times quantity qty pieces total totals sum amount amounts money cash denomination denominations price prices cost costs fee fees paid pay payment worth value values credit credits fund funds balance rest deposit eur euro euros usd dollar dollars gbp pounds cents owed open outstanding available state status active live enabled usable reusable allowed permitted ende schluss letzter datum tag tage frist laufzeit dauer ablauf abgelaufen gültig gültigkeit höchstens maximal mindest mindestens minimal grenze obergrenze kontingent anzahl menge stück summe gesamt betrag geld preis kosten wert höhe guthaben kredit restlich offen verfügbar aktiv zustand gesperrt nutzung nutzungen einlösung einlösungen fin début jour jours durée délai échéance valable validité plafond quantité nombre fois somme montant argent prix coût valeur crédit solde reste disponible ouvert actif état statut inicio fecha día días plazo vence vencimiento caducidad válido validez vigencia máximo mínimo tope límite cupo cantidad veces suma importe dinero precio costo valor crédito saldo resto activo estado usos uso inizio fine data giorno giorni scadenza scade valido validità massimo minimo limite quantità volte somma totale importo denaro prezzo credito residuo attivo stato usi einde dag dagen termijn verloopt geldig geldigheid maximaal minimaal limiet grens aantal keer som totaal bedrag prijs waarde krediet tegoed resterend beschikbaar actief koniec dzień dni termin ważny ważność wygasa ilość liczba razy kwota pieniądze cena koszt wartość kredyt reszta dostępne aktywny stan início fim dias prazo expira validade quantidade vezes dinheiro preço custo ativo başlangıç bitiş tarih gün süre geçerli geçerlilik azami asgari sınır adet sayı miktar toplam tutar para fiyat değer kredi bakiye aktif durum den platnost platí množství počet součet částka peníze hodnota zůstatek aktivní slut gång gånger giltig antal summa belopp pengar pris värde kvar dato gyldig beløb penge værdi brug slutt beløp verdi bruk vége lejárat lejár érvényes érvényesség dátum nap napok határidő összeg pénz ár érték egyenleg darab szám mennyiség összesen állapot aktív "
 
-// UsageBegins: The same for words that begin so: what was used or spent, and what is left.
+// UsageBegins: Prefixes treated like WeighingWords, for usage and balances.
 const UsageBegins = " utilis utiliz redeem remain spend spent eingel verbrauch verwend genutz benutz ausgegeb übrig verbleib dépens consom échang restan gastad canjead quedan spes consum rimas riman gebruik verbruik bested verzilv overgeb użyt użyc zużyt wykorzyst wydan pozosta resgat gasto kullan harcan tüket kalan použi využi vyčerp uplatn utrac zbýv använ förbruk inlös återst brugt forbrug indløs tilbage brukt forbruk innløs gjenst felhaszn elhaszn haszn elkölt bevált levon marad megmarad fennmarad hátral "
 
-// WeighingEnds: The same for words that end so: Höchstbetrag.
+// WeighingEnds: Suffixes treated like WeighingWords: Höchstbetrag.
 const WeighingEnds = " betrag datum limit guthaben anzahl budget saldo wert summe preis bedrag waarde belopp beløb beløp "
 
-// ContactWords: How a person is reached.
+// ContactWords: Contact details.
 const ContactWords = " email emails mail mails emailaddress mailaddress phone phones phonenumber telephone mobile cell msisdn emailadresse mailadresse telefon telefonnummer handy handynummer courriel téléphone portable correo correoelectrónico teléfono móvil telefono cellulare telefoon telefoonnummer eposta epost telefonszám "
 
-// PersonBegins: Words for persons begin so.
+// PersonBegins: Prefixes of words for a person.
 const PersonBegins = " customer client user username member holder cardholder owner recipient assigned assignee beneficiary buyer person guest kunde kundin kundn benutzer nutzer mitglied inhaber karteninhaber besitzer eigentümer empfänger zugewiesen zugeordnet begünstigte käufer gast utilisateur membre titulaire propriétaire destinataire attribué bénéficiaire acheteur cliente usuario miembro socio titular propietario destinatario asignado beneficiario comprador utente membro proprietario assegnato klant gebruiker lid houder eigenaar ontvanger toegewezen klient użytkownik członek posiadacz właściciel odbiorca przypisany usuário proprietário destinatário müşteri musteri kullanıcı üye alıcı zákazník zakaznik ügyfél vásárló vevő címzett tulajdonos felhasználónév "
 
-// SenderWords: Who gave a card away.
+// SenderWords: The sender of a gift card.
 const SenderWords = " sender senders absender expéditeur remitente mittente afzender nadawca gönderen "
 
-// OtherPersonWords: Beside a word for a person they say that it is somebody else, or something else about them.
+// OtherPersonWords: With a word for a person, indicate a different person or attribute.
 const OtherPersonWords = " sender seller vendor shop store support created made issued printed author cashier employee agent note notes comment comments message order invoice city country zip postcode street language gender birthday birthdate age since registered date newsletter sent count rating absender verkäufer filiale notiz expéditeur vendeur remitente mittente afzender nadawca gönderen "
 
-// BesidePersonWords: Beside a word for a person they say who it is, or how to reach it. Others say what somebody is or has: Customer group.
+// BesidePersonWords: With a word for a person, indicate identity or contact details, unlike Customer group.
 const BesidePersonWords = " name names first last full given middle surname id ids number no nr num address addresses adress of the to from for by contact private home work billing shipping source external integration issued sent gift card voucher coupon code namen vorname nachname nummer adresse der von nom numéro de du des nombre número del nome numero della di da naam van imię numer név neve "
 
-// Harmless: A name that has only these words, and those of Filling, is a note.
+// Harmless: A header with only these words and Filling is metadata.
 const Harmless = " shop store branch outlet till register terminal cashier employee staff seller agent operator batch lot invoice receipt order reference ref transaction created creation creator updated modified changed printed generated imported exported note comment remark message memo greeting title description label name source design template image logo photo colour color url link row line position page sender from purchaser buyer city street address zip postcode postal language locale season year wave shelf size uuid guid slug author timestamp issuedate dateissued purchasedate last4 last4digits lastfour lastdigits costcenter costcentre birthday dateofbirth lastactivity lastvisit filiale notiz bemerkung kommentar beschreibung erstellt angelegt bestellnummer rechnungsnummer belegnummer dataemissione datadiemissione "
 
-// Remarks: Free text about some codes, which may say that they are worth something else: refunded in cash.
+// Remarks: Free text that may affect a code's value: refunded in cash.
 const Remarks = " note remark comment memo annotation observation notiz notizen bemerkung bemerkungen anmerkung anmerkungen kommentar kommentare hinweis hinweise vermerk remarque commentaire nota observaciones comentario annotazioni osservazioni commento commenti opmerking opmerkingen notitie uwagi komentarz notatka observação observações obs notlar poznámka poznámky anteckning anmärkning bemærkning merknad megjegyzés "
 
-// Details: Text that says what a code is for. A dry run shows it beside what the code would become.
+// Details: A code's description, which a dry run shows next to the result.
 const Details = " description detail info terms condition restriction offer beschreibung bedingungen descripción condiciones detalle descrizione condizioni omschrijving voorwaarden opis warunki "
 
-// Filling: They say nothing by themselves.
+// Filling: Filler words.
 const Filling = " no nr num number id code by at on of the date time last first full internal external gift card voucher coupon promo promotion text personal utc gmt am von "
 
-// State: The column may say whether a code works.
+// State: A possible status column.
 const State = " sold paid unpaid done stolen lost claimed used redeemed cashed spent activated activation active live status state refunded returned replaced transferred merged reissued closed frozen approved confirmed available published consumed "
 
-// Limit: It may limit a code, or say what a card has left.
+// Limit: A possible limit or balance column.
 const Limit = " max maximum min minimum limit cap quota budget threshold use usage redemption times quantity qty count left remaining balance available per once only duration days months applies apply applicable eligible eligibility restriction condition require required requirement exclude excluded stackable combinable scope above over terms policy owner holder "
 
-// End: It may be the end of a code, or its start.
+// End: A possible start or expiration date column.
 const End = " end until till thru through expire expiry expiration expiring valid validity due deadline before stop close cutoff start begin "
 
-// Target: It may say what a discount is for.
+// Target: A possible discount target column.
 const Target = " product item sku variant plan service course class ticket event department dept category categories collection brand treatment room membership subscription package group segment tier channel country countries region location type "
 
-// Secret: It has what lets somebody pay with a card. Unless somebody answers, it is left out.
+// Secret: A card's secret. The column is omitted unless it is mapped.
 const Secret = " pin pincode cvv cvc csc cvv2 password passcode secret securitycode validationcode verificationcode accesscode scratchcode cardsecuritycode geheimzahl passwort sicherheitscode codesecret motdepasse contraseña códigodeseguridad senha pinkod pinkód "
 
-// Printed: It may have the code, beside a column that numbers the cards.
+// Printed: A possible code column, next to one with serial numbers.
 const Printed = " barcode code number serial ean qr qrcode card voucher coupon token reference "
 
-// PasswordParts: They stand anywhere in the names of columns of passwords, which are left out. Letters that some systems write in two parts are
-// missing at the ends.
+// PasswordParts: Substrings of password headers, whose columns are omitted. Letters with decomposed forms are trimmed from the ends.
 const PasswordParts = " password passwd passphrase passcode userpass passhash passwort kennwort motdepasse contrase wachtwoord hasło palavrapasse senha şifre parola heslo senord adgangskode passord jelsz salasana пароль κωδικόςπρόσβασης 密码 密碼 パスワード 비밀번호 كلمةالمرور "
 
-// LoginNames: Whole names of columns of what else lets a customer in.
+// LoginNames: Full headers of other customer credentials.
 const LoginNames = " salt secret secretcode secretkey secretword secretanswer accesscode accesstoken logincode securitycode customerpin userpin loginpin geheimzahl geheimcode geheimwort zugangscode anmeldecode codesecret codeconfidentiel codedaccès codeaccès codedeconnexion clave códigosecreto clavesecreta códigodeacceso códigoacceso codicesegreto codicediaccesso codiceaccesso geheimecode toegangscode inlogcode tajnykod koddostępu kodlogowania códigodeacesso códigoacesso gizlikod girişkodu erişimkodu tajnýkód přístupovýkód přihlašovacíkód hemligkod inloggningskod åtkomstkod hemmeligkode loginkode påloggingskode tilgangskode belépésikód belépőkód titkoskód hozzáférésikód bejelentkezésikód biztonságikód "
 
-// LoginWords: The same as a word of the name: Kunden-PIN, pw_hash.
+// LoginWords: Header words for customer credentials: Kunden-PIN, pw_hash.
 const LoginWords = " pin pins pincode pw pwd mdp pinkod pinkód "
 
-// ReceiptNames: What an order is known by where no column has a name of "orders: source_id".
+// ReceiptNames: Fallback headers for "orders: source_id".
 const ReceiptNames = " id no nr receipt receiptnumber receiptno invoice invoicenumber invoiceno transactionid reference ref beleg belegnummer belegnr bon bonnummer bonnr rechnungsnummer rechnungsnr ticket ndeticket facture ndefacture référence factura númerodefactura referencia scontrino fattura factuurnummer numerfaktury paragon számlaszám " + NumberNames
 
-// DayNames: When it was placed, where no column has a name of "orders: created_at".
+// DayNames: Fallback headers for "orders: created_at".
 const DayNames = " date day datetime timestamp datum belegdatum rechnungsdatum fecha data tarih dato dátum "
 
-// PaymentNames: Whether it was paid, where no column has a name of "orders: status".
+// PaymentNames: Fallback headers for "orders: status".
 const PaymentNames = " paymentstatus financialstatus paid zahlungsstatus bezahlt payé payée pagado pagato betaald betaalstatus zapłacono pago fizetve "
 
-// BuyerNames: Who has ordered: it counts where its cells are e-mail addresses.
+// BuyerNames: The buyer, if the cells are email addresses.
 const BuyerNames = " customer client buyer kunde kundin cliente klant klient müşteri zákazník kund vásárló vevő "
 
-// OrderPaid: This section and the next six are what stands under the status of an order. These say that it was paid.
+// OrderPaid: Order status: paid.
 const OrderPaid = " paid authorized processing complete completed shipped delivered succeeded success bezahlt abgeschlossen versendet versandt geliefert erledigt payé payée terminé terminée expédié expédiée livré livrée paiementaccepté pagado completado enviado entregado pagato completato spedito consegnato betaald afgerond verzonden geleverd opłacone zapłacone zrealizowane wysłane dostarczone pago concluído entregue ödendi tamamlandı teslimedildi zaplaceno dokončeno vyřízeno odesláno betald slutförd skickad levererad betalt gennemført afsendt leveret fullført levert fizetve kifizetve teljesítve kiszállítva "
 
-// OrderFulfilled: It was paid and handed over, in the word that the API has for it.
+// OrderFulfilled: Order status: fulfilled, as the API spells it.
 const OrderFulfilled = " fulfilled "
 
-// OrderRefunded: All of its money went back.
+// OrderRefunded: Order status: fully refunded.
 const OrderRefunded = " refunded erstattet rückerstattet zurückerstattet remboursé remboursée reembolsado devuelto rimborsato terugbetaald zwrócone iadeedildi vráceno återbetald refunderet refundert visszatérítve "
 
-// OrderPartlyRefunded: Some of it did.
+// OrderPartlyRefunded: Order status: partially refunded.
 const OrderPartlyRefunded = " partiallyrefunded partlyrefunded teilweiseerstattet teilerstattet partiellementremboursé partiellementremboursée parcialmentereembolsado parzialmenterimborsato gedeeltelijkterugbetaald "
 
-// OrderOpen: It is not paid yet.
+// OrderOpen: Order status: unpaid.
 const OrderOpen = " created new pending pendingpayment paymentreview partiallypaid unpaid uncaptured onhold holded open offen neu unbezahlt ausstehend zahlungausstehend enattente enattentedepaiement impayé impayée pendiente pendientedepago inattesa inattesadipagamento inafwachting onbetaald nowe oczekujące nieopłacone pendente beklemede ödemebekleniyor nová nezaplaceno obetald väntande ubetalt afventer függőben fizetésrevár "
 
-// OrderCancelled: It was cancelled.
+// OrderCancelled: Order status: canceled.
 const OrderCancelled = " cancelled canceled voided void expired fraud suspectedfraud storniert storno abgebrochen annulé annulée cancelado anulado annullato geannuleerd anulowane iptal iptaledildi zrušeno stornováno avbruten makulerad annulleret kansellert törölve lemondva sztornózva "
 
-// OrderNever: The row never was an order.
+// OrderNever: Order status: never placed.
 const OrderNever = " failed failure trash draft autodraft checkoutdraft incomplete blocked requirespaymentmethod requiresconfirmation requiresaction fehlgeschlagen entwurf échoué échouée brouillon fallido borrador fallito bozza mislukt concept "
 
-// WorkingStates: Under a status: the code works.
+// WorkingStates: Code status: active.
 const WorkingStates = " active enabled publish published available valid on open true yes 1 aktiv actif activo activa attiva attivo actief aktywna aktywny ativo aktif aktivní aktív érvényes "
 
-// InUseStates: It works, and what is left of it stands elsewhere.
+// InUseStates: Code status: active, with the remainder in another column.
 const InUseStates = " live running current ongoing inprogress sold issued delivered inuse unused notused unredeemed notredeemed new laufend offen verkauft ausgegeben neu unbenutzt nichteingelöst vendu vendido sprzedany új felhasználatlan "
 
-// NotYetStates: It will work from its start on.
+// NotYetStates: Code status: scheduled.
 const NotYetStates = " scheduled upcoming future notstarted notyetactive notyetstarted planned geplant planifié programmé àvenir programado programmato gepland zaplanowany "
 
-// PartlyUsedStates: It has something left, and less than at first.
+// PartlyUsedStates: Code status: partially used.
 const PartlyUsedStates = " partlyused partiallyused partiallyredeemed partlyredeemed partiallyspent partlyspent partused teilweiseeingelöst teilweiseverbraucht teileingelöst partiellementutilisé parcialmenteusado részbenfelhasznált részbenfelhasználva usatoinparte usatainparte parzialmenteusato parzialmenteutilizzato "
 
-// UsedStates: It may have nothing left.
+// UsedStates: Code status: used, possibly in full.
 const UsedStates = " used redeemed usedup spent exhausted empty eingelöst verbraucht aufgebraucht utilisé utilisée épuisé épuisée usado usada utilizado utilizada agotado agotada esaurito esaurita utilizzato utilizzata usato usata wykorzystany wykorzystana felhasznált felhasználva beváltva beváltott "
 
-// EndedStates: It works no more, or not yet.
+// EndedStates: Code status: no longer or not yet active.
 const EndedStates = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash off false no closed entwurf deaktiviert inaktiv gesperrt storniert abgelaufen annulé annulée expiré expirée désactivée bloquée suspendue brouillon inactif suspendu bloqué désactivé terminé terminée anulada cancelado cancelada caducado caducada borrador inactivo annullata scaduta bloccata bozza annullato scaduto bloccato sospeso sospesa concept anulowana szkic nieaktywny inativo pasif iptal inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen "
 
-// MovedStates: Another card has its money or its uses.
+// MovedStates: Code status: transferred to another card.
 const MovedStates = " transferred merged replaced reissued "
 
-// AllCells: A code is for everybody, or for every order.
+// AllCells: No restriction on customers or orders.
 const AllCells = " all any anyone anybody anything every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands wholestore wholeshop alldepartments gesamtessortiment alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits tout toutlemagasin todos todas todoslosclientes todoslosproductos todo todalatienda tutti tutte tuttiiclienti tuttiiprodotti tutto tuttoilnegozio alleklanten alleproducten iedereen wszyscy wszystkie wszystko każdy "
 
-// WithoutWords: In the name of a column they say that it has what a code is not for.
+// WithoutWords: Header words that indicate exclusions.
 const WithoutWords = " not without ohne sans sin senza "
 
-// WithoutBegins: The same for words that begin so.
+// WithoutBegins: Prefixes that indicate exclusions.
 const WithoutBegins = " exclu exce ausge "
 
-// UnlimitedCells: A code can be used without a limit.
+// UnlimitedCells: No usage limit.
 const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt beliebig beliebigoft unlimitiert illimité illimitée sanslimite ilimitado sinlímite illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
 
-// NoneCells: Under the least or the most of an order, or the most that a code takes off: there is none.
+// NoneCells: No minimum or maximum order amount, or no discount cap.
 const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine keiner ohne aucun aucune sans ninguno ninguna sinmínimo nessuna nessuno nessunminimo senzaminimo geen brak nenhum nenhuma "
 
-// NothingLeftCells: Under a balance: it is 0.
+// NothingLeftCells: A zero balance.
 const NothingLeftCells = " nil zero nothing nichts rien zéro nada cero niente op niets "
 
-// OnceCells: It can be used once.
+// OnceCells: Single use.
 const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico unsolouso monouso usosingolo unavolta eenmalig "
 
-// OneWords: This section and the next four read limits like "once per customer" and "5 times". These words are 1.
+// OneWords: Words for 1. This section and the next four parse "once per customer" and "5 times".
 const OneWords = " one once einmal "
 
-// PerWords: These stand before the person.
+// PerWords: Words for "per".
 const PerWords = " per pro par por a "
 
-// CustomerWords: These are the person.
+// CustomerWords: Words for "customer".
 const CustomerWords = " customer cust user person kunde client personne cliente persona klant persoon "
 
-// EachWords: These stand for both: 1 each.
+// EachWords: Words for "per customer": 1 each.
 const EachWords = " each "
 
-// TimesWords: These stand behind the number.
+// TimesWords: Words for "times", after a number.
 const TimesWords = " times time uses use pcs mal stk fois veces volte keer razy szt vezes kez kere krát ks gånger gange ganger alkalommal alkalom db "
 
-// TimesEnds: The same behind a hyphen: 5-ször.
+// TimesEnds: Suffixes for "times", after a hyphen: 5-ször.
 const TimesEnds = " szer szor ször "
 
-// OfWords: They stand between the uses and their limit: 3 of 100.
+// OfWords: Separate a usage count from its limit: 3 of 100.
 const OfWords = " of von sur de di van z "
 
-// GiftKinds: Under a type: a gift card.
+// GiftKinds: Type: gift card.
 const GiftKinds = " giftcard giftcertificate storecredit giftvoucher egiftcard egiftvoucher gifttoken geschenkkarte geschenkgutschein wertgutschein cartecadeau boncadeau chèquecadeau tarjetaregalo tarjetaderegalo chequeregalo valeregalo cartaregalo buonoregalo buoniregalo tesseraregalo cadeaukaart cadeaubon kartapodarunkowa bonpodarunkowy hediyekartı presentkort gavekort ajándékkártya ajándékutalvány cartãopresente valepresente cartãooferta dárkovákarta dárkovýpoukaz "
 
-// CouponKinds: A code that takes something off.
+// CouponKinds: Type: discount code.
 const CouponKinds = " coupon couponcode discountcode promocode promotioncode rabattgutschein rabattcode rabatt codepromo codederéduction bonderéduction codicesconto buonosconto codicepromozionale sconto cupón códigodedescuento kortingscode kortingsbon "
 
-// PercentKinds: Words for a discount in per cent.
+// PercentKinds: Type: percentage discount.
 const PercentKinds = " pct prozentual prozentualer prozentuell prozentrabatt prozentsatz pourcent porcentual percentueel procentowy procentowa percentual procentní procento procentuell procentuel prosentvis százalékos " + PercentWords
 
-// MoneyKinds: Words for a discount of an amount.
+// MoneyKinds: Type: amount discount.
 const MoneyKinds = " money flat dollar dollars euro euros pound pounds geldbetrag festbetrag kwotowy kwotowa összegű pénz " + AmountNames
 
-// FixedKinds: The same beside one of BesideFixedWords. Alone they may be what the whole order costs.
+// FixedKinds: Type: amount discount if combined with BesideFixedWords, otherwise possibly a fixed order total.
 const FixedKinds = " fixed fester festes fix fixe fijo fisso vast stały "
 
 // BesideFixedWords: See FixedKinds.
 const BesideFixedWords = " discount off cart order basket rabatt nachlass warenkorbrabatt bestellrabatt " + AmountNames
 
-// BesideKindWords: They may stand beside all these and change nothing. Any other word does: of a product, for shipping.
+// BesideKindWords: Filler words in a type. Any other word is significant: of a product, for shipping.
 const BesideKindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass warenkorbrabatt bestellrabatt auf den die warenkorb bestellung remise réduction descuento sconto korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
 
-// ProductKinds: In the type of a discount they say that it is for some products.
+// ProductKinds: Type: product discount.
 const ProductKinds = " product products item items produkt produkte produktrabatt artikel artikelrabatt "
 
 // PercentUnits: The sign % in words.
 const PercentUnits = " percent pct prozent pourcent porciento percento procent porcento yüzde procento százalék "
 
-// OffWords: They stand behind what a code takes off: 10% off.
+// OffWords: Follow a discount value: 10% off.
 const OffWords = " off discount rabatt nachlass de réduction remise descuento dto di sconto korting rabatu zniżki desconto indirim sleva slevy kedvezmény "
 
-// MinusWords: They stand before what a code takes off: minus 5, save 10%.
+// MinusWords: Precede a discount value: minus 5, save 10%.
 const MinusWords = " minus less save discount rabatt moins remise réduction menos descuento meno sconto korting rabat zniżka "
 
-// FreeWords: A value with one of them gives a thing: 1 free coffee.
+// FreeWords: Indicate a free item: 1 free coffee.
 const FreeWords = " free gratis kostenlos kostenloser kostenfreier gratuit gratuite offert offerte omaggio darmowa darmowy "
 
-// MostWords: They stand between per cent and the most that it takes off: 20% (max £15).
+// MostWords: Precede a discount cap: 20% (max £15).
 const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "
 
-// LeastWords: They stand before the least that an order must cost: over £60.
+// LeastWords: Precede a minimum order amount: over £60.
 const LeastWords = " over from min minimum above least spend spending ab mindestens mind mbw mindestbestellwert dès desde mín mínimo da minimo vanaf minimaal boven od "
 
-// BesideLeastWords: They stand beside it: £5 off when you spend £25 or more.
+// BesideLeastWords: Filler words around a minimum: £5 off when you spend £25 or more.
 const BesideLeastWords = " a on of when if you order orders purchase purchases or more einkauf einkaufswert bestellwert bei dachat dachats en compras pedidos spesa bij besteding aankoop "
 
-// HalfCells: In place of 50%.
+// HalfCells: Words for 50%.
 const HalfCells = " halfprice halfoff 12price halberpreis moitiéprix mitaddeprecio metàprezzo halveprijs półceny "
 
-// BeforeLimitWords: They stand before a limit of uses: first 50.
+// BeforeLimitWords: Precede a usage limit: first 50.
 const BeforeLimitWords = " first the max maximum up to only die erste ersten maximal höchstens nur les los primeros máx máximo primi massimo de eerste maximaal "
 
-// BehindLimitWords: And these behind it: first 50 customers.
+// BehindLimitWords: Follow a usage limit: first 50 customers.
 const BehindLimitWords = " customers people orders only max total kunden bestellungen insgesamt clients premiers clientes clienti klanten "
 
-// ButWords: They stand before what a discount is not for: everything but wine.
+// ButWords: Precede an exclusion: everything but wine.
 const ButWords = " but except excl excluding excludes außer ohne nicht ausgenommen sauf hors excepto salvo tranne esclusi escluso behalve niet oprócz " + WithoutWords
 
-// BesideTargetWords: They stand before or behind what a discount is for: on shoes only.
+// BesideTargetWords: Filler words around a discount target: on shoes only.
 const BesideTargetWords = " only on for nur auf für uniquement sur solo sólo alleen op "
 
-// IssuedNames: The column with the day from which an end like 12 months counts, where a code has no first day.
+// IssuedNames: The issue date, from which a duration such as 12 months counts if there is no start date.
 const IssuedNames = " issued issuedat issuedon issuedate dateissued dateofissue sold soldat soldon datesold saledate purchased purchasedon purchasedate bought boughton given givenon dategiven created createdon createdat datecreated date ausstellungsdatum ausgestellt ausgestelltam verkauftam verkaufsdatum kaufdatum ausgabedatum datum datedachat datedémission émisle vendule fechadecompra fechadeemisión fechaemisión fecha datadiacquisto dataemissione datadiemissione data aankoopdatum uitgegeven uitgegevenop uitgiftedatum verkochtop datazakupu datawydania datawystawienia " + LoadedNames
 
-// DayUnits: How long a code lasts: 90 days.
+// DayUnits: Duration unit: 90 days.
 const DayUnits = " day days tag tage jour jours día días giorno giorni dag dagen dni "
 
-// WeekUnits: The same: 2 weeks.
+// WeekUnits: Duration unit: 2 weeks.
 const WeekUnits = " week weeks wks woche wochen semaine semaines semana semanas settimana settimane weken tygodnie tygodni "
 
-// MonthUnits: The same: 6 months.
+// MonthUnits: Duration unit: 6 months.
 const MonthUnits = " month months mths mth monat monate mois mes meses mese mesi maand maanden mnd miesiąc miesiące miesięcy "
 
-// YearUnits: The same: 1 year.
+// YearUnits: Duration unit: 1 year.
 const YearUnits = " year years yr yrs jahr jahre an ans año años anno anni jaar rok lata lat "
 
-// BesideLastingWords: They stand beside it: valid for 12 months from purchase.
+// BesideLastingWords: Filler words around a duration: valid for 12 months from purchase.
 const BesideLastingWords = " valid for from after of the date issue purchase sale gültig ab nach kauf ausstellung kaufdatum valable après achat válido desde la compra valido dallacquisto geldig na aankoop uitgifte "
 
-// EndOfWords: They stand before an end: valid until the end of March 2027.
+// EndOfWords: Precede an expiration date: valid until the end of March 2027.
 const EndOfWords = " valid the end of expires gültig zum ende einschl jusquau fin hasta el de fino fine geldig eind einde " + ThroughWords
 
-// CombineWords: A column with one of them may say whether a code goes with others.
+// CombineWords: Indicate a possible stacking column.
 const CombineWords = " stack stackable stacking combinable combine combines exclusive individual kombinierbar cumulable acumulable cumulabile combineerbaar "
 
-// KindWords: A column with one of them may say which codes are cards.
+// KindWords: Indicate a column that may distinguish cards from discounts.
 const KindWords = " type kind typ art tipo soort rodzaj "
 
-// ShippingWords: A cell with one of them may say free shipping, which is then asked.
+// ShippingWords: Indicate possible free shipping, which raises a question.
 const ShippingWords = " shipping postage delivery versand versandkostenfrei gratisversand portofrei livraison envío spedizione verzending dostawa frete portes "
 
-// SumWords: In place of a code they begin the row with the sum.
+// SumWords: Mark a totals row when found in the code column.
 const SumWords = " total totals grandtotal subtotal sum zwischensumme summe gesamt gesamtsumme somme totalgénéral suma totale somma totaal razem celkem totalt összesen итого "
 
-// BalanceWords: The same where money stands beside them. A code that takes something off may have such a name.
+// BalanceWords: Mark a totals row only next to an amount, since they may also be discount codes.
 const BalanceWords = " balance average saldo durchschnitt mittelwert solde moyenne promedio średnia "
 
-// BesideSumWords: They stand beside these.
+// BesideSumWords: Filler words in the label of a totals row.
 const BesideSumWords = " grand cards card codes code vouchers voucher rows of the open records count items report karten karte gutscheine offen offener général générale "
 
-// AnswerCells: Yes and no that refuse a list under any name that is not known, until somebody answers.
+// AnswerCells: Booleans. In an unrecognized column, the file is rejected until the column is mapped.
 const AnswerCells = " true false yes no ja nein wahr falsch oui non vrai faux si sí verdadero falso vero tak nie sim não evet hayır doğru yanlış "
 
-// NoEndCells: In place of a day: the code never ends.
+// NoEndCells: No expiration date.
 const NoEndCells = " never unlimited forever noexpiry noexpiration noexpirydate noexpirationdate doesnotexpire doesntexpire neverexpires noend noenddate open openended ongoing indefinite always notset lifetime kein keine keins ohne unbegrenzt unbefristet keinablauf ohneablauf ohneablaufdatum läuftnichtab nie aucun aucune jamais illimité sansexpiration ninguno ninguna nunca indefinido sincaducidad nocaduca nessuna nessuno mai senzascadenza geen onbeperkt brak nigdy bezterminowo yok süresiz sınırsız ingen soha nincs korlátlan határozatlan "
 
-// DateWords: They stand between the parts of a date, or before its time.
+// DateWords: Separate the parts of a date, or precede its time.
 const DateWords = " at um à de del kl "
 
-// Weekdays: They may stand before a date.
+// Weekdays: May precede a date.
 const Weekdays = " mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday "
 
-// EveryDayWords: This section and the next four read on which days of the week a code works. These are all days.
+// EveryDayWords: All days. This section and the next four parse weekly schedules.
 const EveryDayWords = " all any daily always everyday täglich alle tous todos tutti "
 
 // WeekendWords: Saturday and Sunday.
@@ -420,19 +419,19 @@ const WeekendWords = " weekend weekends wochenende wochenenden finde weekenden "
 // WorkdayWords: Monday to Friday.
 const WorkdayWords = " weekday weekdays wochentags laborables feriali doordeweeks "
 
-// ThroughWords: They stand between the first and the last day, or hour.
+// ThroughWords: Separators in a range of weekdays or hours.
 const ThroughWords = " through thru till à a tm " + UntilWords
 
-// BesideDayWords: They change nothing.
+// BesideDayWords: Filler words in a schedule.
 const BesideDayWords = " only on and or day days valid nur am und oder le les du et ou seulement uniquement jours solo los el de y o días il dal e alleen op en van tylko w i od "
 
-// UntilWords: They stand between a first and a last day.
+// UntilWords: Separators in a date range.
 const UntilWords = " to until bis au al tot tm do "
 
-// YearFirstBegins: Under a name with a word that begins so, 27.01.31 has the year first. Write them without accents.
+// YearFirstBegins: Unaccented prefixes of header words that imply year-first dates such as 27.01.31.
 const YearFirstBegins = " lejar erveny kezdet kezdo felhaszn bevalt "
 
-// SheetMonths: The first three letters of what a spreadsheet takes for a month. Exports guard codes like MAR-12.
+// SheetMonths: Three-letter prefixes that spreadsheets parse as months. Exports escape codes like MAR-12.
 const SheetMonths = " jan feb mar apr may jun jul aug sep oct nov dec mär mrz mai okt dez jän fév fev avr jui aoû aou déc ene abr ago dic gen mag giu lug set ott mrt mei sty lut kwi maj cze lip sie wrz paź lis gru "
 
 // Codes are the sections whose names begin with "codes".

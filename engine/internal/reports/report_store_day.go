@@ -34,9 +34,9 @@ func (svc *Service) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, er
 	at, _ := svc.core.LocationOf(&c, v)
 	if at.Till == 0 {
 		me := svc.core.Actor(&c)
-		return svc.daySums(ctx, &c, "", func(of views.TakingsOf) bool { return of.Member != 0 && of.Member == me })
+		return svc.daySums(ctx, &c, "", func(key views.TakingsOf) bool { return key.Member != 0 && key.Member == me })
 	}
-	out, err := svc.daySums(ctx, &c, "", func(of views.TakingsOf) bool { return of.Till == at.Till })
+	out, err := svc.daySums(ctx, &c, "", func(key views.TakingsOf) bool { return key.Till == at.Till })
 	if err == nil {
 		out.Branch, out.Till = svc.core.LocationContent(v.Document(at.Branch)).Name, svc.core.LocationContent(v.Document(at.Till)).Name
 	}
@@ -75,9 +75,9 @@ func (svc *Service) daySums(ctx context.Context, c *core.Call, date string, want
 	}
 	v := svc.core.Catalog.View()
 	var rows []wire.DayRow
-	for of, sums := range found {
-		if wanted(of) {
-			rows = append(rows, svc.dayRow(v, domain.ProjectOf(c, v), of, sums))
+	for key, sums := range found {
+		if wanted(key) {
+			rows = append(rows, svc.dayRow(v, domain.ProjectOf(c, v), key, sums))
 		}
 	}
 	out.Tills = sumRows(rows, func(*wire.DayRow) {})
@@ -86,15 +86,15 @@ func (svc *Service) daySums(ctx context.Context, c *core.Call, date string, want
 	return out, nil
 }
 
-func (svc *Service) dayRow(v catalog.View, p *catalog.Project, of views.TakingsOf, t *views.Takings) wire.DayRow {
-	in := coupon.Currency(of.Currency)
-	if of.Currency == 0 {
+func (svc *Service) dayRow(v catalog.View, p *catalog.Project, key views.TakingsOf, t *views.Takings) wire.DayRow {
+	in := coupon.Currency(key.Currency)
+	if key.Currency == 0 {
 		in = new(domain.Cart).ProjectCurrency(p)
 	}
-	row := wire.DayRow{Branch: svc.core.LocationContent(v.Document(of.Branch)).Name, Till: svc.core.LocationContent(v.Document(of.Till)).Name, Currency: in.String(),
+	row := wire.DayRow{Branch: svc.core.LocationContent(v.Document(key.Branch)).Name, Till: svc.core.LocationContent(v.Document(key.Till)).Name, Currency: in.String(),
 		Redemptions: t.Redemptions, DiscountAmount: t.Discount, GiftAmount: t.Gift, CardsSold: t.CardsSold, SoldAmount: t.Sold,
 		Rollbacks: t.Rollbacks, DiscountAmountBack: t.DiscountBack, GiftAmountBack: t.GiftBack, CardsCanceled: t.CardsEnded, CanceledAmount: t.Unsold}
-	row.BranchID, row.TillID = domain.LocationIDs(v, of.Spot)
+	row.BranchID, row.TillID = domain.LocationIDs(v, key.Spot)
 	return row
 }
 

@@ -19,7 +19,7 @@ import (
 // closed or moved (P7).
 var (
 	branchKind = core.DocumentKind{Kind: catalog.DocumentBranch, Name: "branch", Op: core.OpBranch, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
-	tillKind   = core.DocumentKind{Kind: catalog.DocumentTill, Name: "till", Op: core.OpTill, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
+	tillKind   = core.DocumentKind{Kind: catalog.DocumentTill, Name: "till", Op: core.OpRegister, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 )
 
 const (
@@ -53,15 +53,15 @@ func (svc *Service) PutTill(ctx context.Context, c core.Call, ref string, req *w
 			return core.MissingRef(&c, "branch", req.BranchID, "branch_id")
 		}
 		till.Branch = branch.ID
-		if till.Keys, err = svc.checkTillCallers(&c, v, "key_ids", till.Keys, req.KeyIDs); err == nil {
-			till.Members, err = svc.checkTillCallers(&c, v, "member_ids", till.Members, req.MemberIDs)
+		if till.Keys, err = svc.checkRegisterCallers(&c, v, "key_ids", till.Keys, req.KeyIDs); err == nil {
+			till.Members, err = svc.checkRegisterCallers(&c, v, "member_ids", till.Members, req.MemberIDs)
 		}
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	out := svc.renderTill(catalog.View{}, d)
+	out := svc.renderRegister(catalog.View{}, d)
 	return &out, nil
 }
 
@@ -91,8 +91,8 @@ func (svc *Service) putLocation(ctx context.Context, c *core.Call, k core.Docume
 	return svc.domain.UpsertDocument(ctx, c, k, u)
 }
 
-// checkTillCallers verifies that each added caller exists and belongs to no other register.
-func (svc *Service) checkTillCallers(c *core.Call, v catalog.View, field string, had []string, requested wire.Opt[[]string]) ([]string, error) {
+// checkRegisterCallers verifies that each added caller exists and belongs to no other register.
+func (svc *Service) checkRegisterCallers(c *core.Call, v catalog.View, field string, had []string, requested wire.Opt[[]string]) ([]string, error) {
 	if !requested.Set {
 		return had, nil
 	}
@@ -140,13 +140,13 @@ func (svc *Service) Till(ctx context.Context, c core.Call, ref string) (*wire.Ti
 	if err != nil {
 		return nil, err
 	}
-	out := svc.renderTill(catalog.View{}, d)
+	out := svc.renderRegister(catalog.View{}, d)
 	return &out, nil
 }
 
 // Tills lists registers, including closed ones.
 func (svc *Service) Tills(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Till], error) {
-	return lists.ListDocuments(ctx, svc.lists, &c, tillKind, p, wire.ListData, nil, svc.renderTill)
+	return lists.ListDocuments(ctx, svc.lists, &c, tillKind, p, wire.ListData, nil, svc.renderRegister)
 }
 
 func (svc *Service) renderBranch(_ catalog.View, d *catalog.Document) wire.Branch {
@@ -154,7 +154,7 @@ func (svc *Service) renderBranch(_ catalog.View, d *catalog.Document) wire.Branc
 	return wire.Branch{ID: d.ID, Object: "branch", SourceID: d.Key, Name: content.Name, Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
 }
 
-func (svc *Service) renderTill(_ catalog.View, d *catalog.Document) wire.Till {
+func (svc *Service) renderRegister(_ catalog.View, d *catalog.Document) wire.Till {
 	content := svc.core.LocationContent(d)
 	return wire.Till{ID: d.ID, Object: "till", SourceID: d.Key, Name: content.Name, BranchID: content.Branch, KeyIDs: append([]string{}, content.Keys...),
 		MemberIDs: append([]string{}, content.Members...), Active: !content.Closed, CreatedAt: wire.Time(d.Created)}

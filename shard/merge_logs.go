@@ -223,9 +223,9 @@ func (j *Joining) keep(l *joinedLog, f encodedRecord) {
 
 // joinIssues adds the codes issued up to a record to the joined creation order.
 func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
-	s, whole := l.State, j.joined
+	s, merged := l.State, j.joined
 	for ; l.issues < s.issues.n && s.issueAt(l.issues).seq() <= upTo; l.issues++ {
-		issue, b := whole.issues.add(whole.common, issueRowBytes)
+		issue, b := merged.issues.add(merged.common, issueRowBytes)
 		copy(b, s.issueAt(l.issues))
 		binary.LittleEndian.PutUint64(b[16:], l.seqOf(issueRow(b).seq()))
 		for ; l.codes < s.order.n; l.codes++ {
@@ -234,7 +234,7 @@ func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
 			if row.issue() != l.issues {
 				break
 			}
-			_, at := whole.order.add(whole.common, orderRowBytes)
+			_, at := merged.order.add(merged.common, orderRowBytes)
 			binary.LittleEndian.PutUint32(at, place.pack())
 			row.setIssue(issue)
 			l.renumberCode(place.Slot, row)

@@ -39,7 +39,7 @@ const (
 var errNoVote = errors.New("it gets all data and no vote")
 
 // checkPromotion returns the reason a learner should not be promoted, or nil.
-func checkPromotion(o MemberRecord, lacks string, members []raftstore.Member) error {
+func checkPromotion(o MemberRecord, shortfall string, members []raftstore.Member) error {
 	voters := 0
 	for _, m := range members {
 		if m.Voter {
@@ -49,8 +49,8 @@ func checkPromotion(o MemberRecord, lacks string, members []raftstore.Member) er
 	switch {
 	case o.NoVote:
 		return fmt.Errorf("%w: it was started with --no-vote", errNoVote)
-	case lacks != "":
-		return fmt.Errorf("%w: %s", errNoVote, lacks)
+	case shortfall != "":
+		return fmt.Errorf("%w: %s", errNoVote, shortfall)
 	case o.Replaces == "" && voters >= raftstore.VotersMax:
 		return fmt.Errorf("%w: the maximum of %d voters is reached", errNoVote, voters)
 	}
@@ -153,8 +153,8 @@ func (n *Nodes) signedOff(ctx context.Context, node string) error {
 	return n.mark(ctx, all[i], memberGone)
 }
 
-// mayJoin rejects a non-voter until the cluster supports them.
-func (n *Nodes) mayJoin(ctx context.Context, peer MemberRecord) error {
+// checkCanJoin rejects a non-voter until the cluster supports them.
+func (n *Nodes) checkCanJoin(ctx context.Context, peer MemberRecord) error {
 	if !peer.NoVote {
 		return nil
 	}
@@ -175,14 +175,14 @@ func (n *Nodes) checkNoVoteSupport(ctx context.Context, address string) error {
 }
 
 // withoutVote explains why a node is a non-voter, or returns "" for a current or future voter.
-func withoutVote(o MemberRecord, lacks string, groups []core.RaftGroup) string {
+func withoutVote(o MemberRecord, shortfall string, groups []core.RaftGroup) string {
 	for _, g := range groups {
 		m, in := MemberIn(g, o.Node)
 		if !in || m.Voter {
 			return ""
 		}
 	}
-	if err := checkPromotion(o, lacks, groups[0].Members().All); err != nil {
+	if err := checkPromotion(o, shortfall, groups[0].Members().All); err != nil {
 		return strings.TrimPrefix(err.Error(), errNoVote.Error()+": ")
 	}
 	return ""
