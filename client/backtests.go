@@ -18,7 +18,7 @@ func (c *Client) CreateBacktest(ctx context.Context, campaign string, req *wire.
 	if orders == nil {
 		return send[wire.Backtest](ctx, c, writeCall(http.MethodPost, opts, "campaigns", campaign, "backtests"), req)
 	}
-	v := url.Values{"with": req.With}
+	v := url.Values{"with": req.With, "map": req.Map}
 	set(v, "from", req.From.String())
 	set(v, "to", req.To.String())
 	set(v, "dates", req.Dates)

@@ -1450,6 +1450,7 @@ paths:
         - {name: with, in: query, schema: {type: array, maxItems: 10, items: {type: string}}, description: 'Names or IDs of competing campaigns.'}
         - {name: vouchers_count, in: query, schema: {type: integer, minimum: 0}, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
         - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if an uploaded file is ambiguous.'}
+        - {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'The column mapping of an uploaded file, as in an order import: `InvoiceNo=source_id`. It is not saved for later files.'}
       requestBody:
         required: true
         content:
@@ -8588,7 +8589,7 @@ components:
         units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
         aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
         applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
-        bundle: {type: [array, 'null'], maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
+        bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}]}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
@@ -10304,6 +10305,7 @@ components:
         with: {type: array, maxItems: 10, items: {type: string}, description: 'Names or IDs of competing campaigns.'}
         vouchers_count: {type: integer, minimum: 0, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
         dates: {type: string, enum: [dmy, mdy], description: 'The order of day and month, if an uploaded file is ambiguous.'}
+        map: {type: array, items: {type: string}, description: 'The column mapping of an uploaded file, as in an order import: `InvoiceNo=source_id`. It is not saved for later files.'}
     Backtest:
       description: 'A job that replays past orders against a campaign.'
       type: object

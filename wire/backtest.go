@@ -16,6 +16,8 @@ type BacktestRequest struct {
 	VouchersCount Opt[int64] `json:"vouchers_count,omitzero"`
 	// Dates is the date order of an uploaded file, if that is ambiguous.
 	Dates string `json:"dates,omitempty" enum:"dmy,mdy"`
+	// Map is the column mapping of an uploaded file, as in ImportHints.
+	Map []string `json:"map,omitempty"`
 }
 
 // BacktestCancelled is the status of a cancelled backtest. The others are those of an AsyncAction.

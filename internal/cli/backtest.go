@@ -17,6 +17,8 @@ type backtestCmd struct {
 	From     timeFlag `help:"Start date (2026-11-01) or time. Earlier orders count as customer history." placeholder:"TIME"`
 	To       timeFlag `help:"End date or time, exclusive." placeholder:"TIME"`
 	Orders   string   `help:"Read orders from this CSV or .xlsx file instead of the project." placeholder:"FILE"`
+	Map      []string `help:"Map the file as in an order import: COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE. Repeatable." placeholder:"NAME=MEANING" sep:"none"`
+	MapFile  string   `help:"Read mapping entries from this file, one per line. --map takes precedence." placeholder:"FILE"`
 	Dates    string   `help:"Date order, if the file is ambiguous: dmy or mdy." enum:",dmy,mdy" default:""`
 	Uptake   string   `help:"Percentage of orders that enter a code." default:"100" placeholder:"PERCENT"`
 	Seed     int64    `help:"Selects which orders enter a code." default:"1"`
@@ -57,7 +59,11 @@ func (c *backtestCmd) start(a *app, cl *client.Client) (*wire.Backtest, error) {
 	if uptake.UnmarshalJSON([]byte(strings.TrimSuffix(c.Uptake, "%"))) != nil {
 		return nil, usage(fmt.Errorf("--uptake: %q is not a percentage such as 30 or 2.5", c.Uptake))
 	}
-	req := &wire.BacktestRequest{From: wire.Time(c.From), To: wire.Time(c.To), UptakePercent: wire.Some(uptake), Seed: wire.Some(c.Seed), With: c.With, Dates: c.Dates}
+	mapping := mappingFlags{Map: c.Map, MapFile: c.MapFile}
+	if err := mapping.load(); err != nil {
+		return nil, err
+	}
+	req := &wire.BacktestRequest{From: wire.Time(c.From), To: wire.Time(c.To), UptakePercent: wire.Some(uptake), Seed: wire.Some(c.Seed), With: c.With, Dates: c.Dates, Map: mapping.Map}
 	if c.Codes != nil {
 		req.VouchersCount = wire.Some(*c.Codes)
 	}

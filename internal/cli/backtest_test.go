@@ -38,3 +38,15 @@ func TestBacktest(t *testing.T) {
 		}
 	}
 }
+
+func TestBacktestSendsMapping(t *testing.T) {
+	t.Parallel()
+	server := newFake(t, map[string]reply{
+		"POST /v1/campaigns/sale/backtests/upload?map=A%3Dsource_id&map=B%3Dcreated_at&seed=1&uptake_percent=100": done(`{"id":"bt_1"}`),
+		"GET /v1/backtests/bt_1": done(`{"id":"bt_1","status":"DONE","report":{"currency":"GBP","time_zone":"UTC"}}`),
+	})
+	file, entries := write(t, "orders.csv", "A,B\n"), write(t, "orders.map", "A=source_id\n")
+	if r := call(t, server.connected(t, "backtest", "sale", "--orders", file, "--map", "B=created_at", "--map-file", entries)...); r.code != exitOK {
+		t.Error(r)
+	}
+}

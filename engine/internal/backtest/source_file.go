@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/shard"
@@ -45,7 +46,7 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 		return err
 	}
 	in := &pacedFile{ReaderAt: f.file, size: info.Size(), pace: pacer{run: f.run}}
-	file, err := orders.Open(func() (*spreadsheet.Table, error) { return in.open(ctx) },
+	file, err := in.openOrders(ctx, f.job.Request.Map,
 		orders.Options{Currency: f.project.Currency, Zone: f.zone, Dates: f.job.Request.Dates, SumLines: true, ReuseOrders: true})
 	if err != nil {
 		return err
@@ -76,7 +77,7 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 	case err != nil || in.err != nil || hasAmounts:
 		return cmp.Or(err, in.err)
 	case len(f.numbers) > 0:
-		return &spreadsheet.FileError{Message: "The file has no amounts. Add a column Total, or Quantity and Unit price"}
+		return &spreadsheet.FileError{Message: "The file has no amounts. Add or map a column Total, or Quantity and Unit price"}
 	case f.invalid > 0:
 		return &spreadsheet.FileError{Message: "The file has no valid orders: " + f.errors[0]}
 	}
@@ -138,7 +139,21 @@ type pacedFile struct {
 	io.ReaderAt
 	size, offset int64
 	pace         pacer
+	rewrite      func(cells []string) []string // applies the mapping, if any
 	err          error
+}
+
+func (f *pacedFile) openOrders(ctx context.Context, entries []string, options orders.Options) (*orders.File, error) {
+	if len(entries) > 0 {
+		table, err := f.open(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if f.rewrite, err = mapping.CompileOrders(table.Header(), entries, &options); err != nil {
+			return nil, err
+		}
+	}
+	return orders.Open(func() (*spreadsheet.Table, error) { return f.open(ctx) }, options)
 }
 
 func (f *pacedFile) open(ctx context.Context) (*spreadsheet.Table, error) {
@@ -149,6 +164,9 @@ func (f *pacedFile) open(ctx context.Context) (*spreadsheet.Table, error) {
 	table.Rewrite(func(cells []string) []string {
 		if f.err == nil {
 			f.err = f.pace.step(ctx)
+		}
+		if f.rewrite != nil {
+			return f.rewrite(cells)
 		}
 		return cells
 	})

@@ -5,6 +5,7 @@ export const backtests: Record<string, string> = {
   'The period must end after it starts': 'Das Ende des Zeitraums muss nach dem Beginn liegen',
   'The uptake must be above 0 and at most 100': 'Die Nutzungsquote muss über 0 liegen und darf höchstens 100 betragen',
   'must list at most {} campaigns': 'darf höchstens {1} Kampagnen enthalten',
+  'requires a file of orders': 'erfordert eine Datei mit Bestellungen',
   'is already part of the backtest': 'ist bereits Teil des Backtests',
   'applies only to codes: a promotion is offered to every order': 'gilt nur für Codes: Eine Aktion wird jeder Bestellung angeboten',
   'The backtest has no results: its status is {}': 'Der Backtest hat kein Ergebnis. Status: {1}',
