@@ -95,7 +95,7 @@ func SkippedFor(id, key string) RedeemableResult {
 	case SkipExclusiveCategoryLimit:
 		message = "The limit of redeemables per order for this exclusive category is reached."
 	case SkipExclusion:
-		message = "The redeemable cannot be combined with an exclusive one that is already applied."
+		message = "The redeemable cannot be combined with another that applies, because one of them is exclusive."
 	case SkipNoEffect:
 		message = "The redeemable does not reduce the order total and was not used."
 	case SkipAfterRefusal:
