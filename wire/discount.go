@@ -1,5 +1,10 @@
 package wire
 
+import (
+	"bytes"
+	"encoding/json"
+)
+
 // Kinds of discounts.
 const (
 	DiscountAmount  = "AMOUNT"
@@ -53,7 +58,7 @@ type Discount struct {
 	// Buy is the required purchase. Scrip extension.
 	Buy *DiscountBuy `json:"buy,omitempty" null:"keep"`
 	// Bundle makes the discount apply once to each complete set of these items. Scrip extension.
-	Bundle []BundleItem `json:"bundle,omitzero" null:"keep"`
+	Bundle Bundle `json:"bundle,omitzero" null:"keep" check:"nonempty"`
 	// Currency applies to the amounts and defaults to the project's.
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Amounts defines the discount in other currencies. Scrip extension.
@@ -103,6 +108,22 @@ type DiscountTarget struct {
 	// the discounted or excluded order lines. The pointer keeps the type comparable.
 	Effect           string   `json:"effect,omitempty"`
 	OrderItemIndices *[]int64 `json:"order_item_indices,omitempty"`
+}
+
+// Bundle lists the items of a bundle. In an update, nil keeps the bundle, and an empty Bundle
+// represents null, which removes it.
+type Bundle []BundleItem
+
+// MarshalJSON encodes an empty Bundle as null, because the API rejects an empty list.
+func (b Bundle) MarshalJSON() ([]byte, error) {
+	if len(b) == 0 {
+		return []byte("null"), nil
+	}
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false) // left to the caller's encoder
+	err := encoder.Encode([]BundleItem(b))
+	return text.Bytes(), err
 }
 
 // BundleItem is one component of a bundle: Quantity units of Of, or of any merchandise.

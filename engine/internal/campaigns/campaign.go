@@ -140,6 +140,9 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	if err := svc.guardCampaign(c, campaign, req, body); err != nil {
 		return body, err
 	}
+	if err := svc.checkUpdatedBundles(c, campaign, body); err != nil {
+		return body, err
+	}
 	body.Rules, err = svc.rulesOfUpdate(c, req)
 	return body, err
 }

@@ -164,6 +164,9 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 	if body.Limits, err = svc.compileTerms(c, voucher.Type, &req.CampaignTerms); err != nil {
 		return nil, err
 	}
+	if err := svc.checkNewBundles(c, req, body.Voucher.Discount, body.Limits); err != nil {
+		return nil, err
+	}
 	if body.Schedule, err = domain.CompileSchedule(c, &req.Schedule); err != nil {
 		return nil, err
 	}

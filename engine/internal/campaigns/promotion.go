@@ -64,7 +64,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	others := svc.domain.TiersOf(svc.core.Catalog.View(), campaign.Ordinal)
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
-		rejection = svc.checkTierCapacity(c, len(others), 1)
+		rejection = cmp.Or(svc.checkTierCapacity(c, len(others), 1), checkTierBundle(c, campaign, nil, t.Discount))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -175,7 +175,7 @@ func (svc *Service) checkTier(c *core.Call, before json.RawMessage, t *domain.Ti
 	case t.Hierarchy < 0:
 		return core.Field(c, wire.KeyInvalidPayload, "hierarchy", "must be at least 1")
 	}
-	return nil
+	return checkUnitLimits(c, wire.KeyInvalidPayload, t.Discount, t.Limits)
 }
 
 func (svc *Service) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([]catalog.Limit, error) {
@@ -223,6 +223,9 @@ func (svc *Service) editedTier(c *core.Call, old *catalog.Document, copied *wire
 	}
 	saved := &domain.Edit{Kind: redemption.TierKind.Name, ID: old.ID, Updated: domain.ChangedAt(old), Was: now.RedemptionTerms()}
 	if err := svc.domain.CheckStaleCopy(c, saved, copied, changed.RedemptionTerms()); err != nil {
+		return nil, nil, err
+	}
+	if err := checkTierBundle(c, svc.core.Catalog.View().Campaign(old.Campaign), now.Discount, changed.Discount); err != nil {
 		return nil, nil, err
 	}
 	return &changed, saved, svc.checkTier(c, now.Metadata, &changed)

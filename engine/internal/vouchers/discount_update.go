@@ -57,9 +57,6 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	if err := overlay(&stored, &change); err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if len(stored.Bundle) == 0 {
-		stored.Bundle = nil // null decodes as an empty list
-	}
 	if stored.Type == wire.DiscountPercent && !stored.AmountLimit.Set && !stored.AggregatedAmountLimit.Set && requested.Currency == "" {
 		stored.Currency, stored.Amounts = "", change.Amounts // they applied only to the caps
 	}

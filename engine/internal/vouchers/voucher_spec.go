@@ -98,6 +98,9 @@ func (svc *Service) compileValue(c *core.Call, p *catalog.Project, campaign *cat
 		}
 		sp.Mask |= shard.SpecDiscount
 		sp.Discount = b
+		if campaign != nil {
+			return domain.CheckBundleFits(c, wire.KeyInvalidVoucher, "discount.bundle", b, campaign.Limits)
+		}
 	case campaign == nil:
 		return core.Field(c, wire.KeyInvalidVoucher, "discount", "is required for a discount voucher without a campaign. Specify a discount or a campaign")
 	}

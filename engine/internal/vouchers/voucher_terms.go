@@ -27,6 +27,11 @@ func (svc *Service) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wir
 		if err != nil {
 			return err
 		}
+		if campaign, ok := svc.core.Catalog.View().CampaignByRef(c.Caller.Project, now.CampaignID); ok {
+			if err := domain.CheckBundleFits(c, wire.KeyInvalidVoucher, "discount.bundle", b, campaign.Limits); err != nil {
+				return err
+			}
+		}
 		if b != nil {
 			q.Set.Mask |= shard.SpecDiscount
 			q.Set.Discount = b
