@@ -110,12 +110,21 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 			return err
 		}
 		if job.Questions != nil && !a.json {
-			a.notef("The codes were created with these questions unanswered:")
-			a.printQuestions(*job.Questions)
-			a.notef("To undo the import and review its mapping, run:\n  scrip import undo %s%s\n  %s --dry-run%[2]s", done.ID, a.connectionFlags(), c.command())
+			c.printUnanswered(a, done, *job.Questions)
 		}
 		return c.report(a, cl, done, metadata)
 	}
+}
+
+// printUnanswered lists a finished import's open questions, and offers to undo it if it created codes.
+func (c *importCmd) printUnanswered(a *app, job *wire.AsyncAction, questions []wire.ImportQuestion) {
+	a.notef("The import ran with these questions unanswered:")
+	a.printQuestions(questions)
+	if job.Result == nil || job.Result.DoneCount == 0 {
+		a.notef("It created no codes. To review its mapping, run:\n  %s --dry-run%s", c.command(), a.connectionFlags())
+		return
+	}
+	a.notef("To undo the import and review its mapping, run:\n  scrip import undo %s%s\n  %s --dry-run%[2]s", job.ID, a.connectionFlags(), c.command())
 }
 
 // failedWithoutEffect reports whether a job failed without creating anything.

@@ -132,3 +132,17 @@ func TestAPastedCommandShowsWhatItWouldImport(t *testing.T) {
 	f("no\n", 1, "already expired", "--drop", "Plan")
 	f("b\nyes\n", 0, "already")
 }
+
+func TestImportOffersUndoOnlyForCreatedCodes(t *testing.T) {
+	t.Parallel()
+	for created := range 2 {
+		server := newFake(t, map[string]reply{
+			"POST /v1/vouchers/importCSV": {202, `{"async_action_id":"aa_1","questions":[{"id":"1","text":"Sold?"}]}`},
+			"GET /v1/async-actions/aa_1":  done(fmt.Sprintf(`{"id":"aa_1","status":"DONE","result":{"done_count":%d}}`, created)),
+		})
+		r := callOn(false, t.Context(), server.connected(t, "import", write(t, "cards.csv", "Code,Sold\nA,yes\n"))...)
+		if !strings.Contains(r.err, "--dry-run") || strings.Contains(r.err, "import undo aa_1") != (created > 0) {
+			t.Errorf("%d codes: %v", created, r)
+		}
+	}
+}
