@@ -30,3 +30,9 @@ test('a sentence is German or English, and never both', () => {
   for (const unknown of ['Colour is for painting one wall and leaving another', 'line 2: Size is "9", which is new and is not known: ask somebody']) assert.equal(say(unknown), unknown)
   assert.equal(say('an item of Tea of the month'), 'einen Artikel von Tea of the month')
 })
+
+test('limit declines are translated with their scope and period', () => {
+  assert.equal(say('2 of 2 units used by this customer today'), '2 von 2 Stück sind vergeben (dieser Kunde, heute)')
+  assert.equal(say('9 of 9 units used by the whole campaign'), '9 von 9 Stück sind vergeben (gesamte Kampagne)')
+  assert.equal(say('5 of 5 customers already use this offer'), '5 von 5 Kunden nutzen dieses Angebot bereits')
+})

@@ -4,6 +4,7 @@ import { columns } from './columns'
 import { counter } from './counter'
 import { files } from './files'
 import { forms } from './forms'
+import { limits } from './limits'
 import { office } from './office'
 import { rarely } from './rarely'
 import { refused } from './refused'
@@ -11,4 +12,4 @@ import { requests } from './requests'
 import { systems } from './systems'
 
 /** German server messages. web/said_test.go reports missing translations. */
-export const germanSentences: Record<string, string> = { ...backtests, ...branches, ...counter, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }
+export const germanSentences: Record<string, string> = { ...backtests, ...branches, ...counter, ...limits, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }
