@@ -102,6 +102,10 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 func (s *flashSale) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures,
 		Figure{Name: "winners a run", Value: float64(min(s.uses, s.people))}, Figure{Name: "customers a run", Value: float64(s.people)})
+	if s.units.total > 0 {
+		b.report.Figures = append(b.report.Figures,
+			Figure{Name: "units a run", Value: float64(s.units.total)}, Figure{Name: "units a customer", Value: float64(s.units.perCustomer)})
+	}
 	if p := b.report.phase("flash-sale"); p != nil {
 		b.report.Answer = s.summary(p)
 	}
@@ -119,8 +123,12 @@ func (s *flashSale) summary(p *Phase) string {
 		lost = max(lost, none)
 	}
 	won := min(s.uses, s.people)
-	text := fmt.Sprintf("%s customers arrived within %v for %s uses: %s succeeded, %s were declined, and p99 latency was %s ms.",
-		formatThousands(s.people), Spoken(s.within), formatThousands(s.uses), formatThousands(won), formatThousands(max(0, s.people-won-lost)), number(slowest))
+	stock := formatThousands(s.uses) + " uses"
+	if s.units.total > 0 {
+		stock = fmt.Sprintf("%s units (at most %s each)", formatThousands(s.units.total), formatThousands(s.units.perCustomer))
+	}
+	text := fmt.Sprintf("%s customers arrived within %v for %s: %s succeeded, %s were declined, and p99 latency was %s ms.",
+		formatThousands(s.people), Spoken(s.within), stock, formatThousands(won), formatThousands(max(0, s.people-won-lost)), number(slowest))
 	switch {
 	case lost > 0:
 		return text + " " + formatThousands(lost) + " got no response. This machine is too slow."

@@ -1,13 +1,20 @@
 package bench
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestFlashSaleOfUnits(t *testing.T) {
 	w := newWorld(t)
 	for _, target := range []Target{w.inside, w.http} {
 		c := small(t, "flash-sale", target)
 		c.Runs, c.Limit, c.Units = 1, 21, 2
-		expect(t, measure(t, c), "redeem", 11)
+		report := measure(t, c)
+		expect(t, report, "redeem", 11)
+		if !strings.Contains(report.Answer, "21 units") {
+			t.Errorf("the summary omits the units: %s", report.Answer)
+		}
 	}
 }
 
