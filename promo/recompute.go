@@ -46,7 +46,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 				order.Items[line].Given = units
 			}
 			limit := int64(coupon.AmountMax)
-			if step.Discount.OfGoods { // otherwise returning the free socks would make the coat free
+			if step.Discount.OfGoods || step.Discount.limitsUnits { // otherwise returning the free socks would make the coat free
 				unwanted = recomputed.returnedFreeCost(step, returned)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}

@@ -58,10 +58,11 @@ func (s limitedSale) change(r *wire.Redemption, discount int64, pairs ...int64) 
 	}
 }
 
-func (s limitedSale) returnOne(r *wire.Redemption, line int64, policy string) {
+func (s limitedSale) returnOne(r *wire.Redemption, line int64, policy string) int64 {
 	s.t.Helper()
-	_, err := s.Orders.Return(s.t.Context(), s.Call, r.ID, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{Line: wire.Some(line)}}})
+	refund, err := s.Orders.Return(s.t.Context(), s.Call, r.ID, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{Line: wire.Some(line)}}})
 	s.OK(err)
+	return refund.Amount
 }
 
 func (s limitedSale) rollBack(r *wire.Redemption) {
@@ -206,4 +207,50 @@ func TestUnitLimitIgnoresCheaperItems(t *testing.T) {
 	r := s.buy(saleCart("a", 2, 50000), 50000)
 	s.change(r, 50000, 2, 50000, 2, 100)
 	s.wantUsage(2, 0)
+}
+
+func TestUnitLimitRefunds(t *testing.T) {
+	t.Parallel()
+	const keep, recompute = wire.PolicyKeep, wire.PolicyRecompute
+	type step struct {
+		policy              string
+		line, refund, units int64
+	}
+	// One unit is free, and the refunds add up to the 90.00 paid.
+	for name, c := range map[string]struct {
+		items []int64
+		off   int64
+		steps []step
+	}{
+		"discount moves":               {[]int64{3, 3000, 1, 4000}, 4000, []step{{recompute, 1, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 0, 0}}},
+		"released unit stays released": {[]int64{1, 4000, 1, 5000, 1, 6000}, 6000, []step{{keep, 2, 0, 0}, {recompute, 0, 4000, 0}, {recompute, 1, 5000, 0}}},
+		"discount never grows":         {[]int64{4, 3000}, 3000, []step{{keep, 0, 2250, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 750, 0}}},
+	} {
+		for _, evaluation := range []uint8{wire.EvaluationOfAll, wire.Evaluation3} {
+			t.Run(fmt.Sprint(name, "/", evaluation), func(t *testing.T) {
+				discount := fmt.Sprintf(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_ITEMS","evaluation":%d}`, evaluation)
+				s := newLimitedSale(t, discount, `{"scope":"per_campaign","units":1}`)
+				r := s.buy(saleCart("a", c.items...), c.off)
+				for i, want := range c.steps {
+					if got := s.returnOne(r, want.line, want.policy); got != want.refund {
+						t.Fatalf("return %d refunds %d, want %d", i, got, want.refund)
+					}
+					s.wantUsage(want.units, 0)
+				}
+			})
+		}
+	}
+}
+
+// The discount follows the cheapest item as in a new checkout, with or without a unit limit.
+func TestUnitLimitOnCheapestItem(t *testing.T) {
+	t.Parallel()
+	for _, limits := range []string{"", `{"scope":"per_customer_per_campaign","units":2}`} {
+		s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}`, limits)
+		r := s.buy(saleCart("a", 2, 5000), 5000)
+		s.change(r, 5000, 2, 5000, 2, 9000)
+		s.change(r, 100, 2, 5000, 2, 100)
+		s.buy(saleCart("b", 2, 5000, 2, 100), 100)
+		s.change(r, 5000, 2, 5000)
+	}
 }
