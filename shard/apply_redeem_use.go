@@ -1,6 +1,8 @@
 package shard
 
 import (
+	"encoding/binary"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
@@ -14,6 +16,7 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
 	if o.MultiCapture {
 		created.until, created.paying, created.multiCapture = o.ReserveUntil, true, true
+		created.order = orderDigest(o.Project, DetailOf(o.Parts[0].Details, TagOrderSource))
 	}
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
@@ -134,7 +137,7 @@ func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 		o.children = append(o.children, coupon.ID{Slot: p.Slot})
 	}
 	s.planIDs(h.Slot, o.children)
-	o.startDetails(o.Details, o.own != nil)
+	s.startDetails(o, o.Details, o.own != nil)
 	o.details = appendNamed(appendChildren(o.details, o.children), o.Name)
 	rec.Details = o.details
 	s.commit(h.Slot, rec)
@@ -160,10 +163,14 @@ func (s *Shard) planIDs(first uint16, ids []coupon.ID) {
 }
 
 // startDetails resets o.details to the request's details and, optionally, the consumed session.
-func (o *redemption) startDetails(request []byte, session bool) {
+// A capture also records what it leaves reserved.
+func (s *Shard) startDetails(o *redemption, request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
 		o.details = appendHash(append(o.details, byte(TagSession), sessionBytes), o.Session)
+		if o.own.multiCapture && o.replaces == nil {
+			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(s.uncaptured(o).credits())))
+		}
 	}
 }
 
@@ -178,7 +185,7 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
 		rec.Key = coupon.Hash{}
 	}
-	o.startDetails(p.Details, standalone && o.own != nil)
+	s.startDetails(o, p.Details, standalone && o.own != nil)
 	o.takes = s.appendUsage(o.takes[:0], o, i)
 	if o.replaces != nil {
 		o.takes = o.replaces.appendCarried(o.takes, i)

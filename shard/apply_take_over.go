@@ -91,7 +91,7 @@ func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, fr
 	slices.SortFunc(from, compareReservations)
 	created = &reservation{name: q.Session, customer: from[0].customer}
 	if own := s.reservations.byName[q.Session]; own != nil {
-		created.until, created.paying, created.multiCapture = own.until, own.paying, own.multiCapture
+		created.until, created.paying, created.multiCapture, created.order = own.until, own.paying, own.multiCapture, own.order
 		for _, p := range own.parts {
 			// the cart may have had another customer
 			p.byCustomer = p.byCustomer && s.sameCustomer(q.Customer, own.customer)

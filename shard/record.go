@@ -309,6 +309,7 @@ const (
 	TagDebt          Tag = 83 // of a ledger entry of a card with debt, see Debt
 	TagRepays        Tag = 84 // of a transfer of money that repays a debt and replaces no card
 	TagUnits         Tag = 90 // redemption: units that limits count; partial rollback: those that remain
+	TagUncaptured    Tag = 91 // capture or order change: reserved amount that is still unpaid, as a uvarint
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

@@ -41,6 +41,9 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 				w.i64(p.units)
 			}
 		}
+		if h.multiCapture {
+			w.b = appendHash(w.b, h.order)
+		}
 		w.flush(false)
 	}
 }
@@ -51,6 +54,9 @@ func (s *Shard) readReservations(r *snapshotReader) {
 		h := &reservation{name: hashAt(r.raw(16)), until: r.i64(), customer: unpackID(r.u64())}
 		for k := r.u8(); k > 0 && r.err == nil; k-- {
 			h.parts = append(h.parts, s.readReservedPart(r, h))
+		}
+		if h.multiCapture {
+			h.order = hashAt(r.raw(16))
 		}
 		if r.err != nil {
 			return

@@ -15,8 +15,9 @@ type reservation struct {
 	name         coupon.Hash
 	until        int64
 	customer     coupon.ID
-	paying       bool // see Order.Paying
-	multiCapture bool // see Order.MultiCapture
+	paying       bool        // see Order.Paying
+	multiCapture bool        // see Order.MultiCapture
+	order        coupon.Hash // orderDigest, if multiCapture
 	parts        []reservedPart
 	at           int // heap index; owned by Apply
 }
@@ -70,9 +71,10 @@ type reservations struct {
 	uses     map[uint32]int64 // by code location
 	credits  map[uint32]int64 // by code location
 	byPerson map[personUse]int64
-	meters   map[coupon.Hash]int64        // and campaigns' own counters, see campaignMeter and addMeter
-	carried  map[coupon.Hash]int64        // overflow of meters beyond 63 bits
-	sessions map[coupon.ID][]*reservation // by customer, unordered
+	meters   map[coupon.Hash]int64          // and campaigns' own counters, see campaignMeter and addMeter
+	carried  map[coupon.Hash]int64          // overflow of meters beyond 63 bits
+	sessions map[coupon.ID][]*reservation   // by customer, unordered
+	byOrder  map[coupon.Hash][]*reservation // multi-capture only, unordered
 }
 
 type personUse struct {
@@ -82,7 +84,8 @@ type personUse struct {
 
 func newReservations() reservations {
 	return reservations{byName: map[coupon.Hash]*reservation{}, uses: map[uint32]int64{}, credits: map[uint32]int64{},
-		byPerson: map[personUse]int64{}, meters: map[coupon.Hash]int64{}, carried: map[coupon.Hash]int64{}, sessions: map[coupon.ID][]*reservation{}}
+		byPerson: map[personUse]int64{}, meters: map[coupon.Hash]int64{}, carried: map[coupon.Hash]int64{}, sessions: map[coupon.ID][]*reservation{},
+		byOrder: map[coupon.Hash][]*reservation{}}
 }
 
 // add inserts h, whose name must be unused.
@@ -91,6 +94,9 @@ func (rs *reservations) add(h *reservation) {
 	heap.Push(&rs.queue, h)
 	rs.units += h.units()
 	rs.count(h, 1)
+	if h.multiCapture {
+		rs.byOrder[h.order] = append(rs.byOrder[h.order], h)
+	}
 	if h.customer != (coupon.ID{}) {
 		rs.sessions[h.customer] = append(rs.sessions[h.customer], h)
 	}
@@ -101,10 +107,17 @@ func (rs *reservations) remove(h *reservation) {
 	heap.Remove(&rs.queue, h.at)
 	rs.units -= h.units()
 	rs.count(h, -1)
-	if left := slices.DeleteFunc(rs.sessions[h.customer], func(other *reservation) bool { return other == h }); len(left) > 0 {
-		rs.sessions[h.customer] = left
+	unindex(rs.sessions, h.customer, h)
+	if h.multiCapture {
+		unindex(rs.byOrder, h.order, h)
+	}
+}
+
+func unindex[K comparable](index map[K][]*reservation, key K, h *reservation) {
+	if left := slices.DeleteFunc(index[key], func(other *reservation) bool { return other == h }); len(left) > 0 {
+		index[key] = left
 	} else {
-		delete(rs.sessions, h.customer)
+		delete(index, key)
 	}
 }
 
@@ -199,7 +212,7 @@ func (res *reservation) without(matches func(reservedPart) bool) (rest *reservat
 	if found = len(parts) < len(res.parts); !found || len(parts) == 0 {
 		return nil, found
 	}
-	return &reservation{name: res.name, until: res.until, customer: res.customer, paying: res.paying, multiCapture: res.multiCapture, parts: parts}, true
+	return &reservation{name: res.name, until: res.until, customer: res.customer, paying: res.paying, multiCapture: res.multiCapture, order: res.order, parts: parts}, true
 }
 
 // reservationQueue is a min-heap by expiration. The order is total, so all replicas break ties

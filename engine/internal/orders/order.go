@@ -116,11 +116,11 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if sale.GivesBack {
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	return svc.renderWrittenOrder(ctx, c, p, g, &reply, was)
+	return svc.finishOrderWrite(ctx, c, p, g, &reply, was)
 }
 
-// renderWrittenOrder renders the order as this write left it, also on a retry.
-func (svc *Service) renderWrittenOrder(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
+// finishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
+func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
 		return nil, domain.HistoryError(c, err)
@@ -128,6 +128,12 @@ func (svc *Service) renderWrittenOrder(ctx context.Context, c *core.Call, p *cat
 	o, err := svc.orderState.FindOrder(ctx, c, p, svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 	if err != nil {
 		return nil, err
+	}
+	// A retry repeats the release, unless the order has been reopened.
+	if o.Sale != nil && o.Sale.IsCancelled() {
+		if err := svc.redemption.ReleaseOrder(ctx, c, rec.OrderName()); err != nil {
+			return nil, err
+		}
 	}
 	o.ID, o.Sale, o.Newer = rec.OrderID(), rec, nil
 	out, err := svc.orderState.RenderOrder(o)

@@ -137,6 +137,8 @@ type ItemReturn struct {
 	named *render.StoredOrder
 	order *orderstate.ShopOrder // nil if named suffices
 	id    core.Identity
+
+	uncaptured int64 // see orderstate.Uncaptured
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.

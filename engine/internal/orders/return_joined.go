@@ -33,6 +33,7 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 	if err != nil {
 		return domain.HistoryError(r.Call, err)
 	}
+	r.uncaptured, _ = orderstate.Uncaptured(all)
 	if r.Service.redemption.PaysPerRequest(domain.ProjectOf(r.Call, r.Service.core.Catalog.View())) && areParcels(all) {
 		all = slices.DeleteFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder != r.named })
 	}

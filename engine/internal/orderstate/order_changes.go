@@ -22,6 +22,7 @@ type AmountsDue struct {
 	Difference, Credits int64
 	Back                int64 // the part caused by earlier rollbacks
 	Spent               int64 // from sold gift cards that are cancelled
+	Uncaptured          int64 // left to later captures; not part of TagDue
 }
 
 func (d AmountsDue) Fill(out *wire.RedeemResponse) {
@@ -51,7 +52,7 @@ func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
 	}
 	back, k := binary.Varint(b[n+m:])
 	spent, _ := binary.Varint(b[n+m+max(k, 0):])
-	return AmountsDue{difference, credits, back, spent}, true
+	return AmountsDue{Difference: difference, Credits: credits, Back: back, Spent: spent}, true
 }
 
 // IsChange reports whether rec was written by an order change.

@@ -48,6 +48,9 @@ type replacement struct {
 	returned []orderstate.ReturnedUnits
 	before   orderTotals
 	proposed bool // the shard decides the result
+
+	uncaptured int64 // reserved on gift cards but not charged; excluded from paid
+	reserved   int64 // held by open multi-capture reservations
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to

@@ -174,6 +174,7 @@ func (rep *replacement) compose(e *Service, c *core.Call) error {
 		return err
 	}
 	rep.paid = max(shown.TotalAmount-unrecorded-shown.ReturnedAmount.Or(0)-rolledBack, 0)
+	rep.excludeUncaptured(e)
 	was, err := rep.base(recorded, shown.ReturnedAmount.Or(0)+orderstate.OrderAmount(&wire.Order{Items: gifts}))
 	if err != nil {
 		return domain.HistoryError(c, err)

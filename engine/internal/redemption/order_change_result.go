@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 
@@ -23,6 +24,8 @@ func (rep *replacement) due(ev *Evaluation) orderstate.AmountsDue {
 			d.Credits += p.use.Gift
 		}
 	}
+	d.Uncaptured = max(min(d.Difference, min(rep.uncaptured, rep.reserved)-max(d.Credits, 0)), 0)
+	d.Difference -= d.Uncaptured
 	return d
 }
 
@@ -41,7 +44,11 @@ func (ev *Evaluation) withChange(details []byte) []byte {
 		return details
 	}
 	details = shard.AppendDetail(details, shard.TagReason, []byte(ev.replaces.req.Reason))
-	ev.buf.details = ev.withOrderName(ev.replaces.due(ev).Append(details))
+	due := ev.replaces.due(ev)
+	if ev.replaces.reserved > 0 {
+		details = shard.AppendDetail(details, shard.TagUncaptured, binary.AppendUvarint(nil, uint64(due.Uncaptured)))
+	}
+	ev.buf.details = ev.withOrderName(due.Append(details))
 	return ev.buf.details
 }
 

@@ -121,17 +121,33 @@ func (svc *Service) EndSession(ctx context.Context, c core.Call, key string) err
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err
 	}
-	q := shard.Release{Session: svc.SessionName(c.Caller.Project, key)}
 	for _, g := range svc.core.Shards {
-		reply, err := svc.domain.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
-			return shard.AppendRelease(svc.core.Command(&c, shard.KindRelease, svc.core.SlotIn(g, q.Session.Lo), core.Identity{}, index), &q)
-		})
-		if err != nil {
+		if err := svc.release(ctx, &c, g, svc.SessionName(c.Caller.Project, key)); err != nil {
 			return err
-		}
-		if reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
-			return core.Declined(&c, reply.Outcome, "")
 		}
 	}
 	return nil
+}
+
+// ReleaseOrder releases an order's multi-capture reservations.
+func (svc *Service) ReleaseOrder(ctx context.Context, c *core.Call, order []byte) error {
+	for _, g := range svc.core.Shards {
+		sessions, _ := g.State.MultiCapturesOf(c.Caller.Project, order, svc.core.Clock.UnixMilli())
+		for _, session := range sessions {
+			if err := svc.release(ctx, c, g, session); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (svc *Service) release(ctx context.Context, c *core.Call, g *core.ShardGroup, session coupon.Hash) error {
+	reply, err := svc.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
+		return shard.AppendRelease(svc.core.Command(c, shard.KindRelease, svc.core.SlotIn(g, session.Lo), core.Identity{}, index), &shard.Release{Session: session})
+	})
+	if err != nil || reply.Outcome == coupon.OK || reply.Outcome == coupon.NotFound {
+		return err
+	}
+	return core.Declined(c, reply.Outcome, "")
 }

@@ -139,3 +139,88 @@ func TestReturnBetweenCaptures(t *testing.T) {
 	w.OK(err)
 	w.wantReserved(5000, 0)
 }
+
+const parcelSession = `,"session":{"key":"s","multi_capture":true}`
+
+// reserveParcels sells two items for 45.00 each after a discount, and reserves credits on CARD.
+func reserveParcels(t *testing.T, credits int64) (w *world, cart, id string) {
+	w = newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":10000}}`)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	cart = "," + cartOf("o", 5000, 5000)
+	id = w.Redeem("TEN", cart).ID
+	w.reserves("CARD", cart+parcelSession+paidBy(credits), "")
+	w.wantReserved(10000, credits)
+	return w, cart + parcelSession, id
+}
+
+func TestUncapturedAmountIsNotRefunded(t *testing.T) {
+	t.Parallel()
+	// The first parcel captures 45.00, the order is changed, and the first item is returned.
+	for name, c := range map[string]struct {
+		reserved           int64
+		openAtChange       bool
+		lines              []int64
+		due, cash, credits int64
+	}{
+		"second item dropped":      {9000, false, []int64{5000}, 0, 0, 4500},
+		"dropped before release":   {9000, true, []int64{5000}, 0, 0, 4500},
+		"remainder paid in cash":   {9000, false, []int64{5000, 5000}, 4500, 2250, 2250},
+		"cash deposit is refunded": {7000, false, []int64{5000}, -2000, 0, 4500},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, cart, id := reserveParcels(t, c.reserved)
+			change := func(due int64, lines ...int64) {
+				t.Helper()
+				req := bootstraptest.Decode[wire.OrderChange](t, fmt.Sprintf(`{"difference_due":%d,%s}`, due, cartOf("o", lines...)))
+				w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed(fmt.Sprint("change-", w.Keys.Add(1))), "o", req, new(wire.RedeemResponse)))
+			}
+			first := &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}}
+			_, err := w.Orders.Return(t.Context(), w.Call, id, first)
+			w.Wants(err, wire.KeyInvalidRollbackParams)
+			w.Redeem("CARD", cart+paidBy(4500))
+			if c.openAtChange {
+				change(0, 5000, 5000)
+				change(c.due, c.lines...)
+			}
+			w.OK(w.Redemption.EndSession(t.Context(), w.Call, "s"))
+			if !c.openAtChange {
+				w.ArchiveEarly()
+				_, err = w.Orders.Return(t.Context(), w.Call, id, first)
+				w.Wants(err, wire.KeyInvalidRollbackParams)
+				change(c.due, c.lines...)
+			}
+			refund, err := w.Orders.Return(t.Context(), w.Call, id, first)
+			w.OK(err)
+			if refund.Amount != c.cash {
+				t.Errorf("cash refund %d, want %d", refund.Amount, c.cash)
+			}
+			w.wantReserved(5500+c.credits, 0)
+		})
+	}
+}
+
+func TestCancelReleasesMultiCapture(t *testing.T) {
+	t.Parallel()
+	for _, captured := range []int64{0, 4500} {
+		w, cart, _ := reserveParcels(t, 9000)
+		w.reserves("CARD", ","+cartOf("other", 700)+`,"session":{"key":"other","multi_capture":true}`, "")
+		if captured > 0 {
+			w.Redeem("CARD", cart+paidBy(captured))
+		}
+		_, err := w.Core.Shards[0].Log.Snapshot(t.Context())
+		w.OK(err)
+		w.reopen()
+		setStatus := func(status string) {
+			_, err := w.Orders.UpdateOrder(t.Context(), w.Keyed(status), "o", &wire.OrderPut{Order: wire.Order{Status: status}})
+			w.OK(err)
+		}
+		setStatus(wire.OrderCanceled)
+		w.wantReserved(10000-captured, 700)
+
+		setStatus("CREATED")
+		w.reserves("CARD", cart, "")
+		setStatus(wire.OrderCanceled) // a late retry
+		w.wantReserved(10000-captured, 9700-captured)
+	}
+}
