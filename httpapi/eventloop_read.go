@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/internal/uring"
 )
 
@@ -99,6 +100,11 @@ func (b *readBatch) serve() {
 		if i >= b.size {
 			return
 		}
+		if next := i + 1; next < b.size {
+			prefetch.Value(b.conns[next])
+			prefetch.Slice(b.data[next][:b.ops[next].N])
+		}
+		prefetch.Value(b.conns[i].timedConn)
 		b.conns[i].serveRead(buf, &b.ops[i])
 		if b.left.Add(-1) == 0 {
 			if b.ended.CompareAndSwap(false, true) {

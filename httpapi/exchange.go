@@ -12,6 +12,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -75,6 +76,8 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 	if x == nil {
 		x = &exchange{result: make(chan error, 1)}
 	}
+	prefetch.Value(x)
+	prefetch.Slice(x.bodyBuffer)
 	x.server, x.route, x.http, x.started = s, r, ctx, time.Now()
 	if s.tracer != nil {
 		x.startSpan()

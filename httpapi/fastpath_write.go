@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
 // errPending signals an asynchronous result. Ownership of the exchange passes to the goroutine that
@@ -31,6 +32,17 @@ func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 		x.fail(err)
 	}
 	c.finish(buf, x)
+}
+
+// Prefetch loads the memory that Answered needs. The engine calls it before rendering the response.
+func (x *exchange) Prefetch() {
+	prefetch.Value(x)
+	prefetch.Slice(x.body)
+	prefetch.Value(&x.pair.out)
+	prefetch.Slice(x.pair.out.Redemptions[:cap(x.pair.out.Redemptions)])
+	if x.fast != nil {
+		prefetch.Value(x.fast)
+	}
 }
 
 // Answered implements engine.Answered. It completes a pending redemption.

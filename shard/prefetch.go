@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
 // Each code in a batch misses the CPU cache on its slot, index page, row and text. Prefetching each
@@ -15,7 +16,7 @@ const prefetchMax = 32
 
 // PrefetchIndex prefetches the slot and index page for a later Look.
 func (s *Shard) PrefetchIndex(h coupon.Hash) {
-	arena.Fetch(&s.slots[h.Slot()].text)
+	prefetch.Line(&s.slots[h.Slot()].text)
 	p := s.rlock(h.Slot())
 	s.slots[h.Slot()].codeIndex.fetch(s.arenaOf(h.Slot()), h.Lo)
 	p.mu.RUnlock()
@@ -38,7 +39,7 @@ func (s *Shard) prefetchLookups(hashes []coupon.Hash) {
 		v, _ := s.slots[h.Slot()].codeIndex.find(s.arenaOf(h.Slot()), h.Lo, func(uint64) bool { return true })
 		if row := s.codeRow(h.Slot(), uint32(v)); row != nil {
 			ordinals[i] = uint32(v)
-			arena.Fetch(&row[0])
+			prefetch.Line(&row[0])
 		}
 		p.mu.RUnlock()
 	}
@@ -59,12 +60,12 @@ type codePlace struct {
 // prefetchTexts fetches the texts of codes that exist.
 func (s *Shard) prefetchTexts(codes []codePlace) {
 	for _, c := range codes {
-		arena.Fetch(&s.slots[c.slot].codes)
-		arena.Fetch(&s.slots[c.slot].text)
+		prefetch.Line(&s.slots[c.slot].codes)
+		prefetch.Line(&s.slots[c.slot].text)
 	}
 	for _, c := range codes {
 		p := s.rlock(c.slot)
-		arena.Fetch(&s.codeRow(c.slot, c.ordinal)[0])
+		prefetch.Line(&s.codeRow(c.slot, c.ordinal)[0])
 		p.mu.RUnlock()
 	}
 	for _, c := range codes {
@@ -79,8 +80,8 @@ func (s *Shard) prefetchCommands(cmds [][]byte) {
 	for _, cmd := range cmds {
 		if slot, _, ok := placeOfRedeem(cmd); ok {
 			t := &s.slots[slot]
-			arena.Fetch(&t.codes)
-			arena.Fetch(&t.receipts)
+			prefetch.Line(&t.codes)
+			prefetch.Line(&t.receipts)
 		}
 	}
 	for _, cmd := range cmds {
@@ -89,12 +90,12 @@ func (s *Shard) prefetchCommands(cmds [][]byte) {
 			continue
 		}
 		if row := s.codeRow(slot, ordinal); row != nil {
-			arena.Fetch(&row[0])
+			prefetch.Line(&row[0])
 		}
 		t := &s.slots[slot]
 		t.receipts.fetch(t.a, receiptHash(hashAt(cmd[headerKeyAt:]), uint64(ordinal)))
 		if t.events.rows.n > 0 {
-			arena.Fetch(&t.events.rows.at(t.a, t.events.rows.n-1, eventRowBytes)[0])
+			prefetch.Line(&t.events.rows.at(t.a, t.events.rows.n-1, eventRowBytes)[0])
 		}
 	}
 	s.prefetchCheckouts(cmds)
@@ -122,7 +123,7 @@ func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 		}
 		if number := DetailOf(r.Details, TagOrderSource); number != nil {
 			s.PrefetchOrder(r.Project, number)
-			arena.Fetch(&s.newest[orderBucket(r.Project, number)])
+			prefetch.Line(&s.newest[orderBucket(r.Project, number)])
 			s.slots[slot].receipts.fetch(s.slots[slot].a, orderHash(ordinal, number))
 		}
 		if !creates {
@@ -154,13 +155,13 @@ func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 func (s *Shard) prefetchUse(code codePlace, customer coupon.ID) {
 	t := &s.slots[code.slot]
 	t.useIndex.fetch(t.a, useHash(code.ordinal, packID(customer)))
-	arena.Fetch(&s.newest[customerBucket(customer)])
+	prefetch.Line(&s.newest[customerBucket(customer)])
 }
 
 // PrefetchOrder loads the entry that Paid will read into the CPU cache.
 func (s *Shard) PrefetchOrder(project uint32, number []byte) {
 	at, _ := paidPlace(project, number)
-	arena.Fetch(&s.paid.Load()[at])
+	prefetch.Line(&s.paid.Load()[at])
 }
 
 // PrefetchNames loads the index entries that Named will read into the CPU cache.
@@ -178,13 +179,13 @@ func (s *Shard) PrefetchNames(names []Name) {
 const nameDepth = 3
 
 func (t *slot) fetchName(h coupon.Hash, depth int) {
-	arena.Fetch(&t.a)
+	prefetch.Line(&t.a)
 	for _, x := range [...]*index{&t.customerIndex, &t.nameIndex} {
 		switch {
 		case depth == 0:
-			arena.Fetch(x)
+			prefetch.Line(x)
 		case depth == 1 && len(x.dir) > 0:
-			arena.Fetch(&x.dir[x.pageOf(short(h.Lo))])
+			prefetch.Line(&x.dir[x.pageOf(short(h.Lo))])
 		default:
 			x.fetch(t.a, h.Lo)
 		}
@@ -195,12 +196,12 @@ func (t *slot) fetchName(h coupon.Hash, depth int) {
 func (r *rows) fetchEnd(a *arena.Arena, rowBytes, depth int) {
 	switch {
 	case depth == 0:
-		arena.Fetch(r)
+		prefetch.Line(r)
 	case r.n == 0:
 	case depth == 1:
-		arena.Fetch(&r.chunks[len(r.chunks)-1])
+		prefetch.Line(&r.chunks[len(r.chunks)-1])
 	default:
-		arena.Fetch(&r.at(a, r.n-1, rowBytes)[rowBytes-1])
+		prefetch.Line(&r.at(a, r.n-1, rowBytes)[rowBytes-1])
 	}
 }
 
@@ -208,15 +209,15 @@ func (r *rows) fetchEnd(a *arena.Arena, rowBytes, depth int) {
 func (s *Shard) prefetchImport(codes []NewCode) {
 	for i := range codes {
 		t := &s.slots[codes[i].Hash.Slot()]
-		arena.Fetch(&t.codes)
-		arena.Fetch(&t.text)
+		prefetch.Line(&t.codes)
+		prefetch.Line(&t.text)
 	}
 	for i := range codes {
 		h := codes[i].Hash
 		t := &s.slots[h.Slot()]
 		t.codeIndex.fetch(t.a, h.Lo)
 		if n := t.codes.n; n%rowsPerChunk != 0 {
-			arena.Fetch(&t.codes.at(t.a, n-1, codeRowBytes)[0])
+			prefetch.Line(&t.codes.at(t.a, n-1, codeRowBytes)[0])
 		}
 		if n := t.text.n; n%textChunkBytes != 0 {
 			t.text.fetch(t.a, n)
@@ -240,10 +241,10 @@ func (x *index) fetch(a *arena.Arena, h uint64) {
 	}
 	s := short(h)
 	if p := &x.dir[x.pageOf(s)]; p.cap > 0 {
-		arena.Fetch(&a.At(p.ref, x.pageBytes(p.cap))[home(s, p)*x.entryBytes()])
+		prefetch.Line(&a.At(p.ref, x.pageBytes(p.cap))[home(s, p)*x.entryBytes()])
 	}
 }
 
 func (t *texts) fetch(a *arena.Arena, off uint32) {
-	arena.Fetch(&a.At(t.chunks[off/textChunkBytes], textChunkBytes)[off%textChunkBytes])
+	prefetch.Line(&a.At(t.chunks[off/textChunkBytes], textChunkBytes)[off%textChunkBytes])
 }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
 // existenceFilter proves that a list head or a count does not exist, so the first redemption of a
@@ -93,6 +95,14 @@ func (s *existenceFilter) insert(h keyHash) (isNew bool) {
 	}
 	s.n++
 	return len(s.unread) == 0
+}
+
+// prefetch prepares for the keys of a scope.
+func (s *existenceFilter) prefetch(owner scope) {
+	h := keyHash{scope: uint32(xxhash.Sum64(owner.bytes()) >> 32)}
+	for _, layer := range *s.layers.Load() {
+		prefetch.Line(h.block(layer))
+	}
 }
 
 // lacks reports that no projected record has created the key.

@@ -112,6 +112,7 @@ func withoutMoney(rec *shard.Record) *shard.Record {
 
 func (p *projector) redeem(rec *shard.Record) error {
 	p.scopes = scopesOf(p.scopes[:0], rec)
+	p.exists.prefetch(p.scopes[len(p.scopes)-1]) // usually the order, which is new
 	for _, s := range p.scopes {
 		if _, err := p.append(s, spendClass(rec), entryOf(rec)); err != nil {
 			return err
@@ -284,6 +285,7 @@ func (p *projector) customer(rec *shard.Record) error {
 		_, err := p.append(customerScope(rec.Project, rec.Customer), classOther, entryOf(rec))
 		return err
 	}
+	p.exists.prefetch(customerScope(rec.Project, rec.ID))
 	if _, err := p.append(projectScope(rec.Project), classCustomers, entryOf(rec)); err != nil {
 		return err
 	}

@@ -1,6 +1,10 @@
 package wire
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/internal/prefetch"
+)
 
 // RedeemRequest is the body of POST /v1/redemptions and /v1/validations, and of the legacy POST
 // /v1/vouchers/{code}/redemption and …/validate. It reuses its memory across calls to Decode and
@@ -162,6 +166,9 @@ func (r *RedeemRequest) DecodeCart(body []byte) error {
 // decodeBody returns error, not *FieldError: a nil pointer in an interface
 // would be taken for a failure.
 func (r *RedeemRequest) decodeBody(body []byte) error {
+	prefetch.Value(r)
+	prefetch.Slice(r.Redeemables[:cap(r.Redeemables)])
+	prefetch.Slice(r.order.Items[:cap(r.order.Items)])
 	r.Reset()
 	if err := r.in.start(body); err != nil {
 		return err

@@ -36,7 +36,7 @@ type loader struct {
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
 	if ld.buf == nil {
-		ld.buf = new(loadBuffers)
+		ld.buf = newLoadBuffers()
 	}
 	ld.call = *c
 	ld.Service, ld.Call, ld.req = e, &ld.call, req

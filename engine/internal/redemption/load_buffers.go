@@ -20,7 +20,17 @@ func fromPool[T any](pool *sync.Pool) *T {
 }
 
 // loadBuffers is the memory that a loader reuses. Nothing that outlives a request may point into it.
+// A typical request uses only this one allocation, which can be prefetched without chasing pointers.
 type loadBuffers struct {
+	loadState
+	initial initialBytes
+
+	receipt shard.Record // read by loadReceipt
+	record  shard.Record // of a replayed result
+}
+
+// loadState is the part of loadBuffers that is used both before and after the commit.
+type loadState struct {
 	codes       []Redeemable
 	folded      []byte // the normalized text of the first code
 	order       []byte // the request's order as JSON
@@ -28,9 +38,29 @@ type loadBuffers struct {
 	sourceID    []byte // the order's source ID
 	command     []byte // owned by the log until the commit ends
 
-	customer shard.Customer // created by the command
-	receipt  shard.Record   // read by loadReceipt
-	record   shard.Record   // of a replayed result
+	customer  shard.Customer // created by the command
+	firstCode [1]Redeemable
+	firstLook shard.Look
+}
+
+// initialBytes backs the slices of loadState until they outgrow it.
+type initialBytes struct {
+	folded, sourceID     [64]byte
+	fingerprint, profile [192]byte
+	order                [384]byte
+	command              [768]byte
+	names                [2]shard.Name
+}
+
+func newLoadBuffers() *loadBuffers {
+	b := new(loadBuffers)
+	in := &b.initial
+	b.folded, b.sourceID, b.fingerprint = in.folded[:0], in.sourceID[:0], in.fingerprint[:0]
+	b.order, b.command = in.order[:0], in.command[:0]
+	b.customer.Profile, b.customer.Names = in.profile[:0], in.names[:0]
+	b.firstCode[0].Look = &b.firstLook
+	b.codes = b.firstCode[:0]
+	return b
 }
 
 // reset drops the references to a request, and any memory that an unusually large one needed.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +21,10 @@ type Redemption struct {
 // NewRedemption returns a redemption that the caller must release.
 func (svc *Service) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
 	r := fromPool[Redemption](&svc.redemptions)
+	prefetch.Value(r)
 	r.init(svc, c, req)
+	prefetch.Value(&r.buf.loadState)
+	prefetch.Value(&r.buf.initial)
 	r.began = time.Now()
 	return r
 }

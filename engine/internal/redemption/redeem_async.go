@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -81,6 +82,7 @@ func (r *Redemption) submit(ctx context.Context, out *wire.RedeemResponse, to An
 
 // OnResult satisfies raftstore.Waiter.
 func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) {
+	r.prefetch()
 	r.Service.core.Gate.Leave()
 	defer recoverPanic(r.Async.To)
 	err = r.endCommit(err)
@@ -93,6 +95,18 @@ func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) 
 		return
 	}
 	r.deliver(&reply, err)
+}
+
+// prefetch reloads the request's state, which other requests evicted from the CPU cache during the
+// commit.
+func (r *Redemption) prefetch() {
+	prefetch.Value(r)
+	prefetch.Value(r.req)
+	prefetch.Value(&r.buf.loadState)
+	prefetch.Slice(r.storedLines)
+	if to, ok := r.Async.To.(interface{ Prefetch() }); ok {
+		to.Prefetch()
+	}
 }
 
 // retryAsync continues like Redeem after the command turned out to be stale.

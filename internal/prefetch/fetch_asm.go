@@ -1,8 +1,11 @@
 //go:build amd64 || arm64
 
-package arena
+package prefetch
 
 import "unsafe"
 
 //go:noescape
 func fetch(p unsafe.Pointer)
+
+//go:noescape
+func fetchRange(p unsafe.Pointer, n uintptr)

@@ -1,7 +1,9 @@
 //go:build !amd64 && !arm64
 
-package arena
+package prefetch
 
 import "unsafe"
 
 func fetch(unsafe.Pointer) {}
+
+func fetchRange(unsafe.Pointer, uintptr) {}
