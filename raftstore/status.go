@@ -69,6 +69,9 @@ func (h *Host) Status() HostStatus {
 // clients.
 const servedAgeMax = 5 * time.Second
 
+// ActiveVersion returns the active log version. It is much cheaper than Status.
+func (g *Group[R]) ActiveVersion() uint32 { return g.prog.version.Load() }
+
 // Status returns the group's status.
 func (g *Group[R]) Status() GroupStatus {
 	first, _ := g.log.FirstIndex()

@@ -33,7 +33,7 @@ func (b *Base) recordUpgrade(ctx context.Context) error {
 	v := b.Core.Catalog.View()
 	// A restore that joins several logs raises the format by itself.
 	joined := b.Node.Recovery != nil && v.Cluster() != nil && v.Cluster().FormerShards > 0
-	if len(v.Projects()) == 0 || b.Core.CatLog.Status().ActiveVersion > legacyLogFormat && !joined {
+	if len(v.Projects()) == 0 || b.Core.CatLog.ActiveVersion() > legacyLogFormat && !joined {
 		b.Core.ExpectNoUpgradeRecord()
 		return nil
 	}

@@ -133,7 +133,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
 		list.Ask(session, opts)
-		if b.core.CatLog.Status().ActiveVersion >= catalog.Format4 {
+		if b.core.CatLog.ActiveVersion() >= catalog.Format4 {
 			session.SkipTotal(last, opts)
 		}
 		if opts.Dates != "" || opts.Meanings != nil || opts.Map != nil {

@@ -50,7 +50,7 @@ func (co *Core) Actor(c *Call) uint32 {
 	if by := CallerState(&c.Caller).Actor; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
 		return by
 	}
-	if CallerState(&c.Caller).Session == 0 || co.CatLog.Status().ActiveVersion < catalog.AuditVersion {
+	if CallerState(&c.Caller).Session == 0 || co.CatLog.ActiveVersion() < catalog.AuditVersion {
 		return c.Caller.Key
 	}
 	if session := co.Catalog.View().Document(CallerState(&c.Caller).Session); session != nil {

@@ -42,7 +42,7 @@ func (co *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte
 	for _, cmd := range cmds {
 		size += len(cmd)
 	}
-	if !co.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) || co.CatLog.Status().ActiveVersion < catalog.Format4 {
+	if !co.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) || co.CatLog.ActiveVersion() < catalog.Format4 {
 		return nil
 	}
 	defer g.throttled.Add(-1)

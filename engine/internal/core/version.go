@@ -15,7 +15,7 @@ var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it
 // VersionFor ensures that the active log version is at least need. A single node raises it
 // automatically if it supports it. In a cluster an operator must, since it prevents downgrading.
 func (co *Core) VersionFor(ctx context.Context, need uint32) error {
-	if need <= co.CatLog.Status().ActiveVersion {
+	if need <= co.CatLog.ActiveVersion() {
 		return nil
 	}
 	if err := co.checkVersion(need); err != nil {
@@ -31,7 +31,7 @@ func (co *Core) VersionFor(ctx context.Context, need uint32) error {
 
 // checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
 func (co *Core) checkVersion(need uint32) error {
-	if need > co.CatLog.Status().ActiveVersion && (len(co.Host.Nodes()) > 1 || need > co.MaxLogVersion) {
+	if need > co.CatLog.ActiveVersion() && (len(co.Host.Nodes()) > 1 || need > co.MaxLogVersion) {
 		return ErrOlderNodes
 	}
 	return nil

@@ -141,7 +141,7 @@ const (
 
 // AppendActor adds the caller to a record's details, once every node supports the audit log.
 func (svc *Service) AppendActor(details []byte, c *core.Call) []byte {
-	if svc.core.CatLog.Status().ActiveVersion < catalog.AuditVersion {
+	if svc.core.CatLog.ActiveVersion() < catalog.AuditVersion {
 		return details
 	}
 	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))

@@ -37,7 +37,7 @@ const (
 var errMetadata = errors.New("failed to decrypt metadata")
 
 func (svc *Service) EncryptsMetadata() bool {
-	return svc.core.CatLog.Status().ActiveVersion >= metadataEncryptionVersion
+	return svc.core.CatLog.ActiveVersion() >= metadataEncryptionVersion
 }
 
 // EnableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
