@@ -111,7 +111,7 @@ func (ch *customerChange) compose(match *domain.IdentityMatch) (q *shard.Custome
 		if err := ch.e.domain.CheckMetadata(ch.c, domain.SchemaCustomer, "metadata", ch.create.Metadata); err != nil {
 			return nil, 0, err
 		}
-		r := CustomerRef{Source: ch.name.Source, Requested: ch.create}
+		r := CustomerRef{Source: ch.name.Source, Group: ch.group(), Requested: ch.create}
 		if err = r.NewCustomer(ch.c, match.Names()); err == nil {
 			r.Create.Fresh = true // do not overwrite a concurrent creation
 		}
@@ -138,7 +138,7 @@ func (ch *customerChange) compose(match *domain.IdentityMatch) (q *shard.Custome
 		ch.unchanged = domain.DecryptedProfile{Ciphertext: v.Profile, Customer: &now}
 		return nil, 0, nil
 	}
-	q.Profile, err = encryptedProfile(ch.c, nil, &v.DataKey, &now, ch.former)
+	q.Profile, err = encryptedProfile(ch.c, ch.group(), nil, &v.DataKey, &now, ch.former)
 	return q, v.Version, err
 }
 

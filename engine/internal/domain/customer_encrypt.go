@@ -10,13 +10,17 @@ import (
 	"fmt"
 	"slices"
 
+	"golang.org/x/crypto/chacha20poly1305"
+
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // A profile is encrypted before it enters a command, so destroying the customer's key makes it
-// unreadable in the log, journal and events. The cipher is AES-256-GCM with a random key per
-// customer. The format is a 12-byte nonce, new for each version, followed by the ciphertext of
+// unreadable in the log, journal and events. Each customer has a random key. The cipher is
+// ChaCha20-Poly1305, or AES-256-GCM before format 4; the authentication tag distinguishes them. The
+// format is a 12-byte nonce, new for each version, followed by the ciphertext of
 //
 //	uvarint source ID length | source ID | canonical profile
 //
@@ -33,18 +37,44 @@ type MergedKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
-// EncryptProfile encrypts a profile, reusing the memory of buf.
-func EncryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
-	gcm, err := newGCM(key)
+// EncryptProfile encrypts a profile for the given data format, reusing the memory of buf.
+func EncryptProfile(buf []byte, format uint32, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
+	aead, err := profileCipher(format, key)
 	if err != nil {
 		return nil, err
 	}
-	n := gcm.NonceSize()
+	n := aead.NonceSize()
 	buf = slices.Grow(buf[:0], n)[:n]
 	rand.Read(buf) // never fails
 	buf = binary.AppendUvarint(former.append(buf), uint64(len(c.SourceID)))
 	buf = c.AppendProfile(append(buf, c.SourceID...))
-	return gcm.Seal(buf[:n], buf[:n], buf[n:], nil), nil
+	return aead.Seal(buf[:n], buf[:n], buf[n:], nil), nil
+}
+
+// profileCipher prefers ChaCha20, which has no key schedule to compute and allocate per customer.
+func profileCipher(format uint32, key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
+	if format < catalog.Format4 {
+		return newGCM(key)
+	}
+	return chacha20poly1305.New(key[:])
+}
+
+// openProfile returns the plaintext of a profile of any format.
+func openProfile(v *shard.CustomerView) ([]byte, error) {
+	for _, format := range [...]uint32{catalog.Format4, catalog.Format4 - 1} {
+		aead, err := profileCipher(format, &v.DataKey)
+		if err != nil {
+			return nil, err
+		}
+		n := aead.NonceSize()
+		if len(v.Profile) < n {
+			break
+		}
+		if plain, err := aead.Open(nil, v.Profile[:n], v.Profile[n:], nil); err == nil {
+			return plain, nil
+		}
+	}
+	return nil, errProfile
 }
 
 // DecryptedProfile is a profile that a request has already encrypted or decrypted. The ciphertext
@@ -72,16 +102,9 @@ func DecryptProfile(v *shard.CustomerView, c *wire.Customer) error {
 
 // DecryptProfileAndKeys is DecryptProfile that also returns the keys of merged customers.
 func DecryptProfileAndKeys(v *shard.CustomerView, c *wire.Customer) (former MergedKeys, err error) {
-	gcm, err := newGCM(&v.DataKey)
+	plain, err := openProfile(v)
 	if err != nil {
 		return nil, err
-	}
-	if len(v.Profile) < gcm.NonceSize() {
-		return nil, errProfile
-	}
-	plain, err := gcm.Open(nil, v.Profile[:gcm.NonceSize()], v.Profile[gcm.NonceSize():], nil)
-	if err != nil {
-		return nil, errProfile
 	}
 	if former, plain, err = readMergedKeys(plain); err != nil {
 		return nil, err
