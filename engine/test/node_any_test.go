@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,9 +16,13 @@ func TestWritesAreVisibleOnEveryNode(t *testing.T) {
 		next := c.nodes[(i+1)%len(c.nodes)]
 		key, err := w.access.CreateKey(c.ctx, w.c, &wire.APIKeyCreate{Name: "till", Role: RoleUser})
 		w.ok(err)
-		if caller, ok := next.access.Authenticate([]byte(key.AppID), []byte(key.Secret)); !ok || caller.Role != RoleUser {
-			t.Errorf("node %s does not know a key that node %s has made", next.core.Host.NodeID(), w.core.Host.NodeID())
-		}
+		await.Until(t, "the next node accepts the key", func() bool {
+			caller, ok := next.access.Authenticate([]byte(key.AppID), []byte(key.Secret))
+			if !ok && next.access.MayDeny() == nil || ok && caller.Role != RoleUser {
+				t.Fatalf("node %s rejects a key created on node %s", next.core.Host.NodeID(), w.core.Host.NodeID())
+			}
+			return ok // a node that is slow to catch up responds with 503
+		})
 		name := "campaign of " + w.core.Host.NodeID()
 		w.shop().TenPercent(name, "", "")
 		next.shop().Add(name, "CODE"+w.core.Host.NodeID(), `{}`)
@@ -47,4 +52,16 @@ func TestStaleReadIsLocal(t *testing.T) {
 		t.Errorf("age %v, known: %v", age, known)
 	}
 	c.net.Heal()
+}
+
+func TestUnknownKeyIsNotRejectedAfterFailedCatchUp(t *testing.T) {
+	c := newCluster(t, 3)
+	w := c.nodes[2]
+	await.Until(t, "the catalog is confirmed", func() bool { return w.core.Freshness.Confirm(c.ctx) == nil })
+	c.net.Isolate("c", "a", "b")
+	defer c.net.Heal()
+	if _, ok := w.access.Authenticate([]byte("new"), []byte("secret")); ok {
+		t.Fatal("an unknown key was accepted")
+	}
+	w.wants(w.access.MayDeny(), wire.KeyUnavailable)
 }

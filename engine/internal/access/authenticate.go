@@ -31,14 +31,17 @@ func (p *Service) authenticate(appID, token []byte, class catalog.KeyClass) (cor
 // keyWait bounds the wait for an unknown key, which another node may have just created.
 const keyWait = 250 * time.Millisecond
 
-// catchUp calls CatalogAdvanced with a timeout of keyWait.
+// catchUp is CatalogAdvanced with a timeout of keyWait. MayDeny reports a failure.
 func (p *Service) catchUp(v catalog.View) bool {
 	if p.core.IsStandalone() {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(p.core.Running, keyWait)
 	defer cancel()
-	return p.core.CatalogAdvanced(ctx, v)
+	if err := p.core.Freshness.Confirm(ctx); err != nil {
+		p.catchUpFailed.Store(new(time.Now()))
+	}
+	return p.core.Catalog.View().Index() != v.Index()
 }
 
 // AuthenticateManagement returns the Caller for a management key.
@@ -126,7 +129,11 @@ func (p *Service) OpensFrom(c core.Caller, addr netip.Addr) bool {
 // MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
 // it after Authenticate, which tries to catch up.
 func (e *Service) MayDeny() error {
-	if p := e.core.Freshness; p != nil && time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) > 2*keyWait {
+	p, failed := e.core.Freshness, e.catchUpFailed.Load()
+	if p == nil {
+		return nil
+	}
+	if time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) > 2*keyWait || failed != nil && time.Since(*failed) < keyWait {
 		return e.core.NoQuorumError(new(core.Call))
 	}
 	return nil

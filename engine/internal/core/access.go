@@ -48,7 +48,7 @@ func (co *Core) CatalogAdvanced(ctx context.Context, v catalog.View) bool {
 	if co.IsStandalone() {
 		return false
 	}
-	return co.Freshness.confirm(ctx) == nil && co.Catalog.View().Index() != v.Index()
+	return co.Freshness.Confirm(ctx) == nil && co.Catalog.View().Index() != v.Index()
 }
 
 // Allow checks the role and that the node has not failed, without reading the catalog.

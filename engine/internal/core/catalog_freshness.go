@@ -28,7 +28,8 @@ type CatalogFreshness struct {
 	ConfirmedAt atomic.Int64 // start of the last successful confirmation, relative to CatalogFreshness.Began
 }
 
-func (p *CatalogFreshness) confirm(ctx context.Context) error {
+// Confirm waits until the local catalog is current.
+func (p *CatalogFreshness) Confirm(ctx context.Context) error {
 	at := int64(time.Since(p.Began))
 	if _, err := p.ReadIndex(ctx); err != nil {
 		return err
@@ -43,7 +44,7 @@ func (p *CatalogFreshness) isFresh(ctx context.Context) bool {
 	if time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) <= catalogMaxAge {
 		return true
 	}
-	return p.confirm(ctx) == nil
+	return p.Confirm(ctx) == nil
 }
 
 // NoQuorumError returns the error for a node that cannot confirm its catalog.
@@ -60,7 +61,7 @@ func (p *CatalogFreshness) Run(ctx context.Context) {
 	defer t.Stop()
 	for {
 		once, cancel := context.WithTimeout(ctx, catalogConfirmTimeout)
-		_ = p.confirm(once) // the next request retries and reports the error
+		_ = p.Confirm(once) // the next request retries and reports the error
 		cancel()
 		select {
 		case <-ctx.Done():
