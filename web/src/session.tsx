@@ -13,7 +13,7 @@ const SessionContext = createContext<Session | undefined>(undefined)
 /** Returns the session. It must be called inside SignedIn. */
 export function useSession(): Session {
   const session = useContext(SessionContext)
-  if (!session) throw new Error('a page was shown to nobody')
+  if (!session) throw new Error('useSession must be called inside SignedIn')
   return session
 }
 
@@ -34,7 +34,7 @@ export function useProject() {
 /** Renders children when signed in, and otherwise the sign-in form. */
 export function SignedIn({ children }: { children: ReactNode }) {
   const { data, error, refetch } = useQuery(session.current)
-  if (error instanceof RequestError && error.status === 401) return <SignIn wasIn={data !== undefined} />
+  if (error instanceof RequestError && error.status === 401) return <SignIn sessionExpired={data !== undefined} />
   if (error && !data) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
   return <SessionContext value={data}><SyncLanguage key={data.member.id} /><FollowsProject />{children}</SessionContext>

@@ -52,9 +52,9 @@ export class Outbox {
   start(everyMs = 5000): void {
     this.timers.forEach(clearInterval)
     this.stopped = false
-    const fetchOrder = () => void this.reconcile().then(() => this.wake())
-    this.timers = [setInterval(() => this.wake(), everyMs).unref(), setInterval(fetchOrder, reconcileMillis).unref()]
-    fetchOrder()
+    const reconcileAndDrain = () => void this.reconcile().then(() => this.wake())
+    this.timers = [setInterval(() => this.wake(), everyMs).unref(), setInterval(reconcileAndDrain, reconcileMillis).unref()]
+    reconcileAndDrain()
   }
 
   /** Waits for the delivery in progress. */
@@ -105,16 +105,16 @@ export class Outbox {
 
   private async drainNow(): Promise<Drained> {
     const outcomes: Outcome[] = []
-    const resumeImport = () => !this.stopped && outcomes[outcomes.length - 1] !== 'away'
+    const shouldContinue = () => !this.stopped && outcomes[outcomes.length - 1] !== 'away'
     try {
       const began = this.scrip.now()
-      for (let batch = 0; batch < batchesMax && resumeImport(); batch++) {
+      for (let batch = 0; batch < batchesMax && shouldContinue(); batch++) {
         const rows = await this.store.due(began, batchRows)
         if (rows.length === 0) break
         const { retryMs = 1000, leaseMs = 30_000 } = this.options
         const settings = { ...this.options, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
         for (const row of rows) {
-          if (resumeImport()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
+          if (shouldContinue()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
         }
       }
     } catch (error) {

@@ -32,7 +32,7 @@ final class Input
 
     public static function cart(array $cart): array
     {
-        return self::withOwnLineIds(self::fields($cart, self::BASKET + self::CART + ['codes' => '?text[]'], 'cart'), 'cart');
+        return self::requireUniqueLineIds(self::fields($cart, self::BASKET + self::CART + ['codes' => '?text[]'], 'cart'), 'cart');
     }
 
     public static function card(array $card): array
@@ -50,7 +50,7 @@ final class Input
     /** Validates an order including its amounts. */
     public static function sale(array $order): array
     {
-        return self::withOwnLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
+        return self::requireUniqueLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
     }
 
     /** @param 'customer'|'product' $kind */
@@ -59,7 +59,7 @@ final class Input
         return self::fields($part, self::PARTS[$kind], $kind);
     }
 
-    private static function withOwnLineIds(array $basket, string $path): array
+    private static function requireUniqueLineIds(array $basket, string $path): array
     {
         $twice = array_key_first(array_filter(array_count_values(array_column($basket['lines'], 'id')), static fn (int $times): bool => $times > 1));
         return $twice === null ? $basket : throw new RangeException("$path.lines has the id $twice twice");

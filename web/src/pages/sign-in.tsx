@@ -11,7 +11,7 @@ import { useText } from '../text'
 import { PasswordReset } from './access/password-reset'
 import { SSOButton } from './access/sso'
 
-export function SignIn({ wasIn }: { wasIn: boolean }) {
+export function SignIn({ sessionExpired }: { sessionExpired: boolean }) {
   const { t } = useText()
   const [email, setEmail] = useState('')
   const [password, setPassword] = useState('')
@@ -25,7 +25,7 @@ export function SignIn({ wasIn }: { wasIn: boolean }) {
   }
   return (
     <AuthLayout title={t.signIn}>
-      {wasIn && !enter.error && <Note tone="warn">{t.signedOut}</Note>}
+      {sessionExpired && !enter.error && <Note tone="warn">{t.signedOut}</Note>}
       {forgotten ? <PasswordReset known={email} back={() => setForgotten(false)} /> : (
       <form onSubmit={submit}>
         <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="username" required autoFocus />
