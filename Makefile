@@ -21,7 +21,12 @@ endif
 # The linker sets the version, so VCS stamping is not needed. It would also fail in a tree owned by
 # another user, as in a container.
 VERSION ?= $(shell scripts/version.sh)
-BUILD_FLAGS := -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$(VERSION)"
+BUILD_FLAGS = -trimpath -buildvcs=false -pgo=$(PGO) -ldflags "-s -w -X main.version=$(VERSION)"
+
+# A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
+# use PGO=off. For the same reason the profile is not named default.pgo.
+PGO ?= cmd/scrip/checkout.pgo
+run cluster test compat bench-pgo: PGO = off
 
 # A package that exceeds this timeout is assumed to hang.
 TEST_TIMEOUT ?= 20m
@@ -216,7 +221,7 @@ bin/measure:
 	go build -C bench/measure -trimpath -buildvcs=false -o ../../$@ .
 
 .PHONY: bench-pgo
-bench-pgo: ## profile the checkout scenario, build with the profile, and compare with and without in turn (two minutes)
+bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (two minutes)
 	scripts/bench-pgo.sh
 
 .PHONY: crash

@@ -1,53 +1,33 @@
 #!/usr/bin/env bash
-# Profiles the checkout scenario, then benchmarks builds with and without PGO alternately. The profile
-# stays in tmp/; commit it as cmd/scrip/default.pgo only if the gain exceeds the noise.
+# Records the CPU profile that guides the compiler, by running checkouts against bin/scrip.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-seconds=${PGO_SECONDS:-20}
-rounds=${PGO_ROUNDS:-5} # 0 only records the profile
-connections=${PGO_CONNECTIONS:-256}
-profile=tmp/default.pgo
-mkdir -p tmp
-dir=$(mktemp -d tmp/pgo.XXXXXX)
-server=
-end() {
-	if [ -n "$server" ]; then
-		kill "$server" 2>/dev/null && wait "$server" || true
-		server=
-	fi
-}
-trap 'end; rm -rf "$dir"' EXIT
+seconds=${PGO_SECONDS:-45}
+dir=$(mktemp -d)
+: >"$dir/startup"
+: >"$dir/progress"
 
-build() { CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags '-s -w' -pgo="$1" -o "$2" ./cmd/scrip; }
+# A copy keeps the path of the working tree out of the profile.
+cp bin/scrip "$dir/scrip"
+"$dir/scrip" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn >"$dir/startup" &
+server=$!
+trap 'kill "$server" && wait "$server"; rm -rf "$dir"' EXIT
+
+# await PID FILE TEXT waits until the process has written TEXT to FILE.
+await() {
+	until grep -q "$3" "$2"; do
+		kill -0 "$1"
+		sleep 0.1
+	done
+}
 startup_field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$dir/startup" | head -1; }
 
-: >"$dir/startup" && : >"$dir/steps" # may be read before the first write
-build off "$dir/without"
-"$dir/without" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn >"$dir/startup" &
-server=$!
-until [ -n "$(startup_field ops_url)" ]; do
-	kill -0 "$server"
-	sleep 0.1
-done
-"$dir/without" bench checkout --target "$(startup_field url)" --writes-to-this-server --data "$dir/data" -c "$connections" --runs 1 --warm-up 2s \
-	-d "$((seconds + 4))s" --codes 900000 >"$dir/measured" 2>"$dir/steps" &
+await "$server" "$dir/startup" ops_url
+bin/scrip bench orders --target "$(startup_field url)" --writes-to-this-server --data "$dir/data" \
+	-c 256 --runs 1 --warm-up 2s -d "${seconds}s" 2> >(tee "$dir/progress" >&2) &
 load=$!
-until grep -q 'run 1 of 1: checkout' "$dir/steps"; do # before that, codes are imported
-	kill -0 "$load"
-	sleep 0.1
-done
-echo "profiling checkout for $seconds seconds"
-go tool pprof -proto -output "$profile" "$(startup_field ops_url)/debug/pprof/profile?seconds=$seconds" >/dev/null 2>&1
+await "$load" "$dir/progress" 'run 1 of 1: orders'
+curl -fsS -o "$dir/profile" "$(startup_field ops_url)/debug/pprof/profile?seconds=$seconds"
 wait "$load"
-end
-
-build "$profile" "$dir/with"
-for round in $(seq "$rounds"); do
-	for program in without with; do
-		rate=$("$dir/$program" bench checkout -c "$connections" --runs 1 --warm-up 1s -d 3s --codes 400000 -o json |
-			sed -n 's/.*"redemptions_per_second": *\([0-9]*\).*/\1/p' | head -1)
-		printf 'round %s  %-8s %s redemptions/s\n' "$round" "$program" "$rate"
-	done
-done
-echo "the profile is $profile"
+mv "$dir/profile" cmd/scrip/checkout.pgo
