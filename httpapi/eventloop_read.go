@@ -18,6 +18,7 @@ type readBatch struct {
 	data  [readBatchMax][batchedReadBytes]byte
 
 	work  func()       // the serve method, bound once
+	timed func()       // the serveTimed method, bound once
 	wave  engine.Wave  // set only for multiple requests
 	ended atomic.Bool  // wave was ended
 	next  atomic.Int32 // index of the next request to serve
@@ -29,7 +30,7 @@ type readBatch struct {
 
 func newReadBatch(l *eventLoop) *readBatch {
 	b := &readBatch{loop: l}
-	b.work = b.serve
+	b.work, b.timed = b.serve, b.serveTimed
 	b.slow = time.AfterFunc(time.Hour, b.onSlow)
 	b.slow.Stop()
 	return b
@@ -80,8 +81,7 @@ func (l *eventLoop) serve(b *readBatch) {
 	}
 	b.ended.Store(false)
 	b.refs.Store(2) // the worker and the timer, which may fire first
-	b.slow.Reset(l.server.loops.spreadAfter)
-	l.workers.Go(b.work)
+	l.workers.Go(b.timed)
 }
 
 func (b *readBatch) serveOn(goroutines int) {
@@ -89,6 +89,13 @@ func (b *readBatch) serveOn(goroutines int) {
 	for range goroutines {
 		b.loop.workers.Go(b.work)
 	}
+}
+
+// serveTimed starts the timer only once the goroutine runs, because more goroutines do not help a
+// batch that waits for a CPU.
+func (b *readBatch) serveTimed() {
+	b.slow.Reset(b.loop.server.loops.spreadAfter)
+	b.serve()
 }
 
 func (b *readBatch) serve() {
@@ -127,8 +134,8 @@ func (b *readBatch) onSlow() {
 	rest := b.size - int(b.next.Load())
 	if rest > 0 && !b.help {
 		b.help = true
-		b.serveOn(1)
-		b.slow.Reset(b.loop.server.loops.spreadAfter)
+		b.refs.Add(1)
+		b.loop.workers.Go(b.timed)
 		return
 	}
 	if rest > 0 {
