@@ -21,12 +21,14 @@ endif
 # The linker sets the version, so VCS stamping is not needed. It would also fail in a tree owned by
 # another user, as in a container.
 VERSION ?= $(shell scripts/version.sh)
-BUILD_FLAGS = -trimpath -buildvcs=false -pgo=$(PGO) -ldflags "-s -w -X main.version=$(VERSION)"
+BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAGS)) -ldflags "-s -w -X main.version=$(VERSION)"
 
 # A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
 # use PGO=off. For the same reason the profile is not named default.pgo.
 PGO ?= cmd/scrip/checkout.pgo
 run cluster test compat bench-pgo: PGO = off
+# Profile-guided inlining makes the state of each SHA-256 call escape to the heap.
+PGO_FLAGS = -pgo=$(PGO) -gcflags=crypto/...=-d=pgoinline=0
 
 # A package that exceeds this timeout is assumed to hang.
 TEST_TIMEOUT ?= 20m
