@@ -120,8 +120,10 @@ func (svc *Service) CheckOrderSchemas(v catalog.View, c *core.Call, o *wire.Orde
 	if !v.HasDocuments() {
 		return nil
 	}
-	if err := svc.CheckSchema(v, c, SchemaOrder, prefix+"metadata", o.Metadata); err != nil {
-		return err
+	if len(o.Metadata) > 0 {
+		if err := svc.CheckSchema(v, c, SchemaOrder, prefix+"metadata", o.Metadata); err != nil {
+			return err
+		}
 	}
 	for i := range o.Items {
 		if len(o.Items[i].Metadata) == 0 {
