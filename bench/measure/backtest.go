@@ -212,6 +212,7 @@ func (r *backtestResults) markdown(ctx context.Context, command string, goals []
 	for i, orders := range r.Orders {
 		line("| %s | %.2f | %s | %.0f |", thousands(float64(orders)), r.Seconds[i], thousands(float64(orders)/r.Seconds[i]), r.ResidentMiB[i])
 	}
+	line("")
 	writeFigures(line, goals)
 	return text.String()
 }
