@@ -64,7 +64,8 @@ all)
 race-core)
 	core=(raftstore httpapi jobs views)
 	tests=$({ concurrency_tests && search -hE '^func (Test|Fuzz)' "${core[@]}" | names; } | pattern)
-	race -run "$tests" ./engine/... $(printf './%s/... ' "${core[@]}")
+	engine=$(search -lFf <(concurrency_tests | sed 's/.*/func &(/') ./engine | xargs dirname | sort -u)
+	race -run "$tests" $engine $(printf './%s/... ' "${core[@]}")
 	;;
 race)
 	classify_packages
