@@ -31,11 +31,11 @@ func (m Memory) Fits(budget int64) bool {
 	return m.Bytes == 0 || budget+ProcessBytes <= m.Bytes || budget <= m.Budget()
 }
 
-// HeapLimit is the soft memory limit of the Go runtime, given its live heap. It follows the budget,
-// but leaves room for half the live heap again, so that the collector does not thrash while the
-// machine has memory.
-func (m Memory) HeapLimit(budget, live int64) int64 {
-	limit := max(heapBaseBytes+budget, live+live/2+runtimeBytes)
+// HeapLimit is the soft memory limit of the Go runtime, given its live heap and the part of it that
+// has pointers. It follows the budget, but leaves room for garbage so that the collector does not
+// thrash. Caches and filters without pointers are cheap to collect and need less room.
+func (m Memory) HeapLimit(budget, live, scannable int64) int64 {
+	limit := max(heapBaseBytes+budget, live+max(live/8, scannable/2)+runtimeBytes)
 	if ceiling := m.ForGo(budget); ceiling > 0 {
 		return min(limit, ceiling)
 	}

@@ -41,8 +41,8 @@ func tuneRuntime(given BudgetSize, log *slog.Logger) machine.Memory {
 
 // limitHeap sets the runtime's memory limit now and after every collection.
 func limitHeap(memory machine.Memory, budget int64) {
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(live)
-	debug.SetMemoryLimit(memory.HeapLimit(budget, int64(live[0].Value.Uint64())))
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}}
+	metrics.Read(heap)
+	debug.SetMemoryLimit(memory.HeapLimit(budget, int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())))
 	runtime.AddCleanup(new(*byte), func(budget int64) { limitHeap(memory, budget) }, budget)
 }
