@@ -18,7 +18,12 @@ func (n *Node) WriteRejection() (key, reason string) {
 		return key, err.Error()
 	}
 	for _, g := range n.Shards {
-		if g.State.IsFull() || g.State.Pressure().PermanentFull {
+		p := g.State.Pressure()
+		if p.PermanentFull && p.Room > 0 {
+			return wire.KeyCapacity, "only those that add a code, customer or counter, because the memory budget is full. " +
+				"Existing customers can still redeem. Increase --memory-budget"
+		}
+		if g.State.IsFull() || p.PermanentFull {
 			return wire.KeyCapacity, "the memory budget is full: restart the server with a larger --memory-budget"
 		}
 	}
