@@ -1,8 +1,8 @@
-// Package prefetch loads memory into the CPU cache ahead of its use, so that cache misses overlap.
-// It never affects results, and the memory may be written concurrently.
 package prefetch
 
-import "unsafe"
+import (
+	"unsafe"
+)
 
 // sliceBytesMax is where the hardware prefetcher takes over.
 const sliceBytesMax = 2048
