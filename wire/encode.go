@@ -699,12 +699,7 @@ func (v *Discount) append(w *writer) {
 	}
 	if len(v.Bundle) > 0 {
 		w.buf = append(b, `,"bundle":`...)
-		w.buf = append(w.buf, '[')
-		for i := range v.Bundle {
-			w.comma()
-			v.Bundle[i].append(w)
-		}
-		w.closeList()
+		v.Bundle.append(w)
 		b = w.buf
 	}
 	if v.Currency != "" {
