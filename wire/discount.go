@@ -126,6 +126,15 @@ func (b Bundle) MarshalJSON() ([]byte, error) {
 	return text.Bytes(), err
 }
 
+func (b Bundle) append(w *writer) {
+	w.buf = append(w.buf, '[')
+	for i := range b {
+		w.comma()
+		b[i].append(w)
+	}
+	w.closeList()
+}
+
 // BundleItem is one component of a bundle: Quantity units of Of, or of any merchandise.
 type BundleItem struct {
 	Quantity int64            `json:"quantity"`
