@@ -1,7 +1,6 @@
 package orderstate
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -63,13 +62,20 @@ func (s *OrderRequest) IsReversed() bool {
 // Continues reports whether the order has had an active redemption at all times since s. If not, it
 // was placed again and counts as a new order.
 func (s *OrderRequest) Continues(all []*OrderRequest) bool {
-	if s.IsActive() || len(s.Children) == 0 {
-		return true
+	reached := []*OrderRequest{s}
+	for i := 0; i < len(reached); i++ {
+		from := reached[i]
+		if from.IsActive() || len(from.Children) == 0 {
+			return true
+		}
+		end := slices.MaxFunc(from.RolledBackAt, domain.Moment.Compare)
+		for _, next := range all {
+			if (next.Parent.ID == from.replacedBy || next.wasActiveAt(end)) && !slices.Contains(reached, next) {
+				reached = append(reached, next)
+			}
+		}
 	}
-	rolledBackAt := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
-	return slices.ContainsFunc(all, func(next *OrderRequest) bool {
-		return (next.Parent.ID == s.replacedBy || next != s && next.wasActiveAt(rolledBackAt)) && next.Continues(all)
-	})
+	return false
 }
 
 func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
@@ -95,6 +101,7 @@ func isPaid(status string) bool { return status == wire.OrderPaid || status == w
 // ReadOrderRequest loads the rollbacks and returns of a request.
 func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
 	s := &OrderRequest{StoredOrder: stored}
+	var replacedAt domain.Moment
 	for k := range stored.Children {
 		var back shard.Record
 		red, rolledBackAt := &stored.Children[k], domain.Moment{}
@@ -108,16 +115,17 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 		}
 		if found && back.Flags&shard.RecordEnd != 0 {
 			if by, ok := back.Replaced(); ok {
-				s.replacedBy = by.By
+				s.replacedBy, replacedAt = by.By, domain.Latest(replacedAt, domain.MomentOf(&back))
 			}
 			rolledBackAt, left = domain.MomentOf(&back), 0
 		}
 		s.RolledBackAt, s.Remaining = append(s.RolledBackAt, rolledBackAt), append(s.Remaining, left)
 	}
 	if s.IsReplaced() { // spent points outlive a change, but the request no longer describes the order
-		replaced := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
-		for k := range s.RolledBackAt {
-			s.RolledBackAt[k] = cmp.Or(s.RolledBackAt[k], replaced)
+		for k, at := range s.RolledBackAt {
+			if at == (domain.Moment{}) || at.Compare(replacedAt) > 0 {
+				s.RolledBackAt[k] = replacedAt
+			}
 		}
 	}
 	back := new(shard.Record)
