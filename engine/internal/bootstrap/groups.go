@@ -74,7 +74,7 @@ func (b *Base) openShards() error {
 		g.SetLog(log)
 	}
 	for _, g := range b.Core.Shards {
-		if err := b.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
+		if err := b.awaitShard(g); err != nil {
 			return fmt.Errorf("wait for shard %d: %w", g.Index, err)
 		}
 		g.BeginReading()
@@ -100,4 +100,22 @@ func (b *Base) openShards() error {
 		return err
 	}
 	return b.Node.EndRecovery()
+}
+
+// awaitShard waits until a shard is readable. The history that comes with a snapshot can be newer
+// than the awaited read index, and then a later read index is needed to cover it.
+func (b *Base) awaitShard(g *core.ShardGroup) error {
+	for {
+		before := g.History.Durable()
+		if err := b.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
+			return err
+		}
+		g.Loading.Lock()
+		end := g.History.Durable()
+		covered := end == before || end <= g.State.LastSeq()
+		g.Loading.Unlock()
+		if covered {
+			return nil
+		}
+	}
 }
