@@ -69,11 +69,17 @@ func (svc *Service) campaignGifts(c *core.Call, campaign *catalog.Campaign, edge
 	return out, nil
 }
 
-// CampaignSummary counts a campaign's codes and redemptions, as of the views.
+// CampaignSummary counts a campaign's codes and redemptions, as of the views. Limit usage and
+// reservations are current.
 func (svc *Service) CampaignSummary(ctx context.Context, c core.Call, ref string) (*wire.CampaignSummary, error) {
 	campaign, err := svc.domain.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
+	}
+	for _, g := range svc.core.Shards {
+		if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
+			return nil, err
+		}
 	}
 	svc.redemption.ExpireReservations(ctx, &c)
 	n, asOf, err := svc.domain.Views.CampaignCounts(campaign.Project, campaign.Ordinal)
