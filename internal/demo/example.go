@@ -25,8 +25,8 @@ var demoCampaign []byte
 var demoCodes []byte
 
 const (
-	// demoWait is the load timeout; 200 codes take milliseconds.
-	demoWait = 10 * time.Second
+	// demoWait is the load timeout. 200 codes take milliseconds, but a slow machine must still start.
+	demoWait = 2 * time.Minute
 	demoPoll = 5 * time.Millisecond
 	// demoAmount is the example order's total in minor units.
 	demoAmount   = 12900
