@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -142,7 +143,8 @@ func (s *server) begin() {
 // run starts the command, and tells where it serves as soon as it says so.
 func (s *server) run() <-chan announcement {
 	s.t.Helper()
-	s.cmd.Stderr = &s.log
+	crash := new(crashReport)
+	s.cmd.Stderr = io.MultiWriter(&s.log, crash)
 	stdout, err := s.cmd.StdoutPipe()
 	if err != nil {
 		s.t.Fatal(err)
@@ -161,6 +163,9 @@ func (s *server) run() <-chan announcement {
 		}
 		_, _ = io.Copy(io.Discard, stdout)
 		s.exit = cmd.Wait()
+		if len(crash.text) > 0 {
+			s.t.Errorf("the server crashed: %s", crash.text)
+		}
 	}()
 	return told
 }
@@ -198,8 +203,7 @@ func (s *server) stop() {
 	s.t.Helper()
 	s.signal(os.Interrupt)
 	if s.exit != nil {
-		lines := strings.Split(strings.TrimSpace(s.log.String()), "\n")
-		s.t.Errorf("after Ctrl-C the server ended with %v: %s", s.exit, lines[len(lines)-1])
+		s.t.Errorf("after Ctrl-C the server ended with %v: %s", s.exit, s.log.lastLine())
 	}
 }
 
@@ -295,8 +299,28 @@ func (l *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+func (l *tail) lastLine() string {
+	text := strings.TrimSpace(l.String())
+	return text[strings.LastIndexByte(text, '\n')+1:]
+}
+
 func (l *tail) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return string(l.buf)
+}
+
+// crashReport keeps the start of a Go crash report, where its cause is. Without it, a test that
+// restarts servers would mistake a crash for an injected fault.
+type crashReport struct{ text []byte }
+
+var crashStart = regexp.MustCompile(`(?m)^(panic: |fatal error: |runtime: |unexpected fault|SIG(SEGV|BUS|ILL): )`)
+
+func (c *crashReport) Write(p []byte) (int, error) {
+	if len(c.text) > 0 {
+		c.text = append(c.text, p[:min(len(p), max(0, logTailBytes-len(c.text)))]...)
+	} else if at := crashStart.FindIndex(p); at != nil {
+		c.text = append(c.text, p[at[0]:]...)
+	}
+	return len(p), nil
 }

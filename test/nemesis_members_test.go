@@ -100,7 +100,10 @@ func (s *strikes) wipe() func() {
 			s.t.Errorf("%s is a member again, as %s, with an empty disk and unasked", name, id)
 		}
 		s.insist("replace", name, name)
-		eventually(s.t, name+" to be a member with its new disk", func() bool { return s.isMember(name, was) && n.get("/readyz", nil) })
+		eventually(s.t, name+" to be a member with its new disk", func() bool {
+			s.revive()
+			return s.isMember(name, was) && n.get("/readyz", nil)
+		})
 	})
 }
 

@@ -105,6 +105,9 @@ func (c *cluster) node(i int) *node {
 // launch starts the process, and waits for nothing.
 func (n *node) launch() {
 	n.t.Helper()
+	if n.gone() {
+		n.reportExit()
+	}
 	binary, err := filepath.Abs(wrongBinary)
 	if err != nil {
 		n.t.Fatal(err)
@@ -127,6 +130,16 @@ func (n *node) launch() {
 	n.down = false
 	n.run()
 	n.serves.Store(true)
+}
+
+// reportExit logs why the process exited. Disk faults and snapshots can cause an exit, but no fault
+// may leave the history inconsistent with the journal.
+func (n *node) reportExit() {
+	report, reason := n.t.Logf, n.log.lastLine()
+	if strings.Contains(reason, "the journal was archived up to") || strings.Contains(reason, "belongs to another journal") {
+		report = n.t.Errorf
+	}
+	report("%s had exited: %v: %s", n.c.name(n.i), n.exit, reason)
 }
 
 // gone reports that the process has ended by itself.
@@ -167,7 +180,6 @@ func (n *node) tell(sig syscall.Signal) {
 func (c *cluster) revive() {
 	for _, n := range c.nodes {
 		if n.gone() {
-			c.t.Logf("%s had ended: %v", c.name(n.i), n.exit)
 			n.launch()
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -37,7 +38,7 @@ func TestNemesisShort(t *testing.T) {
 		began := time.Now()
 		s.strike(f)
 		over := time.Since(began)
-		s.load.getsOn(t, 50)
+		s.load.getsOn(s.t, 50)
 		t.Logf("  over after %.1f s, all get on after %.1f s", over.Seconds(), time.Since(began).Seconds())
 	}
 	// A slow machine writes fewer records per fault, so it needs more faults.
@@ -47,7 +48,7 @@ func TestNemesisShort(t *testing.T) {
 		}
 		s.strike(fault{name: "kill -9 of all, while archiving", begin: (*strikes).killAll})
 		for range 10 {
-			s.load.getsOn(t, 50)
+			s.load.getsOn(s.t, 50)
 		}
 	}
 	for s.load.run.unknown.Load() == 0 { // else the histories show nothing
@@ -128,7 +129,7 @@ func nodesOf(t *testing.T) int {
 }
 
 func newStrikes(t *testing.T, seed uint64, nodes int) *strikes {
-	c := newCluster(t, nodes, 1, nemesisGuests)
+	c := newCluster(summarizeFailures(t), nodes, 1, nemesisGuests)
 	s := &strikes{cluster: c, rng: rand.New(rand.NewPCG(seed, 77)), load: c.begin(seed)}
 	for _, n := range c.guests {
 		n.launch()
@@ -173,14 +174,16 @@ type load struct {
 	over      sync.WaitGroup
 	imported  int
 	edited    int
-	raced     uint64
-	sales     uint64
+	raced     atomic.Uint64
+	sales     atomic.Uint64
 }
 
 // The load is light: the machine of a test has few processors, and several nodes.
 const (
 	nemesisShoppers = 10
 	nemesisBuyers   = 3
+	nemesisRaces    = 4
+	nemesisSales    = 2
 
 	// lookAgain is how often a condition outside of this process is looked at.
 	lookAgain = 10 * time.Millisecond
@@ -202,8 +205,15 @@ func (c *cluster) begin(seed uint64) *load {
 		l.over.Go(func() { l.orders.shop(t, i, l.stop) })
 	}
 	l.witnesses = witness(ctx, once, l.c, seed)
-	l.over.Go(func() { l.orderRaces(ctx, seed) })
-	l.over.Go(func() { l.unitSales(ctx, seed) })
+	if err := orderrace.Setup(ctx, l.c); err != nil {
+		t.Fatal(err)
+	}
+	for range nemesisRaces {
+		l.over.Go(func() { l.orderRaces(ctx, seed) })
+	}
+	for range nemesisSales {
+		l.over.Go(func() { l.unitSales(ctx, seed) })
+	}
 	l.over.Go(func() { l.edits(ctx) })
 	l.over.Go(func() { l.imports(ctx) })
 	return l
@@ -234,19 +244,18 @@ func (l *load) edits(ctx context.Context) {
 
 // orderRaces runs concurrent changes, returns, rollbacks and cancellations on one order at a time.
 func (l *load) orderRaces(ctx context.Context, seed uint64) {
-	err := orderrace.Setup(ctx, l.c)
-	for ; err == nil && l.pause(100*time.Millisecond); l.raced++ {
-		err = orderrace.Run(ctx, l.c, seed+l.raced)
-	}
-	if err != nil {
-		l.run.problem("order race: %w", err)
+	for l.pause(100 * time.Millisecond) {
+		if err := orderrace.Run(ctx, l.c, seed+l.raced.Add(1)); err != nil {
+			l.run.problem("order race: %w", err)
+			return
+		}
 	}
 }
 
 // unitSales runs one small sale with unit and customer limits after another.
 func (l *load) unitSales(ctx context.Context, seed uint64) {
-	for ; l.pause(500 * time.Millisecond); l.sales++ {
-		if err := orderrace.RunSale(ctx, l.c, seed+l.sales); err != nil {
+	for l.pause(500 * time.Millisecond) {
+		if err := orderrace.RunSale(ctx, l.c, seed+l.sales.Add(1)); err != nil {
 			l.run.problem("unit sale: %w", err)
 			return
 		}
@@ -322,7 +331,7 @@ func (s *strikes) finish() {
 		}
 	}
 	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports, %d order races, %d unit sales; witnesses: %v on %d codes",
-		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced, l.sales, l.witnesses.sorts, l.witnesses.subject.Load()+1)
+		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced.Load(), l.sales.Load(), l.witnesses.sorts, l.witnesses.subject.Load()+1)
 	began := time.Now()
 	auditBooks(t, l.c, l.stock.all(), history)
 	l.orders.audit(t, l.c)
