@@ -150,9 +150,11 @@ func runHistory(t *testing.T, shards int) {
 		}
 		var wg sync.WaitGroup
 		for _, c := range clients {
+			c.e, c.dead = e, &dead
+			c.resolve() // before the next power loss, or unknown outcomes would accumulate
+		}
+		for _, c := range clients {
 			wg.Go(func() {
-				c.e, c.dead = e, &dead
-				c.resolve()
 				for range historyOps {
 					if dead.Load() {
 						return

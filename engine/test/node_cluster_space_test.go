@@ -42,7 +42,7 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 		if bootstraptest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free space on b") {
 			t.Errorf("a may be stopped: %v", err)
 		}
-		w.ok(w.node.SafeToStop(ctx, "b"))
+		w.until(ctx, "b can be stopped", func(*ClusterStatus) bool { return w.node.SafeToStop(ctx, "b") == nil })
 	}
 	a.wants(a.node.ChangeCluster(ctx, ClusterChange{Do: ClusterRemove, Node: "c"}), wire.KeyClusterAtRisk)
 

@@ -55,6 +55,7 @@ func TestLostServerIsRestored(t *testing.T) {
 	redeem(s, 200, "CARD", "o-00")
 	at := keptUntil(t, in("data"))
 	redeem(s, 200, "B", "o-2")
+	keptUntil(t, in("data")) // an idle server advances its status without writing a segment
 	if err := s.cmd.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
