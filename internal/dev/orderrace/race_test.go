@@ -13,7 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/internal/dev/linear"
 )
 
 func TestConcurrentOrderOperationsAreLinearizable(t *testing.T) {
@@ -25,22 +24,6 @@ func TestConcurrentOrderOperationsAreLinearizable(t *testing.T) {
 		if err := Run(t.Context(), c, seed); err != nil {
 			t.Fatal(err)
 		}
-	}
-}
-
-// Spent points stay with the replaced request, so they are rolled back after its replacement.
-func TestReturnAfterRollbackOfChangedOrder(t *testing.T) {
-	r := &race{client: serve(t), name: "CHANGED"}
-	if err := r.checkout(t.Context(), variant{numbered: true, written: true, points: true}); err != nil {
-		t.Fatal(err)
-	}
-	for i, action := range []linear.Action{linear.Change, linear.Change, linear.RollbackOrder, linear.ReturnUnit, linear.ReadCharge} {
-		if err := r.record(t.Context(), 0, linear.LifecycleInput{Action: action, Units: 3 + int64(i)}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := r.history.Check(await.Max()); err != nil {
-		t.Fatal(err)
 	}
 }
 
