@@ -2165,7 +2165,8 @@ func (e *Engine) CampaignReport(ctx context.Context, c Call, ref string, q Repor
 	return e.reports.CampaignReport(ctx, c, ref, q)
 }
 
-// CampaignSummary counts a campaign's codes and redemptions, as of the views.
+// CampaignSummary counts a campaign's codes and redemptions, as of the views. Limit usage and
+// reservations are current.
 func (e *Engine) CampaignSummary(ctx context.Context, c Call, ref string) (*wire.CampaignSummary, error) {
 	return e.reports.CampaignSummary(ctx, c, ref)
 }
