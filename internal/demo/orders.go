@@ -33,15 +33,19 @@ const (
 	demoOpens, demoCloses = 6, 22
 )
 
-// demoWeek is the relative traffic per weekday, starting on Sunday.
-var demoWeek = [7]float64{0.6, 0.9, 0.8, 0.9, 1, 1.3, 1.7}
+// demoWeek is the weekly cycle of relative traffic. It starts on the opening day rather than on a
+// weekday, so that the history is the same whenever the demo is created.
+var demoWeek = [7]float64{0.9, 0.8, 0.9, 1, 1.3, 1.7, 0.6}
+
+// openingDay returns the start of the first simulated day.
+func (s *demoShop) openingDay() time.Time { return s.now.AddDate(0, 0, -Days).Truncate(24 * time.Hour) }
 
 // plan schedules orders and staff actions.
 func (s *demoShop) plan() {
-	opened := s.now.AddDate(0, 0, -Days).Truncate(24 * time.Hour)
+	opened := s.openingDay()
 	for day := range Days + 1 {
 		date := opened.AddDate(0, 0, day)
-		busy := demoWeek[date.Weekday()] * (0.7 + 0.6*float64(day)/Days)
+		busy := demoWeek[day%len(demoWeek)] * (0.7 + 0.6*float64(day)/Days)
 		switch day {
 		case 8, 9: // a newsletter announces bell-week
 			busy *= 2
@@ -145,7 +149,7 @@ func (s *demoShop) order(ctx context.Context) error {
 // codes returns the redemptions that p attempts, in order.
 func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemRequest) {
 	try := func(code string) { tries = append(tries, client.ForCode(code, "", nil)) }
-	day := Days - int(s.now.Sub(s.clock.Now()).Hours()/24)
+	day := int(s.clock.Now().Sub(s.openingDay()).Hours() / 24)
 	switch {
 	case p.card != "" && s.likely(0.8):
 		try(p.card)

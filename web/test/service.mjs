@@ -273,7 +273,7 @@ await test(async () => {
   await fritz.getByRole('cell', { name: /^…ONCE/ }).first().waitFor()
   await fritz.getByRole('combobox', { name: 'Filiale' }).press('h')
   await fritz.getByRole('table').waitFor({ state: 'detached' })
-  const { redemptions: paid } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=gift-cards')
+  const { redemptions: paid } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=gift-cards&status=SUCCEEDED')
   await olga.goto(`${address}/console/codes/${paid[0].voucher.id}`)
   await olga.getByRole('heading', { name: 'Transactions' }).waitFor()
   await olga.getByRole('link', { name: 'Details' }).first().waitFor()

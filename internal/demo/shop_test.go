@@ -1,0 +1,49 @@
+package demo
+
+import (
+	"fmt"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/clock"
+)
+
+// settledOrders seeds a shop at now and describes the orders that are too old for a pending return.
+func settledOrders(t *testing.T, now time.Time) (orders []string) {
+	t.Helper()
+	past := clock.NewFake(now.AddDate(0, 0, -Days))
+	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
+		HeartbeatTimeout: 20 * time.Millisecond, Clock: past})
+	check(t, err)
+	defer func() { check(t, e.Close()) }()
+	check(t, Seed(t.Context(), e, past, now))
+
+	settled := now.Truncate(24*time.Hour).AddDate(0, 0, -3)
+	for n := 20101; ; n++ {
+		o, err := e.Order(t.Context(), e.Default(), fmt.Sprint("B-", n))
+		check(t, err)
+		if int64(o.CreatedAt) >= settled.UnixMilli() {
+			return orders
+		}
+		orders = append(orders, fmt.Sprintf("%s: amount %d, discount %d, returned %d", o.SourceID, o.Amount, o.TotalDiscountAmount, o.ReturnedAmount.Value))
+	}
+}
+
+// Browser tests pick orders from the demo, so they would otherwise fail on some days.
+func TestHistoryIsIndependentOfStartTime(t *testing.T) {
+	t.Parallel()
+	tuesdayNight := settledOrders(t, time.Date(2026, time.December, 29, 0, 27, 0, 0, time.UTC))
+	saturdayEvening := settledOrders(t, time.Date(2027, time.March, 6, 21, 30, 0, 0, time.UTC))
+	if len(tuesdayNight) < 200 || len(tuesdayNight) != len(saturdayEvening) {
+		t.Fatalf("got %d and %d orders, want the same number, at least 200", len(tuesdayNight), len(saturdayEvening))
+	}
+	for i, order := range tuesdayNight {
+		if order != saturdayEvening[i] {
+			t.Fatalf("orders differ:\n%s\n%s", order, saturdayEvening[i])
+		}
+	}
+}
