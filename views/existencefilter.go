@@ -38,8 +38,9 @@ const (
 	filterLargeBlocks  = 512 << 10 // 32 MiB, 12 million keys
 	// filterBlockKeys keeps the false positives of a full layer below 0.1%.
 	filterBlockKeys = 24
-	// filterScanKeys is the number of keys that scan loads per call: about half a millisecond.
-	filterScanKeys = 2048
+	// filterScanKeys is the number of keys that scan loads per call: about 15 ms. A follower
+	// gets only a few dozen turns a second on a saturated server.
+	filterScanKeys = 64 << 10
 )
 
 // keyHash is the hash of a head's or a count's key. Tables place a key by its scope alone, so all

@@ -82,7 +82,9 @@ func (f *follower) follow() {
 		last := f.src.LastSeq()
 		f.throttle.observe(start, last)
 		more := f.step()
-		f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
+		if !f.loadingFilter() {
+			f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
+		}
 		if more {
 			runtime.Gosched() // yield to redemptions
 			continue
@@ -133,7 +135,8 @@ func (f *follower) pause(d time.Duration) {
 	}
 }
 
-// step projects some records and reports whether more remain. An error triggers a rebuild.
+// step projects some records, loads part of the existence filter, and reports whether work remains.
+// An error triggers a rebuild.
 func (f *follower) step() (more bool) {
 	f.v.mu.RLock()
 	defer f.v.mu.RUnlock()
@@ -144,13 +147,20 @@ func (f *follower) step() (more bool) {
 	if err == nil && (last > f.p.mark.seq || last == f.p.mark.seq && f.p.records > 0) {
 		more, err = f.project(last)
 	}
+	if err == nil {
+		err = f.p.exists.scan(f.v.db)
+	}
 	if err != nil {
 		f.generation = -1 // the buffer may hold a partial record
 		f.v.damaged(f.v.generation, err)
 		return false
 	}
-	return more
+	return more || f.loadingFilter()
 }
+
+// loadingFilter reports whether the existence filter is incomplete. Checkouts read the store in the
+// meantime, so throttling the follower would slow them down.
+func (f *follower) loadingFilter() bool { return f.p != nil && !f.p.exists.whole.Load() }
 
 // ready verifies that projection can resume and returns the journal's last sequence. A shard behind
 // the view is still replaying and is rechecked on the next Notify.
@@ -228,9 +238,6 @@ func recordChecksum(r *shard.Record) uint64 {
 
 // project projects records up to last and commits when due (V2).
 func (f *follower) project(last uint64) (more bool, err error) {
-	if err := f.p.exists.scan(f.v.db); err != nil {
-		return false, err
-	}
 	whole, alone, until := true, false, time.Now().Add(slice)
 	for n := 0; n < stepRecords && f.p.mark.seq < last; n++ {
 		if n%fullCheckRecords == fullCheckRecords-1 && f.p.full() {

@@ -7,7 +7,7 @@ import "time"
 // While a journal grows faster than busyRate, its follower pauses after each time slice, so that
 // all followers together use a share of one core. The share rises from shareMin to a full core at a
 // lag of behindMax records or behindTime. Lag is unbounded only if a full core cannot keep up.
-// There are no pauses while a caller is in WaitFor.
+// There are no pauses while a caller is in WaitFor or the existence filter is loading.
 const (
 	busyRate   = 2000 // records a second
 	slice      = 500 * time.Microsecond
