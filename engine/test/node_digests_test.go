@@ -85,3 +85,19 @@ func TestNodesAreCompared(t *testing.T) {
 		}
 	}
 }
+
+func TestComparisonWaitsForElection(t *testing.T) {
+	c := newCluster(t, 3)
+	c.lead(0)
+	c.stop(0)
+	b := c.nodes[1]
+	all, err := b.node.Digests(c.ctx)
+	if err != nil || len(all) != 2 {
+		t.Fatalf("got %+v, %v; want two groups", all, err)
+	}
+	for _, d := range all {
+		if !d.Equal || !slices.Equal(d.NotCompared, []string{"a"}) {
+			t.Errorf("got %+v, want equal digests from b and c", d)
+		}
+	}
+}

@@ -56,6 +56,8 @@ const (
 	digestsFirst = time.Minute
 	// digestWait allows a node to catch up and hash a large state.
 	digestWait = time.Minute
+	// digestElectionWait bounds the wait for a leader.
+	digestElectionWait = 20 * time.Second
 	// digestTries limits attempts when a node is busy with a snapshot.
 	digestTries = 3
 )
@@ -134,13 +136,9 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	if err != nil {
 		return d, err
 	}
-	leader := g.Leader()
-	if leader == "" {
-		return d, fmt.Errorf("%w: %s", raftstore.ErrNotLeader, name)
-	}
 	d.Group = name
-	if err := e.callJSON(ctx, leader, core.RPCMarkDigest, digestRequest{Group: group}, &d.Index); err != nil {
-		return d, err
+	if d.Index, err = e.markDigest(ctx, g, group); err != nil {
+		return d, fmt.Errorf("%s: %w", name, err)
 	}
 	nodes := e.Host.Nodes()
 	d.Nodes = make([]NodeDigest, len(nodes))
@@ -157,6 +155,24 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	wg.Wait()
 	compareDigests(&d)
 	return d, nil
+}
+
+// markDigest asks the leader for the index at which to compare. It retries through an election.
+func (n *Node) markDigest(ctx context.Context, g replica, group int) (index uint64, err error) {
+	for deadline := time.Now().Add(digestElectionWait); ; {
+		err = raftstore.ErrNotLeader
+		if leader := g.Leader(); leader != "" {
+			err = n.callJSON(ctx, leader, core.RPCMarkDigest, digestRequest{Group: group}, &index)
+		}
+		if err == nil || time.Now().After(deadline) {
+			return index, err
+		}
+		select {
+		case <-time.After(PollInterval):
+		case <-ctx.Done():
+			return 0, errors.Join(err, ctx.Err())
+		}
+	}
 }
 
 // compareDigests sets Equal and NotCompared. An unreachable node does not count as divergent.
