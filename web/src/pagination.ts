@@ -1,12 +1,12 @@
 /** The time budget for skipping empty pages, in milliseconds. */
-const patience = 700
+const timeout = 700
 
 /** A filtered page can be empty although later ones match, so this briefly follows cursors. */
 export async function skipEmptyPages<P extends { next_cursor?: string }>(cursor: string, page: (cursor: string) => Promise<P>, count: (found: P) => number): Promise<P> {
   const began = Date.now()
   for (;;) {
     const found = await page(cursor)
-    if (count(found) > 0 || !found.next_cursor || Date.now() - began > patience) return found
+    if (count(found) > 0 || !found.next_cursor || Date.now() - began > timeout) return found
     cursor = found.next_cursor
   }
 }

@@ -95,7 +95,7 @@ func runList(ctx context.Context, out io.Writer, root, listName string, s select
 	case caught+len(missed) == 0:
 		return fmt.Errorf("no mutant in %s matches %q", listName, s.only)
 	case len(missed) > 0:
-		return fmt.Errorf("not caught: %s: mend the test, or bring the entry in %s up to date", strings.Join(missed, ", "), listName)
+		return fmt.Errorf("not caught: %s: fix the test or update the entry in %s", strings.Join(missed, ", "), listName)
 	}
 	return nil
 }

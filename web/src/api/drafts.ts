@@ -86,8 +86,8 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
     now = undefined
   }
   if (!now) {
-    const made = await unwrap(api.POST('/v1/campaigns', { body }))
-    now = savedOf(made, body, rules.slice(0, 1))
+    const created = await unwrap(api.POST('/v1/campaigns', { body }))
+    now = savedOf(created, body, rules.slice(0, 1))
   }
   const newRules = JSON.stringify(rules) === JSON.stringify(now.rules) ? undefined : rules
   const extra = extraIn(form, amount)

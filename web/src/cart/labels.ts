@@ -36,11 +36,11 @@ export const perOf = (d: Discount | null | undefined) =>
  * Builds labels in t's language. currency defaults to the project's. Long product lists are
  * truncated with a count.
  */
-export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShown = 3) {
+export function cartLabels(t: CartText, f: Numbers, currency?: string, productsShown = 3) {
   const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
-  const names = (goods: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
-    list(type, [...goods.slice(0, goodsShown).map((g) => g.name), ...(goods.length > goodsShown ? [t.others(goods.length - goodsShown)] : [])])
-  const goodsOf = (n: Requirement) => (n.except ? t.but(names(n.of) || t.anything, names(n.except, 'conjunction')) : names(n.of))
+  const names = (products: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
+    list(type, [...products.slice(0, productsShown).map((g) => g.name), ...(products.length > productsShown ? [t.others(products.length - productsShown)] : [])])
+  const productsOf = (n: Requirement) => (n.except ? t.but(names(n.of) || t.anything, names(n.except, 'conjunction')) : names(n.of))
   const measure = (n: Requirement, value: number) => (n.kind === 'amount' ? f.money(value, currency) : t.articles(value))
 
   /** "20% off, at most €30.00" */
@@ -66,11 +66,11 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShow
       case 'quantity': {
         const [least, most] = [n.least, n.most].map((value) => (value === undefined ? undefined : measure(n, value)))
         const span = least && most ? t.between(least, most) : least ? t.from(least) : t.upTo(most ?? '')
-        return goodsOf(n) ? t.of(span, goodsOf(n)) : span
+        return productsOf(n) ? t.of(span, productsOf(n)) : span
       }
-      case 'item': return goodsOf(n) ? t.withItem(goodsOf(n)) : t.withOrder
-      case 'no_item': return t.withoutItem(goodsOf(n))
-      case 'only_items': return t.onlyItems(goodsOf(n))
+      case 'item': return productsOf(n) ? t.withItem(productsOf(n)) : t.withOrder
+      case 'no_item': return t.withoutItem(productsOf(n))
+      case 'only_items': return t.onlyItems(productsOf(n))
       case 'customer': return t.forCustomers
       case 'first_order': return t.firstOrder
       case 'shipping': return t.withShipping
@@ -95,11 +95,11 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShow
         const much = n.missing ? t.amountMore(measure(n, n.missing))
           : n.actual !== undefined && n.most !== undefined ? t.tooMuch(measure(n, n.actual - n.most))
           : n.least !== undefined ? t.atLeast(measure(n, n.least)) : t.theArticles
-        return goodsOf(n) ? [much, t.ofGoods(goodsOf(n))] : [much]
+        return productsOf(n) ? [much, t.ofGoods(productsOf(n))] : [much]
       }
-      case 'item': return [goodsOf(n) ? t.anItem(goodsOf(n)) : t.theArticles]
-      case 'no_item': return [t.noItem(goodsOf(n))]
-      case 'only_items': return [t.nothingBut(goodsOf(n))]
+      case 'item': return [productsOf(n) ? t.anItem(productsOf(n)) : t.theArticles]
+      case 'no_item': return [t.noItem(productsOf(n))]
+      case 'only_items': return [t.nothingBut(productsOf(n))]
       case 'customer': return [t.aCustomer]
       case 'first_order': return [t.aFirstOrder]
       case 'shipping': return [t.shipping]

@@ -25,7 +25,7 @@ export function CodePage({ code, among, format }: ViewProps) {
   const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
   const dated = Boolean(v.expiration_date) || words.begins(v)
   const stuck = Boolean(v.gift?.balance) && (over || isBlocked(code))
-  const why = v.gift?.balance === 0 ? words.replaced(code, among) || t.reasons['gift_amount_exceeded']
+  const reason = v.gift?.balance === 0 ? words.replaced(code, among) || t.reasons['gift_amount_exceeded']
     : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
     : stuck ? sentences(...reasons(t, format.money, code)) : words.whyNotSpent(code)
   const [added] = useState(history.state === 'added')
@@ -46,7 +46,7 @@ export function CodePage({ code, among, format }: ViewProps) {
           {!over && words.pointsEnd(code) && <li className={pointsExpireSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>
-      {why && <p className={collects(code) ? undefined : 'offline'} role="status">{sentences(why, stuck && t.moneyStuck(worth.figure))}</p>}
+      {reason && <p className={collects(code) ? undefined : 'offline'} role="status">{sentences(reason, stuck && t.moneyStuck(worth.figure))}</p>}
       <Rewards code={code} format={format} />
       {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
@@ -85,7 +85,7 @@ function CodeTerms({ code: { voucher: v, terms, uses_left: usesLeft } }: { code:
   const lists = [terms?.for, terms?.not_for, ...(terms?.needs ?? []).flatMap((n) => [n.of, n.except])]
   const lines = [
     ...(terms?.collections ?? []).map((c) => t.holds(c.name, [...c.goods, ...(c.more ? [t.cart.others(c.more)] : [])].join('; '))),
-    ...(lists.some((goods) => goods?.length === productsNamedMax) ? [t.mayBeMoreGoods] : []),
+    ...(lists.some((products) => products?.length === productsNamedMax) ? [t.mayBeMoreGoods] : []),
     ...(v.gift && usesLeft === undefined ? [t.restStays] : []),
     ...(v.is_referral_code || v.loyalty_card ? [] : [t.inYourName]),
     ...(v.has_pin ? [t.hasPIN] : []),

@@ -19,8 +19,8 @@ export function reason(t: Text, error: ApiError): string {
 /** Distinguishes per-customer limits from shared ones. */
 function usedUp(t: Text, { limit_scope: scope, limit_period: period }: Pick<Unmet, 'limit_scope' | 'limit_period'>): string {
   if (scope === 'per_customer_per_campaign' && !period) return t.offerUsedByYou // perhaps with other codes
-  const byHer = !scope || scope === 'per_code' || scope.startsWith('per_customer')
-  return (period ? (byHer ? t.usedByYou : t.usedUpFor)[period] : t.reasons[byHer ? 'quantity_exceeded' : 'budget_exceeded']) ?? t.notNow
+  const byCustomer = !scope || scope === 'per_code' || scope.startsWith('per_customer')
+  return (period ? (byCustomer ? t.usedByYou : t.usedUpFor)[period] : t.reasons[byCustomer ? 'quantity_exceeded' : 'budget_exceeded']) ?? t.notNow
 }
 
 function condition(t: Text, money: Money, u: Unmet): string {

@@ -20,7 +20,7 @@ export function Points({ code, format }: ViewProps) {
   const words = useLabels(format)
   const { voucher: v, refusal } = code
   const program = isUsable(code) ? code.program : undefined
-  const why = words.begins(v) && refusal?.key === 'voucher_not_active' ? words.when(v).text : words.whyNotSpent(code)
+  const reason = words.begins(v) && refusal?.key === 'voucher_not_active' ? words.when(v).text : words.whyNotSpent(code)
   const enough = offered(program).filter((r) => !r.missing).toReversed().toSorted((a, b) => Number(Boolean(a.refusal)) - Number(Boolean(b.refusal)))
   const next = offered(program).filter((r) => r.missing && !waitsForReserved(code, r)).toSorted((a, b) => missingFor(a) - missingFor(b))[0]
   const has = next ? next.points - next.missing : 0
@@ -34,7 +34,7 @@ export function Points({ code, format }: ViewProps) {
       <b>{[words.worth(v).words, words.tier(code)].filter(Boolean).join(' · ')}</b>
       <Chevron />
       {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
-      {why && <small className={collects(code) ? undefined : 'soon'}>{why}</small>}
+      {reason && <small className={collects(code) ? undefined : 'soon'}>{reason}</small>}
       {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.map((r) => ({ name: withTerms(r) }))))}</small>}
       {Boolean(program?.pays_amount) && <small className="enough">{words.pointsPay(code)}</small>}
       {conditions.length > 0 && <small>{t.toSpend(conditions.join(' · '))}</small>}

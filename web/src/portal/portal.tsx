@@ -12,7 +12,7 @@ import { aged } from './sorted'
 import { useText } from './text'
 import { WalletPage } from './wallet'
 
-type AuthLayout = 'opening' | 'in' | 'nobody' | 'link gone' | 'offline'
+type AuthState = 'opening' | 'in' | 'signed out' | 'link gone' | 'offline'
 
 export function Portal() {
   const { t, language, locale } = useText()
@@ -20,20 +20,20 @@ export function Portal() {
   const [loaded, setKnown] = useState<Snapshot | undefined>(remembered)
   const now = useNow(loaded)
   const known = loaded && { ...loaded, wallet: aged(loaded.wallet, now) }
-  const [door, setDoor] = useState<AuthLayout>('opening')
-  const refresh = useCallback(async (fallback: AuthLayout = 'nobody') => {
+  const [auth, setAuth] = useState<AuthState>('opening')
+  const refresh = useCallback(async (fallback: AuthState = 'signed out') => {
     try {
       setKnown(await load())
-      setDoor('in')
+      setAuth('in')
     } catch (e) {
-      if (!(e instanceof RequestError) || e.status !== 401) return setDoor('offline')
+      if (!(e instanceof RequestError) || e.status !== 401) return setAuth('offline')
       remember(undefined)
       setKnown(undefined)
-      setDoor(fallback)
+      setAuth(fallback)
     }
   }, [])
   useEffect(() => {
-    void signIn().then((gone) => refresh(gone ? 'link gone' : 'nobody'), () => setDoor('offline'))
+    void signIn().then((gone) => refresh(gone ? 'link gone' : 'signed out'), () => setAuth('offline'))
     const again = () => void refresh()
     addEventListener('online', again)
     return () => removeEventListener('online', again)
@@ -46,11 +46,11 @@ export function Portal() {
   }, [language, refresh])
   // The first try after the network is back may come too soon.
   useEffect(() => {
-    if (door !== 'offline') return undefined
+    if (auth !== 'offline') return undefined
     const timer = setInterval(() => { if (navigator.onLine) void refresh() }, 3000)
     return () => clearInterval(timer)
-  }, [door, refresh])
-  useRefresh(place, door === 'in', refresh)
+  }, [auth, refresh])
+  useRefresh(place, auth === 'in', refresh)
   // Moves focus so that screen readers announce the new page.
   useEffect(() => {
     document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, loaded?.session.shop].filter(Boolean).join(' · ')
@@ -60,7 +60,7 @@ export function Portal() {
   // Times use the customer's time zone.
   const written = useMemo(() => formats(locale, { currency, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone }), [locale, currency])
   const format = { ...written, now }
-  if (!known) return door === 'opening' ? null : <SignedOut door={door} onIn={() => void refresh()} />
+  if (!known) return auth === 'opening' ? null : <SignedOut auth={auth} onIn={() => void refresh()} />
   const code = known.wallet.codes.find((c) => place === `codes/${c.voucher.id}`)
   return (
     <main className="hand portal">
@@ -68,20 +68,20 @@ export function Portal() {
         {place === '' ? <b>{known.session.shop}</b> : <a {...to('')}><Chevron back />{t.back}</a>}
         {place !== 'you' && <a {...to('you')}>{known.session.name || t.you}</a>}
       </header>
-      {door === 'offline' && <p className="offline" role="status">{t.offline(format.time(known.wallet.as_of))}</p>}
+      {auth === 'offline' && <p className="offline" role="status">{t.offline(format.time(known.wallet.as_of))}</p>}
       {place === 'you' ? <You known={known} format={format} onChange={refresh} /> : code ? <CodePage code={code} among={known.wallet.codes} format={format} key={code.voucher.id} /> : <WalletPage known={known} format={format} onChange={refresh} />}
     </main>
   )
 }
 
-function SignedOut({ door, onIn }: { door: AuthLayout; onIn: () => void }) {
+function SignedOut({ auth, onIn }: { auth: AuthState; onIn: () => void }) {
   const { t } = useText()
-  const [title, why] = door === 'offline' ? [t.noNetwork, ''] : inFrame ? [t.linkGone, t.frameOver] : door === 'link gone' ? [t.linkGone, t.linkGoneWhy] : [t.noEntry, t.noEntryWhy]
+  const [title, reason] = auth === 'offline' ? [t.noNetwork, ''] : inFrame ? [t.linkGone, t.frameOver] : auth === 'link gone' ? [t.linkGone, t.linkGoneWhy] : [t.noEntry, t.noEntryWhy]
   return (
     <main className="hand portal door">
       <h1>{title}</h1>
-      <p>{why}</p>
-      {door === 'offline' ? <button type="button" className="big" onClick={onIn}>{t.again}</button> : sendsMail && !inFrame && <ByMail onIn={onIn} />}
+      <p>{reason}</p>
+      {auth === 'offline' ? <button type="button" className="big" onClick={onIn}>{t.again}</button> : sendsMail && !inFrame && <ByMail onIn={onIn} />}
     </main>
   )
 }

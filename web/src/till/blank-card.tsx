@@ -63,8 +63,8 @@ export function BlankCard({ card, draft, format, goesOn, sells, next }: { card: 
     )
   }
   if (terms !== 'unknown' && (terms.spans.length === 0 || !terms.maySell)) {
-    const [title, why] = terms.spans.length === 0 ? [t.notForSale, t.notForSaleWhy] : [t.sellsNone, t.sellsNoneWhy]
-    return <><Result tone="bad" sign="no" title={t.blank} worth={title} words code={code}>{why}</Result><div className="thumb">{leave}</div></>
+    const [title, reason] = terms.spans.length === 0 ? [t.notForSale, t.notForSaleWhy] : [t.sellsNone, t.sellsNoneWhy]
+    return <><Result tone="bad" sign="no" title={t.blank} worth={title} words code={code}>{reason}</Result><div className="thumb">{leave}</div></>
   }
   const spans = terms === 'unknown' ? [] : terms.spans
   const money = (minor: number) => format.money(minor, currency)

@@ -4,7 +4,7 @@ import { useText } from './text'
 type Detector = { detect: (source: HTMLVideoElement) => Promise<{ rawValue: string }[]> }
 type Detectors = { new (options?: { formats: string[] }): Detector; getSupportedFormats: () => Promise<readonly string[]> }
 const wanted = ['qr_code', 'code_128', 'code_39', 'ean_13', 'ean_8', 'data_matrix', 'pdf417', 'aztec', 'itf', 'codabar', 'upc_a']
-const lookEvery = 120
+const pollInterval = 120
 
 /** Uses the browser's BarcodeDetector, falling back to a QR-only decoder. */
 async function reader(): Promise<{ detector: Detector; all: boolean }> {
@@ -40,7 +40,7 @@ export function Camera({ onScan, onClose }: { onScan: (text: string) => void; on
           navigator.vibrate?.(60)
           return found.current(code.rawValue)
         }
-        await new Promise((next) => setTimeout(next, lookEvery))
+        await new Promise((next) => setTimeout(next, pollInterval))
       }
     }
     const stop = () => stream?.getTracks().forEach((track) => track.stop())

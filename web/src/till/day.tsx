@@ -14,16 +14,16 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
   const { t } = useText()
   const box = useRef<HTMLDialogElement>(null)
   const [day, setDay] = useState<Sums>()
-  const [trouble, setTrouble] = useState<Failure>()
+  const [failure, setFailure] = useState<Failure>()
   useEffect(() => {
     box.current?.showModal()
-    unwrap(api.GET('/v1/till/day')).then(setDay, (e: unknown) => setTrouble(e instanceof RequestError ? e : { status: 0 }))
+    unwrap(api.GET('/v1/till/day')).then(setDay, (e: unknown) => setFailure(e instanceof RequestError ? e : { status: 0 }))
   }, [])
   return (
     <dialog ref={box} className="day" aria-labelledby="day-title" onClose={onClose}>
       <h2 id="day-title">{t.day.today}</h2>
       <div aria-live="polite">
-        {trouble && <p className="wrong">{describeFailure(t, trouble)[0]}</p>}
+        {failure && <p className="wrong">{describeFailure(t, failure)[0]}</p>}
         {day && <p className="small">{day.till ? `${day.branch}, ${day.till}.` : t.day.noTill} {t.day.asOf(format.time(day.as_of))}</p>}
         {day?.total.length === 0 && <p>{t.day.nothing}</p>}
         {day?.total.map((row) => <Figures key={row.currency} row={row} format={format} />)}

@@ -9,7 +9,7 @@ type Texts = typeof en
 export type Failure = { status: number; answer?: ApiError | undefined }
 
 /** Returns a title and message. Only an unreachable server is reported as offline. */
-export function describeFailure(t: Texts, { status, answer }: Failure): [title: string, why: string] {
+export function describeFailure(t: Texts, { status, answer }: Failure): [title: string, reason: string] {
   if (status === 0) return [t.noNetwork, t.noNetworkWhy]
   if (status < 0) return [t.stranger, t.strangerWhy]
   if (status === 429) return [t.busy, t.soonAgain]

@@ -36,7 +36,7 @@ export type Reading = { from: number; text: string; scanned: boolean }
 /** cut: the scan is discarded. address: its start is uncertain. fields: the scan may have altered typed input. */
 export type ScanWarning = { cut?: boolean; address?: string; fields?: boolean }
 /** All candidates, longest first, and the one that timing favors with its warning. */
-export type Readings = { all: Reading[]; likely: Reading; doubt: ScanWarning }
+export type Readings = { all: Reading[]; likely: Reading; warning: ScanWarning }
 /** Reports whether text came from a slow scanner. brisk means faster than most typing. */
 export type IsSlowScan = (text: string, brisk: boolean) => boolean
 
@@ -59,17 +59,17 @@ export function readKeys(keys: Key[], end: number, isSlowScan: IsSlowScan): Read
   const longest = possible.toSorted((a, b) => Number(before(a.from) < before(b.from)) - Number(before(a.from) > before(b.from))).slice(0, longestMax)
   const late = likely.from > 0 && likely.text.length > charsMin ? [readingAt(likely.from + 1)] : [] // the scan immediately followed a typed key
   const all = new Map([...possible.slice(-lastMax), ...longest, ...late, likely].map((r) => [r.from, r]))
-  return { all: [...all.values()].toSorted((a, b) => a.from - b.from), likely, doubt: warningOf(likely, gaps, keys, goesBack ? byTimes.text : likely.text) }
+  return { all: [...all.values()].toSorted((a, b) => a.from - b.from), likely, warning: warningOf(likely, gaps, keys, goesBack ? byTimes.text : likely.text) }
 }
 
 /** Returns the longest known reading, or else the likely one. */
-export async function resolveReading({ all, likely, doubt }: Readings, knows: (text: string) => Promise<boolean>): Promise<Reading & { doubt: ScanWarning }> {
-  if (all.length === 1 && !doubt.cut) return { ...likely, doubt }
+export async function resolveReading({ all, likely, warning }: Readings, knows: (text: string) => Promise<boolean>): Promise<Reading & { warning: ScanWarning }> {
+  if (all.length === 1 && !warning.cut) return { ...likely, warning }
   // An ID or phone number has a recognizable start but no clear end, so a scan may follow a typed one.
   const namesCustomer = (r: Reading) => r.from >= likely.from - singlesMax && r.scanned && readCustomer(r.text) !== undefined && !isAddress(r.text)
   const answers = await Promise.all(all.map((r) => namesCustomer(r) || knows(r.text)))
   const known = all[answers.indexOf(true)]
-  return known ? { ...known, doubt: known.from > likely.from ? { fields: true } : {} } : { ...likely, doubt }
+  return known ? { ...known, warning: known.from > likely.from ? { fields: true } : {} } : { ...likely, warning }
 }
 
 /** Returns the warning for when no reading is known. end is the part that was certainly scanned. */

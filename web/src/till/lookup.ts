@@ -184,13 +184,13 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   if (pin) return pin
   if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own(voucher.gift?.balance === 0 ? 'gift_amount_exceeded' : 'anothers') }
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
-  const ofCart = needs.filter((n) => n.kind !== 'customer')
+  const cartNeeds = needs.filter((n) => n.kind !== 'customer')
   if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // a typed total has no shipping
-  const asksWho = needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')
-  const ofHer = asksWho ? await firstOrderOf(one) : []
-  if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...ofCart.filter((n) => n.kind !== 'order'), ...ofHer] }
-  if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: [...ofCart, ...ofHer] }
-  if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
+  const needsCustomer = needs.length > cartNeeds.length || (!hasCustomer && error.key === 'customer_rules_violated')
+  const customerNeeds = needsCustomer ? await firstOrderOf(one) : []
+  if (!hasOrder && cartNeeds.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...cartNeeds.filter((n) => n.kind !== 'order'), ...customerNeeds] }
+  if (needsCustomer) return { is: 'needs', what: 'customer', code, voucher, needs: [...cartNeeds, ...customerNeeds] }
+  if (cartNeeds.length > 0) return { is: 'lacks', code, voucher, needs: cartNeeds }
   // The server reports cart problems before limits, so check the code's own usage.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
   if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }

@@ -115,7 +115,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       <TapGuard className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
-        <ScanWarnings doubt={sale.doubt} customer={sale.basket.customer} />
+        <ScanWarnings warning={sale.warning} customer={sale.basket.customer} />
         <Unread sale={sale} />
         <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}

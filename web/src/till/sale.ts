@@ -49,7 +49,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [pricing, setPricing] = useState<CartItem>()
   const [choices, setChoices] = useState<CartItem[]>([])
   const drafts = useDrafts()
-  const doubts = useScanWarnings()
+  const warnings = useScanWarnings()
   const keys = useTyping() // debounces the total
   const turn = useRef(0) // discards stale responses
   const undoneBeside = useRef(false)
@@ -103,7 +103,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       drafts.forget()
       setUnadded(undefined)
     }
-    doubts.forget()
+    warnings.forget()
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
     if (mine !== turn.current) { // the sale continued without the code
@@ -262,9 +262,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     scans.current.waiting++
     scans.current.done = scans.current.done.then(async () => {
       if (waited && !basketNow.current.unread?.includes(waited)) return // resolved or removed meanwhile
-      doubts.note({})
-      const one = await settle?.(knows, doubts.note)
-      if (one?.doubt.cut) {
+      warnings.note({})
+      const one = await settle?.(knows, warnings.note)
+      if (one?.warning.cut) {
         play('refused')
         return show(open(), true)
       }
@@ -302,7 +302,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const next = () => {
     setPricing(undefined)
     drafts.forget()
-    doubts.forget()
+    warnings.forget()
     setChoices([])
     setAside([])
     setUnsold(undefined)
@@ -318,7 +318,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     void run({ kind: 'redeem', place, key: newKey(), code, ...(body.redeemables.length > 1 && { also }), off: off ?? 0, ...(off === undefined && { discount }), body, at: Date.now() })
   }
   return {
-    doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
+    warning: warnings.warning, sumNow: () => basketNow.current.sum?.text ?? '',
     step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks,
     dropUnread: (text: string) => {
       const b = withoutUnread(basket, text)
@@ -338,7 +338,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     drop: (code: string, anotherComes = false) => {
       const b = anotherComes ? reopened(basket) : without(basket, code)
       if (b.codes.length === 0) drafts.forget(pricing && priceOf(pricing))
-      if (!isBegun(b)) doubts.forget()
+      if (!isBegun(b)) warnings.forget()
       void show(isBegun(b) ? b : empty, true)
     },
     again, name: (customer: Customer | undefined) => void name(customer),

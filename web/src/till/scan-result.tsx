@@ -54,19 +54,19 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
   switch (answer.is) {
     case 'failed': {
       const away = answer.trouble.status === 0
-      const [title, why] = away && online ? [t.noServer, t.soonAgain] : describeFailure(t, answer.trouble)
-      return screen(<Result tone="plain" sign={away ? 'offline' : 'wait'} title={title} code={code}>{why} {t.saleGoesOn} {unread && t.ifArticle}</Result>,
+      const [title, reason] = away && online ? [t.noServer, t.soonAgain] : describeFailure(t, answer.trouble)
+      return screen(<Result tone="plain" sign={away ? 'offline' : 'wait'} title={title} code={code}>{reason} {t.saleGoesOn} {unread && t.ifArticle}</Result>,
         <><Bill toPay={costOf(basket)} label={basket.unread?.length && basket.lines.length > 0 ? t.sumSoFar : t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
       const own = answer.said ?? customMessage(answer.error)
-      const why = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
+      const reason = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
       return screen(
         <>
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {answer.coveredBy
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
-            : <Result tone="bad" sign="no" title={code ? t.refused : t.automaticDeclined} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
+            : <Result tone="bad" sign="no" title={code ? t.refused : t.automaticDeclined} worth={reason} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{!code ? t.recalculate : goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }

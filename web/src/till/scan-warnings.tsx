@@ -6,15 +6,15 @@ import { useText } from './text'
 
 /** The next scan clears a truncation warning. Others last for the sale. */
 export function useScanWarnings() {
-  const [doubt, setDoubt] = useState<ScanWarning>({})
+  const [warning, setWarning] = useState<ScanWarning>({})
   return {
-    doubt,
-    note: (more: ScanWarning) => setDoubt((was) => ({ cut: more.cut, address: more.address ?? was.address, fields: more.fields || was.fields })),
-    forget: () => setDoubt({}),
+    warning,
+    note: (more: ScanWarning) => setWarning((was) => ({ cut: more.cut, address: more.address ?? was.address, fields: more.fields || was.fields })),
+    forget: () => setWarning({}),
   }
 }
 
-export function ScanWarnings({ doubt: { cut, address, fields }, customer }: { doubt: ScanWarning; customer: Customer | undefined }) {
+export function ScanWarnings({ warning: { cut, address, fields }, customer }: { warning: ScanWarning; customer: Customer | undefined }) {
   const { t } = useText()
   const email = customer && 'email' in customer ? customer.email : undefined
   const warnings = [cut && t.scanCut, email && email === address?.trim().toLowerCase() && t.checkAddress(email), fields && t.checkFields].filter(Boolean)

@@ -15,7 +15,7 @@ type Field = HTMLInputElement | string
 type Typed = Key & { field: Field | undefined; before: string }
 
 /** Resolves the scan using knows, and leaves typed input in the fields. tell receives any warning. */
-export type Settle = (knows: (text: string) => Promise<boolean>, tell: (doubt: ScanWarning) => void) => Promise<Reading & { doubt: ScanWarning }>
+export type Settle = (knows: (text: string) => Promise<boolean>, tell: (warning: ScanWarning) => void) => Promise<Reading & { warning: ScanWarning }>
 
 /** Calls onScan with likely scans. Typing outside a field goes to the code field. */
 export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, { isNoSum, drafts }: { isNoSum?: (text: string) => boolean; drafts?: Pick<Drafts, 'get' | 'set'> } = {}): () => void {
@@ -32,16 +32,16 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
     for (const { field, without } of fields) put(field, without(likely))
     onScan(likely.text, likely.scanned, async (knows, listener) => {
       const known = await resolveReading(readings, knows).catch((e: unknown) => {
-        listener({ fields: readings.doubt.fields })
+        listener({ fields: readings.warning.fields })
         throw e
       })
-      const mended = fields.map(({ field, without }) => mend(field, without(likely), without(known)))
-      listener(mended.every(Boolean) ? known.doubt : { ...known.doubt, fields: true })
+      const fixed = fields.map(({ field, without }) => fix(field, without(likely), without(known)))
+      listener(fixed.every(Boolean) ? known.warning : { ...known.warning, fields: true })
       return known
     })
   }
   /** Replaces a field's prefix and reports success. More input may have arrived since. */
-  const mend = (field: Field, was: string, is: string) => {
+  const fix = (field: Field, was: string, is: string) => {
     if (was === is) return true
     if (!textOf(field).startsWith(was)) return false
     put(field, is + textOf(field).slice(was.length))

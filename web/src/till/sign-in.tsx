@@ -19,12 +19,12 @@ export function SignIn({ onIn }: { onIn: () => void }) {
       await unwrap(api.POST('/staff/v1/session', { body: form }))
       onIn()
     } catch (e) {
-      const trouble: Failure = e instanceof RequestError ? e : { status: 0 }
-      const needsCode = trouble.answer?.field === 'code'
+      const failure: Failure = e instanceof RequestError ? e : { status: 0 }
+      const needsCode = failure.answer?.field === 'code'
       if (needsCode) setFactor(true)
-      if (trouble.answer?.key === 'too_many_requests') setWrong(t.tooOften)
-      else if (trouble.status === 400 || trouble.status === 401) setWrong(factor || !needsCode ? t.wrong : '')
-      else setWrong(describeFailure(t, trouble)[0])
+      if (failure.answer?.key === 'too_many_requests') setWrong(t.tooOften)
+      else if (failure.status === 400 || failure.status === 401) setWrong(factor || !needsCode ? t.wrong : '')
+      else setWrong(describeFailure(t, failure)[0])
       setBusy(false)
     }
   }

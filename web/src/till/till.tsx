@@ -14,7 +14,7 @@ import { describeFailure, type Failure } from './failure'
 import { Unsettled } from './unsettled'
 
 type Named = { id: string; name: string }
-type Who = { is: 'asking' } | { is: 'nobody' } | { is: 'failed'; trouble: Failure } | { is: 'in'; session: Session; project: Project; projects: Named[] }
+type AuthState = { is: 'asking' } | { is: 'signed out' } | { is: 'failed'; trouble: Failure } | { is: 'in'; session: Session; project: Project; projects: Named[] }
 
 // The storage key of this device's project.
 const place = 'scrip.till.project'
@@ -27,7 +27,7 @@ const choose = (id: string) => {
 /** The POS app. It requires the redeem permission, and starts with a scanner test on a new device. */
 export function Till() {
   const { t, locale } = useText()
-  const [auth, setAuth] = useState<Who>({ is: 'asking' })
+  const [auth, setAuth] = useState<AuthState>({ is: 'asking' })
   const [trying, setTrying] = useState(!scannerKnown())
   const [showsDay, showDay] = useState(false)
   const entered = useRef<Entered>(undefined) // at the end of the scanner's test
@@ -46,7 +46,7 @@ export function Till() {
       setAuth({ is: 'in', session, project, projects })
     } catch (e) {
       const trouble = e instanceof RequestError ? e : { status: 0 }
-      setAuth(trouble.status === 401 ? { is: 'nobody' } : { is: 'failed', trouble })
+      setAuth(trouble.status === 401 ? { is: 'signed out' } : { is: 'failed', trouble })
     }
   }, [])
   useEffect(() => {
@@ -55,14 +55,14 @@ export function Till() {
   useEffect(() => void find(), [find])
   const project = auth.is === 'in' ? auth.project : undefined
   const format = useMemo(() => formats(locale, project), [locale, project])
-  const signedOut = useCallback(() => setAuth({ is: 'nobody' }), [])
+  const signedOut = useCallback(() => setAuth({ is: 'signed out' }), [])
   if (auth.is === 'asking') return null
-  if (auth.is === 'nobody') return <SignIn onIn={() => void find()} />
+  if (auth.is === 'signed out') return <SignIn onIn={() => void find()} />
   if (auth.is === 'failed') {
-    const [title, why] = describeFailure(t, auth.trouble)
+    const [title, reason] = describeFailure(t, auth.trouble)
     return (
       <main className="hand">
-        <div className="result plain" role="alert"><h1>{title}</h1><p>{why}</p></div>
+        <div className="result plain" role="alert"><h1>{title}</h1><p>{reason}</p></div>
         <div className="thumb"><button type="button" className="big" onClick={() => void find()}>{t.askNow}</button></div>
       </main>
     )

@@ -15,7 +15,7 @@ const hand = (text, pace = 150) => ({ text, pace })
 const scanner = (text, pace = 8) => ({ text, pace })
 const stalled = (code, at, stall) => [scanner(code.slice(0, at)), stall, scanner(code.slice(at))]
 
-/** What is made of texts, pauses in milliseconds and an Enter: the keys that stay, the scan and its doubt. */
+/** What is made of texts, pauses in milliseconds and an Enter: the keys that stay, the scan and its warning. */
 async function settle(parts, known, field, isSlowScan = field ?? (() => false)) {
   const keys = []
   let [at, gap] = [0, 0]
@@ -123,8 +123,8 @@ test('a scan in many pieces is whole', async () => {
   await f([hand('+49 30 1234'), 300, scanner('96385074')], '+49 30 1234|96385074', codes, null)
 })
 
-test('a scan in one piece raises no doubt, and one behind a lost Enter is not taken', async () => {
-  const said = async (parts, known = []) => Object.entries((await settle(parts, known, null)).doubt).flatMap(([name, is]) => (is ? [name] : [])).join()
+test('a scan in one piece raises no warning, and one behind a lost Enter is not taken', async () => {
+  const said = async (parts, known = []) => Object.entries((await settle(parts, known, null)).warning).flatMap(([name, is]) => (is ? [name] : [])).join()
   assert.equal(await said([scanner('NO-SUCH')]), '')
   assert.equal(await said([scanner('neu@example.com')]), '')
   assert.equal(await said([hand('40'), 2000, scanner('NET-5')], codes), '')
@@ -154,10 +154,10 @@ test('whatever the stalls, a scan is read rightly or the cashier is told', async
     const got = await settle(parts, codes, field)
     const why = JSON.stringify({ parts, money: field !== null, got })
     assert.ok(got, why)
-    const { stays, doubt } = got
-    if (codes.includes(text)) assert.ok(got.text === text && stays === typed && !doubt.cut, why)
-    assert.ok(got.text === text || doubt.cut || doubt.fields || doubt.address === got.text, why)
-    assert.ok(stays === typed || doubt.fields || (!field && (doubt.cut || doubt.address)), why)
-    if (got.text.includes('@') && got.text !== text) assert.ok(doubt.cut || doubt.address === got.text, why)
+    const { stays, warning } = got
+    if (codes.includes(text)) assert.ok(got.text === text && stays === typed && !warning.cut, why)
+    assert.ok(got.text === text || warning.cut || warning.fields || warning.address === got.text, why)
+    assert.ok(stays === typed || warning.fields || (!field && (warning.cut || warning.address)), why)
+    if (got.text.includes('@') && got.text !== text) assert.ok(warning.cut || warning.address === got.text, why)
   }
 })

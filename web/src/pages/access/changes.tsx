@@ -134,8 +134,8 @@ export function Changes({ entry }: { entry: AuditEntry }) {
 /** Describes an audit event, followed by the name of its subject if children are given. */
 export function EventLabel({ entry: { event, by, resource_name: resourceName }, children }: { entry: AuditEntry; children?: ReactNode }) {
   const { t } = useText()
-  const [area = '', deed = ''] = event.split('.')
-  const did = event === 'staff_session.deleted' && by !== resourceName ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
+  const [area = '', action = ''] = event.split('.')
+  const did = event === 'staff_session.deleted' && by !== resourceName ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[action])
   const label = t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
   return children ? <>{label} {children}</> : label.replace(/\s*:$/, '.')
 }

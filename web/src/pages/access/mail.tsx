@@ -120,13 +120,13 @@ function TemplateEditor({ text, close }: { text: MailText; close: () => void }) 
     setNoTag(!language)
     if (language) save.mutate({ id: `${text.template}.${language}`, subject: withSmallFields(subject), body: withSmallFields(body) })
   }
-  const [, part, why] = (save.error instanceof RequestError && /^(subject|body) (.*)/s.exec(save.error.message)) || []
+  const [, part, reason] = (save.error instanceof RequestError && /^(subject|body) (.*)/s.exec(save.error.message)) || []
   return (
     <Modal opened onClose={close} size="lg" title={t.mailKinds[text.template] ?? text.template} centered closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" onSubmit={submit}>
         {text.id === '' && <TextInput label={t.languageTag} value={tag} onChange={(e) => setTag(e.currentTarget.value)} error={noTag && t.noLanguageTag} required data-autofocus />}
-        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} error={part === 'subject' && t.wrongSubject(serverMessage(why ?? ''))} maxLength={200} required />
-        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} error={part === 'body' && t.wrongBody(serverMessage(why ?? ''))} autosize minRows={10} maxRows={20} required />
+        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} error={part === 'subject' && t.wrongSubject(serverMessage(reason ?? ''))} maxLength={200} required />
+        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} error={part === 'body' && t.wrongBody(serverMessage(reason ?? ''))} autosize minRows={10} maxRows={20} required />
         {save.error && !part && <Failed error={save.error} />}
         <Button type="submit" loading={save.isPending}>{t.save}</Button>
       </form>

@@ -42,7 +42,7 @@ function Row({ node: n, alone }: { node: Node; alone: boolean }) {
         {!n.reached ? <span className="state bad">{t.u.silent}</span> : n.refuses ? <span className="state bad">{t.u.refuses}</span> : n.ready ? <span className="state running">{t.u.ready}</span> : <span className="state bad">{t.u.notReady}</span>}
         {t.u.states[n.state] && <span className="sub">{t.u.states[n.state]}</span>}
         {n.refuses && <span className="sub" lang="en">{n.refuses}</span>}
-        {n.reasons.map((why) => <span key={why} className="sub" lang="en">{why}</span>)}
+        {n.reasons.map((reason) => <span key={reason} className="sub" lang="en">{reason}</span>)}
         {n.backup_fails && <span className="sub state bad">{t.going.backup}</span>}
         {ends && <span className="sub state warn">{t.u.certificate(f.day(n.certificate_ends))}</span>}
       </td>

@@ -50,7 +50,7 @@ export function useApprovalLabels() {
 /** Shows the status of a campaign's requests, except but, which the page shows elsewhere. */
 export function CampaignApprovals({ campaign, but }: { campaign: string; but?: Approval | undefined }) {
   const { t } = useText()
-  const why = useLapseReason()
+  const reason = useLapseReason()
   const subjects = useSubjects()
   const { waiting: all, lost } = useCampaignApprovals()(campaign)
   const waiting = all.filter((r) => r.id !== but?.id)
@@ -60,7 +60,7 @@ export function CampaignApprovals({ campaign, but }: { campaign: string; but?: A
     <>
       {waiting.length > 0 && <Note action={more}><b>{t.rq.waitsForRelease(subjects(...waiting))}</b> {outdatedBy(campaign, waiting).length > 0 && t.rq.changeOutdates}</Note>}
       {lost && met && <Note><b>{t.rq.cameTo(t.rq.met, subjects(lost))}</b> {met}</Note>}
-      {lost && !met && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subjects(lost))}</b> {why(lost)}</Note>}
+      {lost && !met && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subjects(lost))}</b> {reason(lost)}</Note>}
     </>
   )
 }

@@ -34,7 +34,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
   })
   const list = useQuery({ ...approvals.all, staleTime: 0 }).data
   const subjects = useSubjects()
-  const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
+  const competitors = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
     .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // the user's own edit and start are linked
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
   if (request.data) return request.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === request.data.waits)} />
@@ -45,7 +45,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
       {card && <PendingCredit card={card} />}
       <Note tone="warn">
         <b>{t.rq.askTitle}</b> {serverMessage(refused.answer?.details)}. {kept ?? t.nothingChanged}
-        {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
+        {competitors.length > 0 && <p>{t.rq.alreadyWaits(subjects(...competitors))}</p>}
         <div className="ask-release">
           <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => type(e.currentTarget.value)}
             onKeyDown={(e) => {

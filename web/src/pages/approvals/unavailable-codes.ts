@@ -15,6 +15,6 @@ export function useWaitingForCodes(campaign: string, but?: string) {
   const { t } = useText()
   const people = usePeople()
   const waiting = useQuery(approvals.all).data?.data.filter((r) => r.kind === 'file' && r.status === 'waiting' && r.about.id === campaign && r.id !== but) ?? []
-  const askers = new Map(waiting.map((r) => [r.asked_by.id, r.asked_by]))
-  return askers.size > 0 ? t.rq.alsoAsked(people.all([...askers.values()])) : ''
+  const requesters = new Map(waiting.map((r) => [r.asked_by.id, r.asked_by]))
+  return requesters.size > 0 ? t.rq.alsoAsked(people.all([...requesters.values()])) : ''
 }

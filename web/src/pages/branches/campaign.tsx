@@ -100,12 +100,12 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Bran
   const stored = Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', l[measure] ?? 0]))
   const [typed, setTyped] = useState<Record<string, string>>({ '': '', [webShop]: '', ...Object.fromEntries(Object.entries(some ? stored : asTyped(stored, all)).map(([id, sum]) => [id, f.typed(sum, currency)])) })
   const [tried, setTried] = useState(false)
-  const readAnew = async (): Promise<void> => {
+  const reload = async (): Promise<void> => {
     setC(await campaigns.read(c.id))
     setAnew(true)
     save.reset()
   }
-  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isVersionConflict(e) && readAnew() })
+  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isVersionConflict(e) && reload() })
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const each = f.amount(typed[''] ?? '', currency)
@@ -152,7 +152,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Bran
         )}
         {anew && !save.error && <ReloadedNotice campaign={c} />}
         <Outdates key={c.updated_at} campaigns={[c.id]} error={save.error} />
-        {save.error && <Failed error={save.error} readAnew={readAnew} />}
+        {save.error && <Failed error={save.error} readAnew={reload} />}
         <div className="acts end"><Button variant="default" onClick={close}>{t.cancel}</Button><Button type="submit" loading={save.isPending}>{t.save}</Button></div>
       </form>
     </Modal>

@@ -35,14 +35,14 @@ export function useLowBudgets(campaigns: Campaign[]) {
   }) })
   const all = limited.map((c, i) => {
     const changed = Date.parse(c.updated_at ?? c.created_at) // the budget may have been raised since a decline
-    const turnedAway = (place: string | undefined, l: Usage) => isMoneyLimit(l) &&
+    const declined = (place: string | undefined, l: Usage) => isMoneyLimit(l) &&
       Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
     const each = (budgets[i]?.data?.data ?? []).flatMap((b): LowBudget[] => {
       const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || remainingOf(x) / maximumOf(x) - remainingOf(y) / maximumOf(y))[0]
       if (!l) return []
       const free = remainingOf(l)
       const tooLittle = Boolean(l.used_up || l.all_reserved)
-      const hasRefused = turnedAway(b.branch_id, l)
+      const hasRefused = declined(b.branch_id, l)
       const gone = free === 0 || tooLittle || hasRefused
       const write = isMoneyLimit(l) ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
       const left = free === 0 ? t.br.noneLeft : (hasRefused ? t.br.didNotFit : tooLittle ? t.br.tooLittle : t.br.littleLeft)(write(free))

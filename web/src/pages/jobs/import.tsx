@@ -62,7 +62,7 @@ export function ImportPage() {
   const open = report ? openCount(report, hints) : 0
   const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
   const differing = report && !isUnread(report) ? differingOf(report) : undefined
-  const doubted = open === 0 ? (report?.review ?? []).flatMap((row) => (row.as && row.doubt && row.code) || []) : []
+  const ambiguousCodes = open === 0 ? (report?.review ?? []).flatMap((row) => (row.as && row.doubt && row.code) || []) : []
   const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
   // Answering removes the focused question, so focus moves to the primary button.
   useEffect(() => {
@@ -87,7 +87,7 @@ export function ImportPage() {
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
-      {doubted.length > 0 && <Note tone="warn">{t.j.later.lookAt(doubted.length, doubted.slice(0, 5).join(', '))}</Note>}
+      {ambiguousCodes.length > 0 && <Note tone="warn">{t.j.later.lookAt(ambiguousCodes.length, ambiguousCodes.slice(0, 5).join(', '))}</Note>}
       {differing && <Conflicts rows={differing} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <DropZone onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}

@@ -48,7 +48,7 @@ export function LossDecision({ column, details, report, hints, say, correct }: R
   const rows = [...new Set([...fresh, ...importedRowsOf(loss), ...(loss?.rows ?? [])])]
   const coming = rows.filter((row) => row.as)
   const next = coming.find((row) => report.review?.some((entry) => entry.line === row.line))
-  const mend = loss && correctionOfLoss(loss)
+  const fix = loss && correctionOfLoss(loss)
   const title = column === usersColumn ? w.users : details.includes('free shipping may be limited by country') ? t.j.later.noCountries : t.j.lose(column)
   const spelled = coming.slice(0, spelledMax).map((row) => w.codeGives(row.code ?? '', then(row, loss?.reason)))
   const more = (loss?.codes_count ?? 0) - spelled.length
@@ -61,7 +61,7 @@ export function LossDecision({ column, details, report, hints, say, correct }: R
         {column !== usersColumn && <span className="sub sentence">{reason(lossOf(details))}</span>}
         {loss && <span className="sub">{w.concerns(loss.codes_count)} {loss.accepted && w.askedAnew}</span>}
         <div className="ways">
-          {next && mend && <button type="button" className="way" onClick={() => correct({ line: next.line, first: mend })}>{w.sayFor(next.code ?? '')} <span className="sub">{w.sayForHelp}</span></button>}
+          {next && fix && <button type="button" className="way" onClick={() => correct({ line: next.line, first: fix })}>{w.sayFor(next.code ?? '')} <span className="sub">{w.sayForHelp}</span></button>}
           <button type="button" className="way" onClick={() => say(refusing(hints, column))}>{t.j.skipThem} <span className="sub">{w.gaps['skip']?.[1]}</span></button>
           <button type="button" className="way" onClick={() => say(accepting(hints, column, loss))}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>
         </div>

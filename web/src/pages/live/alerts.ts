@@ -56,9 +56,9 @@ export function usePendingFix() {
   const requestsOf = useCampaignApprovals()
   return (p: Progress) => {
     const fields = p.attention === 'ends_soon' ? ['expiration_date'] : p.attention === 'runs_out' || p.attention === 'used_up' || p.attention === 'limit_refuses' ? ['budget', 'limits'] : []
-    const mends = (r: approvals.Approval | undefined) => r !== undefined && fields.some((field) => changeOf(r, field))
+    const fixes = (r: approvals.Approval | undefined) => r !== undefined && fields.some((field) => changeOf(r, field))
     const { waiting, lost } = requestsOf(p.campaign.id)
-    return { waits: waiting.find(mends), declined: mends(lost) && lost?.status === 'declined' ? lost : undefined }
+    return { waits: waiting.find(fixes), declined: fixes(lost) && lost?.status === 'declined' ? lost : undefined }
   }
 }
 
@@ -77,16 +77,16 @@ function useLapses() {
 /** Returns decision deadlines for requests that a campaign depends on. */
 export function useDeadlines(waiting: approvals.Approval[]) {
   const { t } = useText()
-  const trouble = useCampaignProblem()
-  const mending = usePendingFix()
+  const problemOf = useCampaignProblem()
+  const pendingFixOf = usePendingFix()
   const lapses = useLapses()
   const ids = [...new Set(waiting.flatMap((r) => (r.about.type === 'campaign' && r.kind !== 'file' && r.about.id) || []))]
   const all = useQueries({ queries: ids.map((id) => progressOf({ search: id, state: 'running' })) }).flatMap((found) => found.data?.data ?? [])
   return (r: approvals.Approval) => {
-    const p = all.find((one) => mending(one).waits?.id === r.id)
+    const p = all.find((one) => pendingFixOf(one).waits?.id === r.id)
     if (!p?.attention) return undefined
     const end = neededAt(p)
-    return lapses(r, end) ?? { at: end ? Date.parse(end) : 0, words: p.attention === 'used_up' ? t.going.nowRefused : trouble(p, p.attention).when }
+    return lapses(r, end) ?? { at: end ? Date.parse(end) : 0, words: p.attention === 'used_up' ? t.going.nowRefused : problemOf(p, p.attention).when }
   }
 }
 
@@ -97,14 +97,14 @@ export function useApprovalAlert() {
   const near = useRelativeTime()
   const subject = useSubject()
   const people = usePeople()
-  const deciders = useQuery(approvals.all).data?.deciders ?? []
+  const approvers = useQuery(approvals.all).data?.deciders ?? []
   const g = t.going
   return (r: approvals.Approval): Alert & { asks: string } => {
     const { before, after } = changeOf(r, 'budget') ?? {}
     const more = r.kind === 'budget' && typeof before === 'number' && typeof after === 'number' && after > before ? f.money(after - before, r.currency) : ''
-    const asker = people.asker(r)
-    const asks = r.mine ? (more ? g.youAskMore(more) : g.youAsk) : more ? g.asksMore(asker, more) : r.kind === 'file' ? g.asksCodes(r.codes_count ?? 0, asker) : g.asks(asker)
-    const others = people.oneOf(deciders.filter((one) => !isRequester(one, r)))
+    const requester = people.asker(r)
+    const asks = r.mine ? (more ? g.youAskMore(more) : g.youAsk) : more ? g.asksMore(requester, more) : r.kind === 'file' ? g.asksCodes(r.codes_count ?? 0, requester) : g.asks(requester)
+    const others = people.oneOf(approvers.filter((one) => !isRequester(one, r)))
     return {
       key: r.id, to: '/requests', when: g.since(near.moment(Date.parse(r.created_at))),
       what: more && r.may_decide ? g.releaseMore(r.about.name ?? '') : subject(r).join(' ').trim(),
@@ -128,16 +128,16 @@ export function useCampaignAlert() {
   const { t } = useText()
   const may = usePermission()
   const who = useCampaignEditors()
-  const trouble = useCampaignProblem()
+  const problemOf = useCampaignProblem()
   const remedy = useRemedy()
-  const mending = usePendingFix()
+  const pendingFixOf = usePendingFix()
   const ofRequest = useApprovalAlert()
   const lapses = useLapses()
   const g = t.going
   return (p: Progress): Alert[] => {
     if (!p.attention) return []
-    const { head, more, ...when } = trouble(p, p.attention)
-    const { waits, declined } = mending(p)
+    const { head, more, ...when } = problemOf(p, p.attention)
+    const { waits, declined } = pendingFixOf(p)
     if (waits) {
       const asked = ofRequest(waits)
       return [{ ...asked, ...when, when: lapses(waits, neededAt(p))?.words ?? when.when, why: `${head} ${asked.why}` }]
@@ -199,7 +199,7 @@ export function useOtherAlerts() {
   const nodes = useQuery({ ...servers.all, ...when('nodes') })
   const handed = useQuery({ ...approvals.all, enabled: may('offers', 'change') })
   const ofRequest = useApprovalAlert()
-  const whyLost = useLapseReason()
+  const lossReason = useLapseReason()
   const isLately = (r: approvals.Approval) => handed.dataUpdatedAt - Date.parse(r.decided_at ?? r.created_at) < noticeMillis
   const since = (at: string) => g.since(near.moment(Date.parse(at)))
   const whoChanges = (area: string) => (may(area, 'change') ? g.you : g.admins)
@@ -214,7 +214,7 @@ export function useOtherAlerts() {
   for (const r of handed.data?.data ?? []) {
     if (r.may_decide) needs.push(ofRequest(r))
     if (isLately(r) && r.mine && r.status === 'declined' && (r.kind === 'file' || r.about.type !== 'campaign' || !r.about.id) && !isResubmitted(r, handed.data?.data ?? [])) {
-      needs.push({ ...ofRequest(r), when: since(r.decided_at ?? r.created_at), what: t.rq.cameTo(t.rq.states.declined, ofRequest(r).what), why: whyLost(r) || g.declined(nameOf(r.decided_by)), who: g.you })
+      needs.push({ ...ofRequest(r), when: since(r.decided_at ?? r.created_at), what: t.rq.cameTo(t.rq.states.declined, ofRequest(r).what), why: lossReason(r) || g.declined(nameOf(r.decided_by)), who: g.you })
     }
     if (isReady(r) && !isLoaded(r)) needs.push({ ...ofRequest(r), when: g.now, who: g.you, why: g.fileWhy(nameOf(r.decided_by)) })
   }

@@ -50,7 +50,7 @@ export function Campaign() {
   const before = useToggleWarning(campaign.data?.id ?? '')
   const asking = useApprovalLabels()
   const turn = useToggleCampaign()
-  const mending = usePendingFix()
+  const pendingFixOf = usePendingFix()
   const { progress } = useProgress(campaignId)
   const c = campaign.data
   if (campaign.error) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
@@ -87,7 +87,7 @@ export function Campaign() {
       </PageHead>
       {draft && isPlain(c) && may('offers', 'change') && <p className="dim pad">{t.o.draftShown}</p>}
       {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
-      <CampaignApprovals campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
+      <CampaignApprovals campaign={c.id} but={at === 'overview' && progress ? pendingFixOf(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
         <TabRow label={c.name} tabs={tabs} at={at} open={open} />
         <Tabs.Panel value="overview"><Attention campaign={c.id} open={open} />{tab === 'raise' && may('offers', 'change') && <Raising campaign={c.id} close={() => open('overview')} />}<Overview c={c} summary={summary.data} error={summary.error} toBranches={tab === 'branches'} /></Tabs.Panel>
@@ -159,15 +159,15 @@ function Paused({ campaign }: { campaign: string }) {
 /** The campaign's main problem and an action to fix it. */
 function Attention({ campaign, open }: { campaign: string; open: (tab: string) => void }) {
   const may = usePermission()
-  const trouble = useCampaignProblem()
+  const problemOf = useCampaignProblem()
   const remedy = useRemedy()
-  const mending = usePendingFix()
+  const pendingFixOf = usePendingFix()
   const asked = useApprovalAlert()
   const { found, progress: p } = useProgress(campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!p?.attention) return null
-  const { waits } = mending(p)
-  const { head, more } = trouble(p, p.attention, waits !== undefined)
+  const { waits } = pendingFixOf(p)
+  const { head, more } = problemOf(p, p.attention, waits !== undefined)
   const { label, tab } = remedy(p)
   const action = waits ? <Button component={Link} to="/requests" variant={waits.may_decide ? 'filled' : 'default'}>{asked(waits).label}</Button>
     : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>

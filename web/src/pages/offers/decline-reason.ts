@@ -33,14 +33,14 @@ export function useReason() {
   const causeOf = useDeclineReason()
   const b = t.going.because
   return (c: Campaign, { key, cause = '' }: DeclineCause): { title: string; because: string } => {
-    const goods = names(termsOf(c).discount?.applicable_to ?? [])
+    const products = names(termsOf(c).discount?.applicable_to ?? [])
     const ids = rulesOf(c)
-    const [forGoods, byRules] = [goods && b.goods(goods), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
+    const [forProducts, byRules] = [products && b.goods(products), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
     const times = c.voucher?.redemption?.quantity
     const person = cause === 'per_customer_per_campaign' && c.limits?.find((l) => l.scope === cause && !l.period && l.redemptions)?.redemptions
     const own: Record<string, (string | false | 0 | null | undefined)[]> = {
-      order_rules_violated: !cause ? [forGoods, byRules] : cause === 'goods_missing' ? [forGoods || byRules] : [byRules],
-      no_effect: [forGoods],
+      order_rules_violated: !cause ? [forProducts, byRules] : cause === 'goods_missing' ? [forProducts || byRules] : [byRules],
+      no_effect: [forProducts],
       locked_by_session: [isRestReserved(key, cause) && b.comesBack],
       customer_rules_violated: cause === 'other_holder' ? [b.holder] : [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
       redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],

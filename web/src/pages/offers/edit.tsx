@@ -49,7 +49,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   })
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
   const { spent, gone } = useSpent(campaign, form)
-  const readAnew = async () => setTheirs(await campaigns.read(campaign.id))
+  const reload = async () => setTheirs(await campaigns.read(campaign.id))
   const put = useMutation({
     ...quiet(campaigns.save(campaign.id)), // a note announces it
     onSuccess: (now) => {
@@ -58,7 +58,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       setChecked(undefined)
       setTheirs(undefined)
     },
-    onError: (e) => isVersionConflict(e) && readAnew(),
+    onError: (e) => isVersionConflict(e) && reload(),
   })
   // A campaign that the form cannot fully represent is read-only, to avoid data loss.
   const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
@@ -112,7 +112,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
         {checked && Object.keys(checked).length === 0 && <Note>{t.o.noChange}</Note>}
         {theirs && <Conflict title={t.o.changedMeanwhile} at={theirs.updated_at} mine={sentence(form)} theirs={sentence(formOf(theirs, f))} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => saveMine(theirs)} />}
-        {put.error && !theirs && <Failed error={put.error} readAnew={readAnew} />}
+        {put.error && !theirs && <Failed error={put.error} readAnew={reload} />}
         {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>

@@ -23,12 +23,12 @@ export function BudgetCoverage({ form }: Pick<StepProps, 'form'>) {
   const f = useFormat()
   const [budget, most] = [readBudget(form, f.amount), maxDiscountOf(form, f.amount)]
   const spent = use(Spent)
-  const doubt = useFormWarnings(form).budget
+  const warning = useFormWarnings(form).budget
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
-  const message = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
+  const message = !budget ? '' : budget <= spent ? t.plan.nothingLeft : warning || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
   const whole = useIsIdle(`${form.budget} ${most}`)
   // Space is reserved, because the text may appear during a click.
-  return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : message}>{whole && message}</p>
+  return <p className={warning ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : message}>{whole && message}</p>
 }
 
 /** Lists limits that the form preserves but cannot edit. */

@@ -52,13 +52,13 @@ function Verdicts({ found, shared, gone }: { found: PreflightResult; shared: boo
   const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3, useGrouping: 'always' })
   const { uses_count: uses, each_amount: each } = cost
   const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(uses, money(each), money(uses * each)) : ''
-  const why = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(uses ?? 0, money(each ?? 0))
+  const reason = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(uses ?? 0, money(each ?? 0))
   return (
     <div className="verdicts">
       <div>
         <h2>{t.o.mostCost}</h2>
         <b>{gone ? money(cost.spent_amount) : cost.most_amount === undefined ? t.o.noBound : money(cost.most_amount)}</b>
-        {gone ? <p>{t.plan.nothingMore}</p> : <p>{why} {cost.spent_amount > 0 && t.o.givenAlready(money(cost.spent_amount))}</p>}
+        {gone ? <p>{t.plan.nothingMore}</p> : <p>{reason} {cost.spent_amount > 0 && t.o.givenAlready(money(cost.spent_amount))}</p>}
       </div>
       {(shared || codes.guesses_per_hit !== undefined) && (
         <div>

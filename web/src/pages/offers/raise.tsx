@@ -31,7 +31,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const write = a?.money ? f.money : f.count
   const per = (text: string) => (a?.period ? `${text} ${t.o.periods[a.period]}` : text)
   const next = a?.money ? f.amount(typed) : readCount(typed)
-  const readAnew = async (): Promise<void> => {
+  const reload = async (): Promise<void> => {
     const now = await read()
     if (!now) return
     if (tightest(now)?.money !== a?.money) setTyped('') // the unit changed
@@ -42,7 +42,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const put = useMutation({
     ...withAnnouncement(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, per(write(next)))),
     onSuccess: close,
-    onError: (e) => isVersionConflict(e) && readAnew(),
+    onError: (e) => isVersionConflict(e) && reload(),
   })
   if (!a || !raised(p, a.limit)) return null
   const submit = (e: FormEvent) => {
@@ -62,7 +62,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
         <p className="dim" role="status">{more > 0 && (whole ? `${g.thatIsMore(per(write(next)), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}` : '\u00a0')}</p>
         <Outdates key={c.updated_at} campaigns={[c.id]} error={put.error} />
-        {put.error && <Failed error={put.error} readAnew={readAnew} />}
+        {put.error && <Failed error={put.error} readAnew={reload} />}
         <div className="acts end">
           <Button variant="default" onClick={close}>{put.error ? t.close : t.cancel}</Button>
           <Button type="submit" variant={put.error ? 'default' : 'filled'} loading={put.isPending}>{t.save}</Button>

@@ -20,7 +20,7 @@ export function Review({ form, go }: { form: Form; go: (step: number) => void })
   const { start, budget, letters } = useFormWarnings(form)
   const code = form.kind === 'shared' ? form.text.trim() : ''
   const taken = useQuery(find.lookup(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if this lookup fails, launch reports the conflict
-  const doubts = ['', '', start, budget, taken ? t.plan.codeAlike : letters]
+  const warnings = ['', '', start, budget, taken ? t.plan.codeAlike : letters]
   return (
     <Section title={t.o.understood}>
       <dl className="planned">
@@ -31,7 +31,7 @@ export function Review({ form, go }: { form: Form; go: (step: number) => void })
               {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{response}</b> : <p>{response}</p>}
               {below[i] && <p className="dim">{below[i]}</p>}
               {i === 3 && <OtherLimits form={form} />}
-              {doubts[i] && <p className="doubt">{doubts[i]}</p>}
+              {warnings[i] && <p className="doubt">{warnings[i]}</p>}
             </dd>
             <dd><button type="button" aria-label={`${t.plan.change}: ${t.o.stepNames[i]}`} onClick={() => go(i + 1)}>{t.plan.change}</button></dd>
           </div>

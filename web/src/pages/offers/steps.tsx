@@ -48,12 +48,12 @@ export function NameForCustomers({ form, set }: StepProps) {
 
 export function EligibilityStep({ form, wrong, set, begun = false }: StepProps & { begun?: boolean }) {
   const { t } = useText()
-  const doubts = useFormWarnings(form)
+  const warnings = useFormWarnings(form)
   return (
     <>
       <Choice label={t.o.whoGets} value={form.who} error={wrong.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
       <Choice label={t.o.begins} value={form.begins} error={wrong.begins} onChange={(begins) => set({ begins })}
-        options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><DateTimeField day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <FieldWarning>{doubts.start}</FieldWarning>}</> }]} />
+        options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><DateTimeField day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <FieldWarning>{warnings.start}</FieldWarning>}</> }]} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
         options={[{ value: 'at', label: t.o.endsAt, more: <DateTimeField day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>
@@ -90,16 +90,16 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
 
 export function CodesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const doubt = <FieldWarning>{useFormWarnings(form).letters}</FieldWarning>
+  const warning = <FieldWarning>{useFormWarnings(form).letters}</FieldWarning>
   if (form.kind === 'promotion') return <p className="dim">{t.o.noCodesNeeded}</p>
-  if (form.kind === 'shared') return <div><SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />{doubt}</div>
+  if (form.kind === 'shared') return <div><SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />{warning}</div>
   const prefix = readPrefix(form.prefix)
   return (
     <>
       <TextInput label={t.o.codeCount} description={t.o.codeCountHelp} value={form.count} error={wrong.count} inputMode="numeric" onChange={(e) => set({ count: e.currentTarget.value })} />
       <div>
         <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} error={hasBlank(prefix) && t.o.prefixHasBlank} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
-        {doubt}
+        {warning}
       </div>
     </>
   )

@@ -35,9 +35,9 @@ function useParts() {
     const person = form.person === 'some' && readCount(form.personSome)
     const isSome = form.kind !== 'cards' && form.products === 'some'
     const worth = isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : ''
-    const goods = isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : s.all
+    const products = isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : s.all
     const discount = discountOf(form, f.amount)
-    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && s.off(worth, goods) : offer({ voucher: { discount } } as Campaign)
+    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && s.off(worth, products) : offer({ voucher: { discount } } as Campaign)
     const others = discount?.amounts?.map((a) => f.money(a.amount_off ?? a.fixed_amount, a.currency)).join(' / ')
     return {
       pending: conditions.pending && (isSome || form.who === 'some'),

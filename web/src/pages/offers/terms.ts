@@ -31,9 +31,9 @@ export const rulesOf = (c: Campaign) =>
 /** Names products and collections, or counts them. */
 export function useProductNames(type: Intl.ListFormatType = 'conjunction') {
   const { t, locale } = useText()
-  const goods = useProductLookup()
+  const products = useProductLookup()
   return (targets: { id?: string | undefined; source_id?: string | undefined }[]) => {
-    const names = targets.map((one) => goods.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
+    const names = targets.map((one) => products.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
     return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale, { type }).format(names) : t.o.s.some(targets.length)
   }
 }
@@ -78,12 +78,12 @@ function useCampaignBenefit() {
     if (!d) return gives(terms)
     const deal = dealLabel(d)
     if (deal) return deal
-    const goods = names(d.applicable_to ?? [])
+    const products = names(d.applicable_to ?? [])
     const per = perOf(d)
     const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0, ...(per && { effect: 'APPLY_TO_ORDER' }) } })
     const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && f.money(most, d.currency))
     const worth = d.type === 'AMOUNT' ? f.money(d.amount_off ?? 0, d.currency) : f.percent(d.percent_off ?? 0)
-    return [!goods ? off : off === t.off(worth) ? t.o.s.off(worth, goods) : t.going.onGoods(off, goods), per && t.o.s.per[per], each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
+    return [!products ? off : off === t.off(worth) ? t.o.s.off(worth, products) : t.going.onGoods(off, products), per && t.o.s.per[per], each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
   }
 }
 
@@ -93,13 +93,13 @@ export function useConditions() {
   const f = useFormat()
   const sentence = useLineSentence()
   const all = useQuery(rules.all)
-  const goodsPending = useProductsPending()
+  const productsPending = useProductsPending()
   const g = t.going
   const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
   const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isMinimumOrder).map((l) => f.amount(l.values[0] ?? '') ?? 0))
   return {
     /** While pending, a description would be incomplete. */
-    pending: all.isPending || goodsPending,
+    pending: all.isPending || productsPending,
     least: leastOf,
     firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
     /** Describes a rule at a past time, unless it has changed since. */

@@ -28,7 +28,7 @@ const [notBegun, closed] = ['voucher_not_active', 'voucher_not_active_now']
 export function useEligibilityLabels() {
   const { t, locale } = useText()
   const f = useFormat()
-  const whyOf = useDeclineExplanation()
+  const reasonOf = useDeclineExplanation()
   const w = cartLabels(t.cart, f)
   const weekday = (day: number) => new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' }).format(Date.UTC(2023, 0, 1 + day)) // 1 January 2023 was a Sunday
   const times = ({ validity_day_of_week: days, validity_hours: hours, validity_timeframe: frame }: Schedule) => [
@@ -41,7 +41,7 @@ export function useEligibilityLabels() {
     const begins = checks.find((c) => c.key === notBegun)?.wanted_number
     const [span, end] = [schedule.activity_duration_after_publishing, explanation.terms?.expiration_date]
     return {
-      refusals: reasons.map((key) => whyOf({ ...explanation, key, checks: checks.filter((c) => c.key === key) }, true).why),
+      refusals: reasons.map((key) => reasonOf({ ...explanation, key, checks: checks.filter((c) => c.key === key) }, true).why),
       waits: begins ? [t.rq.begins(f.time(new Date(begins).toISOString()))] : checks.some((c) => c.key === closed) ? [t.rq.notNow] : [],
       conditions: [...w.conditions(explanation.terms ?? {}), ...times(schedule)],
       ends: span ? [t.rq.lastsFor(duration(locale, span)), ...(end ? [t.rq.atTheLatest(f.end(end))] : [])] : end && Date.parse(end) > Date.now() ? [t.tried.until(f.end(end))] : [],

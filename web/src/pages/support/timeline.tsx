@@ -46,13 +46,13 @@ export function Timeline({ code }: { code: Voucher }) {
   const customer = (id: string | undefined) => id && <CustomerLink customer={customerName(id)} />
   const order = useOrderLink()
   const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
-  const whyRefused = useDeclineReason()
+  const declineReason = useDeclineReason()
   const placeOf = useLocationName()
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
   const isOthers = (r: Schemas['Refusal']) => r.key === 'customer_rules_violated' && code.holder_id && !code.is_referral_code && r.customer_id && r.customer_id !== code.holder_id
   const refusal = ([r, times]: [Schemas['Refusal'], number], i: number): Step => ({
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
-    why: [(isOthers(r) ? t.tried.anothers : [whyRefused(r), placeOf(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
+    why: [(isOthers(r) ? t.tried.anothers : [declineReason(r), placeOf(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
       r.customer_id ? customer(r.customer_id) : t.closing.nobodyNamed, r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
@@ -91,16 +91,16 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   return ({ id, type, created_at, by, data, why }: Schemas['Event']): Step => {
     const amount = type === 'voucher.created' ? data.balance || undefined : data.amount
     const use = uses.find((u) => u.id === (data.rollback_id ?? data.redemption_id))
-    const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
+    const manual = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
     const changed = type === 'order.updated'
-    const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // matches the statement's wording
-    const label = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
+    const returned = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // matches the statement's wording
+    const label = returned ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
     const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the page header names the owner
     const given = signs[type] === IconMail && data.customer_id
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
-      key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
-      title: label ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
+      key: id, at: created_at, Sign: manual ? { added: IconPlus, removed: IconMinus }[manual] : (signs[type] ?? IconPencil),
+      title: label ?? (manual ? t.closing[manual] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <ReturnedItems id={why.return_id} lines={use?.order?.items} />,
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // a sale's reason is generated

@@ -7,7 +7,7 @@ import { useDeclineReason } from '../offers/decline-reason'
 type Check = NonNullable<Explained['checks']>[number]
 
 /** Declines that a different cart or an identified customer could resolve. */
-const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
+const cartDeclines = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
 
 /** Returns the most informative failed check, preferring cart-independent ones that name a condition or limit. */
 export function decisive({ key, checks = [] }: Explained, named: boolean): Check | undefined {
@@ -16,7 +16,7 @@ export function decisive({ key, checks = [] }: Explained, named: boolean): Check
   const asGuest = !named && all.some((c) => c.name === 'not_the_holder')
   const failed = asGuest ? all.map((c) => (c.key === 'customer_rules_violated' ? { ...c, key: 'missing_customer', name: 'missing_customer' } : c)) : all
   const first = asGuest && key === 'customer_rules_violated' ? 'missing_customer' : key
-  const meant = ofCart.includes(first ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? first) : first
+  const meant = cartDeclines.includes(first ?? '') ? (failed.find((c) => !cartDeclines.includes(c.key))?.key ?? first) : first
   const alike = failed.filter((c) => c.key === meant)
   return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.key === 'locked_by_session' && !lacksRest(c)) ?? alike.find((c) => c.need) ?? alike[0]
 }

@@ -56,8 +56,8 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   }
   if (needs) {
     const lacks = w.lacks(needs)
-    const ofCart = needs.filter((n) => n.kind !== 'customer')
-    const customerMessage = [t.tried.tellGood, ofCart.length > 0 && t.tried.tellNeeds(w.lacks(ofCart)), ofCart.length < needs.length && t.tried.tellSignIn, gives && t.tried.tellGives(gives)]
+    const cartNeeds = needs.filter((n) => n.kind !== 'customer')
+    const customerMessage = [t.tried.tellGood, cartNeeds.length > 0 && t.tried.tellNeeds(w.lacks(cartNeeds)), cartNeeds.length < needs.length && t.tried.tellSignIn, gives && t.tried.tellGives(gives)]
     return verdict('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], customerMessage.filter(Boolean).join(' '))
   }
   const about = [several && t.tried.codeLine(stops.code), terms?.campaign && name, gives].filter(Boolean).join(' · ')
