@@ -34,10 +34,8 @@ func TestThreeEnginesConverge(t *testing.T) {
 			any.shop().Voucher(name) // P8
 		}
 	}
-	if err := a.Close(); err != nil {
-		t.Fatal(err)
-	}
-	a.ok(errors.Join(b.core.CatLog.WaitReady(ctx), b.core.Shards[0].Log.WaitReady(ctx)))
+	cluster.stop(0)
+	cluster.lead(1) // c may have won the election
 	again, err := b.shop().Try("paid", "ONCE", "")
 	b.ok(err)
 	if again.ID != first.ID {
