@@ -34,7 +34,7 @@ const (
 )
 
 // demoWeek is the weekly cycle of relative traffic. It starts on the opening day rather than on a
-// weekday, so that the history is the same whenever the demo is created.
+// weekday, so that past days have the same orders whenever the demo is created.
 var demoWeek = [7]float64{0.9, 0.8, 0.9, 1, 1.3, 1.7, 0.6}
 
 // openingDay returns the start of the first simulated day.

@@ -157,7 +157,8 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	return d, nil
 }
 
-// markDigest asks the leader for the index at which to compare. It retries through an election.
+// markDigest asks the leader for the index at which to compare. It retries any error for
+// digestElectionWait, because errors from other nodes arrive as plain text.
 func (n *Node) markDigest(ctx context.Context, g replica, group int) (index uint64, err error) {
 	for deadline := time.Now().Add(digestElectionWait); ; {
 		err = raftstore.ErrNotLeader
