@@ -109,7 +109,7 @@ test-shards: ## run all tests with one in-memory shard, then with four
 
 .PHONY: test-measure
 test-measure: build ## test the database comparison harness
-	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -vet=off -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
+	cd bench/measure && CGO_ENABLED=1 go test -vet=off -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
 
 .PHONY: test-connectors
 test-connectors: build ## test the shop libraries and a Vendure shop against a real server
@@ -132,7 +132,7 @@ test-host: build system-deps ## test with small disks, limits, wrong clocks, pro
 test-browser: build system-deps ## test the console in Chromium
 	$(SYSTEM_TEST) -parallel $$(nproc) -run '^TestSystemConsole' ./test
 
-SYSTEM_TEST := scripts/gotest.sh -vet=off -tags e2e,system -count=1 -timeout 45m
+SYSTEM_TEST := go test -vet=off -tags e2e,system -count=1 -timeout 45m
 
 # One target, so that parallel jobs do not compete for the package manager's lock.
 .PHONY: system-deps
@@ -169,7 +169,7 @@ check: ## gofmt, vet, staticcheck, the rules of internal/lint, tidy, generated f
 
 .PHONY: compat
 compat: build ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
-	go test -C tools ./compat ./gotest
+	go test -C tools ./compat
 	go run -C tools -buildvcs=false ./compat
 
 .PHONY: compat-record

@@ -15,12 +15,12 @@ pass=${1:-}
 flags=(-vet=off "${@:2}")
 
 # One package more than there are CPUs, because most packages wait part of the time.
-plain() { scripts/gotest.sh -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
+plain() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
 
 # The race detector needs cgo. The tag keeps Pebble on the Go compressor that releases use.
 race() {
 	GORACE="atexit_sleep_ms=0 ${GORACE:-}" CGO_ENABLED=1 \
-		scripts/gotest.sh -race -tags e2e,pebblegozstd "${flags[@]}" -skip "$norace" "$@"
+		go test -race -tags e2e,pebblegozstd "${flags[@]}" -skip "$norace" "$@"
 }
 
 search() { grep -r --include='*_test.go' --exclude-dir={node_modules,bin,tmp} "$@"; }
