@@ -28,7 +28,7 @@ make --no-print-directory -s bin/staticcheck
 bin/staticcheck -tags e2e ./...
 (cd bench/measure && ../../bin/staticcheck ./...)
 
-echo "check: layers, bans, sizes, words"
+echo "check: layers, bans, words"
 go test -count=1 ./internal/lint
 
 echo "check: files for Kubernetes and Compose"

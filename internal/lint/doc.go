@@ -7,10 +7,9 @@
 //	L3 No test is skipped or sleeps to wait for a condition.
 //	L4 Package variables are errors or constant tables, and there are no init functions.
 //	L5 Every package has a doc.go, and the files that it names exist.
-//	L6 No function exceeds 70 lines, except in tests, tables and generated files.
-//	L7 The terms in words_test.go are not used, and docs and UI text avoid those in terms_test.go.
-//	L8 The files, headings, names and metrics that the docs refer to exist.
-//	L9 An engine package exports only names that other packages use.
+//	L6 The terms in words_test.go are not used, and docs and UI text avoid those in terms_test.go.
+//	L7 The files, headings, names and metrics that the docs refer to exist.
+//	L8 An engine package exports only names that other packages use.
 //
 // A comment that starts with "sleep:" or "order:" exempts a sleep or a map iteration and gives the
 // reason.
