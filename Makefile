@@ -177,6 +177,7 @@ compat-record: build ## record the public interface and a sample data directory 
 	$(if $(RELEASE),,$(error give the name of the release: make compat-record RELEASE=v1.2.0))
 	go run -C tools -buildvcs=false ./compat -record $(RELEASE)
 	go test -count=1 ./test/released -run '^TestRecord$$' -record $(RELEASE)
+	gzip -9nc web/dist/words.json >web/testdata/words-$(RELEASE).json.gz
 
 .PHONY: mutants
 mutants: ## apply known mutations and require a named test to catch each

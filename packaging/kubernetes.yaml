@@ -93,7 +93,7 @@ spec:
             matchExpressions: [{key: vote, operator: DoesNotExist}]
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.2.0
+          image: registry.example/scrip:v1.3.0
           args:
             - serve
             - --data=/data/scrip
@@ -189,7 +189,7 @@ spec:
                   matchLabels: {app: scrip}
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.2.0
+          image: registry.example/scrip:v1.3.0
           args:
             - serve
             - --no-vote

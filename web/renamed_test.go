@@ -44,9 +44,12 @@ var releasedShopperKeys = []string{
 // The server and shoppers sections of a language file are keyed by English text, so rewording a
 // released message requires an entry in languages/renamed.txt.
 func TestReleasedMessageKeys(t *testing.T) {
-	t.Parallel()
+	eachReleasedText(t, checkReleasedMessages)
+}
+
+func checkReleasedMessages(t *testing.T, pages languages.Pages) {
 	released := languages.File{Shoppers: map[string]string{}}
-	released.Server = readPages(t, "testdata/words-v1.2.0.json.gz").Server
+	released.Server = pages.Server
 	for _, key := range releasedShopperKeys {
 		released.Shoppers[key] = key
 	}

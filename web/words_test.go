@@ -4,6 +4,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"testing"
 	"testing/fstest"
 
@@ -13,7 +14,24 @@ import (
 // A translation of a released version has that version's keys, placeholders and plural forms.
 // Loading the released English texts as a translation shows that all of them are still accepted.
 func TestReleasedKeysAndPlaceholders(t *testing.T) {
+	eachReleasedText(t, checkReleasedKeys)
+}
+
+// eachReleasedText runs check on the English texts of every release that has language files.
+func eachReleasedText(t *testing.T, check func(*testing.T, languages.Pages)) {
 	t.Parallel()
+
+	files, err := filepath.Glob("testdata/words-*.json.gz")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found %d released texts: %v", len(files), err)
+	}
+
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) { check(t, readPages(t, file)) })
+	}
+}
+
+func checkReleasedKeys(t *testing.T, released languages.Pages) {
 	words, err := Words()
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +40,6 @@ func TestReleasedKeysAndPlaceholders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	released := readPages(t, "testdata/words-v1.2.0.json.gz")
 	released.Server = nil // covered by TestReleasedMessageKeys
 	file, err := json.Marshal(released)
 	if err != nil {

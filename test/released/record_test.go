@@ -89,8 +89,8 @@ func (s *story) past(dir string, began time.Time, ago string, steps []step) {
 		s.Fatal(err)
 	}
 	if _, err := os.Stat(dir); err == nil {
+		before := archived(s.T, dir) // memory pressure starts the archiver during startup
 		n := open(s.T, dir, began.Add(-by), func(c *engine.Config) { c.MemoryBudgetBytes = memoryOfArchive })
-		before := archived(s.T, dir)
 		eventually(s.T, "the archive", func() bool { return archived(s.T, dir) > before })
 		n.stop()
 	}
