@@ -22,6 +22,18 @@ type Limit struct {
 	// does not reset a budget. Only a counter unused since that change may expire at the period's
 	// old end.
 	date promo.Interval
+	// Term is the length of this customer's subscription, for a limit in calendar months.
+	Term time.Duration
+}
+
+// Ceiling returns the maximum in the unit of the shard's counter. Most is in the unit of the API,
+// and must not reach a shard.Take.
+func (l *Limit) Ceiling() int64 {
+	if l.Measure == wire.MeasureMonths {
+		return l.Term.Milliseconds()
+	}
+
+	return l.Most
 }
 
 // LimitAt binds a limit to the period that contains at.
@@ -59,7 +71,7 @@ func IsAmount(measure string) bool {
 func (svc *Service) UsageFor(l *Limit, v *shard.CodeView, subject string) shard.Take {
 	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: Measures[l.Measure], Scope: Scopes[l.Scope],
 		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
-		Limit:      l.Most, Until: l.Within.Until}
+		Limit:      l.Ceiling(), Until: l.Within.Until}
 }
 
 // counterKey returns the key of a limit's counter. Zero selects the campaign's lifetime counters,

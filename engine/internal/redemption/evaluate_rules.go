@@ -98,7 +98,7 @@ func (ev *Evaluation) CaptureOrder(p *Part) {
 func (ev *Evaluation) evaluateRules(p *Part) {
 	p.violation = ruleViolation{}
 	for i := range p.usages {
-		p.usages[i].Limit = p.limits[i].Most
+		p.usages[i].Limit = p.limits[i].Ceiling()
 	}
 	for i := range p.Rules {
 		partRule := &p.Rules[i]

@@ -104,5 +104,5 @@ func (ev *Evaluation) ruleCapacity(p *Part, rule *PartRule) (room []promo.RuleRo
 // isRuleLimit reports whether a limit comes from a rule. Its decline means a lost race, so the rules are
 // evaluated again.
 func (p *Part) isRuleLimit(take uint8) bool {
-	return take > 0 && int(take) <= len(p.usages) && p.usages[take-1].Limit != p.limits[take-1].Most
+	return take > 0 && int(take) <= len(p.usages) && p.usages[take-1].Limit != p.limits[take-1].Ceiling()
 }

@@ -2,26 +2,34 @@ package redemption
 
 import (
 	"cmp"
+	"math"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // enrolls reports whether only a customer's first redemption changes a counter of m.
 func enrolls(m shard.Measure) bool { return m == shard.MeasureCustomers || m == shard.MeasureDuration }
 
-// resolveDurations converts calendar months to the milliseconds that the shard checks.
+// endlessTerm is about 292 years.
+const endlessTerm = time.Duration(math.MaxInt64)
+
+// resolveDurations sets the term of each limit in calendar months, which depends on the date of the
+// customer's first use.
 func (ld *loader) resolveDurations(p *Redeemable, zone *time.Location) {
-	for i := range p.usages {
-		switch t := &p.usages[i]; {
-		case t.Measure != shard.MeasureDuration:
-		case ld.reconciled() != nil: // it was valid when it was first accepted
-			t.Limit = coupon.AmountMax
-		default:
-			first := cmp.Or(p.counters[i].Used, ld.Now)
-			t.Limit = monthsAfter(first, p.limits[i].Most, zone) - first
+	for i, limit := range p.limits {
+		if p.usages[i].Measure != shard.MeasureDuration {
+			continue
 		}
+
+		if ld.reconciled() != nil {
+			limit.Term = endlessTerm // it was valid when it was first accepted
+		} else {
+			first := cmp.Or(p.counters[i].Used, ld.Now)
+			limit.Term = time.Duration(monthsAfter(first, limit.Most, zone)-first) * time.Millisecond
+		}
+
+		p.usages[i].Limit = limit.Ceiling()
 	}
 }
 

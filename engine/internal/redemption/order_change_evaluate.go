@@ -181,9 +181,7 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 		one := p.counters[i]
 		one.Used += ev.pendingUsage[p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
 		takes, found = append(takes, p.usages[i]), append(found, one)
-		if p.usages[i].Measure != shard.MeasureDuration {
-			takes[len(takes)-1].Limit = p.limits[i].Most
-		}
+		takes[len(takes)-1].Limit = p.limits[i].Ceiling()
 	}
 	p.use.Takes = takes
 	switch {
