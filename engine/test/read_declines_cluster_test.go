@@ -72,9 +72,10 @@ func TestDeclinesOfAllNodes(t *testing.T) {
 			}
 			return true
 		})
-		if ready, reason := w.node.Ready(); !ready {
-			t.Errorf("a node that leads or follows is not ready: %v", reason)
-		}
+		nodes.until("a node that leads or follows is ready", func() bool {
+			ready, _ := w.node.Ready()
+			return ready
+		})
 	}
 
 	nodes.net.Isolate("a", "b")

@@ -69,7 +69,10 @@ func (co *Core) MayEvaluate(ctx context.Context, c *Call, role string) error {
 	if co.Freshness != nil && !co.Freshness.isFresh(ctx) {
 		return co.NoQuorumError(c)
 	}
-	return co.Allow(c, role)
+	if err := co.Allow(c, role); err != nil {
+		return err
+	}
+	return co.CheckArchive(c)
 }
 
 // StillAllowed rechecks the credentials against the view being evaluated. With the project fence,

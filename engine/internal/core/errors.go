@@ -102,7 +102,24 @@ func AsWire(c *Call, err error) *wire.Error {
 		e.RequestID = c.RequestID
 		return &e
 	}
+	if blocked := ArchiveBlockedError(c, err); blocked != nil {
+		return blocked
+	}
 	return Fail(c, wire.KeyInternalError, withoutPaths(err))
+}
+
+// AfterCommit converts the error of a step that follows a request's commit. The request has taken
+// effect, so a temporary failure must not report that it has not (P5).
+func AfterCommit(c *Call, err error) error {
+	if err == nil {
+		return nil
+	}
+
+	if key, _ := wire.Lookup(AsWire(c, err).Key); key.Family == wire.FamilyRetry {
+		return Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
+	}
+
+	return err
 }
 
 // conflictError signals a version conflict. Callers either reevaluate or return the wrapped error.

@@ -61,5 +61,7 @@ func (g *ShardGroup) RecentStart() uint64 {
 // Redemptions rely on those until the views have caught up.
 func (g *ShardGroup) ReindexRecent() error {
 	archived, _ := g.State.Archived()
-	return g.scanArchive(max(g.RecentStart(), archived-min(archived, reindexMax)), archived, g.State.Reindex)
+	g.Untracked = max(g.RecentStart(), archived-min(archived, reindexMax))
+
+	return g.scanArchive(g.Untracked, archived, g.State.Reindex)
 }

@@ -28,6 +28,13 @@ type ShardGroup struct {
 	CatchUp      func() error        // writes all archived records to the history
 	Show         func(*shard.Record) // see decryptOrRedact
 
+	// HistoryFull is set if the last attempt to catch up the history failed for lack of disk space.
+	HistoryFull atomic.Bool
+
+	// Untracked is the newest record that the shard's tables of recent orders may not reflect. It is
+	// set at startup, before the first request.
+	Untracked uint64
+
 	Loading sync.Mutex // held while a snapshot is loaded
 	Read    bool       // readers may exist; guarded by Loading
 }

@@ -33,9 +33,10 @@ func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref strin
 		err := svc.setEarlierOrders(ctx, &c, customerID, req)
 		if err == nil {
 			if err := svc.AwaitViews(ctx); err != nil {
-				return nil, domain.ViewError(&c, err)
+				return nil, core.AfterCommit(&c, domain.ViewError(&c, err))
 			}
-			return svc.customerWithSummary(ctx, &c, customerID)
+			out, err := svc.customerWithSummary(ctx, &c, customerID)
+			return out, core.AfterCommit(&c, err)
 		}
 		if !core.IsReevaluate(err) {
 			return nil, err

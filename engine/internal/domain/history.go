@@ -167,6 +167,9 @@ func HistoryError(c *core.Call, err error) *wire.Error {
 	if err == nil {
 		return core.Fail(c, wire.KeyInternalError, "a journal record is missing")
 	}
+	if blocked := core.ArchiveBlockedError(c, err); blocked != nil {
+		return blocked
+	}
 	return core.Fail(c, wire.KeyInternalError, err.Error())
 }
 

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"cmp"
+	"context"
 	"math/bits"
 	"slices"
 
@@ -95,6 +96,21 @@ func (svc *Service) LoyaltyTiersOf(v catalog.View, program uint32) (tiers []*Loy
 func (svc *Service) TierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
 	ladder, err := svc.LadderOf(c, v, card, cause)
 	return ladder.After(0), err
+}
+
+// CurrentTier is TierOfCard for a price. If the tier depends on the card's ledger, it waits until
+// the views have all of it.
+func (svc *Service) CurrentTier(ctx context.Context, c *core.Call, v catalog.View, card *shard.CodeView) (*LoyaltyTier, error) {
+	program := v.Campaign(card.Campaign)
+
+	if program != nil && svc.tierClockOf(v, program) != nil {
+		g := svc.core.ShardOf(card.Slot)
+		if err := svc.Views.WaitFor(ctx, g.Index, g.State.LastSeq()); err != nil {
+			return nil, ViewError(c, err)
+		}
+	}
+
+	return svc.TierOfCard(c, v, card, nil)
 }
 
 // Ladder is a card's position among its program's tiers. It is nil if there are none.

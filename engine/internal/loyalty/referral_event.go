@@ -69,6 +69,9 @@ func (ly *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.C
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := ly.customers.AwaitViews(ctx); err != nil { // include a code just assigned
+		return nil, nil, domain.ViewError(c, err)
+	}
 	v := ly.core.Catalog.View()
 	p := domain.ProjectOf(c, v)
 	page, err := ly.domain.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: customer.ID, Limit: domain.LedgerScanMax})

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -69,7 +70,9 @@ func (n *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 		}
 		old, _ := g.State.Archivable(n.Clock.UnixMilli())
 		requested := min(g.HistoryAsked.Load(), g.State.LastSeq())
-		if err := n.WriteHistory(ctx, g, max(archived, old, requested)); err != nil {
+		err := n.WriteHistory(ctx, g, max(archived, old, requested))
+		g.HistoryFull.Store(diskspace.IsFull(err))
+		if err != nil {
 			return fmt.Errorf("write archived records: %w", err)
 		}
 	}

@@ -68,6 +68,7 @@ func (n *Node) Ready() (bool, []string) {
 		reason = append(reason, "in recovery: restored to "+n.Recovery.restoredTo())
 	}
 	reason = append(reason, n.Nodes.notReadyReasons()...)
+	reason = append(reason, n.checkoutObstacles()...)
 	for _, g := range n.Host.Status().Groups {
 		if !g.Serves {
 			reason = append(reason, g.Name+": "+notServingReason(&g))

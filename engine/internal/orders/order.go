@@ -116,7 +116,8 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if sale.GivesBack {
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	return svc.finishOrderWrite(ctx, c, p, g, &reply, was)
+	out, err := svc.finishOrderWrite(ctx, c, p, g, &reply, was)
+	return out, core.AfterCommit(c, err)
 }
 
 // finishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
@@ -157,6 +158,9 @@ func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catal
 
 // OrderToChange returns the order, its shard, and that shard's journal position before the read.
 func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Project, ch *orderstate.OrderWrite) (o *orderstate.ShopOrder, g *core.ShardGroup, seen uint64, err error) {
+	if err := svc.core.CheckArchive(c); err != nil {
+		return nil, nil, 0, err
+	}
 	if ch.Ref == "" {
 		o = &orderstate.ShopOrder{}
 		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))

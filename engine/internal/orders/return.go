@@ -26,7 +26,7 @@ import (
 // Amounts are computed from stored records, and the shard accepts them only if no other return has
 // intervened.
 func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
-	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
 		return nil, err
 	}
 	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {

@@ -2,7 +2,6 @@ package orders
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -99,11 +97,11 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 		o := &orderstate.ShopOrder{Name: r.named.Parent.OrderName()}
 		return o, r.Service.orderState.ReadRecords(r.Call, p, o, &orderstate.RedeemedOn{Group: r.Group, Rec: *r.named.Parent})
 	}
-	o, err := r.Service.redemption.RedemptionsBySourceID(ctx, r.Call, p, number)
-	if errors.Is(err, redemption.ErrViewsBehind) {
-		return nil, core.Fail(r.Call, wire.KeyUnavailable, "The order's redemption index is being built; try again")
+	o := &orderstate.ShopOrder{Name: number}
+	if err := r.Service.orderState.ReadRecords(r.Call, p, o, &orderstate.RedeemedOn{}); err != nil || len(o.Redemptions) == 0 {
+		return nil, err
 	}
-	return o, domain.WireError(r.Call, err)
+	return o, nil
 }
 
 // requestsOn reads the order's requests, oldest first. Those on another shard or in another currency

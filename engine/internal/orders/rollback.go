@@ -31,7 +31,7 @@ func (svc *Service) Rollback(ctx context.Context, c core.Call, id string, req *w
 
 // Rollbacks is Rollback with a result for each reversed redemption.
 func (svc *Service) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
-	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
 		return nil, err
 	}
 	v := svc.core.Catalog.View()

@@ -55,7 +55,7 @@ func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
 	}
 	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
 		h.Flags |= shard.FlagPaid
-		if h.Flags&shard.FlagDerived == 0 && co.hasGiftCard() { // indexes the payment for checkUnindexedPayment
+		if h.Flags&shard.FlagDerived == 0 && co.hasGiftCard() { // indexes the payment by its order
 			h.Flags |= shard.FlagOrder
 		}
 	}

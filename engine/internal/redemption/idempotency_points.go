@@ -2,7 +2,6 @@ package redemption
 
 import (
 	"context"
-	"errors"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -31,10 +30,7 @@ func (ld *loader) loadPointsReceipt(ctx context.Context) error {
 	if ld.receipt != nil || !ld.spendsOnce() {
 		return nil
 	}
-	o, err := ld.Service.RedemptionsBySourceID(ctx, ld.Call, ld.Project, ld.orderSourceID())
-	if errors.Is(err, ErrViewsBehind) {
-		return ld.checkUnindexedPayment()
-	}
+	o, err := ld.loadOrderRedemptions(ctx)
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)
 	}

@@ -32,6 +32,8 @@ type loader struct {
 	applied    uint64 // log index before the load
 	consistent bool   // no entry was applied while the codes were read
 	Confirmed  bool   // leadership was confirmed after the request arrived
+
+	viewsTimedOut bool // the request has waited for the views in vain
 }
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
@@ -136,6 +138,9 @@ func reloadIf(changed bool, err error) error {
 
 // loadEarlierRedemptions reads what other requests redeemed on the same order.
 func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
+	if err := ld.checkStoredOrder(); err != nil {
+		return err
+	}
 	if err := ld.loadPriorPayments(ctx); err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package redemption
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -9,11 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,6 +27,8 @@ type storedOrderState struct {
 	withLines     *wire.Order           // the request's order with stored lines; see withStoredLines
 	// sellsCards is set if the stored lines include gift cards.
 	sellsCards bool
+	// partial is set if the views were behind, so that order has only its newest records.
+	partial bool
 }
 
 // orderCurrencyCode returns the order's currency, or "" for the project's.
@@ -66,7 +65,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 			return domain.WireError(ld.Call, err)
 		}
 	}
-	o, err := ld.Service.loadOrderByName(ctx, ld.Call, ld.Project, name, first)
+	o, err := ld.loadOrderByName(ctx, name, first)
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)
 	}
@@ -106,35 +105,29 @@ func (ld *loader) pinHiddenOrderCurrency(o *orderstate.ShopOrder) error {
 	return nil
 }
 
-// loadOrderByName returns an order, or nil if it is not stored. That common case is cheap.
-func (svc *Service) loadOrderByName(ctx context.Context, c *core.Call, p *catalog.Project, name []byte, first *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
-	some, err := svc.domain.Views.HasOrder(p.Ordinal, name)
-	for i, g := range svc.core.Shards {
-		seq := max(g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name))
-		if known, _ := svc.domain.Views.Watermark(i); known < seq && err == nil {
-			if err = svc.awaitPaid(ctx, i, seq); err == nil {
-				some, err = svc.domain.Views.HasOrder(p.Ordinal, name)
-			}
-		}
+// loadOrderByName returns an order, or nil if it is not stored. While the views are behind, it
+// returns a partial order instead of failing, because a retry can still be replayed.
+func (ld *loader) loadOrderByName(ctx context.Context, name []byte, first *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
+	order, err := ld.readOrder(ctx, writeIndex(), name, first)
+	if !errors.Is(err, errViewsBehind) {
+		return order, err
 	}
-	if err == nil && !some && first == nil {
-		return nil, nil
-	}
-	if first == nil {
-		first = new(orderstate.RedeemedOn)
-	}
-	o := &orderstate.ShopOrder{Name: name}
-	if err == nil {
-		err = svc.orderState.ReadRecords(c, p, o, first)
-	}
-	if errors.Is(err, views.ErrNotReady) || errors.Is(err, context.DeadlineExceeded) || core.IsKey(err, wire.KeyUnavailable) {
-		return svc.orderFromMemory(p, name, first)
-	}
-	return o, err
+
+	ld.priorOrder.partial = true
+
+	return ld.Service.orderFromMemory(ld.Project, name, first)
 }
 
-// orderFromMemory is an order as far as the shard indexes it, for the time in which the lists are built. Orders are redeemed on soon
-// after they were written down.
+// checkStoredOrder returns an error if the request cannot be evaluated on a partial order.
+func (ld *loader) checkStoredOrder() error {
+	if !ld.priorOrder.partial {
+		return nil
+	}
+
+	return ld.checkUnindexedOrder()
+}
+
+// orderFromMemory returns an order with its newest write and redemption, if the shard tracks them.
 func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, first *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
 	o := &orderstate.ShopOrder{Name: name}
 	add := func(on orderstate.RedeemedOn) {
@@ -145,15 +138,17 @@ func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, first *orde
 			o.Redemptions = append(o.Redemptions, on)
 		}
 	}
-	add(*first)
+	if first != nil {
+		add(*first)
+	}
 	for _, g := range svc.core.Shards {
 		for _, seq := range [...]uint64{g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name)} {
 			on := orderstate.RedeemedOn{Group: g}
-			found, err := domain.StoredRecord(g, seq, &on.Rec)
+			found, err := recordOfOrder(g, seq, p.Ordinal, name, &on.Rec)
 			if err != nil {
 				return nil, err
 			}
-			if found && on.Rec.Project == p.Ordinal && bytes.Equal(on.Rec.OrderName(), name) {
+			if found {
 				add(on)
 			}
 		}

@@ -2,7 +2,6 @@ package redemption
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -29,12 +28,9 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	if co.readOnly && !slices.ContainsFunc(co.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses || p.units.partial || p.paymentRank() != 0 }) {
 		return false, nil
 	}
-	redeemed, err := co.Service.RedemptionsBySourceID(ctx, co.Call, co.Project, []byte(o.SourceID))
-	switch {
-	case errors.Is(err, ErrViewsBehind): // the usage counts until the views are built
-		return false, nil
-	case redeemed == nil || err != nil || !co.canSeeOrder(redeemed):
-		return false, domain.WireError(co.Call, err)
+	redeemed, err := co.loadOrderRedemptions(ctx)
+	if redeemed == nil || err != nil || !co.canSeeOrder(redeemed) {
+		return false, err
 	}
 	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
 		for i := range co.Codes {

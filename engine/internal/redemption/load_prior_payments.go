@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -12,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,11 +20,7 @@ import (
 // installments.
 //
 // Earlier redemptions are read from the views, which include archived records. The command carries
-// the journal position of that read, for the shard to verify. While the views are rebuilt, earlier
-// discounts are unknown, and the card's own payments come from the journal and history.
-
-// paidWaitMax bounds the wait for the views, which normally lag by milliseconds.
-const paidWaitMax = time.Second
+// the journal position of that read, for the shard to verify.
 
 // priorPayments summarizes the active redemptions of earlier requests on the order.
 type priorPayments struct {
@@ -128,92 +122,10 @@ func (svc *Service) OrdersEnabled(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// loadOrderRedemptions returns the order with its redemptions, or nil if it has none.
-func (ld *loader) loadOrderRedemptions(ctx context.Context) (*orderstate.ShopOrder, error) {
-	o, err := ld.Service.RedemptionsBySourceID(ctx, ld.Call, ld.Project, ld.orderSourceID())
-	if errors.Is(err, ErrViewsBehind) {
-		if ld.quote {
-			return nil, nil
-		}
-		if err := ld.checkUnindexedStack(); err != nil {
-			return nil, err
-		}
-		return nil, ld.checkUnindexedPayment()
-	}
-	return o, domain.WireError(ld.Call, err)
-}
-
 // orderSourceID returns the source ID in a reused buffer.
 func (ld *loader) orderSourceID() []byte {
 	ld.buf.sourceID = append(ld.buf.sourceID[:0], ld.req.Order.SourceID...)
 	return ld.buf.sourceID
-}
-
-// ErrViewsBehind reports that the views did not catch up within paidWaitMax.
-var ErrViewsBehind = errors.New("the order's redemption index is being built")
-
-// RedemptionsBySourceID returns an order with its redemptions, or nil if it has none.
-func (svc *Service) RedemptionsBySourceID(ctx context.Context, c *core.Call, p *catalog.Project, number []byte) (*orderstate.ShopOrder, error) {
-	some := false
-	var err error
-	for i, g := range svc.core.Shards {
-		seq := g.State.Paid(p.Ordinal, number)
-		archived, _ := g.State.Archived()
-		some = some || seq != 0 || archived != 0
-		if known, _ := svc.domain.Views.Watermark(i); known < seq && err == nil {
-			err = svc.awaitPaid(ctx, i, seq)
-		}
-	}
-	if !some {
-		return nil, nil
-	}
-	if err == nil {
-		some, err = svc.domain.Views.HasRedemptions(p.Ordinal, number)
-	}
-	if !some && err == nil {
-		return nil, nil
-	}
-	o := &orderstate.ShopOrder{Name: number}
-	if err == nil {
-		err = svc.orderState.ReadRecords(c, p, o, &orderstate.RedeemedOn{})
-	}
-	if errors.Is(err, views.ErrNotReady) || errors.Is(err, context.DeadlineExceeded) || core.IsKey(err, wire.KeyUnavailable) {
-		return nil, ErrViewsBehind
-	}
-	if err != nil {
-		return nil, domain.ViewError(c, err)
-	}
-	return o, nil
-}
-
-func (svc *Service) awaitPaid(ctx context.Context, shard int, seq uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, paidWaitMax)
-	defer cancel()
-	return svc.domain.Views.WaitFor(ctx, shard, seq)
-}
-
-// checkUnindexedPayment is the fallback without views. It admits only cards that have not paid for the order.
-func (ld *loader) checkUnindexedPayment() error {
-	number := []byte(ld.req.Order.SourceID)
-	for i := range ld.Codes {
-		v := &ld.Codes[i].Look.View
-		if !v.Found || !v.IsGift || v.InPoints() && !ld.spendsOnce() {
-			continue
-		}
-		var l shard.Look
-		ld.Group.State.Look(&shard.Query{Project: v.Project, ByPlace: true, Slot: v.Slot, Ordinal: v.Ordinal, Order: number}, &l)
-		found, err := l.HasReceipt, error(nil)
-		if !found {
-			found, err = archivedOrderRedemption(ld.Group, v, ld.Service.core.OrderKey(v.Project, ld.req.Order.SourceID), number, false, &l.Receipt)
-		}
-		if err != nil {
-			return domain.HistoryError(ld.Call, err)
-		}
-		if found {
-			return core.Fail(ld.Call, wire.KeyUnavailable, "The card has already paid for this order, and the index needed to find the amount is being built")
-		}
-	}
-	return nil
 }
 
 // addPriorRedemption adds one redemption, of which back was rolled back.

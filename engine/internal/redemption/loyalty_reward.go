@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"context"
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -68,11 +69,11 @@ func CanIssueRewards(m *catalog.Campaign, now int64) bool {
 	return m.Active && (m.End == 0 || now < m.End)
 }
 
-func (ld *loader) priceByTier(p *Redeemable) error {
+func (ld *loader) priceByTier(ctx context.Context, p *Redeemable) error {
 	if p.reward == nil || p.paysWithPoints() {
 		return nil
 	}
-	tier, err := ld.Service.domain.TierOfCard(ld.Call, ld.View, &p.Look.View, nil)
+	tier, err := ld.Service.domain.CurrentTier(ctx, ld.Call, ld.View, &p.Look.View)
 	if tier != nil {
 		p.reward.points, p.reward.byBalance = tier.Costs(ld.View, ld.View.Document(p.reward.assignment), p.reward.points), true
 	}

@@ -56,7 +56,7 @@ type replacement struct {
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
 // other orders in between. ref is an ID or source ID. It fills out on success.
 func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
-	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
 		return err
 	}
 	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {

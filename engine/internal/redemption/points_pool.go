@@ -20,7 +20,7 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		if p.pooled = nil; !v.InPoints() || !p.exists || p.previous != nil {
 			continue
 		}
-		if err := ld.priceByTier(p); err != nil {
+		if err := ld.priceByTier(ctx, p); err != nil {
 			return err
 		}
 		missing := p.points() - (v.Balance - v.ReservedBalance)

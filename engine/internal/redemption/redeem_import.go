@@ -39,6 +39,9 @@ func (ld *loader) checkImport() error {
 
 // attemptImport evaluates a past redemption. Its errors are final only on confirmed state.
 func (r *Redemption) attemptImport(ctx context.Context) error {
+	if err := r.checkStoredOrder(); err != nil {
+		return err
+	}
 	if err := r.checkLoaded(ctx); err != nil {
 		return err
 	}

@@ -1,16 +1,13 @@
 package redemption
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"slices"
 	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,12 +48,8 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 		if !known {
 			return domain.WireError(ld.Call, err)
 		}
-		o, err = ld.Service.RedemptionsBySourceID(ctx, ld.Call, ld.Project, ld.orderSourceID())
-		if errors.Is(err, ErrViewsBehind) {
-			err = ld.checkUnindexedStack()
-		}
-		if err != nil {
-			return domain.WireError(ld.Call, err)
+		if o, err = ld.loadOrderRedemptions(ctx); err != nil {
+			return err
 		}
 	}
 	s := &ld.paid.stack
@@ -101,25 +94,6 @@ func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
 func (ev *Evaluation) isOnOrder(p *Part) bool {
 	named := ev.paid.stack.named
 	return p.previous != nil || slices.Contains(named, p.index) && (len(named) == len(ev.Parts) || p.Look.View.IsGift || ev.hasGiftCard())
-}
-
-// checkUnindexedStack is the fallback while the views are behind. A first redemption on an order
-// proceeds. If the journal shows an earlier one, the caller must retry, because the stacking rules
-// cannot be checked.
-func (ld *loader) checkUnindexedStack() error {
-	if ld.quote || ld.Group == nil || !ld.restrictsStacking() {
-		return nil
-	}
-	var last shard.Record
-	number, state := ld.orderSourceID(), ld.Group.State
-	found, err := domain.StoredRecord(ld.Group, state.Paid(ld.Project.Ordinal, number), &last)
-	if err != nil {
-		return domain.HistoryError(ld.Call, err)
-	}
-	if found && last.Project == ld.Project.Ordinal && bytes.Equal(last.OrderName(), number) {
-		return domain.ViewError(ld.Call, views.ErrNotReady)
-	}
-	return nil
 }
 
 // restrictsStacking reports whether the project limits combinations at all. Other projects with

@@ -1,0 +1,53 @@
+package core
+
+import (
+	"context"
+	"errors"
+
+	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The leader archives while a majority has disk space. A node without space then cannot write the
+// segment, so it can neither check idempotency keys nor read earlier orders.
+
+const archiveBlockedDetails = "This node has no disk space for its archive: use another node"
+
+// IsArchiveBlocked reports whether this node lacks archived records because its disk is full.
+func (co *Core) IsArchiveBlocked() bool {
+	for _, g := range co.Shards {
+		if g.HistoryFull.Load() && g.History.Durable() < g.Evicted() {
+			return true
+		}
+	}
+
+	return false
+}
+
+// CheckArchive rejects a request that may need archived records, before it has any effect.
+func (co *Core) CheckArchive(c *Call) error {
+	if co.IsArchiveBlocked() {
+		return Fail(c, wire.KeyUnavailable, archiveBlockedDetails)
+	}
+
+	return nil
+}
+
+// AdmitOrderWrite is Admit for a request that changes or reverses an earlier order.
+func (co *Core) AdmitOrderWrite(ctx context.Context, c *Call) error {
+	if err := co.Admit(ctx, c, RoleUser); err != nil {
+		return err
+	}
+
+	return co.CheckArchive(c)
+}
+
+// ArchiveBlockedError returns the API error for a read that found the archive blocked, or nil for
+// any other error. The outcome is unknown, because responses are rendered from the archive too.
+func ArchiveBlockedError(c *Call, err error) *wire.Error {
+	if errors.Is(err, ErrHistory) && diskspace.IsFull(err) {
+		return Fail(c, wire.KeyOutcomeUnknown, archiveBlockedDetails)
+	}
+
+	return nil
+}
