@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -83,12 +82,8 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 	if err := e.changeSource(&c, &body, req); err != nil {
 		return nil, err
 	}
-	switch err := e.core.VersionFor(ctx, catalog.Format4); {
-	case err == nil:
-		body.RequireIDs = true
-	case !errors.Is(err, core.ErrOlderNodes):
-		return nil, core.Replication(&c, err)
-	}
+	v := e.core.Catalog.View()
+	body.RequireIDs = requiresCommandIDs(v, v.Project(c.Caller.Project))
 	text, err := json.Marshal(&body)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
