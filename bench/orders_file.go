@@ -2,11 +2,16 @@ package bench
 
 import (
 	"cmp"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	orderfile "github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -49,7 +54,11 @@ func readOrders(path string) (_ *ordersFile, err error) {
 		return spreadsheet.Open(in, info.Size(), spreadsheet.Options{IsHeader: orderfile.IsHeader})
 	}
 	// Dates and currencies are not replayed, so ambiguous ones need no decision.
-	source, err := orderfile.Open(open, orderfile.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY})
+	options := orderfile.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY}
+	options.Sort.CreateFile = func() (extsort.File, error) {
+		return extsort.CreateFile(vfs.Default, filepath.Join(os.TempDir(), "scrip-orders-"+rand.Text()), nil)
+	}
+	source, err := orderfile.Open(open, options)
 	if err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -139,6 +140,30 @@ func (s *Service) tempFile(write func(*bufio.Writer) error) (f vfs.File, release
 		defer unreserve()
 		return errors.Join(f.Close(), s.core.FS.Remove(s.path(ref.Name)))
 	}, nil
+}
+
+// createSortFile creates a temporary file for a run, whose results file has created the directory.
+func (s *Service) createSortFile() (extsort.File, error) {
+	ref, release := s.reserveFile()
+	f, err := extsort.CreateFile(s.core.FS, s.path(ref.Name), s.base.Node.Disk.Space)
+	if err != nil {
+		release()
+		return nil, err
+	}
+
+	return reservedFile{f, release}, nil
+}
+
+// reservedFile releases its name when it is closed.
+type reservedFile struct {
+	extsort.File
+	release func()
+}
+
+func (f reservedFile) Close() error {
+	defer f.release()
+
+	return f.File.Close()
 }
 
 // removeUnusedFiles keeps the uploads of unfinished jobs and the results of finished ones.

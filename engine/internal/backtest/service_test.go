@@ -103,7 +103,7 @@ func TestInvalidOrdersAreSkippedAndReported(t *testing.T) {
 "8,""x""",2025-03-01,a,1.00,,,
 `)
 	c := b.Report.Coverage
-	w.equal("orders, invalid orders and errors", []any{c.Orders, c.Invalid, len(c.Errors)}, "[6 3 3]")
+	w.equal("orders, invalid orders and errors", []any{c.Orders, c.Invalid, len(c.Errors)}, "[5 3 3]") // the rows of order 1 disagree
 	w.equal("first row", w.rows(b.ID)[0], `[8,"x" 2025-03-01T00:00:00.000Z USD 100 10 10 applied]`)
 }
 

@@ -7,11 +7,11 @@ import (
 	"io"
 	"time"
 
-	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -22,8 +22,10 @@ import (
 const (
 	errorsShown, errorBytesMax = 5, 300
 	orderNumberBytesMax        = 255
-	// Estimated memory per map entry.
-	orderNumberBytes, identityBytes = 32, 64
+	// identityBytes is the estimated memory per map entry.
+	identityBytes = 64
+	// groupingBytesMax is the memory for grouping the rows of the largest upload.
+	groupingBytesMax = 12 << 20
 )
 
 // fileSource reads an upload with the order history importer.
@@ -33,26 +35,27 @@ type fileSource struct {
 
 	invalid    int64
 	errors     []string
-	numbers    map[uint64]struct{} // hashes of the order numbers so far
 	identities map[coupon.Hash]coupon.ID
 }
 
 // orders is a source. Invalid orders are counted and skipped.
 func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error {
 	f.invalid, f.errors = 0, nil
-	f.numbers, f.identities = map[uint64]struct{}{}, map[coupon.Hash]coupon.ID{}
+	f.identities = map[coupon.Hash]coupon.ID{}
 	info, err := f.file.Stat()
 	if err != nil {
 		return err
 	}
 	in := &pacedFile{ReaderAt: f.file, size: info.Size(), pace: pacer{run: f.run}}
-	file, err := in.openOrders(ctx, f.job.Request.Map,
-		orders.Options{Currency: f.project.Currency, Zone: f.zone, Dates: f.job.Request.Dates, SumLines: true, ReuseOrders: true})
+	options := orders.Options{Currency: f.project.Currency, Zone: f.zone, Dates: f.job.Request.Dates, SumLines: true, ReuseOrders: true}
+	options.Sort = extsort.Config{CreateFile: f.createSortFile, Step: func() error { return in.pace.step(ctx) }}
+	f.sourceBytes.Add(min(in.size, groupingBytesMax))
+	file, err := in.openOrders(ctx, f.job.Request.Map, options)
 	if err != nil {
 		return err
 	}
 	var out order
-	var hasAmounts bool
+	var hasOrders, hasAmounts bool
 	err = file.Each(func(o *orders.Order) (err error) {
 		if problem := f.validate(o); problem != "" {
 			f.invalid++
@@ -61,6 +64,7 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 			}
 			return nil
 		}
+		hasOrders = true
 		hasAmounts = hasAmounts || o.Amount > 0
 		if f.isAfterPeriod(int64(o.Placed)) {
 			return nil
@@ -76,7 +80,7 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 	switch {
 	case err != nil || in.err != nil || hasAmounts:
 		return cmp.Or(err, in.err)
-	case len(f.numbers) > 0:
+	case hasOrders:
 		return &spreadsheet.FileError{Message: "The file has no amounts. Add or map a column Total, or Quantity and Unit price"}
 	case f.invalid > 0:
 		return &spreadsheet.FileError{Message: "The file has no valid orders: " + f.errors[0]}
@@ -94,12 +98,6 @@ func (f *fileSource) validate(o *orders.Order) string {
 	case len(o.Number) > orderNumberBytesMax:
 		return fmt.Sprintf("line %d: the order number is longer than %d bytes", o.Line, orderNumberBytesMax)
 	}
-	before := len(f.numbers)
-	f.numbers[xxhash.Sum64String(o.Number)] = struct{}{}
-	if len(f.numbers) == before {
-		return fmt.Sprintf("line %d: order %q appears again; keep the rows of an order together", o.Line, o.Number)
-	}
-	f.sourceBytes.Add(orderNumberBytes)
 	return ""
 }
 

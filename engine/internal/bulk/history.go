@@ -5,13 +5,17 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
+	"math/rand/v2"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
@@ -89,6 +93,7 @@ func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportH
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
 	err = r.ReadTable(ctx, upload, spreadsheet.Options{IsHeader: orders.IsHeader}, func(open func() (*spreadsheet.Table, error)) error {
 		options := orders.Options{Currency: p.Currency, Zone: b.domain.ZoneOf(p, new(catalog.Campaign))}
+		options.Sort = extsort.Config{CreateFile: b.createSortFile, Step: ctx.Err}
 		file, saved, err := openOrders(open, options, opts, b.savedAnswers(c), report)
 		learned = saved
 		b.stopAtQuestions(c, report)
@@ -112,6 +117,14 @@ func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportH
 		return nil, report, nil, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
 	}
 	return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+}
+
+// createSortFile names the file like an incomplete upload, which startup removes after a crash.
+func (b *Bulk) createSortFile() (extsort.File, error) {
+	name := fmt.Sprintf("upload-%016x%016x.part", rand.Uint64(), rand.Uint64())
+	path := b.core.FS.PathJoin(b.node.Settings.Dir, node.SpoolDir, name)
+
+	return extsort.CreateFile(b.core.FS, path, b.node.Disk.Space)
 }
 
 // spoolOrders spools the orders as JSON Lines.

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,16 +34,51 @@ func (b *Bulk) historyRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		}
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
-		over, err := b.writeHistoricalOrder(ctx, c, o)
-		if !over && err == nil {
-			err = b.writeHistoricalCodes(ctx, c, o)
-		}
-		if err == nil && o.TooLong {
-			return core.Fail(&c, wire.KeyInvalidOrder, fmt.Sprintf("The order was imported without its lines, because it has more than %d", coupon.OrderItemsMax))
-		}
-		return err
+		return b.importOrder(ctx, c, o)
 	}
 	return r, nil
+}
+
+// importOrder writes as much of an order as it can, and returns an error for the rest.
+func (b *Bulk) importOrder(ctx context.Context, c core.Call, o *orders.Order) error {
+	previous, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
+	if err != nil {
+		return err
+	}
+
+	over, err := b.writeHistoricalOrder(ctx, c, o, previous)
+	if !over && err == nil {
+		err = b.writeHistoricalCodes(ctx, c, o)
+	}
+
+	switch {
+	case err != nil:
+		return err
+	case o.TooLong:
+		return core.Fail(&c, wire.KeyInvalidOrder, fmt.Sprintf("The order was imported without its lines, because it has more than %d", coupon.OrderItemsMax))
+	case !over && hasOtherLines(previous, o):
+		return core.Fail(&c, wire.KeyInvalidOrder, fmt.Sprintf("The order keeps its imported amount of %s, although these lines add up to %s. Correct it with POST /v1/orders",
+			wire.Money(previous.Sale.Order, o.Currency), wire.Money(o.Amount, o.Currency)))
+	}
+
+	return nil
+}
+
+// hasOtherLines reports whether an order that is the sum of its lines was imported with another
+// amount and has not been edited since. Then it is split across files, or across the rows of a job
+// from a release that did not group them.
+func hasOtherLines(stored *orderstate.ShopOrder, o *orders.Order) bool {
+	isUnedited := stored.Sale != nil && stored.Sale.ID == stored.ID
+	if !isUnedited || len(o.Items) == 0 {
+		return false
+	}
+
+	var sum int64
+	for i := range o.Items {
+		sum += o.Items[i].Amount.Value
+	}
+
+	return sum == o.Amount && sum != stored.Sale.Order
 }
 
 func customerOf(o *orders.Order) *wire.Customer {
@@ -55,11 +91,7 @@ func customerOf(o *orders.Order) *wire.Customer {
 // writeHistoricalOrder creates the order. An existing order may have local edits, so only payment or
 // cancellation is applied. It returns true if the order was canceled or exchanged, in which case
 // the file's codes no longer apply.
-func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
-	previous, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
-	if err != nil {
-		return false, err
-	}
+func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.Order, previous *orderstate.ShopOrder) (over bool, err error) {
 	req := &wire.OrderPut{Order: wire.Order{SourceID: o.Number, Status: o.Status}, Past: wire.Some(true)}
 	switch sale := previous.Sale; {
 	case sale == nil || !previous.IsPast(): // PutOrder rejects the latter

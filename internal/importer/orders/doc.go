@@ -7,4 +7,6 @@
 //   - H3 An order has one customer identifier, so an old address never replaces a newer one.
 //   - H4 Parsing uses no clock or code lookup. The caller determines whether a code is a discount
 //     or a card.
+//   - H5 Rows with one number form one order, wherever they are in the file. If they contradict each
+//     other or one is malformed, the whole order is invalid. Grouping takes bounded memory.
 package orders

@@ -96,18 +96,6 @@ func (r *row) inferUnit() {
 	}
 }
 
-// checkConsistent rejects an order whose rows disagree, since the file may have per-line totals or codes.
-func (r *row) checkConsistent(o *Order) {
-	for i, fld := range [...]field{total, discount, refunded, code, status} {
-		switch cell := r.get(fld); {
-		case r.line == o.Line:
-			o.firstRow[i] = cell
-		case cell != "" && cell != o.firstRow[i]:
-			r.rejectCell(o, fld, cell, fmt.Sprintf(", but %q in the order's first row, which applies to all its rows", o.firstRow[i]))
-		}
-	}
-}
-
 func (f *File) genericNotes() (notes []string) {
 	if !f.has(status) {
 		notes = append(notes, "the file has no status: its orders count as paid")

@@ -35,8 +35,8 @@ type Order struct {
 	// Bad is the parse error, if any.
 	Bad string `json:"bad,omitempty"`
 
-	lineSum  int64     // of all lines, even if TooLong
-	firstRow [5]string // for row.checkConsistent
+	lineSum int64     // of all lines, even if TooLong
+	latest  wire.Time // of its rows; see addTime
 }
 
 // Code is a code redeemed on an order.
@@ -67,18 +67,23 @@ func (r *row) rejectCell(o *Order, fld field, cell, reason string) {
 	o.fail(r.line, fmt.Sprintf("%s is %q%s", name, cell, reason))
 }
 
-// begin reads an order's first row and returns false if it is not an order.
-func (r *row) begin(o *Order) bool {
+// isExcluded reports whether the row is a draft, a failed payment or a redemption without a code.
+func (r *row) isExcluded() bool {
+	is, known := r.state()
+
+	return known && (is.status == "" || r.has(object) && r.get(code) == "")
+}
+
+// begin reads an order's first row.
+func (r *row) begin(o *Order) {
 	is, known := r.state()
 	switch {
 	case !known && r.get(status) == "":
-		r.rejectCell(o, status, "", ". If the row is another item of an order, keep that order's rows together")
-		return true
+		r.rejectCell(o, status, "", ". If the row is another item of an order, add the row that has the order's status")
+		return
 	case !known:
 		r.rejectCell(o, status, r.get(status), ", which is not a known status: use paid, pending or cancelled")
-		return true
-	case is.status == "" || r.has(object) && (r.get(code) == "" || r.rollbacks.undoes(r)):
-		return false
+		return
 	case wire.Unnamed(o.Number):
 		r.rejectCell(o, number, o.Number, ", but every order needs a number")
 	}
@@ -95,19 +100,37 @@ func (r *row) begin(o *Order) bool {
 	o.Currency = r.currency()
 	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
 		r.rejectCell(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
-		return true
+		return
 	}
 	r.readMoney(o, is)
-	return true
 }
 
-// state parses the status. Generic files may omit it or use a boolean "Paid" column.
+// cachedStatesMax bounds File.states. Real files have a few.
+const cachedStatesMax = 64
+
+// state returns the row's status. Generic files may omit it.
 func (r *row) state() (s state, known bool) {
 	cell := r.get(status)
+	if cell == "" {
+		return state{status: wire.OrderPaid}, !r.has(status)
+	}
+
+	if s, known = r.states[cell]; known {
+		return s, true
+	}
+
+	s, known = r.parseState(cell)
+	if known && len(r.states) < cachedStatesMax {
+		r.states[strings.Clone(cell)] = s
+	}
+
+	return s, known
+}
+
+// parseState also accepts the boolean "Paid" column of a generic file.
+func (r *row) parseState(cell string) (s state, known bool) {
 	paid, isBool := spelling.YesNo(cell)
 	switch {
-	case !r.has(status):
-		return state{status: wire.OrderPaid}, true
 	case !isBool || !vocabulary.IsName(vocabulary.PaymentNames, spelling.Fold(r.header[r.indexes[status][0]])) || !r.format.generic:
 		return r.format.stateOf(cell)
 	case paid:

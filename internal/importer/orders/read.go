@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -26,6 +27,8 @@ type Options struct {
 	SumLines bool // in a file without totals, an order's amount is the sum of its lines
 	// ReuseOrders lets Each overwrite an order and its items once yield has returned.
 	ReuseOrders bool
+	// Sort provides the temporary files in which the rows of a large file are grouped by order.
+	Sort extsort.Config
 }
 
 // File is an order file with resolved columns.
@@ -35,17 +38,23 @@ type File struct {
 	format  *format
 	header  []string
 	indexes map[field][]int
+	mapped  []int
+	shared  []sharedColumn
+	grouped bool // see groupCheck
 	// referenceDate is an unambiguous date that fixes the field order, if any.
 	referenceDate string
 	// unitKnown is set once the amount unit is known. Until then unitError holds any ambiguity error.
 	unitKnown   bool
 	unitError   string
 	rollbacks   rollbacks
-	creditNotes int
 	notes       []string
 	ambiguities []wire.Doubt
 
-	centsCurrency string // the last currency for which hasCents was true
+	// Counts for the notes.
+	skipped, creditNotes, anonymous, repeated int
+
+	states        map[string]state // caches the known status cells
+	centsCurrency string           // the last currency for which hasCents was true
 }
 
 // IsHeader reports whether cells is a supported header.
@@ -65,7 +74,7 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &File{open: open, options: o, header: slices.Clone(t.Header()), indexes: map[field][]int{}}
+	f := &File{open: open, options: o, header: slices.Clone(t.Header()), indexes: map[field][]int{}, states: map[string]state{}}
 	if f.format = formatOf(f.header); f.format == nil || o.Generic {
 		err = f.initGeneric()
 	} else {
@@ -74,6 +83,7 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.mapped, f.shared = f.mappedIndexes(), f.sharedColumns()
 	return f, f.analyze()
 }
 
@@ -109,8 +119,10 @@ func (f *File) checkHeader() error {
 
 type row struct {
 	*File
-	cells []string
-	line  int
+	cells   []string
+	line    int
+	number  string // of the order
+	problem string // why the row is malformed, or ""
 }
 
 // get returns the field's first non-empty cell.
@@ -123,41 +135,86 @@ func (r *row) get(fld field) string {
 	return ""
 }
 
-func (r *row) cell(at int) string {
+func (r *row) rawCell(at int) string {
 	if at >= len(r.cells) {
 		return ""
 	}
-	cell := strings.TrimSpace(headers.Cell(r.cells[at]))
+	return r.cells[at]
+}
+
+func (r *row) cell(at int) string {
+	cell := strings.TrimSpace(headers.Cell(r.rawCell(at)))
 	if cell == "NULL" || cell == `\N` { // SQL null
 		return ""
 	}
 	return cell
 }
 
-// eachRow visits each row or row error and returns the reader's notes.
-func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []string, err error) {
+// eachRow visits each row in file order, including malformed ones, and keeps the reader's notes.
+func (f *File) eachRow(yield func(*row) error) error {
 	t, err := f.open()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	t.Key(f.indexes[number][0])
-	r := &row{File: f}
+
+	r := new(row)
 	for {
 		cells, err := t.Read()
-		bad, isRowError := errors.AsType[*spreadsheet.RowError](err)
-		switch {
+		*r = row{File: f, cells: cells, line: t.Line()}
+		r.number = r.get(number)
+
+		switch bad, isRowError := errors.AsType[*spreadsheet.RowError](err); {
 		case errors.Is(err, io.EOF):
-			return t.Notes(), nil
-		case err != nil && !isRowError:
-			return nil, err
+			f.notes = t.Notes()
+			return nil
+		case isRowError:
+			r.line, r.number, r.problem = bad.Line, strings.TrimSpace(headers.Cell(bad.Code)), bad.Message
+		case err != nil:
+			return err
 		case len(cells) > len(f.header):
-			bad = &spreadsheet.RowError{Line: t.Line(), Code: (&row{File: f, cells: cells}).get(number), Message: "has more cells than the header"}
+			r.problem = "has more cells than the header"
 		}
-		r.cells, r.line = cells, t.Line()
-		if err := yield(r, bad); err != nil {
-			return nil, err
+
+		if err := yield(r); err != nil {
+			return err
 		}
 	}
+}
+
+// eachIncludedRow is eachRow without the rows that belong to no order. It consumes the rollbacks.
+func (f *File) eachIncludedRow(yield func(*row) error) error {
+	isRedemptions := f.has(object)
+
+	return f.eachRow(func(r *row) error {
+		if r.problem == "" && (r.isExcluded() || isRedemptions && f.rollbacks.undoes(r)) {
+			f.skipped++
+			return nil
+		}
+
+		return yield(r)
+	})
+}
+
+// survey visits each well-formed row, and determines whether the file is grouped.
+func (f *File) survey(yield func(*row) error) (err error) {
+	check := groupCheck{firstRows: extsort.New(f.options.Sort)}
+	defer func() { err = errors.Join(err, check.firstRows.Close()) }()
+
+	err = f.eachRow(func(r *row) error {
+		if err := check.add(r); err != nil || r.problem != "" {
+			return err
+		}
+
+		return yield(r)
+	})
+	if err != nil {
+		return err
+	}
+
+	f.grouped, err = check.isGrouped()
+
+	return err
 }
 
 // analyze infers the date order and amount unit, and collects rollbacks.
@@ -165,10 +222,7 @@ func (f *File) analyze() error {
 	f.referenceDate = referenceDates[f.options.Dates]
 	unclear := ""
 	var days *wire.Doubt
-	_, err := f.eachRow(func(r *row, bad *spreadsheet.RowError) error {
-		if bad != nil {
-			return nil
-		}
+	err := f.survey(func(r *row) error {
 		switch cell := r.get(placed); {
 		case f.referenceDate != "", cell == "", isISODate(cell):
 		case isUnambiguousDate(cell):
@@ -196,59 +250,21 @@ func (f *File) analyze() error {
 // Each visits the orders, which yield may retain unless Options.ReuseOrders is set.
 // Call it only once.
 func (f *File) Each(yield func(*Order) error) error {
-	var o, spare *Order // an order's rows are adjacent
-	var skipped, anonymous int
-	flush := func() error {
-		if o == nil {
-			return nil
-		}
-		if o.Bad == "" && o.Customer == (wire.Person{}) {
-			anonymous++
-		}
-		if f.sumsLines() {
-			o.Amount = max(o.Amount, o.lineSum)
-		}
-		whole := o
-		o = nil
-		return yield(whole)
-	}
-	notes, err := f.eachRow(func(r *row, bad *spreadsheet.RowError) error {
-		name := r.get(number)
-		if bad != nil {
-			name = bad.Code
-		}
-		first := o == nil || name == "" || name != o.Number
-		if first {
-			if err := flush(); err != nil {
-				return err
-			}
-			if spare == nil || !f.options.ReuseOrders {
-				spare = new(Order)
-			}
-			o = spare
-			*o = Order{Number: name, Line: r.line, Items: o.Items[:0]}
-		}
-		switch {
-		case bad != nil:
-			o.fail(bad.Line, bad.Message)
-		case first && !r.begin(o):
-			o, skipped = nil, skipped+1
-		default:
-			if f.format.generic {
-				r.checkConsistent(o)
-			}
-			r.addLine(o)
-		}
-		return nil
-	})
+	orders := assembler{File: f, yield: yield}
+	err := f.eachGroupedRow(orders.add)
 	if err == nil {
-		err = flush()
+		err = orders.finishOrder()
 	}
-	f.notes = append(notes, f.summaryNotes(skipped, anonymous)...)
+	f.notes = append(f.notes, f.summaryNotes()...)
+
+	if errors.Is(err, extsort.ErrTooLarge) {
+		return fileErrorf("The file is too large to group by order: sort it by order number, or split it by date")
+	}
+
 	return err
 }
 
-func (f *File) summaryNotes(skipped, anonymous int) []string {
+func (f *File) summaryNotes() []string {
 	notes := []string{"read as " + f.format.title}
 	if f.format.caveat != "" {
 		notes = append(notes, f.format.caveat)
@@ -259,14 +275,17 @@ func (f *File) summaryNotes(skipped, anonymous int) []string {
 	if !f.has(code, couponList) {
 		notes = append(notes, "the file has no codes: its orders count only toward customer history")
 	}
-	if skipped > 0 {
-		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", skipped))
+	if f.skipped > 0 {
+		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", f.skipped))
 	}
 	if f.creditNotes > 0 {
 		notes = append(notes, fmt.Sprintf("credit notes, which are not imported: %d", f.creditNotes))
 	}
-	if anonymous > 0 {
-		notes = append(notes, fmt.Sprintf("orders without a customer: %d", anonymous))
+	if f.repeated > 0 {
+		notes = append(notes, fmt.Sprintf("orders in which every line is repeated (check for overlapping exports): %d", f.repeated))
+	}
+	if f.anonymous > 0 {
+		notes = append(notes, fmt.Sprintf("orders without a customer: %d", f.anonymous))
 	}
 	return notes
 }
