@@ -88,14 +88,17 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 
 // stopAtQuestions rejects a file with open questions if the project requires it.
 func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
-	var open []string
+	var open, keys []string
 	for _, q := range r.Questions {
 		if q.Stops {
 			open = append(open, q.ID)
+			keys = append(keys, mapping.KeysOf(&q)...)
 		}
 	}
 	if open != nil && domain.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
-		r.Refused = append(r.Refused, "this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
+		r.Refused = append(r.Refused,
+			"the meaning of "+strings.Join(keys, ", ")+" is unclear: set it with --map, as listed by a dry run",
+			"this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
 	}
 }
 

@@ -262,7 +262,7 @@ func (t *Talk) raiseCombined(some []*question, settled map[*question]bool) {
 		t.raised = append(t.raised, q)
 	}
 	for i, of := range some {
-		q.demoted = q.demoted || of.demoted && !settled[of]
+		q.demoted = q.demoted || of.demoted && !of.advisory && !settled[of]
 		switch {
 		case !answered || settled[of]:
 		case slices.Contains(q.chosen, q.choices[i+1]):

@@ -19,6 +19,7 @@ type question struct {
 	field     string  // the field sought by wire.QuestionColumn
 	priority  priority
 	demoted   bool // demoted by ownQuestionsMax, or a combined question with such a column
+	advisory  bool // the column may become metadata without an answer
 	choices   []*choice
 	values    []*value // distinguished by the choices
 	ambiguity *wire.Doubt

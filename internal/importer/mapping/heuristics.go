@@ -37,6 +37,7 @@ type Codes struct {
 	Survey
 	detected *wire.HeaderSense
 	campaign bool // a campaign supplies the value
+	native   bool // see isNativeHeader
 	now      wire.Time
 	currency string // project currency
 	// valueCandidates lists value column candidates with amounts in only some rows.
@@ -59,6 +60,7 @@ func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, er
 	}
 	l := &Codes{detected: sense, now: now, currency: how.Currency, campaign: how.Type != "" || slices.Contains(sense.Fields, "campaign")}
 	l.Survey = Survey{code: slices.Index(sense.Fields, "code"), codes: map[uint64]struct{}{}, seed: maphash.MakeSeed()}
+	l.native = l.isNativeHeader(header)
 	if headless := !slices.ContainsFunc(sense.Fields, func(f string) bool { return f != "" }) && strings.ContainsAny(header[0], spelling.Digits); headless || sense.Export {
 		return l, nil
 	}
@@ -116,6 +118,7 @@ func (l *Codes) Ask(t *Talk) {
 	for _, c := range rest {
 		q := l.columnQuestion(c, kind, t.savedAnswer(c))
 		q.priority = l.rank(c, q.kind, kind)
+		q.advisory = l.native && l.isLabel(q)
 		if l.rejects(c) {
 			q.priority = max(q.priority, priorityCombined) // Q1
 		}

@@ -58,6 +58,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		switch {
 		case q.column != nil:
 			out.Column, out.Digits = q.column.header, q.digits()
+			out.Stops = !q.advisory || len(q.newValues) > 0 && t.answered(out.Column).Means == wire.MeansValues
 		case q.ambiguity != nil:
 			out.Column, out.Rows = q.ambiguity.Column, q.ambiguity.Rows
 			// Defaults of single use and discount cannot lose money.
@@ -82,6 +83,24 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		answered = append(answered, out)
 	}
 	return open, answered
+}
+
+// KeysOf returns the columns or the setting whose mapping settles a question.
+func KeysOf(q *wire.ImportQuestion) (keys []string) {
+	switch {
+	case slices.Contains(ambiguityKinds[:], q.Kind):
+		return []string{target{setting: q.Kind}.String()}
+	case q.Column != "":
+		return []string{q.Column}
+	}
+
+	for _, choice := range q.Answers {
+		if choice.Column != "" {
+			keys = append(keys, choice.Column)
+		}
+	}
+
+	return slices.Compact(keys)
 }
 
 // digits returns a secret's uniform digit count, or 0. Nothing else about it is disclosed.
