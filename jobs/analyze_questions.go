@@ -24,7 +24,7 @@ func (s *source) analyzeWithQuestions(p *ImportParams, t *tally, add func(record
 		if err = t.rejectFile(s.analyzeTable(p, t, add)); err != nil {
 			return nil, err
 		}
-		reparse := s.from == nil && s.session.Doubts(s.ambiguities, &before)
+		reparse := s.session.Doubts(s.openAmbiguities(), &before)
 		if !reparse && !searched {
 			lines, err := s.findSkippedDuplicates(t, pace)
 			reparse, searched = err == nil && len(lines)+len(s.duplicateLines) > 0, true
@@ -44,6 +44,23 @@ func (s *source) analyzeWithQuestions(p *ImportParams, t *tally, add func(record
 	TellQuestions(s.session, &t.report)
 	s.session.Report(&t.report, t.detection(p.Reading))
 	return s.session.Learned(), nil
+}
+
+// openAmbiguities returns the ambiguities that need a question. A known export format settles all
+// but an unreadable limit.
+func (s *source) openAmbiguities() []wire.Doubt {
+	if s.from == nil {
+		return s.ambiguities
+	}
+
+	for _, d := range s.ambiguities {
+		if d.Kind == wire.QuestionLimit && d.Costly {
+			d.Column = s.header("redemption_quantity")
+			return []wire.Doubt{d}
+		}
+	}
+
+	return nil
 }
 
 // rejectFile adds a file-level error to the report once and returns any other error.

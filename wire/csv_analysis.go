@@ -52,7 +52,7 @@ func (v *VoucherCSV) Understood() (opts ImportReading, again bool, problems []st
 	before := v.analyzer.ImportReading
 	v.analyzer.Forms = slices.Clone(before.Forms)
 	problems = append(append([]string{}, v.analyzer.resolveAmounts()...), v.analyzer.resolveDates()...)
-	problems = slices.Concat(problems, v.analyzer.losses(), v.fixErrors())
+	problems = slices.Concat(problems, v.analyzer.losses(), v.fixErrors(), v.placeholderProblems())
 	if bad := v.ambiguousColumnsMessage(); bad != "" {
 		problems = append(problems, bad)
 	}
@@ -173,7 +173,7 @@ func (v *VoucherCSV) Notes() (notes []string) {
 	if u.midnightExpiry.line > 0 && (u.From == "" || u.From == "none") {
 		notes = append(notes, u.midnightExpiry.String()+": the code expires at the start of this day. To include the day, omit the time")
 	}
-	return notes
+	return append(notes, v.placeholderNotes()...)
 }
 
 // ambiguousCurrency returns the first currency whose major and minor units differ, or "".

@@ -136,7 +136,7 @@ type Doubt struct {
 	Rows   int64
 	Values []ImportValue
 	Lines  map[string][]int
-	// Costly reports that, without an answer, the codes may be worth more than the file intends.
+	// Costly reports that, without an answer, the codes may have another value than the file intends.
 	Costly bool
 }
 

@@ -21,7 +21,7 @@ const (
 	gapOfValue            // card value or amount off
 	gapOfUnit             // card value, amount off or percentage
 	gapOfLimited          // like gapOfValue, with a usage limit
-	gapOfUnknownLimit     // like gapOfLimit, but unlimited without an answer
+	gapOfUnknownLimit     // like gapOfLimit, but the cell is n/a
 )
 
 const (
@@ -93,7 +93,7 @@ func (v *VoucherCSV) gapQuestions() (all []Doubt) {
 	}
 	s, column := &v.analyzer.noLimit, v.Header("redemption_quantity")
 	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
-	if s.rows > 0 && !v.paths && (column != "" || s.unsure || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < generatedCodesMin || s.lengths)) {
+	if s.unsure || s.rows > 0 && !v.paths && (column != "" || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < generatedCodesMin || s.lengths)) {
 		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Costly: s.unsure, Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansOnce}, {Means: MeansUnlimited}, {Means: MeansOnceEach}}})
 	}
@@ -272,16 +272,12 @@ func (row *csvRow) fillLimit() gap {
 		return noGap
 	}
 	kind := cmp.Or(row.out.Type, row.analyzer.Type)
-	if row.limitUnknown && r.Quantity.Null && (kind == "" || kind == VoucherDiscount) && (row.discountType != "" || row.discount != nil) {
-		if row.analyzer.NoLimit == "" {
-			return gapOfUnknownLimit
-		}
-		if row.analyzer.NoLimit != MeansUnlimited {
-			r.Quantity = Opt[int64]{}
-		}
+	isDiscount := (kind == "" || kind == VoucherDiscount) && (row.discountType != "" || row.discount != nil)
+	answerLimits := row.analyzer.NoLimit == MeansOnce || row.analyzer.NoLimit == MeansOnceEach
+	if row.limitUnknown && r.Quantity.Null && isDiscount && answerLimits {
+		r.Quantity = Opt[int64]{}
 	}
-	if r.Quantity.Set || row.analyzer.Quantity.Set || row.maxUses.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
-		kind != "" && kind != VoucherDiscount || row.discountType == "" && row.discount == nil {
+	if r.Quantity.Set || row.analyzer.Quantity.Set || row.maxUses.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" || !isDiscount {
 		return noGap
 	}
 	switch answer := row.analyzer.NoLimit; {

@@ -21,17 +21,18 @@ type cachedRow struct {
 
 // rowResult holds the findings from parsing a row.
 type rowResult struct {
-	bare        bool // the row has only a code
-	gap         gap
-	zeroLimit   bool // its limit is 0
-	inferred    bool // inferred from a minus sign or a phrase
-	targeted    bool // the discount is restricted to products or collections, or gives an item
-	unknownType unknownType
-	dependsOn   string       // see csvRow.dependsOn
-	spent       deferredCell // text that may describe a card's spend
-	named       deferredCell // text that may name the discount's owner
-	skipped     bool         // skipped by an answer
-	reason      string       // rejection reason, unless the row is a footer
+	bare         bool // the row has only a code
+	gap          gap
+	zeroLimit    bool // its limit is 0
+	unknownLimit bool // its limit is n/a
+	inferred     bool // inferred from a minus sign or a phrase
+	targeted     bool // the discount is restricted to products or collections, or gives an item
+	unknownType  unknownType
+	dependsOn    string       // see csvRow.dependsOn
+	spent        deferredCell // text that may describe a card's spend
+	named        deferredCell // text that may name the discount's owner
+	skipped      bool         // skipped by an answer
+	reason       string       // rejection reason, unless the row is a footer
 }
 
 type rowCache struct {

@@ -115,6 +115,7 @@ func (row *csvRow) parseUsageRatio(cell string) bool {
 	used, limit, is := parseUsedOf(cell)
 	if is {
 		row.maxUses, row.out.Redemption.RedeemedQuantity = limit, Some(used)
+		row.limitUnknown = row.limitUnknown || limit.Null && endsInNotAvailable(cell)
 	}
 	return is
 }
@@ -275,7 +276,7 @@ func csvUsable(row *csvRow, cell string) *FieldError {
 	uses, plain := plainDigits([]byte(strings.TrimSpace(cell)))
 	switch {
 	case isUnlimited(cell):
-		row.out.Redemption.Quantity = Cleared[int64]()
+		row.setUnlimited(cell)
 	case plain && uses > 1 && row.analyzer.Type == VoucherGift: // or money
 		return csvLeftOrUsed(true)(row, cell)
 	case plain && uses > 1:
@@ -317,10 +318,10 @@ func isZeroAsDash(cell string) bool {
 }
 
 // setUnlimited reads a cell that gives no limit. A placeholder such as n/a may also mean that the
-// limit is unknown, so it gets the question and the answer of an empty cell.
+// limit is unknown, which resolveUnknownLimit handles.
 func (row *csvRow) setUnlimited(cell string) {
 	row.out.Redemption.Quantity = Cleared[int64]()
-	row.limitUnknown = isPlaceholder(cell) && hasWord(" na nvt ka so nat undefined ", foldName(cell))
+	row.limitUnknown = isNotAvailable(cell)
 }
 
 // isNoLimit is like isUnlimited but also accepts -1. It is not for remaining uses, where -1 may

@@ -82,6 +82,8 @@ type csvColumn struct {
 	spends       bool           // a usage count whose header could also mean spend
 	hasTypeNames bool           // some cell names a voucher or discount type
 	state        *ColumnMeaning // the user's status mapping, if any
+
+	unknown, notApplicable cellRef // see observePlaceholders
 }
 
 // csvRow accumulates a row's cells. The discount and gift are built once all are read.
@@ -219,6 +221,9 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	}
 	v.result = result
 	v.recordGap(result.gap)
+	if result.unknownLimit && result.gap != gapOfLimit {
+		v.recordGap(gapOfUnknownLimit)
+	}
 	if result.zeroLimit {
 		v.analyzer.zeroLimit.add(v)
 	}
@@ -228,6 +233,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	if result.skipped {
 		return nil, v.skipError(reason)
 	}
+	v.observePlaceholders(cells, out)
 	v.needsReview = result.inferred || (result.gap == gapOfLimit || result.zeroLimit) && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
 	if v.isHeading(cells, reason+result.reason != "") {
 		reason = heading
@@ -299,6 +305,7 @@ func (v *VoucherCSV) parseRow(out *VoucherImport, cells []string) (result rowRes
 	if bad := row.finish(); bad != nil {
 		return result, cmp.Or(card, v.emptyValue(row, bad), bad.Error())
 	}
+	result.unknownLimit = row.resolveUnknownLimit()
 	if bad := cmp.Or(row.finishTargets(), row.finishOffer()); bad != nil {
 		return result, bad.Error()
 	}

@@ -199,10 +199,30 @@ func (r *row) readAll() (rejection string) {
 			return rejection
 		}
 	}
-	if r.o.sys.finish == nil {
-		return ""
+	if r.o.sys.finish != nil {
+		if rejection = r.o.sys.finish(r); rejection != "" {
+			return rejection
+		}
 	}
-	return r.o.sys.finish(r)
+	r.keepPlaceholders()
+	return ""
+}
+
+// keepPlaceholders passes n/a in a restricting column on to the generic reader, which reports it.
+// Unlike a null, it is not how these systems write "no restriction".
+func (r *row) keepPlaceholders() {
+	const placeholder = "n/a"
+
+	for i, c := range r.o.columns[:min(len(r.o.columns), len(r.cells))] {
+		if c == nil || r.o.dropped[i] || !strings.EqualFold(strings.TrimSpace(r.cells[i]), placeholder) {
+			continue
+		}
+
+		restricts := slices.Contains([]target{uses, used, perCustomer, start, end, minimumAmount, maximumAmount}, c.to)
+		if restricts && (r.out[c.to] == "" || r.out[c.to] == unlimited) {
+			r.out[c.to] = placeholder
+		}
+	}
 }
 
 func (r *row) read(c *column, i int, cell string) (rejection string) {

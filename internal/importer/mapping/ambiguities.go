@@ -36,7 +36,7 @@ func (t *Talk) Doubts(ambiguities []wire.Doubt, how *wire.ImportReading) (repars
 		if mapped != "" && d.Kind != wire.QuestionTwice { // only duplicates depend on the rows
 			continue
 		}
-		if slices.ContainsFunc(t.raised, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && mapped == "" && t.waitsFor(d.Kind) {
+		if slices.ContainsFunc(t.raised, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && mapped == "" && !d.Costly && t.waitsFor(d.Kind) {
 			continue
 		}
 		q := &question{id: t.ambiguityIDs[d.Kind], kind: d.Kind, ambiguity: &d}
