@@ -97,6 +97,9 @@ func Open(cfg Config) (_ *Engine, err error) {
 	if e.node.Recovery == nil && !cfg.Reconcile { // no leader work in recovery mode
 		e.beginLeaderWork()
 	}
+	if cfg.Reconcile {
+		e.core.GoWork(e.node.RunEarlyArchiver)
+	}
 	e.core.GoWork(e.node.DriveErasures)
 	e.node.ShareHistory()
 	e.bulk.ShareExports()

@@ -53,8 +53,17 @@ func (g *ShardGroup) RecentStart() uint64 {
 	if early < archived {
 		return archived
 	}
+
+	// until stays in the future after replicated time was turned back.
 	newest := until - coupon.KeyMemoryMillis
-	return min(archived, g.History.Before(newest-coupon.KeyMemoryMillis))
+	if segments := g.History.Segments(); len(segments) > 0 {
+		newest = min(newest, segments[len(segments)-1].LastStamp)
+	}
+
+	// The records just before that day can be the last ones before a long outage.
+	dayStart := min(archived, g.History.Before(newest-coupon.KeyMemoryMillis))
+
+	return dayStart - min(dayStart, scanStep)
 }
 
 // ReindexRecent restores early-archived records to the shard's tables of recent orders at startup.

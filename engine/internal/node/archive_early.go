@@ -57,16 +57,44 @@ func (n *Node) relievePressure(ctx context.Context) (persists bool) {
 		if n.UnderPressure(g.State.Pressure()) {
 			n.ArchiveDue(ctx) // old records may suffice, and need no format 4
 		}
-		if !n.UnderPressure(g.State.Pressure()) {
-			continue
+		if n.relieveEarly(ctx, g) {
+			persists = true
 		}
-		err := n.relieve(ctx, g)
-		if err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
-			n.recordArchiveFailure("the journal was not archived", g, err)
-		}
-		persists = persists || n.UnderPressure(g.State.Pressure())
 	}
 	return persists
+}
+
+// RunEarlyArchiver archives only under memory pressure, so that a sale of any size can be reconciled.
+// Regular archiving would hide unfinished refunds, which wait for the end of recovery.
+func (n *Node) RunEarlyArchiver(ctx context.Context) {
+	poll := time.NewTicker(pressureRetry)
+	defer poll.Stop()
+
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-poll.C:
+		}
+
+		for _, g := range n.Shards {
+			n.relieveEarly(ctx, g)
+		}
+	}
+}
+
+// relieveEarly archives a shard early if it is under pressure, and reports whether it still is.
+func (n *Node) relieveEarly(ctx context.Context, g *core.ShardGroup) (persists bool) {
+	if !n.UnderPressure(g.State.Pressure()) {
+		return false
+	}
+
+	err := n.relieve(ctx, g)
+	if err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
+		n.recordArchiveFailure("the journal was not archived", g, err)
+	}
+
+	return n.UnderPressure(g.State.Pressure())
 }
 
 func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
