@@ -33,4 +33,6 @@
 //	B7 A destination belongs to one cluster, and others leave it unchanged. Only a cluster with
 //	   the same secret may take over, once the owner has stopped. Emptying the destination
 //	   does not transfer ownership.
+//	B8 A base is restorable only with an intact archive up to the last record that its snapshots
+//	   omit. Verify and Restore apply the same rule.
 package backups

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
@@ -41,6 +42,9 @@ type Point struct {
 	log      []segmentRef
 	folders  map[string][]File
 	order    []string // of folders
+
+	baseFolders []Folder                // as listed by the base
+	broken      map[string]*BrokenError // by object, from earlier attempts
 }
 
 // Latest selects the newest restore point.
@@ -195,6 +199,7 @@ func (p *Point) open(ctx context.Context) error {
 		p.Bytes += g.Bytes
 	}
 	p.folders, p.order, p.log = map[string][]File{}, nil, nil
+	p.baseFolders = info.Folders
 	p.list(info.Folders)
 	for _, s := range p.stretch.log {
 		if s.number >= p.base.number {
@@ -227,6 +232,7 @@ func (e *BrokenError) Unwrap() error { return e.Err }
 // if there is no such point.
 func (p *Point) Without(ctx context.Context, broken *BrokenError) (*Point, error) {
 	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, explicit: p.explicit, stretch: p.stretch}
+	next.broken = p.brokenWith(broken)
 	switch {
 	case broken.Whole == 0:
 		i := slices.IndexFunc(p.stretch.bases, func(b baseRef) bool { return b.folder == p.base.folder })
@@ -254,6 +260,10 @@ func (p *Point) list(folders []Folder) {
 
 // Restore adds the point's snapshots and log entries to into. After a BrokenError, try Without.
 func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raftstore.Cut) error {
+	if err := p.selectArchives(ctx); err != nil {
+		return err
+	}
+
 	for _, g := range p.Groups {
 		name := p.base.folder + g.File + suffix
 		f, err := getCompressed(ctx, p.store, name)
@@ -283,7 +293,7 @@ func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raft
 			return err
 		}
 		whole = max(whole, ref.until)
-		p.list(s.Folders)
+		p.list(slices.DeleteFunc(s.Folders, func(f Folder) bool { return isArchive(f.Name) }))
 		return nil
 	})
 	var broken *BrokenError
@@ -297,27 +307,8 @@ func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raft
 
 // isBroken reports whether err means missing or corrupt data rather than a transient failure.
 func isBroken(err error) bool {
-	return errors.Is(err, ErrDamaged) || errors.Is(err, fs.ErrNotExist) || errors.Is(err, raftstore.ErrCorrupt) || errors.Is(err, raftstore.ErrLogGap)
-}
-
-// Files visits the auxiliary files found by Restore, skipping history files with records later than
-// oldest.
-func (p *Point) Files(ctx context.Context, oldest int64, visit func(folder, name string, r io.Reader) error) error {
-	for _, folder := range p.order {
-		for _, file := range p.folders[folder] {
-			if file.Stamp != 0 && file.Stamp > oldest {
-				continue
-			}
-			f, err := getCompressed(ctx, p.store, filesFolder+file.Object+suffix)
-			if err != nil {
-				return err
-			}
-			if err := errors.Join(visit(folder, file.Name, f), f.Close()); err != nil {
-				return fmt.Errorf("%s/%s: %w", folder, file.Name, err)
-			}
-		}
-	}
-	return nil
+	return errors.Is(err, ErrDamaged) || errors.Is(err, history.ErrDamaged) || errors.Is(err, fs.ErrNotExist) ||
+		errors.Is(err, raftstore.ErrCorrupt) || errors.Is(err, raftstore.ErrLogGap)
 }
 
 // Erasures returns the latest erasure list, or nil if there is none.

@@ -49,8 +49,8 @@ type Folder struct {
 type File struct {
 	Name   string `json:"name"`
 	Object string `json:"object"` // below files/
-	// Stamp is the time of a history file's newest record in Unix ms, or 0 for other files. A
-	// restore needs the file only if its records were archivable by then.
+	// Stamp is the time of a history file's newest record in Unix ms, or 0 for other files.
+	// Only versions up to 1.3 read it.
 	Stamp int64 `json:"stamp,omitempty"`
 
 	Open func() (io.ReadCloser, error) `json:"-"`

@@ -154,7 +154,7 @@ func (v *verifier) isGone(name string) bool {
 // file verifies an auxiliary file.
 func (v *verifier) file(o blobstore.Object) error {
 	if !v.Known.has(&o) {
-		err := v.read(&o, drain)
+		err := v.read(&o, func(r io.Reader) error { return verifyFile(o.Name, r) })
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // pruned; checkFiles reports it if it is needed
 		}

@@ -26,6 +26,8 @@ const (
 	knownName = "verified" + suffix
 	// knownBytes is the length of a metadata hash.
 	knownBytes = 16
+	// knownRevision increases when verification becomes stricter, so that files are read again.
+	knownRevision = 2
 	// knownDays expires entries, to catch bit rot.
 	knownDays = 30
 	// knownMax bounds the memory. Other files are read each time.
@@ -62,7 +64,7 @@ func (k *Known) Write(ctx context.Context, store blobstore.Store) error {
 }
 
 func stateOf(o *blobstore.Object) [knownBytes]byte {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s\n%d\n%s\n%d", o.Name, o.Bytes, o.Sum, o.At.UnixNano()))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%d\n%s\n%d\n%s\n%d", knownRevision, o.Name, o.Bytes, o.Sum, o.At.UnixNano()))
 	return [knownBytes]byte(sum[:])
 }
 

@@ -75,7 +75,7 @@ func (v *verifier) basePart(o *blobstore.Object, ref *baseRef) error {
 		info, err := readBase(v.ctx, v.store, ref.folder)
 		v.out.Read, v.out.Bytes = v.out.Read+1, v.out.Bytes+o.Bytes
 		if err == nil {
-			err = v.checkFiles(info.Folders)
+			err = v.checkBase(ref, info)
 		}
 		if err != nil {
 			return v.broken(o.Name, err)
@@ -110,6 +110,21 @@ func (v *verifier) basePart(o *blobstore.Object, ref *baseRef) error {
 		return nil
 	}
 	return v.broken(o.Name, err)
+}
+
+// checkBase checks the files that a base lists, and that its archives reach its snapshots.
+func (v *verifier) checkBase(ref *baseRef, info *baseManifest) error {
+	for _, g := range info.Groups {
+		_, err := neededArchive(v.ctx, v.store, ref.folder, &g, info.Folders)
+
+		// A broken snapshot is reported under its own name, when it is read.
+		isBrokenSnapshot := isBroken(err) && !errors.Is(err, errArchiveGap)
+		if err != nil && !isBrokenSnapshot {
+			return err
+		}
+	}
+
+	return v.checkFiles(info.Folders)
 }
 
 // checkFiles checks that all files listed by a base or segment are valid.

@@ -11,7 +11,7 @@
 // # Invariants
 //
 //	H1 When Write returns, its records and all earlier ones are durable. Durable
-//	   never decreases.
+//	   never decreases, except by Truncate.
 //	H2 A segment gets its name only when complete and synced. A partial file is
 //	   removed at startup and rewritten.
 //	H3 A segment's bytes depend only on its records, so replicas with the same

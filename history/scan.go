@@ -51,20 +51,7 @@ func (g *segment) scan(first, last uint64, visit func(record []byte) error) erro
 		return err
 	}
 	in := bufio.NewReaderSize(io.NewSectionReader(g.file, int64(at), int64(g.dataEnd-at)), scanBufferBytes)
-	var frame []byte
-	for seq := first; seq <= last; seq++ {
-		if frame, err = readFrame(in, frame); err != nil {
-			return err
-		}
-		record, err := decodeFrame(frame, seq)
-		if err != nil {
-			return err
-		}
-		if err := visit(record); err != nil {
-			return err
-		}
-	}
-	return nil
+	return readRecords(in, first, last, func(_ uint64, record []byte) error { return visit(record) })
 }
 
 // offsetOf returns the file offset of a record of the segment.

@@ -147,9 +147,8 @@ func (s *Store) publish(all []*segment) error {
 	}
 	s.summarize(all)
 	s.segments.Store(&all)
-	if len(all) > 0 {
-		s.durable.Store(all[len(all)-1].last)
-	}
+	end, _ := s.end()
+	s.durable.Store(end)
 	return nil
 }
 
@@ -199,14 +198,6 @@ func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
 		return dst, ErrNotFound
 	}
 	return all[i].lookup(dst, byID, idKey(group, number), s.cfg.Seq, nil)
-}
-
-// groups is a copy of the newest number of every group.
-func (s *Store) groups() []uint32 {
-	if all := *s.segments.Load(); len(all) > 0 {
-		return slices.Clone(all[len(all)-1].groups)
-	}
-	return make([]uint32, Groups)
 }
 
 // Newest appends the newest record with the trace that satisfies match. It skips segments that end

@@ -48,7 +48,7 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 	if err := s.removeUnpublished(first); err != nil {
 		return fmt.Errorf("history: %w", err)
 	}
-	last, err := writeSegment(fsys, unfinished, first+1, min(upTo, first+SegmentRecordsMax), chain, s.groups(), next)
+	last, err := writeSegment(fsys, unfinished, first+1, min(upTo, first+SegmentRecordsMax), chain, groupsAfter(*s.segments.Load()), next)
 	if err != nil {
 		// Free the space, in case the disk is full.
 		if gone := fsys.Remove(unfinished); !errors.Is(gone, fs.ErrNotExist) {

@@ -1,4 +1,4 @@
-//go:build soak || nemesis
+//go:build e2e
 
 package test
 

@@ -78,6 +78,9 @@ func (b *Base) openShards() error {
 			return fmt.Errorf("wait for shard %d: %w", g.Index, err)
 		}
 		g.BeginReading()
+		if err := b.Node.DropLostHistory(g); err != nil {
+			return err
+		}
 		if err := domain.CheckHistory(g); err != nil {
 			return err
 		}

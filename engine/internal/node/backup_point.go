@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -218,10 +217,6 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 	return info, writeJSON(cfg.FS, cfg.Dir, recoveryFile, &info)
 }
 
-// historyAge is below the minimum age of archived records, and above the delay between a history
-// file and the log entry that refers to it.
-const historyAge = 12 * time.Hour
-
 // restoreLogs restores the groups and their auxiliary files.
 func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo, last LastStep) error {
 	into, err := raftstore.BeginRestore(cfg.FS, cfg.FS.PathJoin(cfg.Dir, ReplicaDir))
@@ -231,7 +226,7 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 	cut := raftstore.Cut{Until: point.At, Root: CatalogGroup, From: catalogIndexOf}
 	groups, err := []raftstore.RestoredGroup(nil), point.Restore(ctx, into, cut)
 	if err == nil {
-		err = point.Files(ctx, point.At-historyAge.Milliseconds(), cfg.addFile)
+		err = point.Files(ctx, point.At, cfg.addFile)
 	}
 	if err == nil {
 		groups, err = into.End(cut)

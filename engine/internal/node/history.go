@@ -13,7 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Each node writes its own complete copy of the history:
@@ -52,10 +51,10 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 // core's secret.
 func HistoryIndexer(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
 	_, chain := h.End()
+	index := recordIndexer(e)
 	return func(b []byte, out *history.Entry) error {
-		t, traces, err := e.TracesOf(b)
-		chain = shard.Chain(chain, b)
-		*out = history.Entry{Record: out.Record, Stamp: t.Stamp, Group: t.ID.Slot, Number: uint32(t.ID.Seq), Chain: chain, Traces: traces}
+		err := index(chain, b, out)
+		chain = out.Chain
 		return err
 	}
 }

@@ -1,0 +1,90 @@
+package backups
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+)
+
+// selectArchives replaces the point's archive listings with the segments that its snapshots need.
+func (p *Point) selectArchives(ctx context.Context) error {
+	for _, g := range p.Groups {
+		needed, err := neededArchive(ctx, p.store, p.base.folder, &g, p.baseFolders)
+		if err != nil {
+			return brokenOr(p.base.folder+g.File+suffix, err)
+		}
+
+		for _, file := range needed.Files {
+			if broken := p.broken[file.objectName()]; broken != nil {
+				return broken // without copying the archive again for every older base
+			}
+		}
+
+		p.list([]Folder{needed})
+	}
+
+	return nil
+}
+
+// brokenWith returns the objects known to be broken, including another one.
+func (p *Point) brokenWith(broken *BrokenError) map[string]*BrokenError {
+	all := map[string]*BrokenError{broken.Name: broken}
+	maps.Copy(all, p.broken)
+
+	return all
+}
+
+// brokenOr returns a BrokenError if err means that an object is missing or corrupt, and otherwise err.
+func brokenOr(name string, err error) error {
+	if isBroken(err) {
+		return &BrokenError{Name: name, Err: fmt.Errorf("%s: %w", name, err)}
+	}
+
+	return err
+}
+
+// Files visits the auxiliary files found by Restore: the input of jobs, and the archive segments that
+// the snapshots need. A damaged segment is a BrokenError, after which you can try Without. The second
+// argument is ignored, since segments are selected by sequence and not by age.
+func (p *Point) Files(ctx context.Context, _ int64, visit func(folder, name string, r io.Reader) error) error {
+	for _, folder := range p.order {
+		for _, file := range p.folders[folder] {
+			err := p.visitFile(ctx, file.objectName(), func(r io.Reader) error { return visit(folder, file.Name, r) })
+			if err != nil && isArchive(folder) {
+				return brokenOr(file.objectName(), err)
+			}
+			if err != nil {
+				return fmt.Errorf("%s/%s: %w", folder, file.Name, err)
+			}
+		}
+	}
+
+	return nil
+}
+
+// visitFile passes an object's content to visit. An archive segment is verified on the way.
+func (p *Point) visitFile(ctx context.Context, object string, visit func(io.Reader) error) (err error) {
+	f, err := getCompressed(ctx, p.store, object)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+
+	if !isArchiveObject(object) {
+		return visit(f)
+	}
+
+	r, w := io.Pipe()
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		w.CloseWithError(readArchiveObject(object, io.TeeReader(f, w), nil))
+	}()
+
+	err = errors.Join(visit(r), r.Close())
+	<-done
+
+	return err
+}
