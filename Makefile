@@ -123,13 +123,12 @@ test-medusa: build ## test a Medusa shop against a real server
 test-system: test-host test-browser ## run test-host and test-browser
 
 .PHONY: test-host
-test-host: build system-deps ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
-	$(BUILD_WRONGCLOCK)
+test-host: build bin/scrip-wrongclock system-deps ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
 	@scripts/first-cluster.sh
 	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
 
 .PHONY: test-browser
-test-browser: build system-deps ## test the console in Chromium
+test-browser: build bin/scrip-wrongclock system-deps ## test the console in Chromium
 	$(SYSTEM_TEST) -parallel $$(nproc) -run '^TestSystemConsole' ./test
 
 SYSTEM_TEST := go test -vet=off -tags e2e,system -count=1 -timeout 45m
@@ -144,14 +143,13 @@ system-deps:
 # In a combined run all slow targets have the same prerequisites, so they start in the given order
 # and after the installation. On their own, these need no root.
 ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),)
-mutants mutants-changed test-connectors test-medusa test-measure: build system-deps
+mutants mutants-changed test-connectors test-medusa test-measure: build bin/scrip-wrongclock system-deps
 endif
 
 # A release build whose clock tests can skew.
-BUILD_WRONGCLOCK = go build $(BUILD_FLAGS) -tags wrongclock -o bin/scrip-wrongclock ./cmd/scrip
 .PHONY: bin/scrip-wrongclock
 bin/scrip-wrongclock:
-	$(BUILD_WRONGCLOCK)
+	go build $(BUILD_FLAGS) -tags wrongclock -o bin/scrip-wrongclock ./cmd/scrip
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## inject each fault once into a three-node cluster under load

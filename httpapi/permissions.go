@@ -5,6 +5,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -70,7 +71,7 @@ func (x *exchange) authorizeRollback(redemption string) error {
 		return err
 	case r.Redemption == nil || r.Redemption.Status != wire.StatusSucceeded:
 		return nil
-	case time.Since(time.UnixMilli(int64(r.Redemption.Date))) >= posRollbackWindow:
+	case clock.Since(time.UnixMilli(int64(r.Redemption.Date))) >= posRollbackWindow:
 		return reject(wire.KeyForbidden, "It was redeemed more than two minutes ago: ask support to roll it back")
 	}
 	own, err := x.server.engine.StaffSession(x.ctx, x.call)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -119,7 +120,7 @@ func portalSignIn(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	x.setCookie(cookiePortal, token, time.Until(time.UnixMilli(int64(session.ExpiresAt))))
+	x.setCookie(cookiePortal, token, clock.Until(time.UnixMilli(int64(session.ExpiresAt))))
 	if session.Email != "" {
 		x.setCookie(cookieCustomerDevice, x.server.engine.CustomerDevice(session.Email), deviceCookieTTL)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -151,7 +152,7 @@ func startSession[T any](x *exchange, checkCredentials func(context.Context, eng
 		return err
 	}
 	if in.Token != "" {
-		x.setCookie(cookieSession, in.Token, time.Until(time.UnixMilli(int64(in.Session.ExpiresAt))))
+		x.setCookie(cookieSession, in.Token, clock.Until(time.UnixMilli(int64(in.Session.ExpiresAt))))
 		x.setCookie(cookieDevice, in.Device, deviceCookieTTL)
 	}
 	return x.json(&in.Session)

@@ -4,6 +4,7 @@ package test
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,8 +14,7 @@ import (
 )
 
 // Without them a page is empty, asks another host, or cannot be used by keyboard, on a phone or by who sees little, and
-// nobody notices before a customer does. Each file of web/test is a test of its own, so that one which fails is run again
-// and named by itself: all together take longer than a second try may.
+// nobody notices before a customer does. Each file of web/test is a test of its own, so that one which fails is named.
 
 func TestSystemConsoleAPIDocs(t *testing.T)     { usePages(t, "apidocs.mjs") }
 func TestSystemConsoleBacktests(t *testing.T)   { usePages(t, "backtests.mjs") }
@@ -56,8 +56,9 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 		t.Fatal("there are no tests of pages", err)
 	}
 	for _, file := range files {
-		// browser.mjs is what they share.
-		if name := filepath.Base(file); name != "browser.mjs" && !strings.Contains(string(tests), `usePages(t, "`+name+`")`) {
+		name := filepath.Base(file)
+		isShared := name == "browser.mjs" || name == "clock.mjs"
+		if !isShared && !strings.Contains(string(tests), `usePages(t, "`+name+`")`) {
 			t.Errorf("no test here runs %s", file)
 		}
 	}
@@ -68,20 +69,28 @@ func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") 
 // consoleMax ends a browser that hangs.
 const consoleMax = 15 * time.Minute
 
-// awaitOneDay lets midnight pass if it is near. The tests read what was done "today" in a shop on UTC, and the
-// browser's clock cannot be set together with the server's.
-func awaitOneDay() {
-	const longest = 6 * time.Minute // that a file takes on a busy machine
-	if left := time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour)); left < longest {
-		time.Sleep(left) // sleep: waits for a time of day
+// pinClock returns a command prefix under which a server starts at a fixed time, and that time's
+// offset from the real clock. The time is hours from midnight and before the demo shop opens, so
+// neither "today" nor the demo's history depends on how long a test takes.
+func pinClock(t *testing.T) (prefix []string, offset time.Duration) {
+	t.Helper()
+	pinned := time.Date(2026, time.December, 29, 4, 0, 0, 0, time.UTC)
+	offset = time.Until(pinned).Truncate(time.Second)
+
+	file := filepath.Join(t.TempDir(), "clock")
+	if err := os.WriteFile(file, []byte(offset.String()), 0o600); err != nil {
+		t.Fatal(err)
 	}
+
+	// The shell receives bin/scrip as $0, and passes only the arguments on.
+	return []string{"env", "SCRIP_TEST_CLOCK=" + file, "sh", "-c", "exec " + wrongBinary + ` "$@"`}, offset
 }
 
 // usePages runs a file of web/test with a server of its own.
 func usePages(t *testing.T, name string) {
 	t.Parallel() // a browser waits much of its time
-	awaitOneDay()
-	s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
+	prefix, offset := pinClock(t)
+	s := startUnder(t, prefix, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
 	if s.welcome == "" {
 		t.Fatal("the server gave no link for its first owner")
 	}
@@ -89,6 +98,7 @@ func usePages(t *testing.T, name string) {
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "node", "test/"+name, s.url, s.welcome)
 	cmd.Dir = "../web"
+	cmd.Env = append(cmd.Environ(), "TZ=UTC", fmt.Sprint("CLOCK_OFFSET_MILLIS=", offset.Milliseconds()))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}

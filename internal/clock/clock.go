@@ -23,6 +23,12 @@ func (System) Now() time.Time { return now() }
 // UnixMilli returns the machine's time in milliseconds.
 func (System) UnixMilli() int64 { return now().UnixMilli() }
 
+// Since is time.Since on the System clock, for comparisons with times that the engine stamped.
+func Since(t time.Time) time.Duration { return now().Sub(t) }
+
+// Until is time.Until on the System clock.
+func Until(t time.Time) time.Duration { return t.Sub(now()) }
+
 // Fake is a manually controlled clock. Create it with NewFake.
 type Fake struct {
 	mu  sync.Mutex

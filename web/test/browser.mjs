@@ -3,6 +3,7 @@
 import { chromium } from 'playwright-core'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { followServerClock } from './clock.mjs'
 
 /** The server's address, and the link for its first owner. */
 export const [address, link] = process.argv.slice(2)
@@ -16,6 +17,7 @@ let browser
 export async function person(options = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB', reducedMotion: 'reduce', ...options })
   context.setDefaultTimeout(patience)
+  await followServerClock(context)
   const page = await context.newPage()
   const refused = /the server responded with a status of 40[134]|net::ERR_(FAILED|INTERNET_DISCONNECTED|CONNECTION_FAILED)/ // what a test provokes
   page.on('console', (m) => ['error', 'warning'].includes(m.type()) && !refused.test(m.text()) && wrong.push(`${page.url()}: ${m.text()}`))

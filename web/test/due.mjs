@@ -1,5 +1,6 @@
 // Gift cards that are sold, and what happens by itself, as the owner of a shop sets them up.
 import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { serverNow } from './clock.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -30,7 +31,7 @@ await test(async () => {
   const { gift_card: card } = await asks(olga, 'GET', '/v1/products/present')
   expect('the product is another card', card.campaign === presents.id && card.min_amount === 1000 && card.max_amount === 25000)
 
-  const wish = { email: 'ann@customer.example', to: 'Ann', from: 'Bob', message: 'Merry <b>Christmas</b>', deliver_at: new Date(Date.now() + 86_400_000).toISOString() }
+  const wish = { email: 'ann@customer.example', to: 'Ann', from: 'Bob', message: 'Merry <b>Christmas</b>', deliver_at: new Date(serverNow() + 86_400_000).toISOString() }
   await asks(olga, 'POST', '/v1/orders', { source_id: 'order-24', status: 'PAID', customer: { source_id: 'bob' }, items: [{ source_id: 'present', quantity: 1, price: 5000, metadata: { gift_card: wish } }] })
   await olga.goto(`${address}/console/orders/order-24`)
   await olga.getByText('Scheduled').waitFor()

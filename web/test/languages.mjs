@@ -1,5 +1,6 @@
 // A language that a shop has added by a file (languages/fr.json), on all three pages.
 import { address, asks, expect, owner, person, provoked, test } from './browser.mjs'
+import { serverNow } from './clock.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -19,7 +20,7 @@ await test(async () => {
   await olga.getByText('Your email language wasn’t changed.').waitFor()
   for (let tries = 0; tries < 3; tries++) provoked(503)
 
-  const noon = new Date().setUTCHours(12) // an end in the small hours counts for the day before
+  const noon = new Date(serverNow()).setUTCHours(12) // an end in the small hours counts for the day before
   const customer = await asks(olga, 'POST', '/v1/customers', { source_id: 'anne', name: 'Anne' })
   await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(noon + 48 * 3_600_000).toISOString() })
   await asks(olga, 'POST', '/v1/publications', { voucher: 'BIENTOT', customer: { id: customer.id } })

@@ -1,5 +1,6 @@
 // The menu, page search, settings sections, chart ranges and phone filters.
 import { address, asks, examine, expect, go, opened, owner, settler, test } from './browser.mjs'
+import { serverNow } from './clock.mjs'
 
 async function menu(page) {
   const nav = page.getByRole('navigation', { name: 'Pages' })
@@ -50,7 +51,7 @@ async function settings(page) {
 
 async function chart(page) {
   const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } }
-  const { id } = await asks(page, 'POST', '/v1/campaigns', { name: 'Lunch hour', voucher, expiration_date: new Date(Date.now() + 3_600_000).toISOString() })
+  const { id } = await asks(page, 'POST', '/v1/campaigns', { name: 'Lunch hour', voucher, expiration_date: new Date(serverNow() + 3_600_000).toISOString() })
   await asks(page, 'POST', `/v1/campaigns/${id}/vouchers/LUNCH-5`, {})
   await asks(page, 'POST', '/v1/vouchers/LUNCH-5/redemption', { order: { amount: 4000 } })
   await page.goto(`${address}/console/campaigns/${id}`)

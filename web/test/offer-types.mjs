@@ -1,6 +1,7 @@
 // Creates each offer type in the console, redeems it and checks the total.
 import assert from 'node:assert/strict'
 import { address, asks, examine, opened, owner, person, scan, test } from './browser.mjs'
+import { serverNow } from './clock.mjs'
 
 const prices = { camera: 40000, lens: 10000, film: 500 }
 let page
@@ -138,7 +139,7 @@ async function discounts() {
   } })
   assert.deepEqual([await total('MONTHLY', { amount: 1000 }), await total('MONTHLY', { amount: 1000 })], [700, 700])
   assert.equal(await declineOf(request('MONTHLY', { amount: 1000 }, 'bob')), 'quantity_exceeded')
-  assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), dry: true, now: new Date(Date.now() + 100 * 86_400_000).toISOString() }), 'voucher_expired')
+  assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), dry: true, now: new Date(serverNow() + 100 * 86_400_000).toISOString() }), 'voucher_expired')
 }
 
 async function programs() {

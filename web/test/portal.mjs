@@ -1,10 +1,11 @@
 // The page of a shop's customers, as they use it on their phones, and in a frame of the shop.
 import { createServer } from 'node:http'
 import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
+import { followServerClock, serverNow } from './clock.mjs'
 
 const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true, timezoneId: 'Asia/Tokyo' } // the shop is on UTC
 /** Noon in the customer's time zone, the given number of days from today. */
-const noonIn = (days) => `${new Date(Date.now() + (9 + 24 * days) * 3_600_000).toISOString().slice(0, 10)}T12:00:00+09:00`
+const noonIn = (days) => `${new Date(serverNow() + (9 + 24 * days) * 3_600_000).toISOString().slice(0, 10)}T12:00:00+09:00`
 
 await test(async () => {
   const olga = await owner()
@@ -142,7 +143,7 @@ await test(async () => {
   await asks(olga, 'DELETE', `/v1/vouchers/${member.code}/sessions/open`)
   // A card that the till would refuse says why, and promises nothing. It goes on collecting.
   const vip = await asks(olga, 'POST', '/v1/validation-rules', { name: 'VIP', rules: { 1: { name: 'customer.metadata', property: 'vip', conditions: { $is: [true] } }, logic: '1' } })
-  const farDay = (new Date().getUTCDay() + 3) % 7
+  const farDay = (new Date(serverNow()).getUTCDay() + 3) % 7
   for (const [change, why] of [[{ validity_day_of_week: [farDay] }, /Not valid right now\. Valid again from \w+day.*Only \w+days/], [{ validation_rules: [vip.id] }, /You’re still earning points\. To redeem points: For eligible customers only\. Contact the store\./]]) {
     await asks(olga, 'PUT', `/v1/campaigns/${club.id}`, change)
     await later.reload()
@@ -197,6 +198,7 @@ await test(async () => {
   shop.unref() // a test that fails ends, too
   const shopAt = `http://localhost:${shop.address().port}` // another site than 127.0.0.1
   const bob = await eve.context().browser().newContext({ locale: 'en-GB' })
+  await followServerClock(bob)
   const visit = await bob.newPage()
   const refused = visit.waitForEvent('console', (m) => m.text().includes('frame-ancestors'))
   await visit.goto(shopAt)

@@ -2,6 +2,7 @@
 import { createServer } from 'node:http'
 import { createServer as createTCPServer } from 'node:net'
 import { address, asks, examine, expect, go, owner, test } from './browser.mjs'
+import { serverNow } from './clock.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -50,7 +51,7 @@ await test(async () => {
   await examine(olga, 'events')
 
   // What was before stands there from a day on, the oldest first. Its place is in the address.
-  const day = new Date(Date.now() - 14 * 86_400_000).toISOString().slice(0, 10)
+  const day = new Date(serverNow() - 14 * 86_400_000).toISOString().slice(0, 10)
   const times = () => olga.locator('main time').evaluateAll((all) => all.map((one) => one.dateTime))
   await olga.getByLabel('From date').fill(day)
   await olga.getByRole('button', { name: 'Next' }).waitFor()
