@@ -9,15 +9,34 @@ if ! changes=$(scripts/changed.sh) || grep -qE '^(Makefile$|go\.(mod|sum)$|\.ci/
 	exit
 fi
 
-# Every target tests the server. A file is an input of the server unless it is known not to be.
-not_server='^$|_test\.go$|/testdata/|\.md$|^(docs|connectors|packaging|test|web/test|bench/measure)/'
-changed() { grep -qvE "$not_server" <<<"$changes" || grep -qE "$1" <<<"$changes"; }
+# Every target tests bin/scrip. A file is an input of the server unless it is known not to be.
+not_program='^$|_test\.go$|/testdata/|\.md$|^(docs|connectors|packaging|test|web/test|bench/measure)/'
+console='^web/(src|public|dist)/'
+
+# Commands that only the host tests run. The others use serve, keys, import, bench and version.
+commands='^internal/cli/(approvals|audit|backtest|backup|campaign|capacity|cluster|completion|customers'
+commands+='|events|explain|export|generate|guessers|history|liability|offers|order|products|projects'
+commands+='|publish|reconcile|redeem|refusals|restore|staff|status|voucher|webhook)[a-z_]*\.go$'
+
+changed() { grep -qE "$1" <<<"$changes"; }
+program_changed() { grep -qvE "$not_program" <<<"$changes"; }
+server_changed() { grep -qvE "$not_program|$console|$commands" <<<"$changes"; }
 
 targets=()
-if changed '^(test|docs|packaging|sinks)/'; then targets+=(test-host); fi
+if program_changed || changed '^(test|docs|packaging|sinks)/'; then
+	targets+=(test-host)
+fi
 targets+=(mutants-changed)
-if changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then targets+=(test-browser); fi
-if changed '^connectors/(medusa/|node/|[^/]*$)'; then targets+=(system-deps test-medusa); fi
-if changed '^connectors/'; then targets+=(test-connectors); fi
-if changed '^bench/'; then targets+=(test-measure); fi
+if server_changed || changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then
+	targets+=(test-browser)
+fi
+if server_changed || changed '^connectors/((medusa|node|testing)/|[^/]*$)|^docs/reference/import-formats\.md$'; then
+	targets+=(system-deps test-medusa)
+fi
+if server_changed || changed '^connectors/'; then
+	targets+=(test-connectors)
+fi
+if server_changed || changed '^bench/|^docs/images/throughput\.svg$'; then
+	targets+=(test-measure)
+fi
 echo "${targets[@]}"

@@ -32,6 +32,11 @@ func TestCISelectsTargetsByChanges(t *testing.T) {
 		{"unit test", "change shard/a_test.go", "mutants-changed"},
 		{"runbook", "change docs/runbook.md", "test-host mutants-changed"},
 		{"browser test", "change web/test/a.mjs", "mutants-changed test-browser"},
+		{"console", "change web/src/a.tsx", "test-host mutants-changed test-browser"},
+		{"client command", "change internal/cli/order.go", "test-host mutants-changed"},
+		{"serve command", "change internal/cli/serve.go", server},
+		{"connector test helper", "change connectors/testing/a.mjs", "mutants-changed system-deps test-medusa test-connectors"},
+		{"page that Medusa tests", "change docs/reference/import-formats.md", "test-host mutants-changed system-deps test-medusa"},
 		{"one connector", "change connectors/php/a.php", "mutants-changed test-connectors"},
 		{"shared library", "change connectors/node/src/a.ts", "mutants-changed system-deps test-medusa test-connectors"},
 	} {
