@@ -55,8 +55,7 @@ connectors: ## package the shop plugins and libraries into dist/; ONLY=vendure s
 	@scripts/connectors.sh pack $(ONLY)
 
 .PHONY: web
-web: ## check and build the console, whose built files are committed (web/dist)
-	@scripts/web-deps.sh
+web: web-deps ## check and build the console, whose built files are committed (web/dist)
 	npm --prefix web run build
 
 .PHONY: run
@@ -82,6 +81,10 @@ test-deps: ## install test dependencies: npm packages inside the repository, a C
 test: build test-deps ## run all Go and end-to-end tests, then the concurrent core under the race detector
 	@scripts/test.sh all -timeout $(TEST_TIMEOUT)
 	@scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
+
+.PHONY: test-unit
+test-unit: ## run the packages without end-to-end tests; `make test` then reuses the results
+	@scripts/test.sh unit -timeout $(TEST_TIMEOUT)
 
 # JOBS is the number of test targets that run at once; SIZE=quick shortens test-norace and test-race.
 JOBS ?= 2
@@ -135,9 +138,8 @@ SYSTEM_TEST := go test -vet=off -tags e2e,system -count=1 -timeout 45m
 
 # One target, so that parallel jobs do not compete for the package manager's lock.
 .PHONY: system-deps
-system-deps:
+system-deps: web-deps
 	@scripts/browser-deps.sh
-	@scripts/web-deps.sh
 	@scripts/system-deps.sh
 
 # In a combined run all slow targets have the same prerequisites, so they start in the given order
@@ -162,12 +164,25 @@ nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load
 	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 .PHONY: check
-check: ## gofmt, vet, staticcheck, the rules of internal/lint, tidy, generated files; a clean tree where CI=true
+check: lint check-web ## run lint and check-web, then check gofmt, internal/lint, tidy modules, generated files and web/dist
 	@scripts/check.sh
+
+.PHONY: lint
+lint: web-deps ## run the linters; ONLY=go, shell, js or php selects one language
+	@scripts/lint-deps.sh
+	@scripts/lint.sh $(ONLY)
+
+.PHONY: check-web
+check-web: web-deps ## run the console's type check, linter and unit tests
+	npm --prefix web run --silent check
+
+.PHONY: web-deps
+web-deps:
+	@scripts/web-deps.sh
 
 .PHONY: compat
 compat: build ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
-	go test -C tools ./compat
+	go test -C tools -vet=off ./compat
 	go run -C tools -buildvcs=false ./compat
 
 .PHONY: compat-record
@@ -244,16 +259,13 @@ vuln: bin/govulncheck ## check dependencies for known vulnerabilities (needs the
 	bin/govulncheck ./...
 
 .PHONY: tools
-tools: bin/staticcheck bin/govulncheck ## build the pinned tools of tools/go.mod into bin/
-
-bin/staticcheck: tools/go.mod tools/go.sum
-	go build -C tools -buildvcs=false -o ../$@ honnef.co/go/tools/cmd/staticcheck
+tools: bin/govulncheck ## build the pinned tools of tools/go.mod into bin/
 
 bin/govulncheck: tools/go.mod tools/go.sum
 	go build -C tools -buildvcs=false -o ../$@ golang.org/x/vuln/cmd/govulncheck
 
 .PHONY: clean
 clean: ## remove build output; never touches ./data
-	rm -rf bin dist tmp
+	rm -rf .cache bin dist tmp
 	find . -name node_modules -type d -prune -exec rm -rf {} +
 	find . -name '*.test' -type f -delete

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# make check: static checks. Stops at the first failure and prints the remedy.
+# The part of make check that follows the linters. Stops at the first failure and prints the remedy.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# The compiler and analyzers run faster with fewer collections.
+# The compiler runs faster with fewer collections.
 export GOGC=${GOGC:-300}
 
 fail() { echo "check: $1" >&2; exit 1; }
@@ -19,20 +19,11 @@ echo "check: gofmt"
 unformatted=$(source_files '*.go' | xargs -r gofmt -l)
 [ -z "$unformatted" ] || fail "not formatted, run 'gofmt -w' on: $unformatted"
 
-echo "check: go vet"
-go vet -tags e2e,soak,system,nemesis,dataset ./...
-go vet -C bench/measure ./...
-
-echo "check: staticcheck"
-make --no-print-directory -s bin/staticcheck
-bin/staticcheck -tags e2e ./...
-(cd bench/measure && ../../bin/staticcheck ./...)
-
 echo "check: layers, bans, words"
-go test -count=1 ./internal/lint
+go test -vet=off -count=1 ./internal/lint
 
 echo "check: files for Kubernetes and Compose"
-go test -C tools ./packaging
+go test -C tools -vet=off ./packaging
 
 echo "check: go.mod and go.sum of every module"
 for mod in $(source_files 'go.mod' '*/go.mod'); do
@@ -40,13 +31,14 @@ for mod in $(source_files 'go.mod' '*/go.mod'); do
 		fail "$mod is not tidy, run 'go mod tidy' in its folder"
 done
 
-echo "check: generated files"
+echo "check: generated files and web/dist"
 before=$(fingerprint)
 go generate ./...
+npm --prefix web run --silent bundle
 after=$(fingerprint)
 if [ "$before" != "$after" ]; then
 	diff <(echo "$before") <(echo "$after") | awk '/^[<>]/ {print $3}' | sort -u >&2
-	fail "go generate changed the files above: commit them with the change that caused it"
+	fail "the generated files above were out of date: commit them with the change that caused it"
 fi
 
 if [ "${CI:-}" = true ]; then

@@ -91,5 +91,6 @@ test_all() {
 case ${1:-} in
 pack) pack "${@:2}" ;;
 test) test_all ;;
-*) fail "usage: connectors.sh pack [NAME...] | test" ;;
+php-deps) need_php ;;
+*) fail "usage: connectors.sh pack [NAME...] | test | php-deps" ;;
 esac

@@ -4,9 +4,4 @@
   <rule ref="rulesets/design.xml"/>
   <rule ref="rulesets/cleancode.xml/UndefinedVariable"/>
   <rule ref="rulesets/cleancode.xml/DuplicatedArrayKey"/>
-  <rule ref="rulesets/codesize.xml/ExcessiveMethodLength">
-    <properties>
-      <property name="minimum" value="70"/>
-    </properties>
-  </rule>
 </ruleset>

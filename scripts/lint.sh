@@ -1,0 +1,95 @@
+#!/usr/bin/env bash
+# lint.sh [go|shell|js|php]...: runs the linters of these languages, or of all.
+# docs/contributing/testing.md lists the rules that apply to new code only.
+set -euo pipefail
+cd -P "$(dirname "$0")/.."
+
+PATH=$PWD/bin/lint/bin:$PWD/web/node_modules/.bin:$PATH
+
+# Cached findings hold absolute paths, so trees cannot share a cache.
+export GOLANGCI_LINT_CACHE=$PWD/.cache/golangci-lint
+# The compiler and analyzers run faster with fewer collections.
+export GOGC=${GOGC:-200}
+
+# select_files added|changed PATHSPEC...: sets the array files, and reports whether it has any.
+select_files() {
+	local list
+	list=$(scripts/new-code.sh "$@") || exit
+	mapfile -t files <<<"$list"
+	[ -n "$list" ]
+}
+
+# on_new_lines STATUS COMMAND...: runs a linter that exits with STATUS if it has findings.
+on_new_lines() {
+	{ "${@:2}" 2>&1 || [ $? = "$1" ]; } | scripts/new-code.sh findings
+}
+
+# golangci MODULE ARG...
+golangci() (
+	cd "$1"
+	golangci-lint run --issues-exit-code=0 "${@:2}"
+)
+
+lint_go() {
+	local new_rules='[(](errcheck|gocyclo)[)]$'
+
+	# For files behind these tags, staticcheck is a new rule too.
+	local tagged
+	tagged=$(git grep -lE '^//go:build (soak|system|nemesis|dataset)' -- '*.go' | paste -sd'|' -)
+
+	golangci . ./... | scripts/new-code.sh findings "$new_rules|^($tagged):.*[(](staticcheck|unused)[)]\$"
+	golangci . --build-tags=wrongclock ./internal/clock | scripts/new-code.sh findings
+	golangci bench/measure ./... | scripts/new-code.sh findings "$new_rules"
+
+	if select_files changed 'tools/*.go'; then
+		golangci tools ./... | scripts/new-code.sh findings
+	fi
+}
+
+lint_shell() {
+	if select_files changed '*.sh' .ci/run 'packaging/debian/p*'; then
+		on_new_lines 1 shellcheck --format=gcc "${files[@]}"
+	fi
+}
+
+# Prints oxlint's findings without their count.
+oxlint_findings() { oxlint --format=unix "$@" | sed -E '/^[0-9]+ problems?$/d'; }
+
+lint_js() {
+	local sources=('*.'{js,cjs,mjs,ts,mts,tsx} ':!web/dist' ':!internal/apidocs')
+
+	# The console and the connectors run oxlint's default rules in their own checks.
+	if select_files changed "${sources[@]}" ':!web/src' ':!web/test' ':!connectors'; then
+		on_new_lines 1 oxlint_findings "${files[@]}"
+	fi
+
+	if select_files changed "${sources[@]}"; then
+		on_new_lines 1 oxlint_findings --config=tools/lint/oxlint.json --disable-nested-config "${files[@]}"
+	fi
+
+	if select_files added "${sources[@]}"; then
+		prettier --check --log-level=warn "${files[@]}"
+	fi
+}
+
+lint_php() {
+	if select_files changed '*.php'; then
+		scripts/connectors.sh php-deps
+		on_new_lines 2 phpmd "$(IFS=, && echo "${files[*]}")" text tools/lint/phpmd.xml
+	fi
+}
+
+[ $# -gt 0 ] || set -- shell js php go
+for language in "$@"; do
+	echo "lint: $language"
+	case $language in
+	go) lint_go ;;
+	shell) lint_shell ;;
+	js) lint_js ;;
+	php) lint_php ;;
+	*)
+		echo "usage: lint.sh [go|shell|js|php]..." >&2
+		exit 2
+		;;
+	esac
+done
