@@ -2,6 +2,7 @@
 # test.sh PASS [FLAG...]: runs one pass over the Go tests, with these flags for go test.
 #
 #   all        every test, without the race detector
+#   unit       the packages without end-to-end tests; `all` finds their results in the test cache
 #   race-core  the core packages and the engine's concurrency tests, with the race detector
 #   race       every package that starts goroutines, with the race detector
 #   norace     the tests that `race` leaves out, without it
@@ -61,6 +62,12 @@ case $pass in
 all)
 	plain ./test ./engine/test ./... # the longest start first
 	;;
+unit)
+	end_to_end=$(search -l '^//go:build e2e' . | xargs dirname | sort -u | xargs go list -tags e2e)
+	unit=$(go list ./engine/test ./... | grep -vFx "$end_to_end")
+	mapfile -t packages <<<"$unit"
+	plain "${packages[@]}"
+	;;
 race-core)
 	core=(raftstore httpapi jobs views)
 	tests=$({ concurrency_tests && search -hE '^func (Test|Fuzz)' "${core[@]}" | names; } | pattern)
@@ -81,7 +88,7 @@ norace)
 	plain -run "$norace" "${with_marks[@]}"
 	;;
 *)
-	echo "usage: test.sh all|race-core|race|norace [FLAG...]" >&2
+	echo "usage: test.sh all|unit|race-core|race|norace [FLAG...]" >&2
 	exit 2
 	;;
 esac
