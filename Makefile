@@ -13,6 +13,11 @@ export GOTOOLCHAIN := local
 export GOFLAGS := -trimpath -buildvcs=false -gcflags=github.com/scrip-engine/scrip/...=-dwarf=false
 export CGO_ENABLED := 0
 
+# COMPILER_ENV sets variables for the compiler and linker only. Tests and cache keys are unaffected.
+ifneq ($(COMPILER_ENV),)
+GOFLAGS += '-toolexec=env $(COMPILER_ENV)'
+endif
+
 # SHARDS=1 builds everything with a single in-memory shard.
 ifneq ($(SHARDS),)
 GOFLAGS += $(or $(shell scripts/shards.sh $(SHARDS)),$(error SHARDS=$(SHARDS) cannot be built))
