@@ -54,6 +54,13 @@ func (ld *loader) UseView(v catalog.View) {
 	}
 }
 
+// usedStaleCatalog reports whether a newer catalog might admit a request that resolve rejected.
+func (ld *loader) usedStaleCatalog(ctx context.Context) bool {
+	readCatalog := ld.View != catalog.View{}
+
+	return readCatalog && ld.Service.core.CatalogAdvanced(ctx, ld.View)
+}
+
 // resolve authorizes the caller and locates the request's codes.
 func (ld *loader) resolve(ctx context.Context, role string) error {
 	if err := ld.Service.core.MayEvaluate(ctx, ld.Call, role); err != nil {

@@ -57,7 +57,7 @@ func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReq
 // Begin resolves the codes, the customer and the idempotency key.
 func (r *Redemption) Begin(ctx context.Context) error {
 	err := r.begin(ctx)
-	if err != nil && r.Service.core.CatalogAdvanced(ctx, r.View) {
+	if err != nil && r.usedStaleCatalog(ctx) {
 		return r.begin(ctx)
 	}
 	return err

@@ -91,7 +91,7 @@ func (val validation) validate(ctx context.Context) error {
 		return err
 	}
 	err := val.begin(ctx)
-	if err != nil && val.Service.core.CatalogAdvanced(ctx, val.View) {
+	if err != nil && val.usedStaleCatalog(ctx) {
 		err = val.begin(ctx)
 	}
 	if err != nil {
