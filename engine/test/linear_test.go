@@ -131,7 +131,7 @@ func runHistory(t *testing.T, shards int) {
 				t.Fatal(err)
 			}
 		}
-		h.Thaw()
+		h.Restart()
 		var left atomic.Int64
 		var dead atomic.Bool
 		crashAt := rng.Int64N(historyClients*historyOps) / 2
@@ -150,11 +150,9 @@ func runHistory(t *testing.T, shards int) {
 		}
 		var wg sync.WaitGroup
 		for _, c := range clients {
-			c.e, c.dead = e, &dead
-			c.resolve() // before the next power loss, or unknown outcomes would accumulate
-		}
-		for _, c := range clients {
 			wg.Go(func() {
+				c.e, c.dead = e, &dead
+				c.retry() // races with the other clients' new requests, and with the next power loss
 				for range historyOps {
 					if dead.Load() {
 						return
@@ -188,10 +186,9 @@ type historian struct {
 	dead *atomic.Bool
 	ctx  context.Context // of each question; nil: none ends
 
-	n    int
-	open *linear.Op // a redemption that got no answer
-	in   linear.Input
-	mine []linear.Input // redemptions to give back or to repeat
+	n          int
+	unanswered *linear.Input  // a redemption to retry after the restart
+	mine       []linear.Input // redemptions to give back or to repeat
 }
 
 func (c *historian) act() {
@@ -225,13 +222,13 @@ func (c *historian) do(in linear.Input) {
 	case err == nil || ok:
 		out.Refusal = refusal
 		if !op.End(out) {
-			c.keep(op, in)
+			c.keep(in)
 		} else if in.Kind == linear.Redeem && out.Refusal == linear.OK {
 			in.Redemption = out.Redemption
 			c.mine = append(c.mine, in)
 		}
 	case bootstraptest.KeyOf(err) == wire.KeyOutcomeUnknown:
-		c.keep(op, in)
+		c.keep(in)
 	default:
 		if k, known := wire.Lookup(bootstraptest.KeyOf(err)); !known || k.Family != wire.FamilyRetry || !c.dead.Load() {
 			c.t.Errorf("%+v: %v", in, err)
@@ -240,40 +237,22 @@ func (c *historian) do(in linear.Input) {
 	}
 }
 
-// keep remembers what got no answer: a redemption is asked for again by its key in
-// the next life. A question without an answer says nothing, and only few operations without one can
-// be searched.
-func (c *historian) keep(op *linear.Op, in linear.Input) {
-	switch in.Kind {
-	case linear.Redeem:
-		c.open, c.in = op, in
-	case linear.Get, linear.Validate:
-		op.Drop()
+// keep remembers an unanswered redemption. Other requests have no key to retry with.
+func (c *historian) keep(in linear.Input) {
+	if in.Kind == linear.Redeem {
+		c.unanswered = &in
 	}
 }
 
-// resolve asks again for what got no answer. What is answered from memory had
-// happened; what is not never had, and never will: its node is gone.
-func (c *historian) resolve() {
-	op, in := c.open, c.in
-	c.open = nil
-	if op == nil {
+// retry repeats the unanswered redemption, if any, with the same key.
+func (c *historian) retry() {
+	if c.unanswered == nil {
 		return
 	}
-	again := c.h.Begin(c.id, in)
-	out, err := c.ask(&in)
-	refusal, ok := refusalOf(err)
-	if err != nil && !ok {
-		again.Drop()
-		return // the next life's power is gone too: it stays open
-	}
-	out.Refusal = refusal
-	if !out.Replayed {
-		op.Drop()
-	}
-	if !again.End(out) {
-		c.keep(again, in)
-	}
+
+	in := *c.unanswered
+	c.unanswered = nil
+	c.do(in)
 }
 
 func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {

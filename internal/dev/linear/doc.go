@@ -8,7 +8,8 @@
 //	L3  A repeated idempotency key replays its redemption (P3) or reports its rollback.
 //	L4  A redemption is rolled back at most once.
 //	L5  A read observes every earlier success.
-//	L6  Only an open operation may take effect arbitrarily late, or never.
+//	L6  Only an open operation may take effect arbitrarily late, or never. One interrupted
+//	    by a power loss takes effect before the restart, or never.
 //	L7  An order redeems its codes atomically. Reservations count against other sessions
 //	    and are reported separately from exhaustion.
 //	L8  Changes, returns, rollbacks and cancellations of one order charge and refund its

@@ -15,6 +15,9 @@ const (
 	// operation may double the work.
 	OpsMax      = 2000
 	UnknownsMax = 8
+
+	// stillOpen is the end time of an operation that may take effect arbitrarily late.
+	stillOpen = math.MaxInt64
 )
 
 // History records requests and responses. It is safe for concurrent use.
@@ -46,7 +49,7 @@ func (h *History) begin(client int, in any) *Op {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.clock++
-	op := &Op{h: h, client: client, in: in, out: unknown{}, call: h.clock, done: math.MaxInt64}
+	op := &Op{h: h, client: client, in: in, out: unknown{}, call: h.clock, done: stillOpen}
 	h.ops = append(h.ops, op)
 	return op
 }
@@ -77,17 +80,26 @@ func (op *Op) Drop() {
 	op.dropped = true
 }
 
-// Freeze ignores responses until Thaw, to simulate power loss. Results recorded before it returns
+// Freeze ignores responses until Restart, to simulate power loss. Results recorded before it returns
 // must survive.
-func (h *History) Freeze() { h.setFrozen(true) }
-
-// Thaw resumes recording responses.
-func (h *History) Thaw() { h.setFrozen(false) }
-
-func (h *History) setFrozen(frozen bool) {
+func (h *History) Freeze() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.frozen = frozen
+
+	h.frozen = true
+}
+
+// Restart resumes recording responses. Call it once the server has recovered and no request is in
+// flight. Each unanswered operation has then taken effect or never will, so it is no longer open.
+func (h *History) Restart() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	h.frozen = false
+	h.clock++
+	for _, op := range h.ops {
+		op.done = min(op.done, h.clock)
+	}
 }
 
 // Check returns an error if any code's history is not linearizable or exceeds the search limits.
@@ -138,8 +150,9 @@ func check(ops []*Op, timeout time.Duration) error {
 				return fmt.Errorf("an order without an answer: %+v", op.in)
 			case in.Kind == Get || in.Kind == Validate:
 				continue // an unfinished read adds no constraint
+			case op.done == stillOpen:
+				open++
 			}
-			open++
 		}
 		history = append(history, porcupine.Operation{ClientId: op.client, Input: op.in, Output: op.out, Call: op.call, Return: op.done})
 	}

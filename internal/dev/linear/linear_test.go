@@ -132,7 +132,7 @@ func TestFrozenAndDropped(t *testing.T) {
 	if op.End(Output{Redemption: "1"}) {
 		t.Error("an answer counted in a frozen history")
 	}
-	h.Thaw()
+	h.Restart()
 	h.Begin(2, Input{Kind: Redeem, Code: "c", Key: "b"}).End(Output{Redemption: "2"})
 	if err := h.Check(enough); err != nil {
 		t.Error(err)
