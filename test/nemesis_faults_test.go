@@ -165,6 +165,7 @@ func (s *strikes) slowDisk() func() {
 	n, stop := s.pick(), make(chan struct{})
 	var over sync.WaitGroup
 	return on(n, func() {
+		n.expose(causeStall)
 		over.Go(func() {
 			for {
 				n.freeze("-f")
@@ -182,13 +183,19 @@ func (s *strikes) slowDisk() func() {
 
 func (s *strikes) stuckDisk() func() {
 	n := s.pick()
-	return on(n, func() { n.freeze("-f") }, func() { n.freeze("-u") })
+	return on(n, func() {
+		n.expose(causeStall)
+		n.freeze("-f")
+	}, func() { n.freeze("-u") })
 }
 
 // fullDisk leaves no byte. Who wants to write must refuse, or end and start again.
 func (s *strikes) fullDisk() func() {
 	n := s.pick()
-	return on(n, func() { occupy(s.t, filepath.Join(n.disk, "other"), 0) }, func() { remove(s.t, filepath.Join(n.disk, "other")) })
+	return on(n, func() {
+		n.expose(causeFullDisk)
+		occupy(s.t, filepath.Join(n.disk, "other"), 0)
+	}, func() { remove(s.t, filepath.Join(n.disk, "other")) })
 }
 
 // rollingRestart stops one node after the other as an operator does, and starts it again.

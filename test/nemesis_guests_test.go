@@ -5,7 +5,6 @@ package test
 import (
 	"math/rand/v2"
 	"os"
-	"syscall"
 	"time"
 )
 
@@ -25,7 +24,7 @@ func (s *strikes) invite(guests ...*node) {
 // late. In the end it runs.
 func (s *strikes) visit(n *node, rng *rand.Rand) {
 	for s.load.pause(time.Duration(500+rng.IntN(5000)) * time.Millisecond) {
-		if n.gone() { // it was behind the log while it served
+		if n.gone() {
 			n.launch()
 			continue
 		}
@@ -46,9 +45,9 @@ func (s *strikes) visit(n *node, rng *rand.Rand) {
 			}
 			n.launch()
 		case what == 3:
-			n.tell(syscall.SIGSTOP)
+			n.pause()
 			s.load.pause(away)
-			n.tell(syscall.SIGCONT)
+			n.goOn()
 		case s.apart:
 			for _, o := range s.nodes {
 				s.cut(n.i, o.i)

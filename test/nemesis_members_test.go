@@ -136,6 +136,7 @@ func (s *strikes) replace() func() {
 		return nil
 	}
 	old.busy, spare.spare = true, false
+	old.expose(causeRemoval)
 	spare.launch()
 	s.insist("replace", s.name(old.i), s.name(spare.i))
 	return func() { s.retire(old, spare) }
@@ -148,6 +149,7 @@ func (s *strikes) addAndRemove() func() {
 		return nil
 	}
 	old.busy, spare.spare = true, false
+	old.expose(causeRemoval)
 	spare.launch()
 	eventually(s.t, "the new node to be a member", func() bool { s.revive(); return s.isMember(s.name(spare.i), "") })
 	s.insist("remove", s.name(old.i), "")

@@ -64,6 +64,8 @@ type node struct {
 	guest bool   // it has no vote
 	// serves: clients ask it, also while it is down.
 	serves atomic.Bool
+	// exposures are the faults injected so far that can make the node exit.
+	exposures []exitCause
 }
 
 // newCluster starts nodes. spare is how many may be added later, and guests how many without a vote there may be.
@@ -86,6 +88,7 @@ func newCluster(t testing.TB, count, spare, guests int) *cluster {
 
 func (c *cluster) node(i int) *node {
 	n := &node{server: &server{t: c.t, dir: filepath.Join(c.t.TempDir(), "data")}, c: c, i: i, down: i >= c.begun, spare: i >= c.begun}
+	n.expose(causeTransfer) // any node can lead, and leaders transfer on their own
 	n.clock = filepath.Join(filepath.Dir(n.dir), "clock")
 	if c.apart {
 		n.disk = volume(c.t, diskBytes)
@@ -105,9 +108,7 @@ func (c *cluster) node(i int) *node {
 // launch starts the process, and waits for nothing.
 func (n *node) launch() {
 	n.t.Helper()
-	if n.gone() {
-		n.reportExit()
-	}
+	n.checkExit()
 	binary, err := filepath.Abs(wrongBinary)
 	if err != nil {
 		n.t.Fatal(err)
@@ -132,14 +133,32 @@ func (n *node) launch() {
 	n.serves.Store(true)
 }
 
-// reportExit logs why the process exited. Disk faults and snapshots can cause an exit, but no fault
-// may leave the history inconsistent with the journal.
-func (n *node) reportExit() {
-	report, reason := n.t.Logf, n.log.lastLine()
-	if strings.Contains(reason, "the journal was archived up to") || strings.Contains(reason, "belongs to another journal") {
-		report = n.t.Errorf
+// expose permits the exits that a fault can cause, also after the fault has ended.
+func (n *node) expose(cause exitCause) {
+	n.exposures = append(n.exposures, cause)
+}
+
+// checkExit fails the test if the process has exited for a reason that permittedExits does not list.
+func (n *node) checkExit() {
+	n.t.Helper()
+	if !n.gone() {
+		return
 	}
-	report("%s had exited: %v: %s", n.c.name(n.i), n.exit, reason)
+
+	exit := parseExit(n.cmd.ProcessState.ExitCode(), n.log.String())
+	if !exit.isPermitted(n.exposures) {
+		n.t.Errorf("%s exited unexpectedly: %v: %s", n.c.name(n.i), n.cmd.ProcessState, exit.reason)
+		return
+	}
+
+	n.t.Logf("%s exited as permitted: %s", n.c.name(n.i), exit.reason)
+}
+
+// kill first checks for an earlier exit, which the signal would hide.
+func (n *node) kill() {
+	n.t.Helper()
+	n.checkExit()
+	n.server.kill()
 }
 
 // gone reports that the process has ended by itself.
@@ -167,8 +186,12 @@ func (n *node) interrupt() {
 	n.stop()
 }
 
-func (n *node) pause() { n.tell(syscall.SIGSTOP) }
-func (n *node) goOn()  { n.tell(syscall.SIGCONT) }
+func (n *node) pause() {
+	n.expose(causeStall)
+	n.tell(syscall.SIGSTOP)
+}
+
+func (n *node) goOn() { n.tell(syscall.SIGCONT) }
 
 func (n *node) tell(sig syscall.Signal) {
 	if err := n.cmd.Process.Signal(sig); err != nil {
@@ -176,7 +199,7 @@ func (n *node) tell(sig syscall.Signal) {
 	}
 }
 
-// revive starts nodes again that had to end their process: a disk that stood still does that.
+// revive restarts the nodes that have exited, after checking why they did.
 func (c *cluster) revive() {
 	for _, n := range c.nodes {
 		if n.gone() {
