@@ -16,8 +16,8 @@ import (
 
 // Without it: raft's words have changed, and a group does not learn that others are slow.
 func TestTimeoutsGrowWithSlowPeers(t *testing.T) {
-	c := startCluster(t, 3)
-	c.net.Set(faultnet.Faults{Delay: 2 * clusterHeartbeat}) // at most, of each question and each answer
+	c := startCluster(t, 3, withShortHeartbeat)
+	c.net.Set(faultnet.Faults{Delay: 2 * shortHeartbeat}) // at most, of each question and each answer
 	within(t, "somebody waits longer", func() bool {
 		return slices.ContainsFunc(c.ids, func(id string) bool { return c.nodes[id].backoff.multiplier() > 1 })
 	})
@@ -25,13 +25,13 @@ func TestTimeoutsGrowWithSlowPeers(t *testing.T) {
 	c.propose(1)
 	for _, id := range c.ids {
 		n := c.nodes[id]
-		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != n.backoff.multiplier()*clusterHeartbeat || got.HeartbeatTimeout != got.ElectionTimeout {
+		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != n.backoff.multiplier()*shortHeartbeat || got.HeartbeatTimeout != got.ElectionTimeout {
 			t.Errorf("%s waits %d times as long, and raft %+v", id, n.backoff.multiplier(), got)
 		}
 		for range 3 {
 			n.backoff.decay()
 		}
-		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != clusterHeartbeat {
+		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != shortHeartbeat {
 			t.Errorf("when all is calm again, raft waits %+v", got)
 		}
 	}
@@ -79,12 +79,12 @@ func TestSilenceIsNotSlowness(t *testing.T) {
 
 // Without it: on machines that do too much nobody leads, for as long as that lasts.
 func TestSlowNodesHaveALeader(t *testing.T) {
-	c := startCluster(t, 3)
-	c.net.Set(faultnet.Faults{Delay: clusterHeartbeat * 5 / 4}) // at most, of each question and each answer
+	c := startCluster(t, 3, withShortHeartbeat)
+	c.net.Set(faultnet.Faults{Delay: shortHeartbeat * 5 / 4}) // at most, of each question and each answer
 	within(t, "there is a leader that stays", func() bool {
 		_, n := c.leader()
 		term := n.raft.CurrentTerm()
-		<-time.After(4 * clusterHeartbeat) // time is the subject: it would have given up by then
+		<-time.After(4 * shortHeartbeat) // time is the subject: it would have given up by then
 		return n.Status().Ready && n.raft.CurrentTerm() == term
 	})
 	c.propose(1)
@@ -108,6 +108,7 @@ func TestASlowDiskMovesNoLeader(t *testing.T) {
 		return nil
 	})
 	c.change = func(cfg *Config) {
+		withShortHeartbeat(cfg)
 		if cfg.NodeID != "a" {
 			cfg.FS = errorfs.Wrap(cfg.FS, disk)
 		}
@@ -131,7 +132,7 @@ func TestASlowDiskMovesNoLeader(t *testing.T) {
 			_, _, _ = a.Propose(soon(t), id(1<<32+n)) // whatever comes of it
 		}()
 		<-held
-		<-time.After(2 * clusterHeartbeat) // time is the subject: it would have given up by then
+		<-time.After(2 * shortHeartbeat) // time is the subject: it would have given up by then
 		led := a.raft.State() == raft.Leader && a.raft.CurrentTerm() == term
 		slow.Store(nil)
 		close(wait)

@@ -33,9 +33,11 @@ type cluster struct {
 	change func(*Config)
 }
 
-// clusterHeartbeat is enough for a machine that does much else. Tests do not wait for it:
-// they have a node stand for election at once.
-const clusterHeartbeat = 600 * time.Millisecond
+// shortHeartbeat replaces suite.ElectionTimeout in tests that wait for timeouts. They must tolerate
+// an election at any moment.
+const shortHeartbeat = 600 * time.Millisecond
+
+func withShortHeartbeat(cfg *Config) { cfg.HeartbeatTimeout = shortHeartbeat }
 
 func newCluster(t testing.TB, rng *rand.Rand) *cluster {
 	suite.Parallel(t)
@@ -53,8 +55,14 @@ func newCluster(t testing.TB, rng *rand.Rand) *cluster {
 }
 
 // startCluster has n voters, which are up.
-func startCluster(t testing.TB, n int) *cluster {
+func startCluster(t testing.TB, n int, changes ...func(*Config)) *cluster {
 	c := newCluster(t, seeded(t))
+	c.change = func(cfg *Config) {
+		for _, change := range changes {
+			change(cfg)
+		}
+	}
+
 	for i := range n {
 		c.ids = append(c.ids, string(rune('a'+i)))
 	}
@@ -63,15 +71,28 @@ func startCluster(t testing.TB, n int) *cluster {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	lead := c.elect(c.ids[0])
-	// Others stand for election as they start, until all know who leads.
-	within(t, "all nodes follow "+c.ids[0], func() bool {
-		if !lead.ready.isOpen() {
-			c.elect(c.ids[0])
-		}
-		return !slices.ContainsFunc(c.ids, func(id string) bool { return c.nodes[id].Leader() != c.ids[0] })
-	})
+	c.lead(c.ids[0])
 	return c
+}
+
+// lead elects a node and waits until all others follow it in its term. Nodes campaign as they start,
+// so until then the winner of an election can still be deposed. All nodes must be reachable.
+func (c *cluster) lead(id string) *node {
+	c.t.Helper()
+
+	leader := c.elect(id)
+	disagrees := func(other string) bool {
+		n := c.nodes[other]
+		return n.Leader() != id || n.raft.CurrentTerm() != leader.prog.term.Load()
+	}
+	within(c.t, "all nodes follow "+id, func() bool {
+		if !leader.ready.isOpen() {
+			c.elect(id)
+		}
+		return !slices.ContainsFunc(c.ids, disagrees)
+	})
+
+	return leader
 }
 
 // elect has a node lead. It stands again where another one was faster, or nobody could be
@@ -85,7 +106,7 @@ func (c *cluster) elect(id string) *node {
 		} else if err != nil {
 			c.t.Fatal(err)
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), clusterHeartbeat)
+		ctx, cancel := context.WithTimeout(context.Background(), shortHeartbeat)
 		defer cancel()
 		return n.WaitReady(ctx) == nil && n.raft.State() == raft.Leader && n.prog.term.Load() == n.raft.CurrentTerm()
 	})
@@ -94,7 +115,7 @@ func (c *cluster) elect(id string) *node {
 
 func (c *cluster) config(id string) Config {
 	cfg := testConfig(c.t, c.disks[id], nil)
-	cfg.NodeID, cfg.Network, cfg.HeartbeatTimeout = id, c.net.Node(), clusterHeartbeat
+	cfg.NodeID, cfg.Network, cfg.HeartbeatTimeout = id, c.net.Node(), suite.ElectionTimeout
 	if os.Getenv("SCRIP_LOG") != "" {
 		cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, nil)).With("node", id)
 	}
@@ -244,7 +265,7 @@ func TestThreeNodesOverTCP(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	n := c.elect("a")
+	n := c.lead("a")
 	for v := range uint64(20) {
 		c.propose(v)
 	}

@@ -20,7 +20,7 @@ import (
 // leads when a process ends, or the test says so.
 func timeless(t *testing.T) *cluster {
 	c := newCluster(t, seeded(t))
-	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, clusterHeartbeat }
+	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, shortHeartbeat }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
 	for _, id := range c.ids {
@@ -35,7 +35,7 @@ func steady(t *testing.T) *cluster {
 	for _, id := range c.ids {
 		c.start(id)
 	}
-	c.elect("a")
+	c.lead("a")
 	c.propose(0)
 	c.equal()
 	return c
@@ -174,7 +174,7 @@ func TestRetriedBatchesApplyOnce(t *testing.T) {
 func TestCommandsWaitForALeader(t *testing.T) {
 	c := timeless(t)
 	b := c.start("b")
-	short, cancel := context.WithTimeout(context.Background(), clusterHeartbeat)
+	short, cancel := context.WithTimeout(context.Background(), shortHeartbeat)
 	defer cancel()
 	if _, _, err := b.Propose(short, id(7)); !errors.Is(err, ErrNoLeader) || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("without a leader: %v", err)

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // follower is a voter whose leader is played by the test: no timer of its own matters.
@@ -245,6 +246,7 @@ func TestATransferThatNeverEndsIsFatal(t *testing.T) {
 	c := newCluster(t, seeded(t))
 	x := newExits()
 	c.change = func(cfg *Config) {
+		cfg.HeartbeatTimeout = suite.ElectionTimeout / 2 // the test waits for five of these
 		cfg.rpcTimeout = time.Hour
 		cfg.Exit = x.exit
 	}
@@ -254,7 +256,7 @@ func TestATransferThatNeverEndsIsFatal(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	n, to := c.elect("a"), "b"
+	n, to := c.lead("a"), "b"
 	c.propose(1)
 	c.equal()
 	c.net.Cut("a", to)

@@ -3,7 +3,6 @@ package raftstore
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -179,10 +178,9 @@ func TestLeaderExitIsDetected(t *testing.T) {
 		for _, id := range c.ids {
 			c.start(id)
 		}
-		c.elect("a")
+		c.lead("a")
 		v++
 		c.propose(v)
-		within(t, "the others know the leader", func() bool { return c.nodes["b"].Leader() == "a" && c.nodes["c"].Leader() == "a" })
 		c.stop("a")
 		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second) // both may have stood at once, where neither had a processor
 		defer cancel()
@@ -202,14 +200,8 @@ func TestNodeWithLongerLogCampaigns(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	c.elect("a")
+	c.lead("a")
 	c.propose(1)
-	// On a busy machine a may have been elected twice: who has not heard of the second time would stand in a term that is no news.
-	within(t, "the others know the leader and its term", func() bool {
-		return !slices.ContainsFunc(c.ids, func(id string) bool {
-			return c.nodes[id].Leader() != "a" || c.nodes[id].raft.CurrentTerm() != c.nodes["a"].raft.CurrentTerm()
-		})
-	})
 	c.net.Isolate("a", "b")
 	c.propose(2)
 	c.net.Isolate("a", "c")

@@ -34,7 +34,7 @@ func TestPreVoteGrantedAfterLeaderSilence(t *testing.T) {
 	}
 	c.net.Isolate("c", "a", "b")
 	within(t, "c has not heard of its leader for long", func() bool {
-		return time.Since(n.raft.LastContact()) > leaseOf(clusterHeartbeat)
+		return time.Since(n.raft.LastContact()) > leaseOf(n.host.cfg.HeartbeatTimeout)
 	})
 	if !ask() {
 		t.Errorf("c does not let b stand: it follows %q, and is a %v", n.Leader(), n.raft.State())

@@ -21,7 +21,7 @@ func TestAReplacedLeaderHasNoReadIndex(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	a := c.elect("a")
+	a := c.lead("a")
 	c.join("learner")
 	if err := a.AddLearner(soon(t), "learner", 0); err != nil {
 		t.Fatal(err)
@@ -90,8 +90,7 @@ func TestReadsDoNotWaitForFormerLeader(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	c.elect("a")
-	within(t, "b follows a", func() bool { return c.nodes["b"].Leader() == "a" })
+	c.lead("a")
 	c.net.Isolate("a", "b", "c")
 	asked := make(chan error, 1)
 	go func() {

@@ -71,14 +71,14 @@ func TestFormerLeaderAdoptsRewoundTime(t *testing.T) {
 		c.disks[id] = vfs.NewCrashableMem()
 		c.start(id)
 	}
-	c.elect("a")
+	c.lead("a")
 	c.propose(1)
 	clock.Store(rightTime)
-	b := c.elect("b")
+	b := c.lead("b")
 	if err := b.TurnBack(soon(t)); err != nil {
 		t.Fatal(err)
 	}
-	a := c.elect("a")
+	a := c.lead("a")
 	c.propose(2)
 	if got := a.LastStamp(); got != rightTime {
 		t.Errorf("it is %d, want %d", got, rightTime)

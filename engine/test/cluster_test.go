@@ -64,7 +64,7 @@ func (c *cluster) add() *world {
 func (c *cluster) open(i int, joins string) *world {
 	c.t.Helper()
 	own := func(cfg *Config) {
-		nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: c.net.Node(), Node: nodeIDs[i : i+1], Joins: joins}, time.Second
+		nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: c.net.Node(), Node: nodeIDs[i : i+1], Joins: joins}, suite.ElectionTimeout
 	}
 	c.nodes[i] = newWorldOn(c.t, c.disks[i], 1, append([]func(*Config){own}, c.change...)...)
 	return c.nodes[i]

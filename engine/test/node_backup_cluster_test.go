@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: a backup would end with the node that kept it, or begin anew with each leader.
@@ -114,12 +115,12 @@ func TestABackupOfAClusterIsRestoredAndGrows(t *testing.T) {
 	between := faultnet.New(bootstraptest.Seeded(t))
 	start := func(fs vfs.FS, id, joins string) *world {
 		return newWorldOn(t, fs, 1, func(cfg *Config) {
-			nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: id, Joins: joins}, time.Second
+			nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: id, Joins: joins}, suite.ElectionTimeout
 			cfg.EndRecovery = joins == ""
 		})
 	}
 	recovering := newWorldOn(t, disk, 1, func(cfg *Config) {
-		nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: "", Joins: ""}, time.Second
+		nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: "", Joins: ""}, suite.ElectionTimeout
 	})
 	before := len(recovering.node.Nodes.Listed())
 	if member, err := recovering.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: "e", Name: "e"}); member || err != nil || len(recovering.node.Nodes.Listed()) != before {

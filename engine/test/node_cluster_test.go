@@ -28,7 +28,7 @@ func addresses(t *testing.T, n int) (free []string) {
 
 func clustered(name, listen string, join ...string) func(*Config) {
 	return func(c *Config) {
-		c.HeartbeatTimeout, nodeConfig(c).BootstrapWait, c.Cluster = time.Second, time.Millisecond, &Cluster{Name: name, Listen: listen, Join: join}
+		c.HeartbeatTimeout, nodeConfig(c).BootstrapWait, c.Cluster = suite.ElectionTimeout, time.Millisecond, &Cluster{Name: name, Listen: listen, Join: join}
 	}
 }
 

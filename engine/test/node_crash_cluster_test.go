@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -85,11 +86,16 @@ func (s *storm) up(n *stormNode, joins string) error {
 			s.note("ended by itself")
 		}}
 	nodeConfig(&cfg).Membership = node.Membership{Network: life.net, Node: n.id, Joins: joins}
+	disableQueueTimeout(&cfg)
 	if os.Getenv("SCRIP_LOG") != "" {
 		cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, nil)).With("node", n.id)
 	}
 	var err error
-	if life.Engine, err = Open(cfg); err != nil {
+	life.Engine, err = Open(cfg)
+	if err != nil && life.failed.Load() && !s.t.Failed() && s.ctx.Err() == nil {
+		return s.up(n, joins) // a snapshot arrived during startup, and a server would re-execute itself
+	}
+	if err != nil {
 		return fmt.Errorf("start %s: %w", n.id, err)
 	}
 	n.live.Store(life)
@@ -100,6 +106,13 @@ func (s *storm) up(n *stormNode, joins string) error {
 // not synced. First they hear and say nothing any more, then their disks are copied: so the copies
 // have everything that anybody was told.
 func (s *storm) crash(nodes ...*stormNode) {
+	// Restart the nodes that have exited as well, or the others might wait for a majority forever.
+	for _, n := range s.nodes {
+		if n.live.Load().failed.Load() && !slices.Contains(nodes, n) {
+			nodes = append(nodes, n)
+		}
+	}
+
 	var lives []*stormLife
 	for _, n := range nodes {
 		life := n.live.Swap(nil)
@@ -126,11 +139,25 @@ func (s *storm) crash(nodes ...*stormNode) {
 
 // revive starts nodes again that had to end, as a supervisor does.
 func (s *storm) revive() {
-	for _, n := range s.nodes {
-		if n.live.Load().failed.Load() {
-			s.crash(n)
-		}
+	if slices.ContainsFunc(s.nodes, func(n *stormNode) bool { return n.live.Load().failed.Load() }) {
+		s.calm() // a node that is cut off cannot finish starting
+		s.crash()
 	}
+}
+
+// admit makes a starting node a voter through whichever member leads.
+func (s *storm) admit(id string) error {
+	for s.ctx.Err() == nil {
+		for _, n := range s.nodes {
+			isMember, err := n.live.Load().node.Nodes.Admit(s.ctx, node.MemberRecord{Node: id, Name: id})
+			if isMember || err != nil {
+				return err
+			}
+		}
+		<-time.After(node.PollInterval)
+	}
+
+	return s.ctx.Err()
 }
 
 func (s *storm) calm() {
@@ -294,7 +321,7 @@ func newStorm(t *testing.T) *storm {
 		if i > 0 {
 			first := s.nodes[0].live.Load()
 			joins = first.core.Host.ClusterID()
-			go func() { added <- first.node.AddVoter(ctx, n.id) }()
+			go func() { added <- s.admit(n.id) }()
 		} else {
 			added <- nil
 		}
@@ -350,6 +377,7 @@ func TestClusterCrashesOfWholeNodes(t *testing.T) {
 // equal waits until all nodes have summed up what they hold at one entry, and compares.
 func (s *storm) equal() {
 	for {
+		s.revive()
 		all, err := s.nodes[0].live.Load().node.Digests(s.ctx)
 		told := err == nil
 		for _, d := range all {

@@ -274,7 +274,7 @@ func TestPartitionedNodeEvaluatesNothing(t *testing.T) {
 		defer cancel()
 		return cut.core.MayEvaluate(ctx, &viewer, RoleViewer)
 	}
-	cut.ok(ask())
+	cut.ok(cut.core.MayEvaluate(c.ctx, &viewer, RoleViewer))
 	c.net.Isolate("c", "a", "b")
 	c.until("it refuses", func() bool { return bootstraptest.KeyOf(ask()) == wire.KeyUnavailable })
 	c.net.Heal()

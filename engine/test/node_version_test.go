@@ -33,10 +33,9 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 		c.start(i)
 		f(i, core.ErrOlderNodes)
 	}
-	for _, g := range c.leader().core.Groups() {
-		for g.RaiseVersion(c.ctx, 3) != nil && c.ctx.Err() == nil { // as finalize does, when all are there
-			c.leader()
-		}
+	leader := c.lead(0) // after the restarts, each group may have another leader
+	for _, g := range leader.core.Groups() {
+		leader.ok(g.RaiseVersion(c.ctx, 3))
 	}
 	for i, w := range c.nodes {
 		w.ok(w.core.CatLog.WaitApplied(c.ctx, c.leader().core.CatLog.Status().Applied))

@@ -1,7 +1,6 @@
 package released
 
 import (
-	"net"
 	"net/http"
 	"path/filepath"
 	"regexp"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: a shop that began with one server years ago has to move its data to get a cluster,
@@ -17,22 +17,17 @@ func TestStandaloneDirectoryConvertsToCluster(t *testing.T) {
 	eachRelease(t, "", func(t *testing.T, r *release) {
 		dir := filepath.Join(t.TempDir(), "data")
 		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		first := ln.Addr().String()
-		if err := ln.Close(); err != nil { // the first node listens there
-			t.Fatal(err)
-		}
+		first := suite.FreeAddress(t)
+		clock := shifted(time.Until(r.stopped.Add(time.Second))) // shared: a node with a skewed clock cannot lead
 		one := func(name, listen string, join ...string) func(*engine.Config) {
 			return func(c *engine.Config) {
-				c.Shards, c.HeartbeatTimeout, c.Cluster = 0, time.Second, &engine.Cluster{Name: name, Listen: listen, Join: join}
+				c.Clock = clock
+				c.Shards, c.HeartbeatTimeout, c.Cluster = 0, suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: listen, Join: join}
 			}
 		}
-		old := open(t, dir, r.stopped.Add(time.Second), one("a", first))
+		old := open(t, dir, clock.Now(), one("a", first))
 		settle(t, old, r.compare(t, old, &r.questions(t, "unfinished")[0], true).Answer)
-		added := open(t, filepath.Join(t.TempDir(), "added"), r.stopped.Add(time.Second), one("b", "127.0.0.1:0", first))
+		added := open(t, filepath.Join(t.TempDir(), "added"), clock.Now(), one("b", "127.0.0.1:0", first))
 		eventually(t, "the new node to be a member", func() bool {
 			s, err := old.engine.ClusterStatus(t.Context())
 			return err == nil && len(s.Nodes) == 2 && s.Nodes[0].State == engine.NodeMember && s.Nodes[1].State == engine.NodeMember

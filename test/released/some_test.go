@@ -45,13 +45,15 @@ func TestClusters(t *testing.T) {
 			join = append(join, suite.FreeAddress(t))
 		}
 		nodes, errs := make([]*node, len(join)), make([]error, len(join))
+		clock := shifted(time.Until(r.stopped.Add(time.Second))) // shared: a node with a skewed clock cannot lead
 		var starting sync.WaitGroup
 		for i, name := range clusterNames {
 			dir := filepath.Join(t.TempDir(), name)
 			unpack(t, filepath.Join(r.folder, name+".tar.gz"), dir)
 			starting.Go(func() {
-				nodes[i], errs[i] = serve(t, dir, r.stopped.Add(time.Second), func(c *engine.Config) {
-					c.Shards, c.HeartbeatTimeout, c.Cluster = 0, time.Second, &engine.Cluster{Name: name, Listen: join[i], Join: join}
+				nodes[i], errs[i] = serve(t, dir, clock.Now(), func(c *engine.Config) {
+					c.Clock = clock
+					c.Shards, c.HeartbeatTimeout, c.Cluster = 0, suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: join[i], Join: join}
 				})
 			})
 		}

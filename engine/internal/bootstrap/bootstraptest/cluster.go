@@ -38,7 +38,7 @@ func NewCluster(t testing.TB, nodes int, change ...func(*bootstrap.Config)) *Clu
 			own.Joins = first.Core.Host.ClusterID()
 			go func() { added <- first.Node.AddVoter(ctx, own.Node) }()
 		}
-		w := New(t, 1, append([]func(*bootstrap.Config){func(cfg *bootstrap.Config) { cfg.Membership, cfg.HeartbeatTimeout = own, time.Second }}, change...)...)
+		w := New(t, 1, append([]func(*bootstrap.Config){func(cfg *bootstrap.Config) { cfg.Membership, cfg.HeartbeatTimeout = own, suite.ElectionTimeout }}, change...)...)
 		w.OK(<-added)
 		c.Nodes = append(c.Nodes, w)
 	}
