@@ -199,7 +199,16 @@ func (w *World) Redeem(code, more string) *wire.Redemption {
 	return out
 }
 
-func (w *World) uniqueKey() string { return "own-" + strconv.FormatInt(w.Keys.Add(1), 10) }
+// uniqueKey returns a new idempotency key. Each node of a cluster counts on its own, so the key
+// includes the node.
+func (w *World) uniqueKey() string {
+	key := "own-" + strconv.FormatInt(w.Keys.Add(1), 10)
+	if w.Core.IsStandalone() {
+		return key
+	}
+
+	return key + "-" + w.Core.Host.NodeID()
+}
 
 // Try is like Redeem but takes a key and returns errors.
 func (w *World) Try(key, code, more string) (*wire.Redemption, error) {
