@@ -18,7 +18,7 @@ import (
 func (w *world) until(ctx context.Context, what string, is func(*ClusterStatus) bool) {
 	w.t.Helper()
 	for {
-		s, err := w.node.ClusterStatus(ctx)
+		s, err := w.node.ClusterStatus(context.WithoutCancel(ctx)) // keeps the last status informative
 		w.ok(err)
 		if is(&s) {
 			return

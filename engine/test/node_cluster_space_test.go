@@ -7,7 +7,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,10 +37,11 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 		w.until(ctx, "b has no room", func(s *ClusterStatus) bool {
 			return nodeNamed(s, "b").DiskLow && !nodeNamed(s, "a").DiskLow && nodeNamed(s, "a").Refuses == ""
 		})
-		err := w.node.SafeToStop(ctx, "a")
-		if bootstraptest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free space on b") {
-			t.Errorf("a may be stopped: %v", err)
-		}
+		w.until(ctx, "the full disk is the reason to keep a", func(*ClusterStatus) bool {
+			err := w.node.SafeToStop(ctx, "a")
+			w.wants(err, wire.KeyClusterAtRisk) // a node that responds late is another reason
+			return strings.Contains(err.Error(), "disk_full. Free space on b")
+		})
 		w.until(ctx, "b can be stopped", func(*ClusterStatus) bool { return w.node.SafeToStop(ctx, "b") == nil })
 	}
 	a.wants(a.node.ChangeCluster(ctx, ClusterChange{Do: ClusterRemove, Node: "c"}), wire.KeyClusterAtRisk)
@@ -52,13 +52,21 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 			return strings.HasSuffix(nodeNamed(s, "c").Refuses, "free space on a, b") && strings.HasSuffix(w.RefusesChanges(), "free space on a, b")
 		})
 	}
-	for _, w := range []*world{a, b, c} { // each node reports on all, so all must have noticed first
-		nodes, err := w.Nodes(ctx, w.c)
-		w.ok(err)
-		for _, n := range nodes.Data {
-			if !n.Ready || n.Refuses == "" || n.DiskLow != (n.Name != "c") || n.Needed == "" {
-				t.Errorf("the console is told %+v", n)
+	for _, w := range []*world{a, b, c} {
+		w.until(ctx, "the console shows the full disks and their effect", func(*ClusterStatus) bool {
+			nodes, err := w.Nodes(ctx, w.c)
+			w.ok(err)
+
+			for _, n := range nodes.Data {
+				if n.Reached && n.DiskLow != (n.Name != "c") {
+					t.Errorf("node %s: DiskLow = %t with %d bytes free", n.Name, n.DiskLow, n.DiskFreeBytes)
+				}
+				if !n.Ready || n.Refuses == "" || n.Needed == "" {
+					return false // it missed the deadline of a status request
+				}
 			}
-		}
+
+			return true
+		})
 	}
 }

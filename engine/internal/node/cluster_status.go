@@ -21,6 +21,7 @@ type report struct {
 	Ready         bool          `json:"ready"`
 	Reasons       []string      `json:"reasons,omitempty"`
 	DiskFreeBytes uint64        `json:"disk_free_bytes"`
+	DiskLow       bool          `json:"disk_low,omitempty"` // not sent by v1.3.0 and earlier
 	Refuses       string        `json:"refuses,omitempty"`
 	BackupFails   bool          `json:"backup_fails,omitempty"`
 	Groups        []groupReport `json:"groups"`
@@ -56,6 +57,7 @@ const (
 func (n *Node) report(context.Context, string, []byte) ([]byte, error) {
 	r := report{Version: n.Settings.Version, Supports: n.Settings.Supports, DiskFreeBytes: n.Disk.Free.Load(), Lacks: n.memoryShortfall(n.MemoryBudget())}
 	r.Ready, r.Reasons = n.Ready()
+	r.DiskLow = n.Disk.Low.Load()
 	r.Refuses, r.BackupFails = n.capacityRejection(), n.BackupState.failing()
 	for _, g := range n.Groups() {
 		s := g.Status()
@@ -137,7 +139,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 		r := &reports[i]
 		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(records, o.Replaces),
 			Reached: errs[i] == nil, Version: r.Version, Supports: r.Supports, Ready: r.Ready, Reasons: r.Reasons, DiskFreeBytes: r.DiskFreeBytes, CertificateEnds: r.CertificateEnds,
-			DiskLow: slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails}
+			DiskLow: r.DiskLow || slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails}
 		if errs[i] != nil {
 			n.Reasons = []string{e.Nodes.unreachableReason(errs[i])}
 		}
