@@ -193,8 +193,7 @@ func (w *world) tellsAs(want []string) {
 func TestRestoreMergesLogs(t *testing.T) {
 	t.Parallel()
 	old := newTwoDays(t)
-	// The purge truncates the log, and does not wait for a backup that a test drives.
-	await.Until(t, "the deleted customers to be purged", func() bool { return !old.node.PurgePending() })
+	old.node.PurgeErased(t.Context()) // the backup then starts from a truncated log
 	ctx := t.Context()
 	var answered []string
 	for i := range ofEachLog {

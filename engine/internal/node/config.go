@@ -28,6 +28,8 @@ type Config struct {
 	BudgetDerived bool
 	// Test overrides for bootstrapWait, duplicateWait and nonVoterTimeout.
 	BootstrapWait, DuplicateWait, NonVoterTimeout time.Duration
+	// PurgeDelay is a test override for eraseAfter.
+	PurgeDelay time.Duration
 	// Supports is the highest log version this node supports.
 	Supports uint32
 	// Logs is the number of logs in a new directory; 0 means one. Tests use more to mimic older

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -86,7 +87,7 @@ func (n *Node) DriveErasures(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(eraseAfter):
+		case <-time.After(cmp.Or(n.Settings.PurgeDelay, eraseAfter)):
 		}
 		n.Encryption.EnableMetadataEncryption(ctx)
 		n.PurgeErased(ctx)
