@@ -162,11 +162,23 @@ func startReal(t *testing.T) *realServer {
 	return &realServer{n, map[string]string{}}
 }
 
+// noonClock runs at normal speed from noon UTC, so that no daily limit resets during a test.
+type noonClock struct{ ahead time.Duration }
+
+// newNoonClock starts tomorrow: the HTTP server compares session expiry with the system clock.
+func newNoonClock() noonClock {
+	midnight := time.Now().Truncate(24 * time.Hour)
+	return noonClock{ahead: time.Until(midnight.Add(36 * time.Hour))}
+}
+
+func (c noonClock) Now() time.Time { return time.Now().Add(c.ahead) }
+func (c noonClock) UnixMilli() int64 { return c.Now().UnixMilli() }
+
 func openReal(t *testing.T) *engine.Engine {
 	t.Helper()
 	suite.Parallel(t)
 	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
-		AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
+		Clock: newNoonClock(), AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)
 	}

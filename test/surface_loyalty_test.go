@@ -3,6 +3,7 @@
 package test
 
 import (
+	"errors"
 	"encoding/json"
 	"net/http"
 	"strings"
@@ -105,10 +106,25 @@ func tellPoints(s *surface, program, code string) {
 func tellEnds(s *surface, program, code string) {
 	before, err := s.c.Member(s.ctx, "", code)
 	s.ok(err)
-	for points, end := range map[int64]wire.Time{5: wire.Time(time.Now().UnixMilli() + 300), 11: wire.Day(2100, 1, 31)} {
+
+	credit := func(points int64, end wire.Time) error {
 		_, err := s.c.ChangePoints(s.ctx, program, code, &wire.PointsChange{Points: wire.Some(points), ExpirationType: wire.PointsEndByDate, ExpirationDate: end})
-		s.ok(err)
+		return err
 	}
+	s.ok(credit(11, wire.Day(2100, 1, 31)))
+	eventually(s, "points to be credited before they expire", func() bool {
+		end := time.Now().Add(300 * time.Millisecond)
+		err := credit(5, wire.Time(end.UnixMilli()))
+
+		var rejection *wire.Error
+		if errors.As(err, &rejection) && rejection.Key == wire.KeyInvalidAddBalanceParams && time.Now().After(end) {
+			return false
+		}
+		s.ok(err)
+
+		return true
+	})
+
 	eventually(s, "the entry of the points that are gone", func() bool {
 		ledger, err := s.c.MemberTransactions(s.ctx, program, code, client.Page{})
 		s.ok(err)
