@@ -31,7 +31,7 @@ BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAG
 # A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
 # use PGO=off. For the same reason the profile is not named default.pgo.
 PGO ?= cmd/scrip/checkout.pgo
-run cluster test compat bench-pgo: PGO = off
+run cluster test test-repeat compat bench-pgo: PGO = off
 # Profile-guided inlining makes the state of each SHA-256 call escape to the heap.
 PGO_FLAGS = -pgo=$(PGO) -gcflags=crypto/...=-d=pgoinline=0
 
@@ -109,6 +109,12 @@ test-race: build test-deps ## run all concurrent packages at full size under the
 .PHONY: test-norace
 test-norace: build test-deps ## run the tests that test-race leaves out, at full size
 	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh norace -timeout $(TEST_TIMEOUT)
+
+COUNT ?= 10
+
+.PHONY: test-repeat
+test-repeat: build ## run the concurrency and cluster tests COUNT times (10); any failure fails the target
+	@scripts/test-repeat.sh $(COUNT) -timeout $$((5 * $(COUNT) + 10))m
 
 .PHONY: test-shards
 test-shards: ## run all tests with one in-memory shard, then with four

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
-# concurrency-tests.sh DIRECTORY...: prints "FILE TEST" for each Go test below these directories that
-# starts goroutines or a cluster, or is named for either.
+# concurrency-tests.sh PATH...: prints "FILE TEST KIND" for the concurrency and cluster tests in these
+# files or directories. A test can be of both kinds:
+#
+#   core     starts goroutines, calls newCluster, or is named for concurrency
+#   cluster  starts a cluster through another harness
 set -euo pipefail
 
 find "$@" -name node_modules -prune -o -name '*_test.go' -exec awk '
@@ -8,10 +11,9 @@ find "$@" -name node_modules -prune -o -name '*_test.go' -exec awk '
 		test = $2
 		sub(/\(.*/, "", test)
 	}
-	{
-		starts_goroutine = /^\t+go [a-z]|\.Go\(/
-		starts_cluster = /[^A-Za-z]([nN]ewCluster|start(Traced)?Cluster|new(Trio|Storm|LostDisk)|clustered|steady|timeless|grown|overBoth)\(|engine\.Cluster[{]/
-		named = /^func Test.*(Linearizable|Concurren)/
+	test !~ /^(Test|Fuzz)/ { next }
+	/^\t+go [a-z]|\.Go\(|[nN]ewCluster\(|^func Test.*(Linearizable|Concurrent)/ { print FILENAME, test, "core" }
+	/[^A-Za-z](start(Traced)?Cluster|new(Trio|Storm|LostDisk)|clustered|steady|timeless|grown|overBoth)\(|engine\.Cluster[{]/ {
+		print FILENAME, test, "cluster"
 	}
-	test ~ /^Test/ && (starts_goroutine || starts_cluster || named) { print FILENAME, test }
 ' {} + | sort -u

@@ -13,7 +13,7 @@ fi
 # Listing files with go leaves out other modules and build tags.
 sources=$(go list -tags e2e -f '{{range .TestGoFiles}}{{$.Dir}}/{{println .}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{println .}}{{end}}' ./...)
 mapfile -t files <<<"${sources//"$PWD"/.}"
-selected=$(scripts/concurrency-tests.sh "${files[@]}")
+selected=$(scripts/concurrency-tests.sh "${files[@]}" | cut -d' ' -f1,2 | uniq)
 
 tests=$(cut -d' ' -f2 <<<"$selected" | sort -u | paste -sd'|')
 mapfile -t packages < <(cut -d' ' -f1 <<<"$selected" | xargs dirname | sort -u)

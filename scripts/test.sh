@@ -30,9 +30,7 @@ pattern() { echo "^($(uniq | paste -sd'|'))\$"; }
 
 # Prints the engine tests that start goroutines or a cluster, or are named for concurrency.
 concurrency_tests() {
-	search -h '' engine | awk '
-		/^func / { test = $0 }
-		/^\t+go [a-z]|\.Go\(|[nN]ewCluster\(|^func Test.*(Linearizable|Concurrent)/ { print test }' | names
+	scripts/concurrency-tests.sh engine | awk '$3 == "core" { print $2 }' | sort
 }
 
 # Sorts packages into the arrays concurrent and sequential. The code that ./test exercises runs in
