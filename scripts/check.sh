@@ -37,7 +37,7 @@ go generate ./...
 npm --prefix web run --silent bundle
 after=$(fingerprint)
 if [ "$before" != "$after" ]; then
-	diff <(echo "$before") <(echo "$after") | awk '/^[<>]/ {print $3}' | sort -u >&2
+	printf '%s\n' "$before" "$after" | sort | uniq -u | awk '{print $2}' | sort -u >&2
 	fail "the generated files above were out of date: commit them with the change that caused it"
 fi
 
