@@ -11,6 +11,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"time"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -42,8 +43,8 @@ func (c *Client) Events(ctx context.Context, q EventQuery) (*wire.List[wire.Even
 }
 
 // Follow streams events to deliver, starting at q's position or, by default, when the server first
-// responds. It reconnects indefinitely and delivers each event at least once (C5). Limit is
-// ignored.
+// responds. It reconnects indefinitely, fails over between nodes, and delivers each event at least
+// once (C5). Limit is ignored.
 //
 // It returns the error from ctx or deliver, or a permanent server error such as an invalid key or
 // cursor.
@@ -53,10 +54,9 @@ func (c *Client) Follow(ctx context.Context, q EventQuery, deliver func(wire.Eve
 		return errors.New("client: an EventQuery has a Cursor or Beginning, not both")
 	}
 	for attempt := 1; ; attempt++ {
-		before := cursor
+		before, node := cursor, c.current.Load()
 		err := c.stream(ctx, q, &cursor, deliver)
 		var callbackErr *deliverError
-		var failed *Error
 		switch {
 		case errors.As(err, &callbackErr):
 			return callbackErr.err
@@ -67,14 +67,31 @@ func (c *Client) Follow(ctx context.Context, q EventQuery, deliver func(wire.Eve
 		case cursor != before:
 			attempt = 1
 		}
+
 		wait := c.backoff(attempt)
-		if errors.As(err, &failed) {
-			wait = max(wait, failed.RetryAfter)
+		if cursor == before {
+			wait = max(wait, c.failoverStream(node, err))
 		}
 		if err := sleep(ctx, wait); err != nil {
 			return err
 		}
 	}
+}
+
+// failoverStream selects the next node after a stream made no progress, and returns the minimum
+// delay. err may be nil, since a node that is cut off from its cluster can still accept streams.
+func (c *Client) failoverStream(node uint32, err error) time.Duration {
+	failed, rejected := errors.AsType[*Error](err)
+	if !rejected {
+		c.failover(node)
+		return 0
+	}
+
+	if failed.nodeSpecific() && c.failover(node) {
+		return 0 // Retry-After applied to the previous node
+	}
+
+	return failed.RetryAfter
 }
 
 // deliverError distinguishes the callback's error from stream errors.
