@@ -58,12 +58,14 @@ func (x *exchange) resolveExportURL(out *wire.Export) {
 }
 
 // origin is the scheme and the host that the client used.
-func (x *exchange) origin() string {
-	scheme := "http"
+func (x *exchange) origin() string { return x.scheme() + "://" + string(x.http.Host()) }
+
+func (x *exchange) scheme() string {
 	if x.http.IsTLS() || string(x.http.Request.Header.Peek("X-Forwarded-Proto")) == "https" {
-		scheme = "https"
+		return "https"
 	}
-	return scheme + "://" + string(x.http.Host())
+
+	return "http"
 }
 
 // listExports handles GET /v1/exports.

@@ -11,7 +11,13 @@ import (
 func (x *exchange) startSpan() {
 	h := &x.http.Request.Header
 	state := bytes.Join(h.PeekAll("Tracestate"), []byte(","))
-	x.span = x.server.tracer.StartRequest(string(h.Method()), x.route.path, string(h.Peek("Traceparent")), string(state))
+
+	var parent string
+	if parents := h.PeekAll("Traceparent"); len(parents) == 1 { // several are invalid, and start a new trace
+		parent = string(parents[0])
+	}
+
+	x.span = x.server.tracer.StartRequest(string(h.Method()), x.scheme(), x.route.path, parent, string(state))
 }
 
 // setContext replaces the request's context and keeps its span.

@@ -90,7 +90,7 @@ func postTraced(t *testing.T, url, body, traceparent string, want int) {
 		t.Fatal(err)
 	}
 	r.Header = http.Header{
-		"traceparent": {traceparent}, "Content-Type": {"application/json"}, "X-App-Id": {"secret-app"}, "X-App-Token": {tracedToken},
+		"traceparent": strings.Fields(traceparent), "Content-Type": {"application/json"}, "X-App-Id": {"secret-app"}, "X-App-Token": {tracedToken},
 		"X-Request-Id": {"secret-request"}, "Idempotency-Key": {"secret-" + traceparent},
 	}
 	transport := new(http.Transport) // the fast path requires keep-alive
@@ -134,6 +134,8 @@ func TestTracesReachTheCollector(t *testing.T) {
 	}
 	unsampled := traceID(len(cases))
 	postTraced(t, leader+"/v1/redemptions", redeem, "00-"+unsampled+"-"+callerSpanID+"-00", 200)
+	twoParents := "00-" + unsampled + "-" + callerSpanID + "-01 00-" + traceID(len(cases)+1) + "-" + callerSpanID + "-01"
+	postTraced(t, leader+"/v1/redemptions", redeem, twoParents, 200)
 	for _, node := range slices.Backward(nodes) { // shutdown flushes the spans
 		node.signal(t, syscall.SIGTERM)
 		if code := node.end(t); code != exitOK {
@@ -153,7 +155,7 @@ func TestTracesReachTheCollector(t *testing.T) {
 			t.Errorf("case %d: the leader forwarded: %q", i, got)
 		}
 	}
-	if got := receiver.descendants(unsampled, callerSpanID); got != nil {
-		t.Errorf("an unsampled request has the spans %q", got)
+	if got := append(receiver.descendants(unsampled, callerSpanID), receiver.descendants(traceID(len(cases)+1), callerSpanID)...); got != nil {
+		t.Errorf("an unsampled request, or one with two parents, has the spans %q", got)
 	}
 }

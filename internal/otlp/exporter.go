@@ -39,7 +39,11 @@ func Start(ctx context.Context, version, node string, log *slog.Logger) (_ traci
 		}
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(report))
-	otel.SetLogger(logr.FromSlogHandler(log.Handler()))
+	otel.SetLogger(logr.FromSlogHandler(messagesOnly{log.Handler()}))
+
+	if err := discardMalformedAttributes(ctx, log); err != nil {
+		return nil, nil, err
+	}
 
 	defaults := []attribute.KeyValue{attribute.String("service.name", "scrip"), attribute.String("service.version", version)}
 	if node != "" {
@@ -47,7 +51,7 @@ func Start(ctx context.Context, version, node string, log *slog.Logger) (_ traci
 	}
 	service, err := resource.New(ctx, resource.WithAttributes(defaults...), resource.WithTelemetrySDK(), resource.WithFromEnv())
 	if err != nil {
-		return nil, nil, fmt.Errorf("OTEL_RESOURCE_ATTRIBUTES must be a list of key=value pairs: %w", err)
+		return nil, nil, fmt.Errorf("describe the service: %w", err)
 	}
 	exporter, err := otlptracehttp.New(ctx)
 	if err != nil {

@@ -1,9 +1,11 @@
 package otlp
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
 	sdk "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
@@ -48,7 +50,7 @@ func TestSpansAreBoundedAndSanitized(t *testing.T) {
 	t.Parallel()
 	recorder := tracetest.NewSpanRecorder()
 	tracer := newTracer(sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder), sdk.WithSampler(sdk.AlwaysSample())))
-	request := tracer.StartRequest("SECRET", "", "malformed", "")
+	request := tracer.StartRequest("SECRET", "https", "", "malformed", "")
 	for range stageSpansMax + 1 {
 		tracing.End(request.Start(tracing.Evaluate), nil)
 	}
@@ -62,6 +64,11 @@ func TestSpansAreBoundedAndSanitized(t *testing.T) {
 	commit, root := spans[stageSpansMax], spans[stageSpansMax+1]
 	if root.Name() != "HTTP" || root.Parent().IsValid() {
 		t.Errorf("request span %q has the parent %v", root.Name(), root.Parent())
+	}
+	for key, want := range map[string]string{"url.scheme": "https", "error.type": "503"} {
+		if !slices.Contains(root.Attributes(), attribute.String(key, want)) {
+			t.Errorf("attributes = %v, want %s=%s", root.Attributes(), key, want)
+		}
 	}
 	if commit.Status().Code != codes.Error || root.Status().Code != codes.Error {
 		t.Errorf("statuses %v and %v, want errors", commit.Status(), root.Status())

@@ -3,6 +3,7 @@ package otlp
 import (
 	"context"
 	"net/http"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -24,7 +25,7 @@ func newTracer(provider trace.TracerProvider) tracer {
 }
 
 // StartRequest implements tracing.Tracer.
-func (t tracer) StartRequest(method, route, traceparent, tracestate string) tracing.Request {
+func (t tracer) StartRequest(method, scheme, route, traceparent, tracestate string) tracing.Request {
 	name := method
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
@@ -37,7 +38,7 @@ func (t tracer) StartRequest(method, route, traceparent, tracestate string) trac
 	if !span.IsRecording() {
 		return nil
 	}
-	span.SetAttributes(attribute.String("http.request.method", method))
+	span.SetAttributes(attribute.String("http.request.method", method), attribute.String("url.scheme", scheme))
 	if route != "" {
 		span.SetAttributes(attribute.String("http.route", route))
 	}
@@ -72,7 +73,12 @@ func (r *request) End(status int, errorKey string) {
 	if errorKey != "" {
 		r.span.SetAttributes(attribute.String("scrip.error.key", errorKey))
 	}
-	end(r.span, status >= http.StatusInternalServerError)
+
+	failed := status >= http.StatusInternalServerError
+	if failed {
+		r.span.SetAttributes(attribute.String("error.type", strconv.Itoa(status)))
+	}
+	end(r.span, failed)
 }
 
 type stage struct {

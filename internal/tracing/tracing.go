@@ -19,7 +19,7 @@ const (
 type Tracer interface {
 	// StartRequest returns nil if the request is not sampled. route is a path template, or empty
 	// outside the API. traceparent and tracestate are the unvalidated W3C headers.
-	StartRequest(method, route, traceparent, tracestate string) Request
+	StartRequest(method, scheme, route, traceparent, tracestate string) Request
 }
 
 // Parent is a span that can have children. It is safe for concurrent use, also after it ends.
