@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -101,6 +102,23 @@ func (s *Service) checkFile(ctx context.Context, ref fileRef) (err error) {
 		_, err = s.core.Host.Ask(ctx, ref.Node, core.RPCBacktestStat, []byte(ref.Name))
 	}
 	return err
+}
+
+// checkResults returns not_found if a results file is lost, and unavailable if its node may return.
+func (s *Service) checkResults(ctx context.Context, c *core.Call, ref fileRef) error {
+	err := s.checkFile(ctx, ref)
+	if err == nil {
+		return nil
+	}
+	s.core.Log.Warn("cannot read the results of a backtest", "node", ref.Node, "error", err)
+
+	// A peer's errors arrive as text. Only those of its file system name the file.
+	responded := s.isLocal(ref) || strings.Contains(err.Error(), ref.Name)
+	if !responded && slices.Contains(s.core.Host.Nodes(), ref.Node) {
+		return core.Fail(c, wire.KeyUnavailable, "The server that ran the backtest is not responding. Retry later")
+	}
+
+	return core.Fail(c, wire.KeyNotFound, "The server that ran the backtest is unreachable or no longer has the file. Run the backtest again")
 }
 
 func (s *Service) copyFile(ctx context.Context, w io.Writer, ref fileRef) error {

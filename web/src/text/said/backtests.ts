@@ -9,6 +9,7 @@ export const backtests: Record<string, string> = {
   'is already part of the backtest': 'ist bereits Teil des Backtests',
   'applies only to codes: a promotion is offered to every order': 'gilt nur für Codes: Eine Aktion wird jeder Bestellung angeboten',
   'The backtest has no results: its status is {}': 'Der Backtest hat kein Ergebnis. Status: {1}',
+  'The server that ran the backtest is not responding. Retry later': 'Der Server, der den Backtest ausgeführt hat, antwortet nicht. Versuchen Sie es später erneut',
   'The server that ran the backtest is unreachable or no longer has the file. Run the backtest again': 'Der Server, der den Backtest ausgeführt hat, ist nicht erreichbar oder hat die Datei nicht mehr. Führen Sie den Backtest erneut aus',
   'The server that received the file is unreachable or no longer has it. Upload it again': 'Der Server, der die Datei erhalten hat, ist nicht erreichbar oder hat sie nicht mehr. Laden Sie sie erneut hoch',
   'Backtests read orders, which requires the scope {}': 'Backtests lesen Bestellungen und erfordern die Berechtigung {1}',
