@@ -138,7 +138,7 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	}
 	d.Group = name
 	if d.Index, err = e.markDigest(ctx, g, group); err != nil {
-		return d, fmt.Errorf("%s: %w", name, err)
+		return d, fmt.Errorf("%s: %w", name, e.explainNoLeader(ctx, name, err))
 	}
 	nodes := e.Host.Nodes()
 	d.Nodes = make([]NodeDigest, len(nodes))
