@@ -43,10 +43,42 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old MemberRecord,
 	if old.Replaces != "" && old.Replaces != by.Node { // old was itself an unfinished replacement
 		by.Replaces, old.Replaces, old.State = old.Replaces, "", memberLeaving
 	}
+	if err := n.checkReplacement(s, by); err != nil {
+		return err
+	}
 	if old.Name == name {
 		old.Name = old.Node // the name is free
 	}
 	return n.Write(ctx, old, by)
+}
+
+// checkReplacement rejects a replacement that would weaken the cluster.
+//
+// If both nodes vote, it only removes a voter. That is expected after a new node has joined a
+// healthy cluster and made the number of voters even. With an odd number, it costs fault tolerance.
+func (n *Nodes) checkReplacement(s *ClusterStatus, by MemberRecord) error {
+	records := n.present()
+	voters := slices.DeleteFunc(slices.Clone(records), func(o MemberRecord) bool {
+		leaves := o.State == memberLeaving || isBeingReplaced(records, o.Node)
+		return leaves || !n.votes(o.Node) && o.Replaces == ""
+	})
+
+	removesVoter := n.votes(by.Node) && slices.ContainsFunc(voters, func(o MemberRecord) bool { return o.Node == by.Replaces })
+	if !removesVoter { // also a retry, in which the old node is already leaving
+		return nil
+	}
+
+	old := nameOf(records, by.Replaces)
+	if err := CheckQuorumWithout(s, old, true); err != nil {
+		return err
+	}
+
+	if len(voters)%2 == 1 {
+		return notReady("Node %s already votes, so replacing %s with it would reduce the voters from %d to %d. Start a new node, or use scrip cluster remove",
+			by.Name, old, len(voters), len(voters)-1)
+	}
+
+	return nil
 }
 
 // returnToService ends a node's drain and cancels its pending replacement. The node that was to
