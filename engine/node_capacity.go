@@ -1,9 +1,10 @@
 package engine
 
 import (
+	"cmp"
+
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -18,6 +19,7 @@ type CapacityQuestion struct {
 	Hours     float64 // of redemptions in memory; at least 24, for idempotency
 	Days      float64 // of history on disk
 	Lines     float64 // line items per order
+	LineBytes int     // JSON size of a line item; 0 means one with an ID, quantity and price
 }
 
 // CapacityAnswer lists a workload's resource requirements, in bytes.
@@ -37,7 +39,12 @@ type CapacityAnswer struct {
 	// HistoryDay and HistoryMemoryDay are the disk space and filter memory for one day of history.
 	HistoryDay       int64 `json:"history_bytes_per_day"`
 	HistoryMemoryDay int64 `json:"history_memory_bytes_per_day"`
-	Disk             int64 `json:"disk_bytes"`
+	// ViewsDay is the daily growth of the lists and counts on disk.
+	ViewsDay int64 `json:"views_bytes_per_day"`
+	// DiskUsed is the size of the data directory after Days, with MinBudget.
+	DiskUsed int64 `json:"disk_used_bytes"`
+	// Disk is the volume size. It adds the larger snapshots of Budget, and the free space that jobs need.
+	Disk int64 `json:"disk_bytes"`
 }
 
 const (
@@ -45,26 +52,24 @@ const (
 	// index entry plus filter, needed once for the key and once for the order.
 	historyRecordOverhead, historyLookupBytes = 8 + 2*12, 12 + historyFilter
 	historyFilter                             = 2
-	// snapshotsOnDisk counts two retained snapshots, the spare, and two snapshot intervals of log.
-	snapshotsOnDisk = 5
-	secondsPerDay   = 86400
+	secondsPerDay                             = 86400
 	// journalBytesMin holds several seconds of checkouts at full load while a segment is written.
 	journalBytesMin = 64 << 20
-	// lineBytes is the size of a typical line item, with IDs, quantity, price, name and metadata.
-	lineBytes = 380
+	// lineBytes is the size of a line item with an ID, quantity and price.
+	lineBytes = 80
 	// Line items above compressThreshold bytes are compressed by a factor of at least compressRatio.
 	compressThreshold, compressRatio = 1 << 10, 4
 )
 
 // linesBytes estimates the stored size of an order's line items.
-func linesBytes(lines float64) int {
-	all := int(lines * lineBytes)
+func linesBytes(lines float64, bytesEach int) int {
+	all := int(lines * float64(cmp.Or(bytesEach, lineBytes)))
 	return min(all, max(compressThreshold, all/compressRatio))
 }
 
 // Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
-	record := shard.AverageRecordBytes + linesBytes(q.Lines)
+	record := shard.AverageRecordBytes + linesBytes(q.Lines, q.LineBytes)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,
 		ProfileBytes: shard.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
 	l.Records = int64(q.Rate * max(q.Hours, 24) * 3600)
@@ -82,6 +87,6 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
-	a.Disk = snapshotsOnDisk*need.Total() + int64(float64(a.HistoryDay)*q.Days) + jobs.RejectsBytesMax
+	a.estimateDisk(&q, need)
 	return a
 }

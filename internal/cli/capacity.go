@@ -19,7 +19,8 @@ type capacityCmd struct {
 	Customers int64         `help:"Customers with a profile." placeholder:"N"`
 	Limits    int64         `help:"Limit counters in use, per customer, device, day, week or month." placeholder:"N"`
 	Sessions  int64         `help:"Concurrent reservations." placeholder:"N"`
-	Lines     float64       `help:"Average line items per order, each with IDs, a name and some metadata." placeholder:"N"`
+	Lines     float64       `help:"Average line items per order." placeholder:"N"`
+	LineBytes uint16        `help:"JSON size of a line item: about ${default} bytes with an ID, quantity and price, or 380 with names and metadata." default:"80" placeholder:"N"`
 	Hours     float64       `help:"Hours of redemptions to retain in memory, at least ${default}." default:"24" placeholder:"H"`
 	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
 }
@@ -36,30 +37,47 @@ func (c *capacityCmd) Run(a *app) error {
 		c.modelSale()
 	}
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
-		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines})
+		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes)})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
 	return a.show(need, func(t *table) {
-		t.field("Codes", server.FormatBytes(uint64(need.Codes)))
-		t.field("Customers", server.FormatBytes(uint64(need.Customers)))
-		t.field("Limits and reservations", server.FormatBytes(uint64(need.Limits)))
-		t.field("Set --memory-budget", server.FormatBytes(uint64(need.MinBudget)))
-		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), server.FormatBytes(uint64(need.Budget)))
+		t.field("Codes", formatEstimate(need.Codes))
+		t.field("Customers", formatEstimate(need.Customers))
+		t.field("Limits and reservations", formatEstimate(need.Limits))
+		t.field("Set --memory-budget", formatEstimate(need.MinBudget))
+		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), formatEstimate(need.Budget))
 		if need.Shards > 1 {
 			t.field("Servers to partition the codes across", need.Shards)
 		}
-		t.field("Process memory", server.FormatBytes(uint64(need.MinResident)))
-		t.field("History per day", server.FormatBytes(uint64(need.HistoryDay)))
-		t.field(c.diskLabel(), server.FormatBytes(uint64(need.Disk)))
+		t.field("Process memory", formatEstimate(need.MinResident))
+		t.field("History per day", formatEstimate(need.HistoryDay))
+		t.field("Lists and counts per day", formatEstimate(need.ViewsDay))
+		t.field(c.diskLabel(), formatEstimate(need.DiskUsed))
+		t.field("Volume size", formatEstimate(need.Disk))
 	})
+}
+
+// formatEstimate rounds a size up, by at most a tenth, to a form that size flags accept.
+func formatEstimate(size int64) string {
+	if size == 0 {
+		return "0"
+	}
+
+	units := []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	for size >= 10*1024 && len(units) > 1 {
+		size = (size + 1023) / 1024
+		units = units[1:]
+	}
+
+	return fmt.Sprintf("%d%s", size, units[0])
 }
 
 func (c *capacityCmd) diskLabel() string {
 	if c.People > 0 {
-		return "Disk"
+		return "Disk use"
 	}
-	return fmt.Sprintf("Disk for %v days", c.Days)
+	return fmt.Sprintf("Disk use after %v days", c.Days)
 }
 
 // modelSale models a one-off sale as a single day of load.
