@@ -3,7 +3,9 @@
 FROM scratch
 ARG TARGETARCH=amd64
 COPY scrip-${TARGETARCH} /scrip
+# data/ is empty. Commands buffer standard input in /tmp.
 COPY --chown=65532:65532 data/ /data/
+COPY --chown=65532:65532 data/ /tmp/
 USER 65532:65532
 VOLUME /data
 EXPOSE 8080 8081

@@ -1,6 +1,6 @@
 # Three nodes of Scrip, each on another machine, and more for busy hours, which come and go by themselves.
-# docs/operations/install.md says what to make before: the image, and the secrets scrip-nodes (certificates) and
-# scrip-key (the first access key).
+# docs/operations/install.md says what to make before: the image, and the secrets scrip-nodes (certificates),
+# scrip-key (the first access key) and scrip-backup (the backup destination).
 apiVersion: v1
 kind: Service
 metadata:
@@ -61,7 +61,8 @@ spec:
   podManagementPolicy: Parallel # a new cluster begins when all nodes of the list are there
   # A rolling update ignores the disruption budget and can stop a voter while another is unready.
   # Restart voters as docs/operations/upgrades.md describes.
-  updateStrategy: {type: OnDelete, rollingUpdate: null} # null clears the default of an existing set
+  # null clears the default of an existing set. Server-side apply needs the patch in docs/operations/install.md.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: scrip}
   template:
@@ -110,6 +111,8 @@ spec:
             - --cluster-ca=/certificates/ca.crt
             - --cluster-cert=/certificates/$(POD_NAME).crt
             - --cluster-key=/certificates/$(POD_NAME).key
+          envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+            - secretRef: {name: scrip-backup, optional: true}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -134,7 +137,7 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 2
           resources:
-            requests: {cpu: "2", memory: 4Gi}
+            requests: {cpu: "2", memory: 4Gi, ephemeral-storage: 2Gi}
             limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -142,8 +145,11 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
             - {name: certificates, mountPath: /certificates, readOnly: true}
       volumes:
+        - name: tmp
+          emptyDir: {sizeLimit: 2Gi} # an import from standard input, and its rejected rows
         - name: certificates
           secret: {secretName: scrip-nodes, defaultMode: 288} # 0440
   volumeClaimTemplates:
@@ -152,7 +158,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 50Gi}
+          requests: {storage: 50Gi} # immutable: see "Grow a volume" in docs/operations/capacity.md
 ---
 # Nodes without a vote. They take requests as the others do, need no disk that lasts, and may stop at any moment. To have
 # none, delete this set and its autoscaler.
@@ -205,6 +211,8 @@ spec:
             - --cluster-ca=/certificates/ca.crt
             - --cluster-cert=/certificates/$(POD_NAME).crt
             - --cluster-key=/certificates/$(POD_NAME).key
+          envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+            - secretRef: {name: scrip-backup, optional: true}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -223,7 +231,7 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 2
           resources: # as the others: it holds the same
-            requests: {cpu: "2", memory: 4Gi, ephemeral-storage: 50Gi}
+            requests: {cpu: "2", memory: 4Gi, ephemeral-storage: 52Gi}
             limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -231,10 +239,13 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
             - {name: certificates, mountPath: /certificates, readOnly: true}
       volumes:
         - name: data
           emptyDir: {sizeLimit: 50Gi}
+        - name: tmp
+          emptyDir: {sizeLimit: 2Gi} # an import from standard input, and its rejected rows
         - name: certificates
           secret: {secretName: scrip-nodes, defaultMode: 288} # 0440
 ---
