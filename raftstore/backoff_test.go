@@ -121,7 +121,7 @@ func TestASlowDiskMovesNoLeader(t *testing.T) {
 	}
 	n := uint64(0)
 	within(t, "a leads on while the others write", func() bool {
-		a := c.elect("a")
+		a := c.lead("a")
 		n++
 		c.propose(n)
 		term, wait := a.raft.CurrentTerm(), make(chan struct{})

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -75,42 +76,116 @@ func startCluster(t testing.TB, n int, changes ...func(*Config)) *cluster {
 	return c
 }
 
-// lead elects a node and waits until all others follow it in its term. Nodes campaign as they start,
-// so until then the winner of an election can still be deposed. All nodes must be reachable.
+// lead elects a node and waits until all others follow it and have applied an entry of its term.
+// Nodes campaign as they start, so until then the winner can still be deposed. All running nodes
+// must be reachable.
 func (c *cluster) lead(id string) *node {
 	c.t.Helper()
 
-	leader := c.elect(id)
+	leader := c.nodes[id]
 	disagrees := func(other string) bool {
-		n := c.nodes[other]
-		return n.Leader() != id || n.raft.CurrentTerm() != leader.prog.term.Load()
+		n, term := c.nodes[other], leader.raft.CurrentTerm()
+		if n == nil {
+			return false
+		}
+
+		return n.Leader() != id || n.raft.CurrentTerm() != term || n.prog.term.Load() != term
 	}
 	within(c.t, "all nodes follow "+id, func() bool {
-		if !leader.ready.isOpen() {
-			c.elect(id)
+		// A node whose log is behind cannot win. Another has to lead until it has caught up.
+		if candidate := c.mostCurrent(leader); candidate.raft.State() != raft.Leader {
+			c.campaign(candidate)
 		}
-		return !slices.ContainsFunc(c.ids, disagrees)
+
+		return leader.ready.isOpen() && !slices.ContainsFunc(c.ids, disagrees)
 	})
 
 	return leader
 }
 
-// elect has a node lead. It stands again where another one was faster, or nobody could be
-// reached yet. Who leads already and is told to stand has a new term to win first.
-func (c *cluster) elect(id string) *node {
+// mostCurrent returns the node with the most up-to-date log. Ties go to preferred.
+func (c *cluster) mostCurrent(preferred *node) *node {
 	c.t.Helper()
-	n := c.nodes[id]
-	within(c.t, id+" leads", func() bool {
-		if err := n.transport.elect(); errors.Is(err, errRPCTimeout) {
-			return false
-		} else if err != nil {
+
+	lastEntry := func(n *node) []uint64 {
+		term, err := strconv.ParseUint(n.raft.Stats()["last_log_term"], 10, 64)
+		if err != nil {
 			c.t.Fatal(err)
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), shortHeartbeat)
-		defer cancel()
-		return n.WaitReady(ctx) == nil && n.raft.State() == raft.Leader && n.prog.term.Load() == n.raft.CurrentTerm()
-	})
+
+		return []uint64{term, n.raft.LastIndex()}
+	}
+
+	best := preferred
+	for _, id := range c.ids {
+		if n := c.nodes[id]; n != nil && slices.Compare(lastEntry(n), lastEntry(best)) > 0 {
+			best = n
+		}
+	}
+
+	return best
+}
+
+// elect has a node campaign until it wins. Its log must be as current as those of a majority.
+func (c *cluster) elect(id string) *node {
+	c.t.Helper()
+
+	n := c.nodes[id]
+	within(c.t, id+" leads", func() bool { return c.campaign(n) })
+
 	return n
+}
+
+// campaign starts an election, even on a leader, and reports whether the node won it promptly.
+func (c *cluster) campaign(n *node) bool {
+	c.t.Helper()
+
+	err := errors.Join(abandonElection(n), n.transport.elect())
+	if errors.Is(err, errRPCTimeout) {
+		return false
+	}
+	if err != nil {
+		c.t.Fatal(err)
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), shortHeartbeat)
+	defer cancel()
+
+	return n.WaitReady(ctx) == nil && n.raft.State() == raft.Leader && n.prog.term.Load() == n.raft.CurrentTerm()
+}
+
+// abandonElection turns a candidate into a follower. After a split vote, a candidate ignores requests
+// to campaign until its timeout, which is an hour in some tests. It steps down for a vote request of
+// a later term, which it denies because of the empty log.
+func abandonElection(n *node) error {
+	if n.raft.State() != raft.Candidate {
+		return nil
+	}
+
+	self := []byte(n.host.NodeID())
+	request := &raft.RequestVoteRequest{
+		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self},
+		Term:      n.raft.CurrentTerm() + 1,
+	}
+	_, err := n.transport.toRaft(raft.RPC{Command: request}, time.Now().Add(time.Minute))
+
+	return err
+}
+
+func TestLeadResolvesSplitVote(t *testing.T) {
+	c := steady(t)
+	c.net.Lose(rpcVote, true)
+	c.net.Lose(rpcAppend, true)
+	c.net.Wait()
+	for _, id := range c.ids {
+		if c.campaign(c.nodes[id]) {
+			t.Fatalf("%s won without votes", id)
+		}
+	}
+
+	c.net.Lose(rpcVote, false)
+	c.net.Lose(rpcAppend, false)
+	mustPropose(t, c.lead("b"), 1)
 }
 
 func (c *cluster) config(id string) Config {

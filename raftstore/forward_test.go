@@ -145,7 +145,9 @@ func TestLogResolvesForwardedCommand(t *testing.T) {
 	t.Run("the leader ends before it comes", func(t *testing.T) {
 		c := steady(t)
 		c.stop("a")
-		once(t, c, call(c.nodes["c"], 7), 7)
+		response := call(c.nodes["c"], 7)
+		c.lead("b") // b and c can split the vote, and no timer would end that
+		once(t, c, response, 7)
 	})
 }
 
@@ -185,7 +187,7 @@ func TestCommandsWaitForALeader(t *testing.T) {
 		response <- err
 	}()
 	c.start("c")
-	c.elect("c")
+	c.lead("c")
 	if err := <-response; err != nil {
 		t.Errorf("who waited: %v", err)
 	}

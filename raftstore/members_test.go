@@ -231,7 +231,7 @@ func TestAVersionIsRaisedWhenEveryMemberSupportsIt(t *testing.T) {
 	for _, id := range c.ids {
 		c.start(id)
 	}
-	c.elect("a")
+	c.lead("a")
 	c.propose(1)
 	c.equal()
 	newer["a"], newer["b"] = true, true
