@@ -2,6 +2,7 @@ package test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
@@ -25,4 +26,29 @@ func TestStatusReportsFullDiskMissedByClockComparison(t *testing.T) {
 
 		return reported.Reached
 	})
+}
+
+func TestLateResponseDoesNotCountAsFullDisk(t *testing.T) {
+	c := bootstraptest.NewCluster(t, 3)
+	a := c.Nodes[0].Node
+	c.Nodes[1].Node.Disk.Low.Store(true)
+
+	compare := func() bool {
+		previous := a.Stamper.Compared.Load()
+		a.CompareClocks(t.Context())
+		return a.Stamper.Compared.Load() != previous
+	}
+	await.Until(t, "b to report a full disk, and c free space", func() bool { return compare() && a.IsFullForJobs() && !a.IsFull() })
+
+	c.Net.Isolate("c", "a", "b")
+	await.Until(t, "a comparison without c", compare)
+	if a.IsFull() {
+		t.Error("writes are rejected although c has just reported free space")
+	}
+
+	c.Advance(time.Minute)
+	await.Until(t, "a later comparison without c", compare)
+	if !a.IsFull() {
+		t.Error("writes are accepted although b is full and c has been silent for a minute")
+	}
 }

@@ -25,6 +25,8 @@ const (
 	compareWait = 500 * time.Millisecond
 	// comparisonTTL is how long a comparison stays valid without peer responses.
 	comparisonTTL = time.Minute
+	// diskSampleTTL is how long a node's disk state stays valid while its responses are late.
+	diskSampleTTL = 5 * time.Second
 )
 
 // Comparison is the result of polling all nodes' clocks and disks.
@@ -38,6 +40,8 @@ type Comparison struct {
 	// fullForJobs backs IsFullForJobs. One nearly full node suffices, since replicating job writes
 	// would crash it.
 	fullForJobs bool
+	// disks are the samples behind low, full and fullForJobs.
+	disks []clockSample
 }
 
 type clockSample struct {
@@ -45,6 +49,7 @@ type clockSample struct {
 	ahead      int64 // smallest offset from the local clock consistent with the round trip, ms
 	low        bool  // its disk is nearly full
 	lowForJobs bool
+	receivedAt time.Time
 	err        error
 }
 
@@ -76,6 +81,7 @@ func (n *Node) CompareClocks(ctx context.Context) {
 	var all []clockSample
 	for range nodes {
 		if a := <-responses; a.err == nil {
+			a.receivedAt = n.Clock.Now()
 			all = append(all, a)
 		}
 	}
@@ -89,14 +95,47 @@ func (n *Node) CompareClocks(ctx context.Context) {
 		if isSkewed(a.ahead - middle) {
 			c.Wrong = append(c.Wrong, a.node)
 		}
-		if a.low {
-			c.low = append(c.low, a.node)
+	}
+	n.compareDisks(c, n.withRecentSamples(all))
+	n.Stamper.Compared.Store(c)
+}
+
+// withRecentSamples adds the previous samples of nodes that missed this comparison. Otherwise one
+// late response would count as a node without space, and could get writes rejected.
+func (n *Node) withRecentSamples(samples []clockSample) []clockSample {
+	previous := n.Stamper.Compared.Load()
+	if previous == nil {
+		return samples
+	}
+
+	for _, old := range previous.disks {
+		responded := slices.ContainsFunc(samples, func(s clockSample) bool { return s.node == old.node })
+		if !responded && n.Clock.Now().Sub(old.receivedAt).Abs() < diskSampleTTL {
+			samples = append(samples, old)
 		}
 	}
-	c.full = len(c.low) > 0 && !n.hasQuorumWithSpace(all, func(a *clockSample) bool { return a.low })
-	jobsStop := func(a *clockSample) bool { return a.low || a.lowForJobs }
-	c.fullForJobs = len(c.low) > 0 || slices.ContainsFunc(all, func(a clockSample) bool { return jobsStop(&a) }) && !n.hasQuorumWithSpace(all, jobsStop)
-	n.Stamper.Compared.Store(c)
+
+	return samples
+}
+
+// compareDisks records in c which disks are low, and which writes that rules out.
+func (n *Node) compareDisks(c *Comparison, samples []clockSample) {
+	c.disks = samples
+	anyLowForJobs := false
+	for _, s := range samples {
+		anyLowForJobs = anyLowForJobs || s.lowForJobs
+		if s.low {
+			c.low = append(c.low, s.node)
+		}
+	}
+
+	if len(c.low) > 0 {
+		c.full = !n.hasQuorumWithSpace(samples, func(s *clockSample) bool { return s.low })
+		c.fullForJobs = true
+		return
+	}
+
+	c.fullForJobs = anyLowForJobs && !n.hasQuorumWithSpace(samples, func(s *clockSample) bool { return s.lowForJobs })
 }
 
 func (n *Node) sampleClock(ctx context.Context, node string) clockSample {
