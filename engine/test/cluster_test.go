@@ -52,13 +52,39 @@ func (c *cluster) add() *world {
 	if i == 0 {
 		added <- nil
 	} else {
-		first := c.leader()
-		joins = first.core.Host.ClusterID()
-		go func() { added <- first.node.AddVoter(c.ctx, id) }()
+		joins = c.leader().core.Host.ClusterID()
+		members := c.running()
+		go func() { added <- admit(c.ctx, id, members) }()
 	}
 	w := c.open(i, joins)
 	w.ok(<-added)
 	return w
+}
+
+// running returns the engines of the nodes that are not stopped.
+func (c *cluster) running() (engines []*Engine) {
+	for _, w := range c.nodes {
+		if w != nil {
+			engines = append(engines, w.Engine)
+		}
+	}
+
+	return engines
+}
+
+// admit makes a starting node a voter through whichever member leads, which can change meanwhile.
+func admit(ctx context.Context, id string, members []*Engine) error {
+	for ctx.Err() == nil {
+		for _, member := range members {
+			joined, err := member.node.Nodes.Admit(ctx, node.MemberRecord{Node: id, Name: id})
+			if joined || err != nil {
+				return err
+			}
+		}
+		<-time.After(node.PollInterval)
+	}
+
+	return ctx.Err()
 }
 
 func (c *cluster) open(i int, joins string) *world {

@@ -145,21 +145,6 @@ func (s *storm) revive() {
 	}
 }
 
-// admit makes a starting node a voter through whichever member leads.
-func (s *storm) admit(id string) error {
-	for s.ctx.Err() == nil {
-		for _, n := range s.nodes {
-			isMember, err := n.live.Load().node.Nodes.Admit(s.ctx, node.MemberRecord{Node: id, Name: id})
-			if isMember || err != nil {
-				return err
-			}
-		}
-		<-time.After(node.PollInterval)
-	}
-
-	return s.ctx.Err()
-}
-
 func (s *storm) calm() {
 	s.net.Heal()
 	s.net.Set(faultnet.Faults{})
@@ -315,13 +300,14 @@ func newStorm(t *testing.T) *storm {
 		cancel()
 		s.net.Wait()
 	})
+	var members []*Engine
 	for i := range 3 {
 		n := &stormNode{id: nodeIDs[i : i+1], disk: vfs.NewCrashableMem()}
 		joins, added := "", make(chan error, 1)
 		if i > 0 {
 			first := s.nodes[0].live.Load()
 			joins = first.core.Host.ClusterID()
-			go func() { added <- s.admit(n.id) }()
+			go func() { added <- admit(ctx, n.id, members) }()
 		} else {
 			added <- nil
 		}
@@ -329,6 +315,7 @@ func newStorm(t *testing.T) *storm {
 			t.Fatal(err)
 		}
 		s.nodes = append(s.nodes, n)
+		members = append(members, n.live.Load().Engine)
 	}
 	e := s.nodes[0].live.Load().Engine
 	if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
