@@ -171,7 +171,7 @@ func newNoonClock() noonClock {
 	return noonClock{ahead: time.Until(midnight.Add(36 * time.Hour))}
 }
 
-func (c noonClock) Now() time.Time { return time.Now().Add(c.ahead) }
+func (c noonClock) Now() time.Time   { return time.Now().Add(c.ahead) }
 func (c noonClock) UnixMilli() int64 { return c.Now().UnixMilli() }
 
 func openReal(t *testing.T) *engine.Engine {
