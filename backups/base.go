@@ -94,6 +94,13 @@ func (k *Keeper) writeBase(ctx context.Context, b *base) {
 
 // settleBase finishes an uploaded base, or starts one that is due.
 func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
+	if k.archiveErr != nil && k.Begins() {
+		return k.archiveErr
+	}
+	if k.archiveErr != nil {
+		return nil // a new base would be unusable (B8), but the last one and the log suffice
+	}
+
 	b := k.writing
 	if b == nil {
 		return k.beginDue(ctx)

@@ -25,6 +25,7 @@ func (f *Folder) sum() string {
 
 // putFiles uploads new files and returns the stored listings.
 func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (stored []Folder, err error) {
+	k.archiveErr = nil
 	for _, f := range folders {
 		if f, err = k.putFolder(ctx, f); err != nil {
 			return nil, err
@@ -44,13 +45,18 @@ func (k *Keeper) changed(stored []Folder) (changed []Folder) {
 	return changed
 }
 
-// putFolder uploads a folder's new files, skipping those that a finished job has deleted.
+// putFolder uploads a folder's new files, skipping those that a finished job has deleted. It also
+// skips damaged archive segments and sets archiveErr, so that the log is still uploaded.
 func (k *Keeper) putFolder(ctx context.Context, f Folder) (Folder, error) {
 	stored := Folder{Name: f.Name}
 	for _, file := range f.Files {
 		name := filesFolder + file.Object + suffix
 		if !k.objects[name] {
 			err := k.putFile(ctx, name, &file)
+			if isArchive(f.Name) && isBroken(err) {
+				k.archiveErr = fmt.Errorf("the archive cannot be backed up: %w", err)
+				continue
+			}
 			if errors.Is(err, fs.ErrNotExist) {
 				continue
 			}

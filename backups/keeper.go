@@ -108,11 +108,12 @@ type Keeper struct {
 	// pendingErasures holds the list until it is uploaded: Config.Erasures returns each version once.
 	pendingErasures []byte
 
-	writing   *base // being uploaded, or nil
-	retryAt   int64 // earliest time for the next base
-	repairing bool  // a repair base is due or in progress
-	baseErr   error
-	work      sync.WaitGroup
+	writing    *base // being uploaded, or nil
+	retryAt    int64 // earliest time for the next base
+	repairing  bool  // a repair base is due or in progress
+	baseErr    error
+	archiveErr error // why the last round omitted an archive segment
+	work       sync.WaitGroup
 
 	mu    sync.Mutex // guards what follows
 	until int64
@@ -125,8 +126,9 @@ func (k *Keeper) Begins() bool {
 	return from == 0
 }
 
-// Owes returns the error of the last base upload, if it failed. Log uploads continue regardless.
-func (k *Keeper) Owes() error { return k.baseErr }
+// Owes returns the error of the last base upload, or the archive damage that prevents the next. Log
+// uploads continue regardless.
+func (k *Keeper) Owes() error { return errors.Join(k.baseErr, k.archiveErr) }
 
 // Mends reports whether a base is still needed to repair damage.
 func (k *Keeper) Mends() bool { return k.repairing }

@@ -1848,6 +1848,13 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 // WaitingNode is a node whose join request was rejected.
 type WaitingNode = node.WaitingNode
 
+// RepairArchive verifies the archive in cfg.Dir, whose server must be stopped, and rebuilds damaged
+// and missing segments from the backup at cfg.From. No write is lost, and damaged files are kept. It
+// returns the paths of the repaired segments, also after an error.
+func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, err error) {
+	return node.RepairArchive(ctx, cfg)
+}
+
 // AcceptClock clears clock_jump when the clock is correct, as after a suspend. Replicated time then
 // follows the clock, and anything due by then expires. As a safeguard, at must be the current time
 // from another source, and must match the node's clock. Repeated calls are harmless.

@@ -102,6 +102,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 	}
 	e.core.GoWork(e.node.DriveErasures)
 	e.node.ShareHistory()
+	e.node.WatchArchive()
 	e.bulk.ShareExports()
 	e.backtest.Start()
 	e.core.GoWork(e.node.WatchDisk)

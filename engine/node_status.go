@@ -23,6 +23,7 @@ func (e *Engine) Status() Status {
 		Campaigns: e.countCampaigns(v), Recovery: e.node.Recovery, ReservedCodes: e.reservedCodes(v),
 	}
 	out.Refuses = e.RefusesChanges()
+	out.ArchiveDamage = e.node.ArchiveDamage()
 	if backup, runs := e.node.BackupState.Status(); runs {
 		out.Backup = &backup
 		warnings := e.node.BackupState.Warnings()
@@ -86,6 +87,8 @@ type Status struct {
 	Draining bool     `json:"draining"`
 	// Refuses is the reason writes, including redemptions, are being rejected, or "".
 	Refuses string `json:"refuses,omitempty"`
+	// ArchiveDamage describes unrepaired archive segments and the remedy, or is "".
+	ArchiveDamage string `json:"archive_damage,omitempty"`
 	// Recovery is the restore point while in recovery mode.
 	Recovery *BackupInfo `json:"recovery,omitempty"`
 	// Backup is set if this node runs the continuous backup.

@@ -5,8 +5,8 @@
 // hashes of secondary keys.
 //
 // One goroutine may write while any number read. Records are never changed or deleted. Open fails
-// if a segment is missing or damaged, since it holds acknowledged data that must be restored from
-// backup.
+// if a segment is missing or damaged, since it holds acknowledged data. A Repairer rebuilds it from
+// another copy.
 //
 // # Invariants
 //

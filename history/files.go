@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -38,6 +39,9 @@ func newFileCache(fsys vfs.FS, dir string) *fileCache {
 type file struct {
 	files *fileCache
 	name  string
+	// replaced is set before another file takes the name. Its indexes may differ from those that a
+	// reader of this one has cached.
+	replaced *atomic.Bool
 }
 
 func (f file) ReadAt(b []byte, at int64) (int, error) {
@@ -46,6 +50,9 @@ func (f file) ReadAt(b []byte, at int64) (int, error) {
 		return 0, err
 	}
 	defer f.files.release(o)
+	if f.replaced.Load() {
+		return 0, damaged("the segment is being replaced")
+	}
 	return o.ReadAt(b, at)
 }
 
@@ -87,21 +94,28 @@ func (f *fileCache) release(o *openFile) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if o.readers--; o.readers == 0 {
-		f.idle.Signal()
+		f.idle.Broadcast()
 	}
 }
 
-// evict closes an unused file before its removal, since the name may be reused.
+// evict closes a file once it has no readers, since its name may be reused.
 func (f *fileCache) evict(name string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	i := slices.IndexFunc(f.open, func(o *openFile) bool { return o.name == name })
-	if i < 0 {
-		return nil
+
+	for {
+		i := slices.IndexFunc(f.open, func(o *openFile) bool { return o.name == name })
+		if i < 0 {
+			return nil
+		}
+
+		if gone := f.open[i]; gone.readers == 0 {
+			f.open = slices.Delete(f.open, i, i+1)
+			return gone.Close()
+		}
+
+		f.idle.Wait()
 	}
-	gone := f.open[i]
-	f.open = slices.Delete(f.open, i, i+1)
-	return gone.Close()
 }
 
 // close closes all files. There must be no readers.

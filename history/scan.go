@@ -38,7 +38,7 @@ func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error 
 		}
 		g := all[i]
 		if err := g.scan(after+1, min(upTo, g.last), visit); err != nil {
-			return fmt.Errorf("segment %s: %w", g.name, err)
+			return fmt.Errorf("segment %s: %w", g.name, s.observe(g, err))
 		}
 		after = g.last
 	}

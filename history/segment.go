@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync/atomic"
 
 	"github.com/bits-and-blooms/bloom/v3"
 
@@ -48,7 +49,7 @@ type segment struct {
 // openSegment opens a file and verifies everything but records and pages, which are
 // verified when they are read.
 func openSegment(all *fileCache, name string) (_ *segment, err error) {
-	f := file{all, name}
+	f := file{all, name, new(atomic.Bool)}
 	g := &segment{name: name, file: f}
 	defer func() {
 		if err != nil {

@@ -41,12 +41,15 @@ func (s *Store) Send(w io.Writer, after uint64) error {
 		_, err := w.Write(o.encode())
 		return err
 	}
-	g := all[i]
+	return s.observe(all[i], all[i].send(w, after))
+}
+
+func (g *segment) send(w io.Writer, after uint64) error {
 	at, err := g.offsetOf(after + 1)
 	if err != nil {
 		return err
 	}
-	o = Offer{Last: g.last, Chain: g.chain, Bytes: int64(g.dataEnd - at)}
+	o := Offer{Last: g.last, Chain: g.chain, Bytes: int64(g.dataEnd - at)}
 	if _, err := w.Write(o.encode()); err != nil {
 		return err
 	}
@@ -72,6 +75,11 @@ func ReadOffer(r io.Reader) (o Offer, err error) {
 		return o, damaged("offer")
 	}
 	return o, nil
+}
+
+// Records verifies and visits the records that follow an offer for those after a sequence.
+func (o *Offer) Records(r io.Reader, after uint64, visit func(seq uint64, record []byte) error) error {
+	return readRecords(bufio.NewReaderSize(r, writeBytes), after+1, o.Last, visit)
 }
 
 // Receive writes the next segment from an offer's records, which must start right after Durable.

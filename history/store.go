@@ -26,6 +26,8 @@ type Config struct {
 	// SummaryMillis is the period, back from the newest record, in which the cost of Newest for an
 	// unknown trace barely depends on the number of segments. It takes 1.3 to 5 bytes per trace.
 	SummaryMillis int64
+	// OnDamage, if set, receives the name of a segment that failed a read. It must not block.
+	OnDamage func(name string)
 }
 
 // DefaultFilterBytes is enough for 500 million traces.
@@ -39,6 +41,9 @@ type Store struct {
 	summaries atomic.Pointer[[]summary] // in order; replaced whole by the writer
 
 	files *fileCache
+
+	// publishing serializes changes to segments and summaries by the writer and by repairs.
+	publishing sync.Mutex
 
 	// open is read-locked during file reads.
 	open   sync.RWMutex
@@ -116,6 +121,9 @@ func checkContiguous(all []*segment) error {
 }
 
 func (s *Store) add(g *segment) error {
+	s.publishing.Lock()
+	defer s.publishing.Unlock()
+
 	all := append(slices.Clone(*s.segments.Load()), g)
 	err := checkContiguous(all)
 	if err == nil {
@@ -176,7 +184,7 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 	if i == len(all) || seq < all[i].first {
 		return dst, ErrNotFound
 	}
-	out, err := all[i].lookup(dst, bySeq, seq, s.cfg.Seq, nil)
+	out, err := s.lookup(all[i], dst, bySeq, seq, nil)
 	if errors.Is(err, ErrNotFound) {
 		return dst, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, all[i].name, seq)
 	}
@@ -197,7 +205,7 @@ func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
 	if i == len(all) {
 		return dst, ErrNotFound
 	}
-	return all[i].lookup(dst, byID, idKey(group, number), s.cfg.Seq, nil)
+	return s.lookup(all[i], dst, byID, idKey(group, number), nil)
 }
 
 // Newest appends the newest record with the trace that satisfies match. It skips segments that end
@@ -215,7 +223,7 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 			break
 		}
 		if g.mayContain(trace) {
-			if out, err := g.lookup(dst, byTrace, trace, s.cfg.Seq, match); !errors.Is(err, ErrNotFound) {
+			if out, err := s.lookup(g, dst, byTrace, trace, match); !errors.Is(err, ErrNotFound) {
 				return out, err
 			}
 		}

@@ -58,6 +58,22 @@ groups:
           summary: The memory budget is nearly full
           action: Raise the memory budget
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
+      - alert: ScripArchiveDamaged
+        expr: scrip_engine_archive_damaged_segments > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: An archive segment is damaged and could not be repaired
+          action: Start a node with an intact copy, or run scrip archive repair
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivedamaged
+      - alert: ScripArchivingFails
+        expr: increase(scrip_engine_seal_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: Records cannot be archived, so memory is filling up
+          action: Read the error in the server log, and check the disk
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivingfails
       - alert: ScripClockJumped
         expr: increase(scrip_engine_clock_refused_total[5m]) > 0
         labels: {severity: page}

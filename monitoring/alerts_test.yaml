@@ -551,3 +551,29 @@ tests:
               summary: The backup has not been verified for 50 hours
               action: Run scrip backup verify
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupunchecked
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_archive_damaged_segments{instance="a"}', values: '0x2 1x30'}
+      - {series: 'scrip_engine_archive_damaged_segments{instance="transient"}', values: '0x17 1 0x10'}
+    alert_rule_test:
+      - alertname: ScripArchiveDamaged
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: An archive segment is damaged and could not be repaired
+              action: Start a node with an intact copy, or run scrip archive repair
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivedamaged
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_seal_failures_total{instance="a"}', values: '0+6x30'}
+      - {series: 'scrip_engine_seal_failures_total{instance="transient"}', values: '0x17 1x10'}
+    alert_rule_test:
+      - alertname: ScripArchivingFails
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: Records cannot be archived, so memory is filling up
+              action: Read the error in the server log, and check the disk
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivingfails

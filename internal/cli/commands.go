@@ -75,8 +75,9 @@ type grammar struct {
 
 	Cluster clusterCmds `cmd:"" group:"cluster" help:"Manage cluster nodes."`
 
-	Backup  backupCmds `cmd:"" group:"backup" help:"Back up a running server, or verify a backup."`
-	Restore restoreCmd `cmd:"" group:"backup" help:"Restore a data directory from a backup."`
+	Backup  backupCmds  `cmd:"" group:"backup" help:"Back up a running server, or verify a backup."`
+	Restore restoreCmd  `cmd:"" group:"backup" help:"Restore a data directory from a backup."`
+	Archive archiveCmds `cmd:"" group:"backup" help:"Repair the archive of a data directory."`
 
 	Bench      benchCmd      `cmd:"" group:"other" help:"Benchmark a server and audit its responses."`
 	BenchBare  benchBareCmd  `cmd:"" group:"other" name:"bench-bare" hidden:""`

@@ -41,6 +41,9 @@ func showStatus(t *table, s *engine.Status) {
 	if s.Refuses != "" {
 		t.field("Changes", "rejected, including redemptions: "+s.Refuses)
 	}
+	if s.ArchiveDamage != "" {
+		t.field("Archive", s.ArchiveDamage)
+	}
 	if s.Recovery != nil {
 		t.field("Recovery", "restored to "+s.Recovery.At.String()+"; see serve --end-recovery")
 	}

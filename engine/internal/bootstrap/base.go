@@ -91,6 +91,7 @@ func New(cfg Config) *Base {
 	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)
 	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers, b.Campaigns)
 	c.Policy = b.Campaigns
+	n.WakeReaders = b.notifyViews
 	n.Views = b.Domain
 	n.Rollbacks, n.Encryption = &b.Orders.GiveBacks, b.Domain
 	return b

@@ -48,11 +48,13 @@ func (b *Base) openShards() error {
 		}
 		g := &core.ShardGroup{Index: i, Bloom: f}
 		b.Core.Shards = append(b.Core.Shards, g)
+	}
+	b.Core.Host.HandleFetch(core.RPCHistory, b.Node.SendHistory) // others may need it before this node serves
+	for _, g := range b.Core.Shards {
 		if err := b.Domain.OpenHistory(g); err != nil {
 			return err
 		}
 	}
-	b.Core.Host.HandleFetch(core.RPCHistory, b.Node.SendHistory) // others may need it before this node serves
 	for i, g := range b.Core.Shards {
 		g.State = shard.New(shard.Config{
 			First: core.FirstSlot(i, n), Last: core.FirstSlot(i+1, n) - 1, Epoch: core.SlotMapEpoch,
@@ -84,7 +86,7 @@ func (b *Base) openShards() error {
 		if err := domain.CheckHistory(g); err != nil {
 			return err
 		}
-		if err := g.ReindexRecent(); err != nil {
+		if err := b.Node.ReadArchiveAtStartup(g, g.ReindexRecent); err != nil {
 			return fmt.Errorf("read the recent history of shard %d: %w", g.Index, err)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -42,11 +43,18 @@ func (co *Core) AdmitOrderWrite(ctx context.Context, c *Call) error {
 	return co.CheckArchive(c)
 }
 
-// ArchiveBlockedError returns the API error for a read that found the archive blocked, or nil for
-// any other error. The outcome is unknown, because responses are rendered from the archive too.
+const archiveDamagedDetails = "A part of this node's archive awaits repair. Retry with the same idempotency key, on another node if possible"
+
+// ArchiveBlockedError returns the API error for a read that found the archive blocked or damaged,
+// or nil for any other error. The outcome is unknown, because responses are rendered from the
+// archive too.
 func ArchiveBlockedError(c *Call, err error) *wire.Error {
 	if errors.Is(err, ErrHistory) && diskspace.IsFull(err) {
 		return Fail(c, wire.KeyOutcomeUnknown, archiveBlockedDetails)
+	}
+
+	if errors.Is(err, history.ErrDamaged) {
+		return Fail(c, wire.KeyOutcomeUnknown, archiveDamagedDetails)
 	}
 
 	return nil

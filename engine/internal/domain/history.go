@@ -23,13 +23,11 @@ const HistoryFiltersMax = history.DefaultFilterBytes
 
 // OpenHistory opens a shard's archive. It must run before log replay.
 func (svc *Service) OpenHistory(g *core.ShardGroup) error {
-	h, err := history.Open(history.Config{FS: svc.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
-		FilterBytes: HistoryFiltersMax / int64(svc.core.Catalog.View().Cluster().Shards),
-		Dir:         svc.core.FS.PathJoin(svc.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
+	err := svc.node.OpenArchive(g, history.Config{Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
+		FilterBytes: HistoryFiltersMax / int64(svc.core.Catalog.View().Cluster().Shards)})
 	if err != nil {
 		return fmt.Errorf("history of shard %d: %w", g.Index, err)
 	}
-	g.History = h
 	g.CatchUp = func() error { return svc.node.CatchUpHistory(svc.core.Running, g) }
 	g.Show = svc.decryptOrRedact
 	return nil

@@ -6,8 +6,6 @@ import (
 	"os"
 	"strings"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/durable"
@@ -52,12 +50,11 @@ const projectsNamed = 5
 // backupFolders lists history segments and the input files of unfinished jobs.
 func (n *Node) backupFolders() (all []backups.Folder, release func() error, err error) {
 	for _, g := range n.Shards {
-		dir := n.FS.PathJoin(n.Settings.Dir, HistoryDir, HistoryName(g))
 		f := backups.Folder{Name: HistoryDir + "/" + HistoryName(g)}
 		for _, s := range g.History.Segments() {
 			f.Files = append(f.Files, backups.File{
 				Name: s.Name, Object: fmt.Sprintf("%s/%s-%016x", f.Name, s.Name, s.Digest), Stamp: s.LastStamp,
-				Open: func() (io.ReadCloser, error) { return n.FS.Open(n.FS.PathJoin(dir, s.Name), vfs.SequentialReadsOption) },
+				Open: func() (io.ReadCloser, error) { return n.openForBackup(archiveSegment{g, s.Name}) },
 			})
 		}
 		all = append(all, f)

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"errors"
+
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/history"
@@ -35,6 +37,10 @@ func (n *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []B
 		var err error
 		h.Bytes, _, err = history.Copy(n.FS, n.FS.PathJoin(n.Settings.Dir, HistoryDir, h.Name),
 			to, to.PathJoin(dir, HistoryDir, h.Name), h.Sealed)
+		if errors.Is(err, history.ErrDamaged) {
+			wake(n.archiveHealth.scanNow)
+			return n.withArchiveRemedy(err)
+		}
 		if err != nil {
 			return err
 		}

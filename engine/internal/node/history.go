@@ -201,58 +201,6 @@ func (n *Node) handleWriteHistory(_ context.Context, _ string, request []byte) (
 	return binary.LittleEndian.AppendUint64(nil, end), nil
 }
 
-// SendHistory serves FetchHistory.
-func (n *Node) SendHistory(ctx context.Context, node string, request []byte, w io.Writer) error {
-	g, after, err := n.decodeHistoryRequest(request)
-	if err != nil {
-		return err
-	}
-	w, done := n.Host.Slowly(ctx, node, "the history of "+g.Name(), w)
-	defer done()
-	return g.History.Send(w, after)
-}
-
-// FetchHistory copies missing segments from node. Completed segments survive an interruption.
-func (n *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, node string) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(n.Running, cancel)()
-	for {
-		more, err := n.fetchSegment(ctx, g, node)
-		if err != nil {
-			return fmt.Errorf("copy the history of shard %d after record %d: %w", g.Index, g.History.Durable(), err)
-		}
-		if !more {
-			return nil
-		}
-		n.Log.Info("copied a part of the history", "shard", g.Index, "from", node, "up_to", g.History.Durable())
-	}
-}
-
-func (n *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string) (more bool, err error) {
-	g.Writing.Lock()
-	defer g.Writing.Unlock()
-	r, w := io.Pipe()
-	fetched := make(chan error, 1)
-	go func() {
-		err := n.Host.Fetch(ctx, node, core.RPCHistory, historyRequest(g, g.History.Durable()), w)
-		_ = w.CloseWithError(err) // never fails
-		fetched <- err
-	}()
-	defer func() {
-		_ = r.Close() // aborts an unfinished fetch
-		<-fetched
-	}()
-	o, err := history.ReadOffer(r)
-	if err != nil || o.Last <= g.History.Durable() {
-		return false, err
-	}
-	if _, err := n.Disk.Space.Ask(o.Bytes + o.Bytes/4); err != nil {
-		return false, err
-	}
-	return true, g.History.Receive(r, o, HistoryIndexer(n.Core, g.History))
-}
-
 // HistoryDir holds the histories of the shards, in a data directory and in a backup.
 const HistoryDir = "history"
 

@@ -11,6 +11,7 @@ type Metrics struct {
 	// See archive.go.
 	archiving       prometheus.Observer
 	archiveFailures prometheus.Counter
+	archiveRepairs  prometheus.Counter
 	differing       *prometheus.GaugeVec // see digests.go
 	backupFailures  prometheus.Counter
 }
@@ -35,6 +36,8 @@ func newMetrics(reg prometheus.Registerer) *Metrics {
 		archiving:     archiving,
 		archiveFailures: counter("seal_failures_total",
 			"Failures to archive journal records. Archiving is retried."),
+		archiveRepairs: counter("archive_repairs_total",
+			"Damaged or missing archive segments that this node has repaired."),
 		backupFailures: counter("backup_failures_total",
 			"Failures to update the continuous backup. Updates are retried."),
 		differing: newDiffering(reg),

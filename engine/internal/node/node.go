@@ -37,6 +37,12 @@ type Node struct {
 	Encryption interface{ EnableMetadataEncryption(context.Context) } // runs before each purge
 	Mail       interface{ SendsMail() bool }                          // if true, addresses need purging
 
+	// WakeReaders resumes the consumers of a shard's journal, which halt at an unreadable record.
+	WakeReaders func(shard int)
+
+	archiveHealth *archiveHealth
+	openArchives  atomic.Int32 // shards whose History is set
+
 	archiveKick chan struct{} // wakes the archiver under memory pressure
 	eraseKick   chan struct{} // wakes the eraser
 	historyKick chan struct{} // wakes runHistory
@@ -49,6 +55,7 @@ func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 	n := &Node{Core: c, Settings: cfg, Counters: newMetrics(reg), Opened: c.Clock.Now(),
 		archiveKick: make(chan struct{}, 1), eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
 	n.Nodes = newNodes(n)
+	n.archiveHealth = newArchiveHealth(reg)
 	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())
 	c.Condition, c.MaxLogVersion, c.Standalone = n, cfg.Supports, n.Settings.Membership.Network == nil
 	return n

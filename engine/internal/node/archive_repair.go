@@ -1,0 +1,117 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/scrip-engine/scrip/history"
+)
+
+// A failed repair is retried with backoff, since each attempt can transfer a whole segment.
+const (
+	repairPauseMin = time.Second
+	repairPauseMax = 5 * time.Minute
+)
+
+// runArchiveRepairs verifies segments that failed a read, and retries failed repairs.
+func (n *Node) runArchiveRepairs(ctx context.Context) {
+	var retry <-chan time.Time
+	for pause := repairPauseMin; ; {
+		var due []archiveSegment
+		select {
+		case <-ctx.Done():
+			return
+		case <-n.archiveHealth.changed:
+			due = n.archiveHealth.takeSuspects()
+		case <-retry:
+			due = n.archiveHealth.damagedSegments()
+			retry, pause = nil, min(2*pause, repairPauseMax)
+		}
+
+		for _, s := range due {
+			if err := n.ensureIntact(ctx, s, unthrottled); err != nil && ctx.Err() == nil {
+				n.Log.Error("an archive segment is not repaired yet; retrying", "shard", s.shard.Index, "segment", s.name, "error", err)
+			}
+		}
+
+		if len(n.archiveHealth.damagedSegments()) == 0 {
+			retry, pause = nil, repairPauseMin
+		} else if retry == nil {
+			retry = time.After(pause)
+		}
+	}
+}
+
+// ensureIntact verifies a segment and, if it is damaged, makes one attempt to repair it.
+func (n *Node) ensureIntact(ctx context.Context, s archiveSegment, timePerByte time.Duration) error {
+	if n.archiveHealth.damageOf(s) == nil && n.verifySegment(ctx, s, timePerByte) == nil {
+		return nil
+	}
+
+	n.archiveHealth.repairing.Lock()
+	defer n.archiveHealth.repairing.Unlock()
+
+	if n.archiveHealth.damageOf(s) == nil {
+		damage := n.verifySegment(ctx, s, unthrottled) // it may have been repaired meanwhile
+		if damage == nil || ctx.Err() != nil {
+			return ctx.Err()
+		}
+
+		n.Log.Error("an archive segment is damaged or missing", "shard", s.shard.Index, "segment", s.name, "error", damage)
+		n.archiveHealth.markDamaged(s, damage)
+	}
+
+	return n.repairSegment(ctx, s)
+}
+
+func (n *Node) repairSegment(ctx context.Context, s archiveSegment) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(n.Running, cancel)()
+
+	// Peers may still have the records only in memory. They write them in time for a retry.
+	_, last, _ := history.SegmentRange(s.name)
+	n.writtenByAll(ctx, s.shard, last)
+
+	if err := n.peerRepairer(ctx, s.shard).RepairSegment(s.shard.History, s.name); err != nil {
+		return n.withArchiveRemedy(err)
+	}
+
+	n.reportRepair(s)
+	n.archiveHealth.markRepaired(s)
+	n.WakeReaders(s.shard.Index)
+
+	return nil
+}
+
+func (n *Node) reportRepair(s archiveSegment) {
+	n.Counters.archiveRepairs.Inc()
+	n.Log.Warn("repaired an archive segment; a damaged file is kept as *.damaged. Check the disk", "shard", s.shard.Index, "segment", s.name)
+}
+
+// openForBackup opens a segment once it is known to be intact. Every round of a backup asks again,
+// so known damage is left to runArchiveRepairs.
+func (n *Node) openForBackup(s archiveSegment) (io.ReadCloser, error) {
+	if damage := n.archiveHealth.damageOf(s); damage != nil {
+		return nil, n.withArchiveRemedy(damage)
+	}
+
+	// The last round runs during shutdown, which cancels a repair but not the verification.
+	if err := n.ensureIntact(context.Background(), s, unthrottled); err != nil {
+		return nil, err
+	}
+
+	return n.openSegment(s)
+}
+
+// ArchiveDamage describes unrepaired damage and its remedy, or returns "".
+func (n *Node) ArchiveDamage() string {
+	count := len(n.archiveHealth.damagedSegments())
+	if count == 0 {
+		return ""
+	}
+
+	return fmt.Sprintf("damaged or missing segments: %d. %s", count, n.archiveRemedy())
+}
