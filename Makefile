@@ -100,6 +100,7 @@ test-release: ## run every test at full size, with the race detector throughout;
 	$(MAKE) test-norace
 	$(MAKE) test-race
 	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure
+	$(MAKE) sim
 	$(MAKE) nemesis-short
 
 .PHONY: test-race
@@ -173,6 +174,14 @@ SEED ?=
 .PHONY: nemesis
 nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load for TIME (30m); SEED repeats a round, SHARDS=1 uses one shard
 	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
+
+# TIME has a default for the nemesis, which does not apply here.
+STEPS ?= 160
+SHRINK ?= 20
+SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$(or $(SEED),0),$(if $(SEED),-sim.seed=$(SEED),-sim.seed=1 -sim.seeds=16))
+.PHONY: sim
+sim: ## compare a cluster under faults with a healthy engine, on fixed seeds; TIME explores new ones, SEED repeats one
+	go test -vet=off -count=1 -timeout 24h -v -run '^TestSimulation$$' ./engine/test $(SIM_SEEDS) -sim.steps=$(STEPS) -sim.shrink=$(SHRINK)
 
 .PHONY: check
 check: lint check-web ## run lint and check-web, then check gofmt, internal/lint, tidy modules, generated files and web/dist

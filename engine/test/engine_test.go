@@ -19,7 +19,11 @@ func TestMain(m *testing.M) {
 	suite.Configure(m)
 	// Pebble leaves this one behind when Close meets a WAL that has failed. Its
 	// other goroutines would still tell of a DB that was not closed.
-	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"))
+	granter := goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter")
+	// fasthttp starts this one once per process.
+	dateHeader := goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1")
+
+	goleak.VerifyTestMain(m, granter, dateHeader)
 }
 
 // open opens an engine on fs and closes it with the test.

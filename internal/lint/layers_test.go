@@ -121,6 +121,8 @@ func judgeImport(f *goFile, target string) string {
 		return fmt.Sprintf("%s is only for tests: move what the product needs to a package with a layer", target)
 	case other == users, other < own:
 		return ""
+	case f.dir() == "engine/test" && target == "httpapi":
+		return "" // tests of whole nodes, which nothing imports
 	case other == own && f.external:
 		return "" // a test that uses both as a program would
 	case other == own:

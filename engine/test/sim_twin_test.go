@@ -1,0 +1,150 @@
+package test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+)
+
+// The twin oracle: a deployment under faults gives the same outcomes as a healthy single server.
+
+var errUnindexedOrders = errors.New("the node has not indexed its archived orders")
+
+// compare runs an operation on the twin and on each deployment, starting at the given node, and
+// waits for the work that it starts in the background.
+func (s *simulation) compare(op shopsim.Operation, node int, faults []string, deployments ...*simDeployment) {
+	if _, bound := s.twin.ids.Resolve(op.Request); !bound {
+		return
+	}
+
+	want := s.expect(op)
+
+	for _, d := range deployments {
+		switch {
+		case op.Eventual:
+			s.converge(d, node, op)
+		case op.Completion != nil:
+			s.must(d.explain(s.perform(d, node, op).CompareStatus(want)))
+			s.converge(d, node, shopsim.Operation{Request: *op.Completion})
+		default:
+			s.must(d.explain(s.perform(d, node, op).Compare(want)))
+		}
+	}
+
+	s.coverage.Count(op, want, faults)
+
+	if want.Succeeded() {
+		for _, barrier := range op.Barriers {
+			s.awaitBarrier(barrier, append([]*simDeployment{s.twin}, deployments...))
+		}
+	}
+}
+
+// expect runs an operation on the twin, whose views never lag.
+func (s *simulation) expect(op shopsim.Operation) shopsim.Response {
+	s.onLeader(s.twin, func(ctx context.Context, p *simProcess) error { return p.customers.AwaitViews(ctx) })
+
+	return s.perform(s.twin, 0, op)
+}
+
+// converge repeats an eventually consistent read until it agrees with the twin.
+func (s *simulation) converge(d *simDeployment, node int, read shopsim.Operation) {
+	s.eventually(func() error {
+		err := s.perform(d, node, read).Compare(s.expect(read))
+		node = d.failOver(node)
+		s.unblockWorkers()
+
+		return d.explain(err)
+	})
+}
+
+// perform retries an operation until its outcome is definite.
+func (s *simulation) perform(d *simDeployment, node int, op shopsim.Operation) (response shopsim.Response) {
+	s.eventually(func() (err error) {
+		response, err = d.attempt(d.nodes[node], op)
+		node = d.failOver(node)
+
+		return err
+	})
+
+	d.ids.Bind(op, response)
+
+	return response
+}
+
+// sendAndForget makes an attempt whose response never reaches the client. The retry is compared.
+func (s *simulation) sendAndForget(n *simNode, op shopsim.Operation) {
+	response, err := s.cluster.attempt(n, op)
+	n.config.Logger.Info("the simulation discarded a response", "response", response, "error", err)
+}
+
+// attempt sends an operation to a node, even to one that is not ready.
+//
+// The guarantees have one exception, which it avoids: a node that is still indexing its archive
+// prices a discount as the first on its order, unless it knows of an earlier redemption.
+func (d *simDeployment) attempt(n *simNode, op shopsim.Operation) (shopsim.Response, error) {
+	request, bound := d.ids.Resolve(op.Request)
+	if !bound {
+		return shopsim.Response{}, fmt.Errorf("%s has not assigned an ID that the request needs", d.name)
+	}
+
+	process := n.process.Load()
+	if process != nil && op.DiscountsOnly && !process.knowsAllOrders() {
+		return shopsim.Response{}, errUnindexedOrders
+	}
+
+	return n.send(process, request)
+}
+
+// failOver returns the node for the next attempt. Only the victim of a fault may keep failing, so a
+// client stays with any other.
+func (d *simDeployment) failOver(node int) int {
+	if d.nodes[node] == d.victim {
+		return (node + 1) % len(d.nodes)
+	}
+
+	return node
+}
+
+// explain adds the deployment's name to a difference, which may be nil.
+func (d *simDeployment) explain(difference error) error {
+	if difference == nil {
+		return nil
+	}
+
+	return fmt.Errorf("%s differs from the twin: %w", d.name, difference)
+}
+
+// awaitBarrier returns once a background worker of each deployment has caught up.
+func (s *simulation) awaitBarrier(barrier shopsim.Barrier, deployments []*simDeployment) {
+	s.barriers++
+	barrier.Trigger.Key = fmt.Sprint("barrier-", s.barriers)
+
+	send := func(d *simDeployment, request shopsim.Request) shopsim.Response {
+		response := s.perform(d, d.failOver(0), shopsim.Operation{Request: request})
+		if !response.Succeeded() {
+			s.must(fmt.Errorf("%s returned %s for %s", d.name, response, request))
+		}
+
+		return response
+	}
+
+	before := send(s.twin, barrier.Card).Balance()
+	for _, d := range deployments {
+		send(d, barrier.Trigger)
+	}
+
+	for _, d := range deployments {
+		s.eventually(func() error {
+			if send(d, barrier.Card).Balance() != before {
+				return nil
+			}
+
+			s.unblockWorkers()
+
+			return fmt.Errorf("%s has not processed %s", d.name, barrier.Trigger)
+		})
+	}
+}

@@ -1,0 +1,45 @@
+package shopsim
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+)
+
+// Client sends requests to one server. Unlike the product's client it never retries, so that the
+// caller sees every response.
+type Client struct {
+	HTTP     *http.Client
+	URL      string
+	AppID    string
+	AppToken string
+}
+
+// Send sends a resolved request. After an error, its outcome is unknown.
+func (c *Client) Send(ctx context.Context, r Request) (Response, error) {
+	request, err := http.NewRequestWithContext(ctx, r.Method, c.URL+r.Path, strings.NewReader(r.Body))
+	if err != nil {
+		return Response{}, err
+	}
+
+	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("X-App-Id", c.AppID)
+	request.Header.Set("X-App-Token", c.AppToken)
+	if r.Key != "" {
+		request.Header.Set("Idempotency-Key", r.Key)
+	}
+
+	response, err := c.HTTP.Do(request)
+	if err != nil {
+		return Response{}, err
+	}
+
+	body, err := io.ReadAll(response.Body)
+	if err := errors.Join(err, response.Body.Close()); err != nil {
+		return Response{}, err
+	}
+
+	return ParseResponse(response.StatusCode, body)
+}

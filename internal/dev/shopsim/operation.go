@@ -1,0 +1,110 @@
+package shopsim
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// Request is an API request. Path and Body may contain placeholders, which IDs resolves.
+type Request struct {
+	Method string
+	Path   string
+	Body   string
+	Key    string // idempotency key
+}
+
+// String formats the request on one line.
+func (r Request) String() string {
+	text := strings.TrimSpace(r.Method + " " + r.Path + " " + r.Body)
+	if r.Key == "" {
+		return text
+	}
+
+	return text + " key=" + r.Key
+}
+
+// Operation is a request, and what a driver needs to schedule and judge it.
+type Operation struct {
+	Request
+	Kind Kind
+
+	// Delay is the simulated time that passes before the request.
+	Delay time.Duration
+	// Features lists the features of the offers, payments and cart involved.
+	Features []Feature
+	// Binds names the ID in a successful response, for later placeholders.
+	Binds string
+
+	// Eventual marks a read that may lag behind acknowledged writes.
+	Eventual bool
+	// DiscountsOnly marks a validation or redemption that spends no balance.
+	DiscountsOnly bool
+	// Completion is set if the operation may finish after its response. It reads the final result.
+	Completion *Request
+	// Barriers await the background work that a successful operation starts.
+	Barriers []Barrier
+}
+
+// Barrier awaits a background worker through the API. Workers follow the journal in order, so once
+// one has credited a card for Trigger, it has also processed every earlier request.
+type Barrier struct {
+	Trigger Request // needs a new idempotency key for each use
+	Card    Request
+}
+
+// Kind classifies operations for coverage.
+type Kind string
+
+// Operations on an order.
+const (
+	kindValidate     Kind = "validate"
+	kindReserve      Kind = "reserve"
+	kindRelease      Kind = "release"
+	kindRecord       Kind = "record"
+	kindRedeem       Kind = "redeem"
+	kindRedeemMore   Kind = "redeem more"
+	kindBatch        Kind = "batch"
+	kindCapture      Kind = "capture"
+	kindPay          Kind = "pay"
+	kindChange       Kind = "change"
+	kindReturn       Kind = "return"
+	kindRollBack     Kind = "roll back"
+	kindRollBackCode Kind = "roll back code"
+	kindCancel       Kind = "cancel"
+	kindRetry        Kind = "retry"
+	kindResend       Kind = "resend"
+)
+
+// Operations on the shop.
+const (
+	kindSetUp Kind = "set up"
+	kindEdit  Kind = "edit campaign"
+	kindTopUp Kind = "top up"
+	kindErase Kind = "erase"
+	kindRead  Kind = "read"
+)
+
+// object is a JSON object under construction.
+type object = map[string]any
+
+func get(path string) Request { return Request{Method: http.MethodGet, Path: path} }
+
+func post(path string, body any) Request {
+	return Request{Method: http.MethodPost, Path: path, Body: encode(body)}
+}
+
+func put(path string, body any) Request {
+	return Request{Method: http.MethodPut, Path: path, Body: encode(body)}
+}
+
+func encode(body any) string {
+	text, err := json.Marshal(body)
+	if err != nil {
+		panic(fmt.Sprintf("shopsim: generated an invalid body: %v", err))
+	}
+
+	return string(text)
+}

@@ -1,0 +1,124 @@
+package shopsim
+
+import "slices"
+
+const taxPercent = 19
+
+type line struct {
+	product
+	quantity int
+}
+
+// order generates the lifecycle of one order. It assumes that each step succeeds (G1); the steps
+// that follow a decline exercise the server's rejections.
+type order struct {
+	shop     *shop
+	id       string
+	customer string
+	lines    []line
+	features []Feature
+
+	sale    *Operation // the first redemption request, once generated
+	pending []Operation
+}
+
+func newOrder(s *shop, id string) *order {
+	o := &order{shop: s, id: id, customer: pick(s.dice, customers...)}
+
+	o.maybeUse(featureCurrencies, 15)
+	o.maybeUse(featureReferrals, 12)
+	o.maybeUse(featureShipping, 70)
+	o.maybeUse(featureTax, 50)
+	o.maybeUse(featureStacking, 100)
+	o.maybeUse(featureAutoCancel, 100)
+
+	for range s.between(1, 4) {
+		o.addLine()
+	}
+	if o.uses(featureShipping) {
+		o.lines = append(o.lines, line{shipping, 1})
+	}
+
+	return o
+}
+
+func (o *order) uses(f Feature) bool { return slices.Contains(o.features, f) }
+
+func (o *order) maybeUse(f Feature, percent int) {
+	if o.shop.sometimes(f, percent) {
+		o.features = append(o.features, f)
+	}
+}
+
+// addLine may repeat a product, as shops do for sizes and gift wrapping.
+func (o *order) addLine() {
+	o.lines = append(o.lines, line{pick(o.shop.dice, products...), o.shop.between(1, 3)})
+}
+
+func (o *order) path() string { return "/v1/orders/" + o.id }
+
+// cart returns the order as requests send it.
+func (o *order) cart() object {
+	var items []object
+	total := 0
+
+	for _, l := range o.lines {
+		item := object{"product_id": l.id, "price": l.price, "quantity": l.quantity}
+		amount := l.price * l.quantity
+
+		if o.uses(featureTax) {
+			tax := amount * taxPercent / 100
+			item["exclusive_tax_amount"] = tax
+			amount += tax
+		}
+
+		items = append(items, item)
+		total += amount
+	}
+
+	cart := object{"source_id": o.id, "items": items, "amount": total}
+	if o.uses(featureCurrencies) {
+		cart["currency"] = secondCurrency
+	}
+
+	return cart
+}
+
+// name returns the request entries for redeemables, and adds their features to the order.
+func (o *order) name(redeemables []redeemable) []object {
+	var entries []object
+	for _, r := range redeemables {
+		entries = append(entries, r.entry)
+		o.features = append(o.features, r.features...)
+	}
+
+	return entries
+}
+
+// add appends an operation that starts no background work.
+func (o *order) add(op Operation) {
+	op.Features = slices.Compact(slices.Sorted(slices.Values(o.features)))
+	o.pending = append(o.pending, op)
+}
+
+// addWrite appends an operation that can change points or referral rewards.
+func (o *order) addWrite(op Operation) {
+	_, isMember := o.shop.points[o.customer]
+
+	switch {
+	case o.uses(featureReferrals):
+		op.Barriers = []Barrier{referralBarrier(), earningsBarrier()}
+	case isMember:
+		op.Barriers = []Barrier{earningsBarrier()}
+	}
+
+	o.add(op)
+}
+
+// take removes and returns the operations generated so far.
+func (o *order) take() []Operation {
+	taken := o.pending
+	o.pending = nil
+
+	return taken
+}
