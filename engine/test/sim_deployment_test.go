@@ -96,6 +96,7 @@ func (s *simulation) startMember(clusterID string) *simNode {
 
 	if s.plan.has(simContinuousBackup) {
 		n.config.Backup.To = simContinuousAddress
+		n.config.Backup.Keep = simRetention
 	}
 
 	// A budget that holds the shop is too large for one run to fill, so the threshold is lowered too.

@@ -17,6 +17,9 @@ import (
 const (
 	simRestored          = "restore"
 	simContinuousAddress = "s3://shop/continuous"
+
+	// simRetention outlasts every run. Pruning compares the simulated clock with the bucket's real one.
+	simRetention = 200 * 365 * 24 * time.Hour
 )
 
 // checkBackups backs up the final state in every way and restores each backup. All restored servers
@@ -99,7 +102,7 @@ func (s *simulation) restoreContinuous(name string, baseSince int64) *simDeploym
 		return errors.Join(errors.New("the backup has no recent base snapshot"), err)
 	})
 
-	// The cluster may delete an expired base while the backup is being read.
+	// The cluster may begin another chain or base while the backup is being read.
 	var files *vfs.MemFS
 	s.eventually(func() (err error) {
 		files, err = s.restore(vfs.NewMem(), simContinuousAddress)
