@@ -91,13 +91,26 @@ func (c *cluster) lead(id string) *node {
 
 		return n.Leader() != id || n.raft.CurrentTerm() != term || n.prog.term.Load() != term
 	}
+	isCandidate := func(other string) bool {
+		return c.nodes[other] != nil && c.nodes[other].raft.State() == raft.Candidate
+	}
 	within(c.t, "all nodes follow "+id, func() bool {
 		// A node whose log is behind cannot win. Another has to lead until it has caught up.
 		if candidate := c.mostCurrent(leader); candidate.raft.State() != raft.Leader {
 			c.campaign(candidate)
 		}
 
-		return leader.ready.isOpen() && !slices.ContainsFunc(c.ids, disagrees)
+		if !leader.ready.isOpen() || slices.ContainsFunc(c.ids, disagrees) {
+			return false
+		}
+
+		// The loser of a forced election remains a candidate until the next term.
+		if slices.ContainsFunc(c.ids, isCandidate) {
+			c.campaign(leader)
+			return false
+		}
+
+		return true
 	})
 
 	return leader
@@ -154,7 +167,7 @@ func (c *cluster) campaign(n *node) bool {
 	return n.WaitReady(ctx) == nil && n.raft.State() == raft.Leader && n.prog.term.Load() == n.raft.CurrentTerm()
 }
 
-// abandonElection turns a candidate into a follower. After a split vote, a candidate ignores requests
+// abandonElection turns a candidate into a follower. After a lost vote, a candidate ignores requests
 // to campaign until its timeout, which is an hour in some tests. It steps down for a vote request of
 // a later term, which it denies because of the empty log.
 func abandonElection(n *node) error {
@@ -166,6 +179,8 @@ func abandonElection(n *node) error {
 	request := &raft.RequestVoteRequest{
 		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self},
 		Term:      n.raft.CurrentTerm() + 1,
+
+		LeadershipTransfer: true, // or a candidate that knows the winner would ignore the request
 	}
 	_, err := n.transport.toRaft(raft.RPC{Command: request}, time.Now().Add(time.Minute))
 
