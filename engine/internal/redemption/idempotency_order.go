@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -175,12 +176,30 @@ func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.H
 		if past && rec.IsPast() {
 			return true, nil
 		}
-		back, err := countRolledBack(g, []coupon.ID{rec.ID})
-		if err != nil || back == 0 {
+		left, err := hasLeftOrder(g, rec.ID)
+		if err != nil || !left {
 			return err == nil, err
 		}
 		rolledBack[rec.Seq] = true
 	}
+}
+
+// hasLeftOrder reports whether a redemption was fully rolled back or its code was removed by a change.
+// The shard's index of orders drops a redemption in both cases, and the archive must agree with it.
+func hasLeftOrder(g *core.ShardGroup, id coupon.ID) (bool, error) {
+	current, err := CurrentRedemption(g, id)
+	if err != nil {
+		return false, err
+	}
+
+	var redemption, rollback shard.Record
+	if found, err := domain.Event(g, current, &redemption); !found {
+		return false, errors.Join(node.ErrHistory, err)
+	}
+
+	found, err := domain.NewestRollback(g, &redemption, &rollback)
+
+	return found && rollback.Flags&shard.RecordEnd != 0, err
 }
 
 // identifyRedemption derives the idempotency identity from the header or else, by
