@@ -3,6 +3,7 @@ package redemption_test
 import (
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,8 +19,7 @@ func TestRemovedCodeRedeemsAgainWhereverItsRecordIs(t *testing.T) {
 				w.ArchiveEarly()
 			}
 
-			change := new(wire.OrderChange)
-			w.OK(change.Decode([]byte("{" + naming("HALF") + "}")))
+			change := bootstraptest.Decode[wire.OrderChange](t, "{"+naming("HALF")+"}")
 			w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed("change"), "a", change, new(wire.RedeemResponse)))
 
 			again := w.Redeem("SIXTY", order)
