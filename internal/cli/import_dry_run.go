@@ -46,7 +46,7 @@ func (c *importCmd) showDryRun(a *app, try dryRunFunc) error {
 
 // printResolution prints commands that resolve the report's open issues.
 func (c *importCmd) printResolution(a *app, r *wire.ImportReport) {
-	if !a.printUnresolved(r, c.command()) {
+	if !a.printUnresolved(r, c.command(), &c.mappingFlags) {
 		c.printCommands(a, strings.Join(r.Refused, " "))
 	}
 }

@@ -146,20 +146,34 @@ func showMapping(t *table, r *wire.ImportReport) {
 }
 
 // printUnresolved prints a command with a placeholder for each open row, and reports whether there is any.
-func (a *app) printUnresolved(r *wire.ImportReport, command string) bool {
+// The placeholders replace the entries that m has contributed to command for those rows.
+func (a *app) printUnresolved(r *wire.ImportReport, command string, m *mappingFlags) bool {
 	open := unresolved(r)
 	switch {
 	case a.json:
 	case open != nil:
 		command += a.connectionFlags()
 		for _, row := range open {
-			command += " --map=" + quoted(row.Key+"=?")
+			command = m.withoutEntries(command, row.Key) + " --map=" + quoted(row.Key+"=?")
 		}
 		a.notef("Replace each ? with a meaning, or leave it to list the options:\n  %s", command)
 	default:
 		a.printQuestions(r.Questions)
 	}
 	return open != nil || r.Questions != nil
+}
+
+// withoutEntries removes the --map flags for one row from a command.
+func (m *mappingFlags) withoutEntries(command, key string) string {
+	command += " "
+
+	for _, entry := range m.Map {
+		if strings.HasPrefix(entry, key+"=") {
+			command = strings.Replace(command, " --map="+quoted(entry)+" ", " ", 1)
+		}
+	}
+
+	return strings.TrimSuffix(command, " ")
 }
 
 // printQuestions lists questions that come without a mapping table: those of a job or an older server.

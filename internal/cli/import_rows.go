@@ -42,7 +42,7 @@ func (c *listFlags) importRows(a *app, cl *client.Client, try dryRunFunc, comman
 	}
 	try = c.saving(try)
 	if c.DryRun {
-		return dryRunRows(a, try, command+" --dry-run"+c.flags())
+		return dryRunRows(a, try, command+" --dry-run"+c.flags(), &c.mappingFlags)
 	}
 	if err := a.review(try, &c.mappingFlags, nil); err != nil {
 		a.printResumeCommand(err, command+c.flags())
@@ -51,7 +51,7 @@ func (c *listFlags) importRows(a *app, cl *client.Client, try dryRunFunc, comman
 	job, err := send()
 	if isRejectedFile(err) && !a.json {
 		if r, also := try(); also == nil { // err is reported in any case
-			a.printUnresolved(r, command+c.flags())
+			a.printUnresolved(r, command+c.flags(), &c.mappingFlags)
 		}
 	}
 	if err != nil {
@@ -100,12 +100,12 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 }
 
 // dryRunRows prints a dry run.
-func dryRunRows(a *app, try dryRunFunc, command string) error {
+func dryRunRows(a *app, try dryRunFunc, command string, m *mappingFlags) error {
 	r, err := try()
 	if err != nil {
 		return err
 	}
-	defer a.printUnresolved(r, command)
+	defer a.printUnresolved(r, command, m)
 	return showDryRunReport(a, r, func(t *table) {
 		t.field("Changes", importedRows(r))
 		t.field("Rejected", r.Rows-importedRows(r))
