@@ -96,10 +96,9 @@ func TestCardsWaitWhileOldOrdersAreUnindexed(t *testing.T) {
 	w.wantTotal(4000, "SIXTY", cartOf("old", 10000))
 	w.PutOrder(`{"source_id":"stored","amount":6500}`)
 
-	w.ArchiveEarly()
-	w.Advance(72 * time.Hour)
+	w.Advance(30 * 24 * time.Hour)
+	w.OK(w.Node.ArchiveOld(t.Context(), w.Core.Shards[0]))
 	w.wantTotal(4000, "SIXTY", cartOf("recent", 10000))
-	w.ArchiveEarly()
 
 	_, err := w.Core.Shards[0].Log.Snapshot(t.Context())
 	w.OK(err)
