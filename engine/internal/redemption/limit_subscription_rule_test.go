@@ -17,7 +17,8 @@ func TestSubscriptionWithRuleLastsItsMonths(t *testing.T) {
 	s.OK(err)
 	s.Add("sale", "RULED", `{"validation_rules":["`+rule.ID+`"]}`)
 
-	s.Declined("RULED", saleCart("subscriber", 1, 500), wire.KeyOrderRulesViolated)
+	_, err = s.Try("", "RULED", saleCart("subscriber", 1, 500))
+	s.Wants(err, wire.KeyOrderRulesViolated)
 
 	for payment := 1; payment <= 3; payment++ {
 		order := s.Redeem("RULED", saleCart("subscriber", 1, 2000)).Order
@@ -28,5 +29,6 @@ func TestSubscriptionWithRuleLastsItsMonths(t *testing.T) {
 		s.Advance(month)
 	}
 
-	s.Declined("RULED", saleCart("subscriber", 1, 2000), wire.KeyVoucherExpired)
+	_, err = s.Try("", "RULED", saleCart("subscriber", 1, 2000))
+	s.Wants(err, wire.KeyVoucherExpired)
 }
