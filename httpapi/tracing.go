@@ -17,7 +17,10 @@ func (x *exchange) startSpan() {
 		parent = string(parents[0])
 	}
 
-	x.span = x.server.tracer.StartRequest(string(h.Method()), x.scheme(), x.route.path, parent, string(state))
+	x.span = x.server.tracer.StartRequest(string(h.Method()), x.route.path, parent, string(state))
+	if span, ok := x.span.(tracing.SchemeSetter); ok {
+		span.SetScheme(x.scheme())
+	}
 }
 
 // setContext replaces the request's context and keeps its span.

@@ -50,7 +50,8 @@ func TestSpansAreBoundedAndSanitized(t *testing.T) {
 	t.Parallel()
 	recorder := tracetest.NewSpanRecorder()
 	tracer := newTracer(sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder), sdk.WithSampler(sdk.AlwaysSample())))
-	request := tracer.StartRequest("SECRET", "https", "", "malformed", "")
+	request := tracer.StartRequest("SECRET", "", "malformed", "")
+	request.(tracing.SchemeSetter).SetScheme("https")
 	for range stageSpansMax + 1 {
 		tracing.End(request.Start(tracing.Evaluate), nil)
 	}

@@ -25,7 +25,7 @@ func newTracer(provider trace.TracerProvider) tracer {
 }
 
 // StartRequest implements tracing.Tracer.
-func (t tracer) StartRequest(method, scheme, route, traceparent, tracestate string) tracing.Request {
+func (t tracer) StartRequest(method, route, traceparent, tracestate string) tracing.Request {
 	name := method
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
@@ -38,7 +38,7 @@ func (t tracer) StartRequest(method, scheme, route, traceparent, tracestate stri
 	if !span.IsRecording() {
 		return nil
 	}
-	span.SetAttributes(attribute.String("http.request.method", method), attribute.String("url.scheme", scheme))
+	span.SetAttributes(attribute.String("http.request.method", method))
 	if route != "" {
 		span.SetAttributes(attribute.String("http.route", route))
 	}
@@ -65,6 +65,11 @@ func (r *request) startChild(parent trace.Span, name tracing.Stage) tracing.Span
 	r.started[name]++
 	_, span := r.sdk.Start(trace.ContextWithSpan(context.Background(), parent), string(name))
 	return &stage{request: r, span: span}
+}
+
+// SetScheme implements tracing.SchemeSetter.
+func (r *request) SetScheme(scheme string) {
+	r.span.SetAttributes(attribute.String("url.scheme", scheme))
 }
 
 // End implements tracing.Request. A declined code is a result, so only a 5xx marks an error.

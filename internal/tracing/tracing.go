@@ -19,7 +19,13 @@ const (
 type Tracer interface {
 	// StartRequest returns nil if the request is not sampled. route is a path template, or empty
 	// outside the API. traceparent and tracestate are the unvalidated W3C headers.
-	StartRequest(method, scheme, route, traceparent, tracestate string) Request
+	StartRequest(method, route, traceparent, tracestate string) Request
+}
+
+// SchemeSetter is a Request that records the URL scheme. It is separate because Tracer and Request are
+// reachable from the released API of httpapi.
+type SchemeSetter interface {
+	SetScheme(scheme string)
 }
 
 // Parent is a span that can have children. It is safe for concurrent use, also after it ends.
