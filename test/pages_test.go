@@ -45,8 +45,8 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// runbookFence matches examples that need a cluster. system_runbooks_test.go runs them.
-var runbookFence = regexp.MustCompile("(?ms)^<!-- runbook: [a-z]+ -->\n```sh\n.*?^```$")
+// runbookFence matches examples that need a cluster or a damaged archive. The system tests run them.
+var runbookFence = regexp.MustCompile("(?ms)^<!-- (?:runbook|archive): [a-z]+ -->\n```sh\n.*?^```$")
 
 func (w *workshop) page(t *testing.T, text string) {
 	t.Helper()
