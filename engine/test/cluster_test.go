@@ -43,6 +43,10 @@ func newCluster(t *testing.T, n int, change ...func(*Config)) *cluster {
 	return c
 }
 
+// withQuickElections is for tests in which an election must end within a deadline of the product. With
+// suite.ElectionTimeout, one election can take ten seconds.
+func withQuickElections(cfg *Config) { cfg.HeartbeatTimeout = time.Second }
+
 // add starts one node more, and returns it as a member.
 func (c *cluster) add() *world {
 	c.t.Helper()

@@ -87,7 +87,7 @@ func TestAnyNodeChangesTheCluster(t *testing.T) {
 
 // Without it: an operator's command ends half-way when another node begins to lead.
 func TestMembershipChangeWaitsForLeader(t *testing.T) {
-	cluster := newCluster(t, 3)
+	cluster := newCluster(t, 3, withQuickElections)
 	c := cluster.nodes[2]
 	cluster.stop(0)
 	cluster.stop(1)

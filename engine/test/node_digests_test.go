@@ -87,7 +87,7 @@ func TestNodesAreCompared(t *testing.T) {
 }
 
 func TestComparisonWaitsForElection(t *testing.T) {
-	c := newCluster(t, 3)
+	c := newCluster(t, 3, withQuickElections)
 	c.lead(0)
 	c.stop(0)
 	b := c.nodes[1]
