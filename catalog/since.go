@@ -9,11 +9,13 @@ import (
 // Since returns the log version that a command requires, and proposers wait for it (see
 // RaiseVersion in raftstore).
 //
-// New kinds require the newest version automatically. A new field needs a tag such as `since:"4"`
+// New kinds require the newest version automatically. A new field needs a tag such as `since:"5"`
 // and must be omitted from JSON when empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
-	NewestVersion = Format4
+	NewestVersion = Format5
+	// Format5 gates everything that v1.3.0 cannot read or would apply differently.
+	Format5 = 5
 	// Format4 gates everything that v1.2.0 cannot read or would apply differently.
 	Format4 = 4
 	// AuditVersion is the first version with the audit log.
@@ -31,6 +33,7 @@ var newestKinds = [NewestVersion]struct {
 	firstVersion:  {KindPutDocuments, DocumentStaffSession},
 	AuditVersion:  {KindCancelJob, DocumentWebhookState},
 	OrdersVersion: {KindCancelJob, DocumentTill},
+	Format4:       {KindCancelJob, DocumentBacktestReport},
 }
 
 // sinceKind returns the first version that satisfies the predicate, or NewestVersion.
