@@ -38,6 +38,8 @@ type CreateCampaign struct {
 	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
 	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
 	InStore      bool            `json:"in_store,omitempty" since:"4"`
+	Automatic    bool            `json:"automatic,omitempty" since:"5"`
+	JoinBy       int64           `json:"join_by,omitempty" since:"5"`
 	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule to assign, or 0.
@@ -89,6 +91,7 @@ func (b *CreateCampaign) check() error {
 	c.text("category_id", b.CategoryID, 0, RefBytesMax)
 	c.atLeast("start", b.Start, 0)
 	c.atLeast("end", b.End, 0)
+	c.atLeast("join_by", b.JoinBy, 0)
 	c.raw("metadata", b.Metadata, coupon.MetadataBytesMax)
 	c.atLeast("vouchers_count", b.VouchersCount, 0)
 	b.Voucher.check(&c)
@@ -167,6 +170,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
+		Automatic: b.Automatic, JoinBy: b.JoinBy,
 		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
 	}
 	for _, rule := range b.rules() {

@@ -70,5 +70,6 @@ func (m *Campaign) affectsRedemptions(old *Campaign) bool {
 	return !same(m.Voucher, old.Voucher) || m.Start != old.Start || m.End != old.End || !same(m.Limits, old.Limits) ||
 		!bytes.Equal(m.Schedule, old.Schedule) || m.TimeZone != old.TimeZone || m.SessionSeconds != old.SessionSeconds ||
 		m.PublicCodes != old.PublicCodes || m.AskPIN != old.AskPIN || m.Exclusive != old.Exclusive || m.InStore != old.InStore ||
+		m.Automatic != old.Automatic || m.JoinBy != old.JoinBy ||
 		!same(m.Branches, old.Branches) || !same(m.Publishing, old.Publishing)
 }

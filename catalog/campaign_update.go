@@ -48,6 +48,8 @@ type UpdateCampaign struct {
 	Exclusive    Patch[bool]            `json:"exclusive,omitzero" since:"3"`
 	InStore      Patch[bool]            `json:"in_store,omitzero" since:"4"`
 	Archived     Patch[bool]            `json:"archived,omitzero" since:"4"`
+	Automatic    Patch[bool]            `json:"automatic,omitzero" since:"5"`
+	JoinBy       Patch[int64]           `json:"join_by,omitzero" since:"5"`
 	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -87,6 +89,7 @@ func (b *UpdateCampaign) check() error {
 	c.text("category_id", b.CategoryID.value, 0, RefBytesMax)
 	c.atLeast("start", b.Start.value, 0)
 	c.atLeast("end", b.End.value, 0)
+	c.atLeast("join_by", b.JoinBy.value, 0)
 	c.raw("metadata", b.Metadata.value, coupon.MetadataBytesMax)
 	b.Voucher.check(&c)
 	c.limits("limits", b.Limits.value)
@@ -176,6 +179,8 @@ func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	b.AskPIN.applyTo(&m.AskPIN, "ask_pin", &changed)
 	b.Exclusive.applyTo(&m.Exclusive, "exclusive", &changed)
 	b.InStore.applyTo(&m.InStore, "in_store", &changed)
+	b.Automatic.applyTo(&m.Automatic, "automatic", &changed)
+	b.JoinBy.applyTo(&m.JoinBy, "join_by", &changed)
 	b.Archived.applyTo(&m.Archived, "archived", &changed)
 	b.Branches.applyTo(&m.Branches, "branch_ids", &changed)
 	b.JoinOnce.applyTo(&m.JoinOnce, "join_once", &changed)

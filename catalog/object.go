@@ -166,6 +166,10 @@ type Campaign struct {
 	Exclusive bool `json:"exclusive,omitempty"`
 	// InStore makes the point of sale apply the promotion automatically.
 	InStore bool `json:"in_store,omitempty"`
+	// Automatic lets Scrip select the promotion's tiers for requests that opt in.
+	Automatic bool `json:"automatic,omitempty"`
+	// JoinBy is the time from which only customers who have already joined can redeem, or 0.
+	JoinBy int64 `json:"join_by,omitempty"`
 	// Archived hides an ended or disabled campaign from the overview.
 	Archived bool `json:"archived,omitempty"`
 	Publishing

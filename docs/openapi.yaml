@@ -9019,6 +9019,8 @@ components:
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
+        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
         archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
@@ -9097,6 +9099,8 @@ components:
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
+        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
@@ -9129,6 +9133,8 @@ components:
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
+        automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        join_by: {type: [string, 'null'], format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
         archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
         end_now: {type: boolean, description: 'Sets `expiration_date` to the current time, unless it has passed. The campaign must have started. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}

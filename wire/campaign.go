@@ -147,6 +147,12 @@ type CampaignTerms struct {
 	Exclusive Opt[bool] `json:"exclusive,omitzero"`
 	// InStore makes the point of sale apply a promotion automatically.
 	InStore Opt[bool] `json:"in_store,omitzero"`
+	// Automatic lets Scrip select a promotion's tiers for requests with
+	// options.automatic_promotions.
+	Automatic Opt[bool] `json:"automatic,omitzero"`
+	// JoinBy is the deadline for a customer's first redemption of a subscription offer. Renewals
+	// continue after it.
+	JoinBy Time `json:"join_by,omitzero" day:"whole"`
 }
 
 // Values of CampaignTerms.AskPIN.
@@ -183,6 +189,8 @@ type CampaignUpdate struct {
 	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
 	InStore           Opt[bool]              `json:"in_store,omitzero" null:"keep"`
+	Automatic         Opt[bool]              `json:"automatic,omitzero" null:"keep"`
+	JoinBy            Opt[Time]              `json:"join_by,omitzero" null:"keep" day:"whole"`
 	Archived          Opt[bool]              `json:"archived,omitzero" null:"keep"`
 	// EndNow sets the expiration date to the server's current time.
 	EndNow bool `json:"end_now,omitempty"`

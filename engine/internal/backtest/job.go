@@ -148,6 +148,9 @@ func termsDigest(v catalog.View, campaigns []*catalog.Campaign) string {
 	terms := []any{p.Stacking, p.TimeZone}
 	for _, c := range campaigns {
 		terms = append(terms, c.Voucher.Discount, c.Voucher.Quantity, c.Voucher.PerCustomer, c.Schedule, c.TimeZone, c.Exclusive, c.Category)
+		if c.Automatic { // only if set, so that stored digests stay valid
+			terms = append(terms, "automatic")
+		}
 		for _, l := range c.Limits {
 			terms = append(terms, l)
 		}

@@ -87,6 +87,8 @@ func (a *campaignCopy) differs(b *campaignCopy) string {
 	}{
 		{"start_date", x.StartDate == y.StartDate},
 		{"expiration_date", x.ExpirationDate == y.ExpirationDate},
+		{"join_by", x.JoinBy == y.JoinBy},
+		{"automatic", x.Automatic.Or(false) == y.Automatic.Or(false)},
 		{"active", x.Active.Or(true) == y.Active.Or(true) && x.Draft.Or(false) == y.Draft.Or(false)},
 		{"limits", len(x.Limits)+len(y.Limits) == 0 || reflect.DeepEqual(x.Limits, y.Limits)},
 		{"time_zone", x.TimeZone == y.TimeZone},

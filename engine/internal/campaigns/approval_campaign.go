@@ -53,7 +53,7 @@ func (svc *Service) pendingCampaignCommand(v catalog.View, rules catalog.Release
 	case *catalog.CreateCampaign:
 		return svc.pendingCampaignChange(v, rules, nil, &catalog.Campaign{Project: b.Project, Name: b.Name, Type: b.Type, Start: b.Start, End: b.End,
 			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
-			TimeZone: b.TimeZone, Branches: b.Branches, InStore: b.InStore, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
+			TimeZone: b.TimeZone, Branches: b.Branches, InStore: b.InStore, Automatic: b.Automatic, JoinBy: b.JoinBy, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
 	case *catalog.UpdateCampaign:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign { return AfterUpdate(old, b) })
 	case *catalog.SetCampaignEnabled:
@@ -193,6 +193,9 @@ func increasesValue(v catalog.View, previous, current *catalog.Campaign, butBudg
 		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(previous.Limits, l) == nil && !(butBudgets && isBudget(&l))
 	})
 	elsewhere := len(previous.Branches) > 0 && (len(current.Branches) == 0 || slices.ContainsFunc(current.Branches, func(id string) bool { return !slices.Contains(previous.Branches, id) }))
+	if current.Automatic && !previous.Automatic || more(previous.JoinBy, current.JoinBy, 0) {
+		return true
+	}
 	a, b := &previous.Voucher, &current.Voucher
 	return own || elsewhere || current.InStore && !previous.InStore || grantOf(current).Exceeds(grantOf(previous)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
 		a.HolderOnly && !b.HolderOnly || previous.JoinOnce && !current.JoinOnce || previous.Exclusive && !current.Exclusive || slices.ContainsFunc(previous.Limits, func(l catalog.Limit) bool {
@@ -220,6 +223,8 @@ func (svc *Service) campaignFields(v catalog.View, m *catalog.Campaign) map[stri
 		Claimable    bool                 `json:"claimable,omitempty"`
 		Exclusive    bool                 `json:"exclusive,omitempty"`
 		InStore      bool                 `json:"in_store,omitempty"`
+		Automatic    bool                 `json:"automatic,omitempty"`
+		JoinBy       wire.Time            `json:"join_by,omitzero"`
 		PublishedFor string               `json:"activity_duration_after_publishing,omitempty"`
 		TimeZone     string               `json:"time_zone,omitempty"`
 		Schedule     json.RawMessage      `json:"schedule,omitempty"`
@@ -228,7 +233,7 @@ func (svc *Service) campaignFields(v catalog.View, m *catalog.Campaign) map[stri
 		Branches     []string             `json:"branches,omitempty"`
 	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: svc.render.CampaignVoucher(m).Discount,
 		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
-		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, InStore: m.InStore, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
+		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, InStore: m.InStore, Automatic: m.Automatic, JoinBy: wire.Time(m.JoinBy), Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
 	for _, id := range m.Branches {
 		if d, ok := v.DocumentByRef(m.Project, catalog.DocumentBranch, id); ok {
 			var branch struct{ Name string }

@@ -54,10 +54,15 @@ func (svc *Service) checkUpdatedBundles(c *core.Call, campaign *catalog.Campaign
 	return checkUnitLimits(c, key, updated.Voucher.Discount, updated.Limits)
 }
 
-// checkTierBundle checks a tier's new or changed discount against the limits of its campaign.
-func checkTierBundle(c *core.Call, campaign *catalog.Campaign, before, after []byte) error {
+// checkTierDiscount checks a tier's new or changed discount against the terms of its campaign.
+func checkTierDiscount(c *core.Call, campaign *catalog.Campaign, before, after []byte) error {
 	if campaign == nil || bytes.Equal(before, after) {
 		return nil
 	}
+
+	if campaign.Automatic && !supportsSelection(after) {
+		return core.Field(c, wire.KeyInvalidPayload, "action.discount.evaluation", "must be 3 in an automatic promotion")
+	}
+
 	return domain.CheckBundleFits(c, wire.KeyInvalidPayload, "action.discount.bundle", after, campaign.Limits)
 }

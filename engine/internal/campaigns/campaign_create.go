@@ -155,6 +155,12 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),
 		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN, DisplayName: req.DisplayName, Exclusive: req.Exclusive.Or(false), InStore: req.InStore.Or(false),
 	}
+	if body.JoinBy, err = svc.compileJoinBy(c, p, req); err != nil {
+		return nil, err
+	}
+	if body.Automatic, err = svc.compileAutomatic(c, req); err != nil {
+		return nil, err
+	}
 	if body.DisplayNames, err = domain.CompileDisplayNames(c, req.DisplayName, req.DisplayNames); err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ func StateOf(m *catalog.Campaign, now int64) string {
 	return wire.StateRunning
 }
 
-// patchLifecycle adds renaming, ending, archiving and store availability to body, which must
+// patchLifecycle adds renaming, ending, archiving and availability to body, which must
 // already contain the requested dates.
 func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
 	if m.Ordinal == noCampaign {
@@ -36,6 +36,12 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 		return err
 	}
 	body.InStore = patchFlag(m.InStore, req.InStore)
+	if err := svc.patchAutomatic(c, m, req.Automatic, body); err != nil {
+		return err
+	}
+	if err := svc.patchJoinBy(c, m, req.JoinBy, body); err != nil {
+		return err
+	}
 	now := svc.core.Clock.UnixMilli()
 	if after := body.On(m); req.EndNow && StateOf(after, now) != wire.StateEnded {
 		if after.Draft || after.Start >= now {

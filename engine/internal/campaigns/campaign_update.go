@@ -108,7 +108,9 @@ func (svc *Service) campaignSnapshot(m *catalog.Campaign) any {
 		Name, Zone, AskPIN                    string
 		Public, Exclusive, InStore            bool
 		Branches                              []string
-	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches}
+		Automatic                             bool
+		JoinBy                                int64
+	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches, m.Automatic, m.JoinBy}
 }
 
 func (svc *Service) beginCampaignEdit(m *catalog.Campaign) *domain.Edit {

@@ -64,7 +64,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	others := svc.domain.TiersOf(svc.core.Catalog.View(), campaign.Ordinal)
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
-		rejection = cmp.Or(svc.checkTierCapacity(c, len(others), 1), checkTierBundle(c, campaign, nil, t.Discount))
+		rejection = cmp.Or(svc.checkTierCapacity(c, len(others), 1), checkTierDiscount(c, campaign, nil, t.Discount))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -225,7 +225,7 @@ func (svc *Service) editedTier(c *core.Call, old *catalog.Document, copied *wire
 	if err := svc.domain.CheckStaleCopy(c, saved, copied, changed.RedemptionTerms()); err != nil {
 		return nil, nil, err
 	}
-	if err := checkTierBundle(c, svc.core.Catalog.View().Campaign(old.Campaign), now.Discount, changed.Discount); err != nil {
+	if err := checkTierDiscount(c, svc.core.Catalog.View().Campaign(old.Campaign), now.Discount, changed.Discount); err != nil {
 		return nil, nil, err
 	}
 	return &changed, saved, svc.checkTier(c, now.Metadata, &changed)

@@ -133,6 +133,7 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	}
 	out.TimeZone, out.AskPIN, out.BranchIDs = m.TimeZone, m.AskPIN, m.Branches
 	out.DisplayName, out.DisplayNames = m.DisplayName, wire.Raw(m.DisplayNames)
+	out.JoinBy = wire.Time(m.JoinBy)
 	if m.SessionSeconds != 0 {
 		out.SessionTTLMax = wire.Some(m.SessionSeconds)
 	}
@@ -141,6 +142,9 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	}
 	if m.Exclusive {
 		out.Exclusive = wire.Some(true)
+	}
+	if m.Automatic {
+		out.Automatic = wire.Some(true)
 	}
 	if m.PublicCodes {
 		out.PublicCodes = wire.Some(true)

@@ -45,14 +45,14 @@ function useValue(r: Approval) {
   const limits = useLimitLabels(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
   const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
-  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no }
+  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no, automatic: t.rq.no }
   return (field: string, value: unknown): string => {
     if (value === undefined) return isBulkChange(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
     if (value === 'as_before' && isBulkChange(r)) return t.rq.asBefore
     if (field === 'type') return value === 'AUTO_UPDATE' ? t.rq.yes : t.rq.no
     if (typeof value === 'boolean') return value ? t.rq.yes : t.rq.no
     if (typeof value === 'number') return amounts.test(field) ? f.money(value, r.currency) : f.count(value)
-    if (typeof value === 'string') return field === 'expiration_date' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
+    if (typeof value === 'string') return field === 'expiration_date' || field === 'join_by' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
     if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
     if (field === 'gift') return gives({ gift: value as never })
     if (field === 'limits') return limits(value as Limit[], everywhere)
