@@ -33,22 +33,22 @@ type approvalService interface {
 
 func approvalRoutes() []route {
 	return []route{
-		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listRequests},
-		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, body: bodyJSON, handle: requestFileApproval},
-		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getRequest},
-		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, body: bodyNone, handle: withdrawRequest},
-		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, body: bodyNone, handle: approveRequest},
-		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: declineRequest},
-		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, body: bodyNone, handle: downloadRequested},
-		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, body: bodyNone, handle: getReservedCodes},
-		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, body: bodyNone, handle: releaseReservedCodes},
+		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: listRequests},
+		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.AskForFile)},
+		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: byID(Engine.Request)},
+		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: deleteByID(Engine.WithdrawRequest)},
+		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, body: bodyNone, handle: byID(Engine.ReleaseRequest)},
+		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.DeclineRequest)},
+		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, data: dataFile, body: bodyNone, handle: downloadRequested},
+		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: byID(Engine.KeptCodes)},
+		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, data: dataMasked, approval: approvalNever, body: bodyNone, handle: releaseReservedCodes},
 	}
 }
 
 // handleWithApproval calls the handler. If approval is required and the caller opted in, it files an
 // approval request.
 func (x *exchange) handleWithApproval() error {
-	if x.route.fast || x.route.managed || x.route.method == get || len(x.http.Request.Header.Peek(wire.HeaderAsk)) == 0 {
+	if x.route.approval != approvalQueued || len(x.http.Request.Header.Peek(wire.HeaderAsk)) == 0 {
 		return x.route.handle(x)
 	}
 	reason, err := url.PathUnescape(string(x.http.Request.Header.Peek(wire.HeaderAsk)))
@@ -104,21 +104,6 @@ func listRequests(x *exchange) error {
 	return x.respond(x.server.engine.Requests(x.ctx, x.call))
 }
 
-// requestFileApproval handles POST /v1/requests.
-func requestFileApproval(x *exchange) error { return handleBody(x, x.server.engine.AskForFile) }
-
-// getRequest handles GET /v1/requests/{requestId}.
-func getRequest(x *exchange) error { return readOne(x, x.server.engine.Request) }
-
-// withdrawRequest handles DELETE /v1/requests/{requestId}.
-func withdrawRequest(x *exchange) error { return deleteOne(x, x.server.engine.WithdrawRequest) }
-
-// approveRequest handles POST /v1/requests/{requestId}/release.
-func approveRequest(x *exchange) error { return readOne(x, x.server.engine.ReleaseRequest) }
-
-// declineRequest handles POST /v1/requests/{requestId}/decline.
-func declineRequest(x *exchange) error { return putOne(x, x.server.engine.DeclineRequest) }
-
 // downloadRequested handles GET /v1/requests/{requestId}/file.
 func downloadRequested(x *exchange) error {
 	id, err := x.idParam()
@@ -130,9 +115,6 @@ func downloadRequested(x *exchange) error {
 	}
 	return downloadExport(x, id)
 }
-
-// getReservedCodes handles GET /v1/campaigns/{campaignId}/kept-codes.
-func getReservedCodes(x *exchange) error { return readOne(x, x.server.engine.KeptCodes) }
 
 // releaseReservedCodes handles DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
 func releaseReservedCodes(x *exchange) error {

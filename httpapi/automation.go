@@ -24,16 +24,16 @@ type automationService interface {
 func automationRoutes() []route {
 	return []route{
 		// Requires permission to list codes, so an order number alone reveals none.
-		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, body: bodyNone, handle: listSoldCards},
-		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
-		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
-		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, body: bodyJSON, handle: replaceCard},
-		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, body: bodyNone, handle: getCardPage},
+		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, data: dataMasked, body: bodyNone, handle: listSoldCards},
+		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, body: bodyNone, handle: sendCard},
+		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, body: bodyJSON, handle: byIDWithBody(Engine.ActivateCard)},
+		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, body: bodyJSON, handle: byIDWithBody(Engine.ReplaceCard)},
+		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, data: dataOwn, body: bodyNone, handle: getCardPage},
 
-		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getAutomations},
-		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateAutomations},
-		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, body: bodyNone, handle: unsubscribePage},
-		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, body: bodyNone, handle: unsubscribePage},
+		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: withoutInput(Engine.Automations)},
+		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.UpdateAutomations)},
+		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, data: dataOwn, body: bodyNone, handle: unsubscribePage},
+		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, data: dataOwn, body: bodyNone, handle: unsubscribePage},
 	}
 }
 
@@ -58,12 +58,6 @@ func sendCard(x *exchange) error {
 	})
 }
 
-// activateCard handles POST /v1/vouchers/{code}/activation.
-func activateCard(x *exchange) error { return putOne(x, x.server.engine.ActivateCard) }
-
-// replaceCard handles POST /v1/vouchers/{code}/replacement.
-func replaceCard(x *exchange) error { return putOne(x, x.server.engine.ReplaceCard) }
-
 // getCardPage handles GET /gift-cards/{pageId}, a printable card. It needs no API key, so the ID is
 // signed.
 func getCardPage(x *exchange) error {
@@ -73,12 +67,6 @@ func getCardPage(x *exchange) error {
 	}
 	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
 }
-
-// getAutomations handles GET /v1/automations.
-func getAutomations(x *exchange) error { return x.respond(x.server.engine.Automations(x.ctx, x.call)) }
-
-// updateAutomations handles PUT /v1/automations.
-func updateAutomations(x *exchange) error { return handleBody(x, x.server.engine.UpdateAutomations) }
 
 // unsubscribePage handles GET and POST /stop/{pageId}, including one-click unsubscribe (RFC 8058).
 func unsubscribePage(x *exchange) error {

@@ -26,12 +26,12 @@ var _ backtestService = (*engine.Engine)(nil)
 // backtestRoutes returns routes for which the engine also requires the right to read orders.
 func backtestRoutes() []route {
 	return []route{
-		{method: post, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createBacktest},
-		{method: post, path: "/v1/campaigns/{campaignId}/backtests/upload", name: "backtests.upload", access: accessChange, area: staff.Offers, body: bodyUploadCSV, handle: uploadBacktest},
-		{method: get, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listBacktests},
-		{method: get, path: "/v1/backtests/{backtestId}", name: "backtests.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getBacktest},
-		{method: post, path: "/v1/backtests/{backtestId}/cancel", name: "backtests.cancel", access: accessChange, area: staff.Offers, body: bodyNone, handle: cancelBacktest},
-		{method: get, path: "/v1/backtests/{backtestId}/orders.csv", name: "backtests.export", access: accessRead, area: staff.Offers, body: bodyNone, handle: exportBacktest},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.create", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: createBacktest},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests/upload", name: "backtests.upload", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyUploadCSV, handle: uploadBacktest, repeatable: []string{"map", "with"}},
+		{method: get, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.list", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: listBacktests},
+		{method: get, path: "/v1/backtests/{backtestId}", name: "backtests.get", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: getBacktest},
+		{method: post, path: "/v1/backtests/{backtestId}/cancel", name: "backtests.cancel", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyNone, handle: cancelBacktest},
+		{method: get, path: "/v1/backtests/{backtestId}/orders.csv", name: "backtests.export", access: accessRead, area: staff.Offers, data: dataFile, body: bodyNone, handle: exportBacktest},
 	}
 }
 

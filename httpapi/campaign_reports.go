@@ -26,11 +26,6 @@ func campaignOverview(x *exchange) error {
 	return handleQuery(x, q, filter, x.server.engine.CampaignOverview)
 }
 
-// weekOverview handles GET /v1/overview/week.
-func weekOverview(x *exchange) error {
-	return x.respond(x.server.engine.WeekOverview(x.ctx, x.call))
-}
-
 // preflight handles POST /v1/campaigns/{campaignId}/preflight.
 func preflight(x *exchange) error {
 	id, err := x.idParam()

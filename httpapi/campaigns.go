@@ -9,15 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createCampaign handles POST /v1/campaigns.
-func createCampaign(x *exchange) error { return handleBody(x, x.server.engine.CreateCampaign) }
-
-// getCampaign handles GET /v1/campaigns/{campaignId}.
-func getCampaign(x *exchange) error { return readOne(x, x.server.engine.Campaign) }
-
-// updateCampaign handles PUT /v1/campaigns/{campaignId}.
-func updateCampaign(x *exchange) error { return putOne(x, x.server.engine.UpdateCampaign) }
-
 // deleteCampaign handles DELETE /v1/campaigns/{campaignId} with a job that also deletes the codes.
 func deleteCampaign(x *exchange) error {
 	q := x.query()
@@ -51,21 +42,6 @@ func listCampaigns(x *exchange) error {
 	return handleQuery(x, q, filter, x.server.engine.Campaigns)
 }
 
-// enableCampaign handles POST /v1/campaigns/{campaignId}/enable.
-func enableCampaign(x *exchange) error { return setCampaignEnabled(x, true) }
-
-// disableCampaign handles POST /v1/campaigns/{campaignId}/disable. No redemption of the campaign
-// succeeds after the response (P7).
-func disableCampaign(x *exchange) error { return setCampaignEnabled(x, false) }
-
-func setCampaignEnabled(x *exchange, on bool) error {
-	id, err := x.idParam()
-	if err != nil {
-		return err
-	}
-	return x.respond(x.server.engine.SetCampaignEnabled(x.ctx, x.call, id, on))
-}
-
 // campaignSummary handles GET /v1/campaigns/{campaignId}/summary.
 func campaignSummary(x *exchange) error {
 	q := x.query()
@@ -85,9 +61,6 @@ func campaignSummary(x *exchange) error {
 	}
 	return readOne(x, x.server.engine.CampaignSummary)
 }
-
-// campaignLive handles GET /v1/campaigns/{campaignId}/live.
-func campaignLive(x *exchange) error { return readOne(x, x.server.engine.CampaignLive) }
 
 // addVouchers handles POST /v1/campaigns/{campaignId}/vouchers. It starts a job if vouchers_count
 // exceeds one.

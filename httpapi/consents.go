@@ -6,11 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// listConsents handles GET /v1/consents.
-func listConsents(x *exchange) error {
-	return x.respond(x.server.engine.Consents(x.ctx, x.call))
-}
-
 // updateConsents handles PUT /v1/customers/{customerId}/consents.
 func updateConsents(x *exchange) error {
 	customer, input, err := x.consents()
@@ -18,11 +13,6 @@ func updateConsents(x *exchange) error {
 		return err
 	}
 	return x.respondEmpty(x.server.engine.UpdateConsents(x.ctx, x.call, customer, input))
-}
-
-// publicConsents handles GET /client/v1/consents.
-func publicConsents(x *exchange) error {
-	return x.respond(x.server.engine.PublicConsents(x.ctx, x.call, x.shopper))
 }
 
 // publicUpdateConsents handles PUT /client/v1/customers/{customerId}/consents.

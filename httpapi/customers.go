@@ -4,26 +4,6 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// putCustomer handles POST /v1/customers, upserting by ID or source ID.
-func putCustomer(x *exchange) error { return handleBody(x, x.server.engine.PutCustomer) }
-
-// getCustomer handles GET /v1/customers/{customerId}.
-func getCustomer(x *exchange) error { return readOne(x, x.server.engine.Customer) }
-
-// updateCustomer handles PUT /v1/customers/{customerId}.
-func updateCustomer(x *exchange) error { return putOne(x, x.server.engine.UpdateCustomer) }
-
-// deleteCustomer handles DELETE /v1/customers/{customerId}.
-func deleteCustomer(x *exchange) error { return deleteOne(x, x.server.engine.DeleteCustomer) }
-
-// deleteCustomerPermanently handles POST /v1/customers/{customerId}/permanent-deletion.
-func deleteCustomerPermanently(x *exchange) error {
-	return readOne(x, x.server.engine.DeleteCustomerPermanently)
-}
-
-// mergeCustomers handles POST /v1/customers/{customerId}/merge.
-func mergeCustomers(x *exchange) error { return putOne(x, x.server.engine.MergeCustomers) }
-
 // listCustomers handles GET /v1/customers. The SDK paginates with starting_after, the last
 // customer's created_at.
 func listCustomers(x *exchange) error {

@@ -41,9 +41,6 @@ func listEvents(x *exchange) error {
 	return x.respond(x.server.engine.Events(x.ctx, x.call, cursor, int(limit)))
 }
 
-// sendTestEvent handles POST /v1/events/test.
-func sendTestEvent(x *exchange) error { return handleBody(x, x.server.engine.SendTestEvent) }
-
 // streamEvents handles GET /v1/events/stream with server-sent events. It starts at the next event
 // unless given a cursor or from=beginning. Last-Event-ID resumes without gaps and takes precedence,
 // since reconnecting browsers repeat the original query.

@@ -11,9 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createExport handles POST /v1/exports.
-func createExport(x *exchange) error { return handleBody(x, x.server.engine.CreateExport) }
-
 // exportTransactions handles POST /v1/vouchers/{code}/transactions/export.
 func exportTransactions(x *exchange) error {
 	code, err := x.codeParam()
@@ -102,9 +99,6 @@ func getExport(x *exchange) error {
 	}
 	return x.respond(x.server.engine.Export(x.ctx, x.call, id))
 }
-
-// deleteExport handles DELETE /v1/exports/{exportId}.
-func deleteExport(x *exchange) error { return deleteOne(x, x.server.engine.DeleteExport) }
 
 const contentLines = "application/x-ndjson"
 

@@ -23,14 +23,6 @@ func (f *fake) Export(_ context.Context, c engine.Call, id string) (*wire.Export
 	return export(id), f.saw(c, "Export", id)
 }
 
-func (f *fake) Exports(_ context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Export], error) {
-	return &wire.List[wire.Export]{DataRef: wire.ListExports}, f.saw(c, "Exports", p.Limit)
-}
-
-func (f *fake) DeleteExport(_ context.Context, c engine.Call, id string) error {
-	return f.saw(c, "DeleteExport", id)
-}
-
 func (f *fake) ExportFile(_ context.Context, c engine.Call, id string) (*engine.ExportFile, error) {
 	return &engine.ExportFile{}, f.saw(c, "ExportFile", id)
 }

@@ -8,8 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ historyService = (*fake)(nil)
-
 func (f *fake) ImportHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
 	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, hints.Dates, body)
 }

@@ -18,10 +18,6 @@ func (f *fake) PortalCaller(token []byte) (engine.Caller, bool) {
 	return engine.Caller{Project: 1, Role: engine.RoleCustomer}, string(token) == "ann"
 }
 
-func (f *fake) PortalLink(_ context.Context, c engine.Call, ref string, _ *wire.PortalLinkCreate) (*wire.PortalLink, error) {
-	return new(wire.PortalLink), f.saw(c, "PortalLink", ref)
-}
-
 func (f *fake) EnterPortal(_ context.Context, c engine.Call, _ engine.Shopper, req *wire.PortalEnter) (string, *wire.PortalSession, error) {
 	return "ann", &wire.PortalSession{ExpiresAt: 4102444800000}, f.saw(c, "EnterPortal", req.Token)
 }

@@ -43,18 +43,6 @@ func (f *fake) Picture(id string) ([]byte, string, error) {
 	return []byte("image"), "image/png", f.saw(engine.Call{}, "Picture", id)
 }
 
-func (f *fake) CustomerToken(_ context.Context, c engine.Call, customer string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
-	return new(wire.CustomerToken), f.saw(c, "CustomerToken", customer, req.TTL.Value)
-}
-
-func (f *fake) Guessers(_ context.Context, c engine.Call) (*wire.List[wire.Guesser], error) {
-	return &wire.List[wire.Guesser]{DataRef: wire.ListData}, f.saw(c, "Guessers")
-}
-
-func (f *fake) ForgetGuesser(_ context.Context, c engine.Call, id string) error {
-	return f.saw(c, "ForgetGuesser", id)
-}
-
 func (f *fake) PublicPublish(_ context.Context, c engine.Call, s engine.Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
 	return new(wire.Publication), f.saw(c, "PublicPublish", campaign, s.Token, req.Channel)
 }

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/staff"
@@ -39,50 +38,8 @@ func (f *fake) ResetStaffPassword(_ context.Context, c engine.Call, _ engine.Vis
 	return f.saw(c, "ResetStaffPassword", req.Email)
 }
 
-func (f *fake) SignOut(_ context.Context, c engine.Call) error { return f.saw(c, "SignOut") }
-
-func (f *fake) StaffSession(_ context.Context, c engine.Call) (*wire.StaffSession, error) {
-	return &wire.StaffSession{Rights: map[string]string{}}, f.saw(c, "StaffSession")
-}
-
-func (f *fake) StaffSessions(_ context.Context, c engine.Call) (*wire.List[wire.StaffSession], error) {
-	return &wire.List[wire.StaffSession]{DataRef: wire.ListData}, f.saw(c, "StaffSessions")
-}
-
-func (f *fake) SavedFilters(_ context.Context, c engine.Call, project string) (*wire.List[wire.SavedFilter], error) {
-	return &wire.List[wire.SavedFilter]{DataRef: wire.ListData}, f.saw(c, "SavedFilters", project)
-}
-
 func (f *fake) PutSavedFilter(_ context.Context, c engine.Call, req *wire.SavedFilterPut) (*wire.SavedFilter, error) {
 	return &wire.SavedFilter{}, f.saw(c, "PutSavedFilter", req.Name)
-}
-
-func (f *fake) DeleteSavedFilter(_ context.Context, c engine.Call, id string) error {
-	return f.saw(c, "DeleteSavedFilter", id)
-}
-
-func (f *fake) EndStaffSession(_ context.Context, c engine.Call, id string) error {
-	return f.saw(c, "EndStaffSession", id)
-}
-
-func (f *fake) StaffMembers(_ context.Context, c engine.Call) (*wire.List[wire.StaffMember], error) {
-	return &wire.List[wire.StaffMember]{DataRef: wire.ListData}, f.saw(c, "StaffMembers")
-}
-
-func (f *fake) InviteStaff(_ context.Context, c engine.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
-	return new(wire.StaffLink), f.saw(c, "InviteStaff", req.Email, req.Role)
-}
-
-func (f *fake) LinkStaff(_ context.Context, c engine.Call, id string) (*wire.StaffLink, error) {
-	return new(wire.StaffLink), f.saw(c, "LinkStaff", id)
-}
-
-func (f *fake) UpdateStaff(_ context.Context, c engine.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
-	return new(wire.StaffMember), f.saw(c, "UpdateStaff", id, strings.TrimSpace(req.Role.Value))
-}
-
-func (f *fake) DeleteStaff(_ context.Context, c engine.Call, id string) error {
-	return f.saw(c, "DeleteStaff", id)
 }
 
 func (f *fake) SetStaffLanguage(_ context.Context, c engine.Call, req *wire.StaffLanguage) error {

@@ -5,9 +5,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// createKey handles POST /v1/keys. Only creation and rotation reveal a secret.
-func createKey(x *exchange) error { return handleBody(x, x.server.engine.CreateKey) }
-
 // listKeys handles GET /v1/keys.
 func listKeys(x *exchange) error {
 	q, p := x.query(), engine.Page{}
@@ -16,9 +13,3 @@ func listKeys(x *exchange) error {
 		return x.server.engine.FilteredKeys(x.ctx, x.call, p.Filters)
 	})
 }
-
-// rotateKey handles POST /v1/keys/{keyId}/rotate. The old key stays valid until revoked.
-func rotateKey(x *exchange) error { return readOne(x, x.server.engine.RotateKey) }
-
-// revokeKey handles DELETE /v1/keys/{keyId}.
-func revokeKey(x *exchange) error { return deleteOne(x, x.server.engine.RevokeKey) }

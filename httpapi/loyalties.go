@@ -10,22 +10,12 @@ import (
 // Loyalty programs and members are campaigns and vouchers under other paths. Member paths exist
 // with and without the program.
 
-func createProgram(x *exchange) error { return handleBody(x, x.server.engine.CreateLoyaltyProgram) }
-func getProgram(x *exchange) error    { return readOne(x, x.server.engine.LoyaltyProgram) }
-func updateProgram(x *exchange) error { return putOne(x, x.server.engine.UpdateLoyaltyProgram) }
-
-// deleteProgram handles DELETE /v1/loyalties/{campaignId} with a job that also deletes the cards.
-func deleteProgram(x *exchange) error { return readOne(x, x.server.engine.DeleteLoyaltyProgram) }
-
 // listPrograms handles GET /v1/loyalties.
 func listPrograms(x *exchange) error {
 	q := x.query()
 	filter := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
 	return handleQuery(x, q, filter, x.server.engine.Campaigns)
 }
-
-// addMember handles POST /v1/loyalties/{campaignId}/members.
-func addMember(x *exchange) error { return putOne(x, x.server.engine.AddMember) }
 
 // listMembers handles GET /v1/loyalties/{campaignId}/members.
 func listMembers(x *exchange) error {
@@ -53,14 +43,16 @@ func getMember(x *exchange) error {
 	return x.respond(x.server.engine.Member(x.ctx, x.call, program, member))
 }
 
-func changePoints(x *exchange) error { return putOfMember(x, x.server.engine.ChangePoints) }
-
-func putOfMember[Q, T any](x *exchange, put func(ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) error {
-	program, member, err := x.memberParams()
-	if err != nil {
-		return err
+func putOfMember[Q, T any](put func(e Engine, ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) handler {
+	return func(x *exchange) error {
+		program, member, err := x.memberParams()
+		if err != nil {
+			return err
+		}
+		return handleBody(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) {
+			return put(x.server.engine, ctx, c, program, member, req)
+		})
 	}
-	return handleBody(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) { return put(ctx, c, program, member, req) })
 }
 
 func listMemberTransactions(x *exchange) error {
@@ -68,35 +60,30 @@ func listMemberTransactions(x *exchange) error {
 	if args := x.query().args; string(args.Peek("order")) == "1" {
 		args.Del("order")
 	}
-	return listOfMember(x, x.server.engine.MemberTransactions)
+	return listOfMember(Engine.MemberTransactions)(x)
 }
-func listMemberActivity(x *exchange) error { return listOfMember(x, x.server.engine.MemberActivity) }
 
-func listOfMember[T any](x *exchange, list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) error {
-	program, member, err := x.memberParams()
-	if err != nil {
-		return err
+func listOfMember[T any](list func(Engine, context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+	return func(x *exchange) error {
+		program, member, err := x.memberParams()
+		if err != nil {
+			return err
+		}
+		q := x.query()
+		page := q.pageAfterID("id")
+		if q.err != nil {
+			return q.err
+		}
+		return x.respond(list(x.server.engine, x.ctx, x.call, program, member, page))
 	}
-	q := x.query()
-	page := q.pageAfterID("id")
-	if q.err != nil {
-		return q.err
-	}
-	return x.respond(list(x.ctx, x.call, program, member, page))
-}
-
-func listProgramTransactions(x *exchange) error {
-	return listTransactionsOf(x, x.server.engine.ProgramTransactions)
-}
-
-func listCampaignTransactions(x *exchange) error {
-	return listTransactionsOf(x, x.server.engine.CampaignTransactions)
 }
 
 // listTransactionsOf lists the transactions of all cards in a campaign or program.
-func listTransactionsOf(x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) error {
-	q := x.query()
-	return handleNestedQuery(x, q, q.pageAfterID("id"), list)
+func listTransactionsOf(list func(Engine, context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) handler {
+	return func(x *exchange) error {
+		q := x.query()
+		return handleNestedQuery(x, q, q.pageAfterID("id"), bind2(x, list))
+	}
 }
 
 // listPointsExpiration handles GET /v1/loyalties/{campaignId}/members/{memberId}/points-expiration.
@@ -112,13 +99,6 @@ func listPointsExpiration(x *exchange) error {
 	}
 	return x.respond(x.server.engine.PointsExpiration(x.ctx, x.call, program, member, page))
 }
-
-// exportPointsExpiration handles POST /v1/loyalties/{campaignId}/points-expiration/export.
-func exportPointsExpiration(x *exchange) error {
-	return putOne(x, x.server.engine.ExportPointsExpiration)
-}
-
-func listPendingPoints(x *exchange) error { return listOfMember(x, x.server.engine.PendingPoints) }
 
 // changePendingPoints handles POST
 // /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/balance.
@@ -155,6 +135,3 @@ func (x *exchange) handlePendingPoints(change func(program, member, id string) (
 	}
 	return x.respond(change(program, member, id))
 }
-
-// exportPoints exports the ledger of a card, or of all cards of a program.
-func exportPoints(x *exchange) error { return putOfMember(x, x.server.engine.ExportPoints) }

@@ -17,27 +17,16 @@ func createLoyaltyTiers(x *exchange) error {
 	})
 }
 
-func listLoyaltyTiers(x *exchange) error { return listWithin(x, x.server.engine.LoyaltyTiers) }
-
-func getLoyaltyTier(x *exchange) error {
-	return readWithin(x, loyaltyTierID, x.server.engine.LoyaltyTier)
-}
-
-func deleteLoyaltyTier(x *exchange) error {
-	return deleteWithin(x, loyaltyTierID, x.server.engine.DeleteLoyaltyTier)
-}
-
-func listTierEarningRules(x *exchange) error { return listOfTier(x, x.server.engine.TierEarningRules) }
-func listTierRewards(x *exchange) error      { return listOfTier(x, x.server.engine.TierRewards) }
-
-func listOfTier[T any](x *exchange, list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) error {
-	q, page := x.catalogPage()
-	if q.err != nil {
-		return q.err
+func listOfTier[T any](list func(Engine, context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+	return func(x *exchange) error {
+		q, page := x.catalogPage()
+		if q.err != nil {
+			return q.err
+		}
+		return readWithin(x, loyaltyTierID, func(ctx context.Context, c engine.Call, program, id string) (*wire.List[T], error) {
+			return list(x.server.engine, ctx, c, program, id, page)
+		})
 	}
-	return readWithin(x, loyaltyTierID, func(ctx context.Context, c engine.Call, program, id string) (*wire.List[T], error) {
-		return list(ctx, c, program, id, page)
-	})
 }
 
 // listMemberTiers handles GET /v1/loyalties/members/{memberId}/tiers.

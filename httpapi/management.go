@@ -33,19 +33,19 @@ const headerProject = "X-Scrip-Project"
 func managementRoutes() []route {
 	const project, rules, users = "/management/v1/projects/{projectId}", "/stacking-rules", "/users"
 	return []route{
-		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, body: bodyNone, handle: listProjects},
-		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createProject},
-		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, body: bodyNone, handle: managed(Engine.ManagedProject)},
-		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateManagedProject},
-		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: inviteUser},
-		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listUsers},
-		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getUser},
-		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateUser},
-		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, body: bodyNone, handle: listStacking},
-		{method: post, path: project + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
-		{method: get, path: project + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, body: bodyNone, handle: getStacking},
-		{method: put, path: project + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: updateStacking},
-		{method: del, path: project + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, body: bodyNone, handle: deleteStacking},
+		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: unpaged(Engine.Projects)},
+		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateProject)},
+		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: withoutInput(Engine.ManagedProject)},
+		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.UpdateManagedProject)},
+		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: inviteUser},
+		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.ManagedUsers)},
+		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getUser},
+		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateUser},
+		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: listStacking},
+		{method: post, path: project + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateStacking},
+		{method: get, path: project + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: getStacking},
+		{method: put, path: project + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateStacking},
+		{method: del, path: project + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteStacking},
 	}
 }
 
@@ -70,26 +70,6 @@ func (x *exchange) enterManaged() error {
 	return x.enterProject(ref)
 }
 
-// managed adapts an engine getter to a handler.
-func managed[R any](call func(Engine, context.Context, engine.Call) (*R, error)) func(*exchange) error {
-	return func(x *exchange) error {
-		return x.respond(call(x.server.engine, x.ctx, x.call))
-	}
-}
-
-// listProjects handles GET /management/v1/projects.
-func listProjects(x *exchange) error {
-	return wholeList(x, x.query(), func() (*wire.List[wire.ManagedProject], error) { return x.server.engine.Projects(x.ctx, x.call) })
-}
-
-// createProject handles POST /management/v1/projects.
-func createProject(x *exchange) error { return handleBody(x, x.server.engine.CreateProject) }
-
-// updateManagedProject handles PUT /management/v1/projects/{projectId}.
-func updateManagedProject(x *exchange) error {
-	return handleBody(x, x.server.engine.UpdateManagedProject)
-}
-
 // inviteUser handles POST /management/v1/projects/users/invite.
 func inviteUser(x *exchange) error {
 	req, err := decode[wire.ManagedUserInvite](x)
@@ -97,11 +77,6 @@ func inviteUser(x *exchange) error {
 		return err
 	}
 	return x.respondEmpty(x.server.engine.InviteManagedUser(x.ctx, x.call, req))
-}
-
-// listUsers handles GET /management/v1/projects/{projectId}/users.
-func listUsers(x *exchange) error {
-	return wholeList(x, x.query(), func() (*wire.List[wire.ManagedUser], error) { return x.server.engine.ManagedUsers(x.ctx, x.call) })
 }
 
 // getUser handles GET /management/v1/projects/{projectId}/users/{userId}.

@@ -4,9 +4,11 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,10 +32,7 @@ func holdQuery(t *testing.T, r *route, op *openapi3.Operation, sources map[strin
 	if r.stale {
 		read["consistency"] = true // before the handler
 	}
-	name := runtime.FuncForPC(reflect.ValueOf(r.handle).Pointer()).Name()
-	_, name, _ = strings.Cut(filepath.Base(name), ".")
-	name, _, _ = strings.Cut(name, ".") // of a closure, the function it is in
-	queryReads(sources, name, map[string]bool{}, read)
+	queryReads(sources, handlerName(t, r), map[string]bool{}, read)
 	for _, p := range op.Parameters {
 		name := p.Value.Name
 		if p.Value.In == "query" && !read[name] && !describedAndIgnored[name] {
@@ -45,6 +44,28 @@ func holdQuery(t *testing.T, r *route, op *openapi3.Operation, sources map[strin
 			t.Errorf("%s: the parameter %s is read and not described", r.name, name)
 		}
 	}
+}
+
+// handlerName returns the function that contains a route's handler. It uses the source position,
+// because the name of an adapter's closure depends on inlining.
+func handlerName(t *testing.T, r *route) string {
+	t.Helper()
+	entry := reflect.ValueOf(r.handle).Pointer()
+	file, line := runtime.FuncForPC(entry).FileLine(entry)
+
+	source, err := os.ReadFile(filepath.Base(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, text := range slices.Backward(strings.Split(string(source), "\n")[:line]) {
+		if declaration, ok := strings.CutPrefix(text, "func "); ok {
+			return declaration[:strings.IndexAny(declaration, "[(")]
+		}
+	}
+
+	t.Fatalf("%s: no function at %s:%d", r.name, file, line)
+	return ""
 }
 
 // parseSources returns the functions and methods of the package by name.
@@ -70,6 +91,7 @@ func parseSources(t *testing.T) map[string]*ast.FuncDecl {
 			}
 		}
 	}
+	delete(sources, "routes") // it calls every adapter, and no handler calls it
 	return sources
 }
 

@@ -32,6 +32,7 @@ func TestRoutesMatchOpenAPI(t *testing.T) {
 		holdParameters(t, &r, op)
 		holdQuery(t, &r, op, sources)
 		holdBody(t, &r, op)
+		checkArrayParameters(t, &r, op)
 	}
 	delete(described, "GET "+readyPath) // it is no route: see readyz.go
 	for name := range described {

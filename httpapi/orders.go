@@ -15,9 +15,6 @@ func putOrder(x *exchange) error {
 	return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
 }
 
-// getOrder handles GET /v1/orders/{orderId}.
-func getOrder(x *exchange) error { return readOne(x, x.server.engine.Order) }
-
 // updateOrder handles PUT /v1/orders/{orderId}.
 func updateOrder(x *exchange) error {
 	id, err := x.idParam()
@@ -78,12 +75,3 @@ func listBeyondLimit(x *exchange) error {
 	filter := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
 	return handleQuery(x, q, filter, x.server.engine.BeyondLimit)
 }
-
-// updateBeyondLimit handles PUT /v1/sold-beyond-limit/{entryId}.
-func updateBeyondLimit(x *exchange) error { return putOne(x, x.server.engine.UpdateBeyondLimit) }
-
-// setEarlierOrders handles PUT /v1/customers/{customerId}/earlier-orders.
-func setEarlierOrders(x *exchange) error { return putOne(x, x.server.engine.SetEarlierOrders) }
-
-// trackEvent handles POST /v1/events.
-func trackEvent(x *exchange) error { return handleBody(x, x.server.engine.TrackEvent) }

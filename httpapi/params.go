@@ -77,7 +77,7 @@ func (x *exchange) query() *query {
 			}
 		case nearFilter(name) != "":
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is not known; did you mean "+strconv.Quote(nearFilter(name))+"?")
-		case !isRepeatable(name) && len(q.args.PeekMulti(name)) > 1:
+		case !slices.Contains(x.route.repeatable, name) && len(q.args.PeekMulti(name)) > 1:
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is given twice")
 		}
 	}
@@ -86,9 +86,6 @@ func (x *exchange) query() *query {
 
 // mapParamsMax is the number of mapping entries that do not count toward queryParamsMax.
 const mapParamsMax = 200
-
-// isRepeatable reports whether a parameter may occur several times.
-func isRepeatable(name string) bool { return name == "fix" || name == "map" }
 
 // nearFilter returns the parameter that name probably misspells, or "". Ignoring a typo could list
 // every customer's data or turn a dry run into a redemption.

@@ -44,7 +44,7 @@ func (x *exchange) authorizeScopedKey() error {
 	if c.Limits == 0 || redeems && (x.route.right() != staff.Read || x.route.area == staff.Try) {
 		return nil
 	}
-	x.redaction = redaction{codes: !redeems && !c.May(staff.Codes, staff.Read) && x.route.area != staff.HandOut, customers: !c.May(staff.Customers, staff.Read)}
+	x.redaction = redaction{codes: !redeems && !c.May(staff.Codes, staff.Read) && x.route.data != dataAssigned, customers: !c.May(staff.Customers, staff.Read)}
 	if c.LegacyRights && x.redaction.customers {
 		x.redaction.legacy = true
 		x.redaction.customers = !redeems

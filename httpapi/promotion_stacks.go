@@ -2,18 +2,6 @@ package httpapi
 
 import "github.com/scrip-engine/scrip/wire"
 
-func createStack(x *exchange) error { return putOne(x, x.server.engine.CreatePromotionStack) }
-func getStack(x *exchange) error    { return readWithin(x, "stackId", x.server.engine.PromotionStack) }
-func deleteStack(x *exchange) error {
-	return deleteWithin(x, "stackId", x.server.engine.DeletePromotionStack)
-}
-
-// updateStack handles PUT /v1/promotions/{campaignId}/stacks/{stackId}. All later redemptions see
-// the change (P7).
-func updateStack(x *exchange) error {
-	return putWithin(x, "stackId", x.server.engine.UpdatePromotionStack)
-}
-
 // listCampaignStacks handles GET /v1/promotions/{campaignId}/stacks.
 func listCampaignStacks(x *exchange) error {
 	campaign, err := x.idParam()

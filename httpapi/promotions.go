@@ -1,13 +1,9 @@
 package httpapi
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-func createTier(x *exchange) error { return putOne(x, x.server.engine.CreatePromotionTier) }
 
 // listCampaignTiers handles GET /v1/promotions/{campaignId}/tiers.
 func listCampaignTiers(x *exchange) error {
@@ -29,27 +25,6 @@ func listTiers(x *exchange) error {
 	}
 	return handleQuery(x, q, query, x.server.engine.PromotionTiers)
 }
-
-// getTier handles GET /v1/promotions/tiers/{promotionTierId}.
-func getTier(x *exchange) error { return readOne(x, x.server.engine.PromotionTier) }
-
-// enableTier handles POST /v1/promotions/tiers/{promotionTierId}/enable.
-func enableTier(x *exchange) error { return setTierEnabled(x, true) }
-
-// disableTier handles POST /v1/promotions/tiers/{promotionTierId}/disable. No later redemption of
-// the tier succeeds (P7).
-func disableTier(x *exchange) error { return setTierEnabled(x, false) }
-
-func setTierEnabled(x *exchange, on bool) error {
-	return readOne(x, func(ctx context.Context, c engine.Call, id string) (*wire.PromotionTier, error) {
-		return x.server.engine.SetPromotionTierEnabled(ctx, c, id, on)
-	})
-}
-
-// updateTier handles PUT /v1/promotions/tiers/{promotionTierId}. All later redemptions see the
-// change (P7).
-func updateTier(x *exchange) error { return putOne(x, x.server.engine.UpdatePromotionTier) }
-func deleteTier(x *exchange) error { return deleteOne(x, x.server.engine.DeletePromotionTier) }
 
 // redeemTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/redemption.
 func redeemTier(x *exchange) error {

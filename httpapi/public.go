@@ -161,14 +161,3 @@ func (x *exchange) redeemPublic(pair *redeemPair) error {
 	x.setReplayedHeader(&pair.out)
 	return nil
 }
-
-// createCustomerToken handles POST /v1/customers/{customerId}/token.
-func createCustomerToken(x *exchange) error { return putOne(x, x.server.engine.CustomerToken) }
-
-// listGuessers handles GET /v1/guessers.
-func listGuessers(x *exchange) error {
-	return wholeList(x, x.query(), func() (*wire.List[wire.Guesser], error) { return x.server.engine.Guessers(x.ctx, x.call) })
-}
-
-// deleteGuesser handles DELETE /v1/guessers/{guesserId}.
-func deleteGuesser(x *exchange) error { return deleteOne(x, x.server.engine.ForgetGuesser) }

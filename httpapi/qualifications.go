@@ -11,18 +11,14 @@ func qualify(x *exchange) error {
 	return x.write(found)
 }
 
-// qualifyVouchers handles the legacy POST /v1/vouchers/qualification.
-func qualifyVouchers(x *exchange) error { return qualifyLegacy(x, wire.ScenarioWallet) }
-
-// qualifyCampaigns handles the legacy POST /v1/campaigns/qualification.
-func qualifyCampaigns(x *exchange) error { return qualifyLegacy(x, wire.ScenarioCampaigns) }
-
-func qualifyLegacy(x *exchange, scenario string) error {
-	found, err := runQualification(x, scenario)
-	if err != nil {
-		return err
+func qualifyLegacy(scenario string) handler {
+	return func(x *exchange) error {
+		found, err := runQualification(x, scenario)
+		if err != nil {
+			return err
+		}
+		return x.write(&found.Redeemables)
 	}
-	return x.write(&found.Redeemables)
 }
 
 // runQualification runs the request. A non-empty scenario overrides the body's and uses the maximum page

@@ -25,13 +25,13 @@ func redactionFor(r staff.Role) redaction {
 // checkRedactedQuery rejects substring searches, filters and sort orders that could reveal redacted data
 // incrementally. Searching by full code or the visible last four characters is allowed.
 func (x *exchange) checkRedactedQuery() error {
-	if x.redaction == (redaction{}) || x.route.area == staff.Offers || x.route.area == staff.Products || x.route.name == "customers.list" {
+	if x.redaction == (redaction{}) || x.route.area == staff.Offers || x.route.area == staff.Products || x.route.unmaskedFilter == anyFilter {
 		return nil
 	}
 	args, rejected := x.http.QueryArgs(), ""
 	for name, value := range args.All() {
-		isOrderNumber := x.route.name == "orders.list" && filterPath(string(name))[0] == "source_id" // not redacted
-		if !isOrderNumber && !x.redaction.allowsParam(string(name), string(value)) {
+		isUnmasked := x.route.unmaskedFilter != "" && filterPath(string(name))[0] == x.route.unmaskedFilter
+		if !isUnmasked && !x.redaction.allowsParam(string(name), string(value)) {
 			rejected = string(name)
 		}
 	}

@@ -314,9 +314,6 @@ func returnItems(x *exchange) error {
 	return x.json(done)
 }
 
-// getRedemption handles GET /v1/redemptions/{redemptionId}.
-func getRedemption(x *exchange) error { return readOne(x, x.server.engine.Redemption) }
-
 // listRedemptions handles GET /v1/redemptions. As in Voucherify, order is the sort key; order_id
 // filters by order ID or source ID.
 func listRedemptions(x *exchange) error {
@@ -335,9 +332,4 @@ func listRedemptions(x *exchange) error {
 	filter.WithRollbacks = q.oneOf("with_rollbacks", "true", "false") == "true"
 	filter.After, filter.Before = q.created()
 	return handleQuery(x, q, filter, x.server.engine.Redemptions)
-}
-
-// listVoucherRedemptions handles GET /v1/vouchers/{code}/redemption.
-func listVoucherRedemptions(x *exchange) error {
-	return listOfCode(x, x.server.engine.VoucherRedemptions)
 }

@@ -16,10 +16,6 @@ type referralService interface {
 
 // Referral paths exist with and without the program.
 
-func listReferralHolders(x *exchange) error { return listOfMember(x, x.server.engine.ReferralHolders) }
-
-func addReferees(x *exchange) error { return putOfMember(x, x.server.engine.AddReferees) }
-
 func removeReferee(x *exchange) error {
 	program, code, err := x.memberParams()
 	if err != nil {

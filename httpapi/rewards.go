@@ -8,12 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func createReward(x *exchange) error { return handleBody(x, x.server.engine.CreateReward) }
-func getReward(x *exchange) error    { return readOne(x, x.server.engine.Reward) }
-func listRewards(x *exchange) error  { return listAll(x, x.server.engine.Rewards) }
-func updateReward(x *exchange) error { return putOne(x, x.server.engine.UpdateReward) }
-func deleteReward(x *exchange) error { return deleteOne(x, x.server.engine.DeleteReward) }
-
 // assignToProgram handles POST /v1/rewards/{rewardId}/assignments.
 func assignToProgram(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
@@ -46,26 +40,7 @@ func assignRewards(x *exchange) error {
 	return x.json(created)
 }
 
-// listAssignmentsWithin lists the assignments of the reward or the program in the path.
-func listAssignmentsWithin(x *exchange) error { return listWithin(x, x.server.engine.Assignments) }
-
 const assignmentID = "assignmentId"
-
-func getAssignment(x *exchange) error {
-	return readWithin(x, assignmentID, x.server.engine.Assignment)
-}
-
-func getAssignedReward(x *exchange) error {
-	return readWithin(x, assignmentID, x.server.engine.AssignedReward)
-}
-
-func updateAssignment(x *exchange) error {
-	return putWithin(x, assignmentID, x.server.engine.UpdateAssignment)
-}
-
-func deleteAssignment(x *exchange) error {
-	return deleteWithin(x, assignmentID, x.server.engine.DeleteAssignment)
-}
 
 // listMemberRewards handles GET /v1/loyalties/members/{memberId}/rewards.
 func listMemberRewards(x *exchange) error {

@@ -9,49 +9,33 @@ import (
 
 // Bulk imports in which each row upserts one object.
 
-func importCustomersCSV(x *exchange) error {
-	return x.importRowsOrDryRun(wire.AsyncCustomersImport, engine.FormatCSV)
-}
-func importProductsCSV(x *exchange) error {
-	return x.importRowsOrDryRun(wire.AsyncProductsImport, engine.FormatCSV)
-}
-func importSKUsCSV(x *exchange) error {
-	return x.importRowsOrDryRun(wire.AsyncSKUsImport, engine.FormatCSV)
-}
-func updateCustomers(x *exchange) error {
-	return x.importRows(wire.AsyncCustomersUpdate, engine.FormatJSON)
-}
-func updateProducts(x *exchange) error {
-	return x.importRows(wire.AsyncProductsUpdate, engine.FormatJSON)
-}
-func importOrders(x *exchange) error {
-	return x.importRowsOrDryRun(wire.AsyncOrdersImport, engine.FormatJSON)
-}
-func updateVouchers(x *exchange) error {
-	return x.importRows(wire.AsyncVouchersUpdate, engine.FormatJSON)
+func importRowsOrDryRun(kind string, format engine.ImportFormat) handler {
+	return func(x *exchange) error {
+		q := x.query()
+		dry := q.oneOf("dry", "true", "false") == "true"
+		hints := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
+		switch {
+		case q.err != nil:
+			return q.err
+		case hints.Answers != "" || hints.Map != nil:
+			return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: hints})
+		case !dry:
+			return x.importRows(kind, format)
+		}
+		var report *wire.ImportReport
+		err := x.readUpload(func(file io.Reader) (err error) {
+			report, err = x.server.engine.TryRows(x.server.base, x.call, kind, format, file)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		return x.json(report)
+	}
 }
 
-func (x *exchange) importRowsOrDryRun(kind string, format engine.ImportFormat) error {
-	q := x.query()
-	dry := q.oneOf("dry", "true", "false") == "true"
-	hints := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
-	switch {
-	case q.err != nil:
-		return q.err
-	case hints.Answers != "" || hints.Map != nil:
-		return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: hints})
-	case !dry:
-		return x.importRows(kind, format)
-	}
-	var report *wire.ImportReport
-	err := x.readUpload(func(file io.Reader) (err error) {
-		report, err = x.server.engine.TryRows(x.server.base, x.call, kind, format, file)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return x.json(report)
+func updateRows(kind string) handler {
+	return func(x *exchange) error { return x.importRows(kind, engine.FormatJSON) }
 }
 
 func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
@@ -60,15 +44,13 @@ func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
 	})
 }
 
-func changeCustomersMetadata(x *exchange) error { return x.updateMetadata(wire.AsyncCustomersMetadata) }
-func changeProductsMetadata(x *exchange) error  { return x.updateMetadata(wire.AsyncProductsMetadata) }
-func changeVouchersMetadata(x *exchange) error  { return x.updateMetadata(wire.AsyncVouchersMetadata) }
-
 // updateMetadata applies the same metadata to every object listed in the body.
-func (x *exchange) updateMetadata(kind string) error {
-	req, err := decode[wire.MetadataChange](x)
-	if err != nil {
-		return err
+func updateMetadata(kind string) handler {
+	return func(x *exchange) error {
+		req, err := decode[wire.MetadataChange](x)
+		if err != nil {
+			return err
+		}
+		return x.respond(x.server.engine.ChangeMetadata(x.ctx, x.call, kind, req))
 	}
-	return x.respond(x.server.engine.ChangeMetadata(x.ctx, x.call, kind, req))
 }

@@ -12,9 +12,3 @@ func listSavedFilters(x *exchange) error {
 		return x.server.engine.SavedFilters(x.ctx, x.call, project)
 	})
 }
-
-// putSavedFilter handles PUT /staff/v1/filters.
-func putSavedFilter(x *exchange) error { return handleBody(x, x.server.engine.PutSavedFilter) }
-
-// deleteSavedFilter handles DELETE /staff/v1/filters/{filterId}.
-func deleteSavedFilter(x *exchange) error { return deleteOne(x, x.server.engine.DeleteSavedFilter) }

@@ -21,22 +21,14 @@ func sinkRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/sinks"
 	const item = all + "/{sinkId}"
 	return []route{
-		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listSinks},
-		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createSink},
-		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSink},
-		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSink},
-		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSink},
-		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: replaySink},
+		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.Sinks)},
+		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateSink)},
+		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getSink},
+		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: handleSinkChange(Engine.UpdateSink)},
+		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteSink},
+		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: handleSinkChange(Engine.ReplaySink)},
 	}
 }
-
-// listSinks handles GET /management/v1/projects/{projectId}/sinks.
-func listSinks(x *exchange) error {
-	return wholeList(x, x.query(), func() (*wire.List[wire.Sink], error) { return x.server.engine.Sinks(x.ctx, x.call) })
-}
-
-// createSink handles POST /management/v1/projects/{projectId}/sinks.
-func createSink(x *exchange) error { return handleBody(x, x.server.engine.CreateSink) }
 
 // getSink handles GET /management/v1/projects/{projectId}/sinks/{sinkId}.
 func getSink(x *exchange) error {
@@ -51,26 +43,22 @@ func getSink(x *exchange) error {
 	return x.json(out)
 }
 
-// updateSink handles PUT /management/v1/projects/{projectId}/sinks/{sinkId}.
-func updateSink(x *exchange) error { return handleSinkChange(x, x.server.engine.UpdateSink) }
-
-// replaySink handles POST /management/v1/projects/{projectId}/sinks/{sinkId}/replay.
-func replaySink(x *exchange) error { return handleSinkChange(x, x.server.engine.ReplaySink) }
-
-func handleSinkChange[Q any](x *exchange, f func(ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) error {
-	id, err := x.pathParam("sinkId")
-	if err != nil {
-		return err
+func handleSinkChange[Q any](f func(e Engine, ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) handler {
+	return func(x *exchange) error {
+		id, err := x.pathParam("sinkId")
+		if err != nil {
+			return err
+		}
+		req, err := decode[Q](x)
+		if err != nil {
+			return err
+		}
+		out, err := f(x.server.engine, x.ctx, x.call, id, req)
+		if err != nil {
+			return err
+		}
+		return x.json(out)
 	}
-	req, err := decode[Q](x)
-	if err != nil {
-		return err
-	}
-	out, err := f(x.ctx, x.call, id, req)
-	if err != nil {
-		return err
-	}
-	return x.json(out)
 }
 
 // deleteSink handles DELETE /management/v1/projects/{projectId}/sinks/{sinkId}.

@@ -25,24 +25,16 @@ func sourceRoutes() []route {
 	const item = all + "/{sourceId}"
 	const letters = item + "/dead-letters"
 	return []route{
-		{method: get, path: all, name: "sources.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listSources},
-		{method: post, path: all, name: "sources.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createSource},
-		{method: get, path: item, name: "sources.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSource},
-		{method: put, path: item, name: "sources.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSource},
-		{method: del, path: item, name: "sources.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSource},
-		{method: get, path: letters, name: "sources.dead_letters", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listDeadLetters},
-		{method: post, path: letters + "/{deadLetterId}/retry", name: "sources.retry_dead_letter", access: accessAdmin, area: staff.Access, body: bodyNone, handle: retryDeadLetter},
-		{method: del, path: letters + "/{deadLetterId}", name: "sources.drop_dead_letter", access: accessAdmin, area: staff.Access, body: bodyNone, handle: dropDeadLetter},
+		{method: get, path: all, name: "sources.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.Sources)},
+		{method: post, path: all, name: "sources.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateSource)},
+		{method: get, path: item, name: "sources.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getSource},
+		{method: put, path: item, name: "sources.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateSource},
+		{method: del, path: item, name: "sources.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteSource},
+		{method: get, path: letters, name: "sources.dead_letters", access: accessAdmin, area: staff.Access, data: dataMasked, body: bodyNone, handle: listDeadLetters},
+		{method: post, path: letters + "/{deadLetterId}/retry", name: "sources.retry_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: withDeadLetter(Engine.RetryDeadLetter)},
+		{method: del, path: letters + "/{deadLetterId}", name: "sources.drop_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: withDeadLetter(Engine.DropDeadLetter)},
 	}
 }
-
-// listSources handles GET /management/v1/projects/{projectId}/sources.
-func listSources(x *exchange) error {
-	return wholeList(x, x.query(), func() (*wire.List[wire.Source], error) { return x.server.engine.Sources(x.ctx, x.call) })
-}
-
-// createSource handles POST /management/v1/projects/{projectId}/sources.
-func createSource(x *exchange) error { return handleBody(x, x.server.engine.CreateSource) }
 
 // getSource handles GET /management/v1/projects/{projectId}/sources/{sourceId}.
 func getSource(x *exchange) error {
@@ -94,20 +86,16 @@ func listDeadLetters(x *exchange) error {
 	})
 }
 
-// retryDeadLetter handles POST …/dead-letters/{deadLetterId}/retry.
-func retryDeadLetter(x *exchange) error { return x.withDeadLetter(x.server.engine.RetryDeadLetter) }
-
-// dropDeadLetter handles DELETE …/dead-letters/{deadLetterId}.
-func dropDeadLetter(x *exchange) error { return x.withDeadLetter(x.server.engine.DropDeadLetter) }
-
-func (x *exchange) withDeadLetter(do func(ctx context.Context, c engine.Call, source, id string) error) error {
-	source, err := x.pathParam("sourceId")
-	if err != nil {
-		return err
+func withDeadLetter(do func(e Engine, ctx context.Context, c engine.Call, source, id string) error) handler {
+	return func(x *exchange) error {
+		source, err := x.pathParam("sourceId")
+		if err != nil {
+			return err
+		}
+		id, err := x.pathParam("deadLetterId")
+		if err != nil {
+			return err
+		}
+		return x.respondEmpty(do(x.server.engine, x.ctx, x.call, source, id))
 	}
-	id, err := x.pathParam("deadLetterId")
-	if err != nil {
-		return err
-	}
-	return x.respondEmpty(do(x.ctx, x.call, source, id))
 }

@@ -56,29 +56,29 @@ const (
 
 func staffRoutes() []route {
 	return append(mailRoutes(), []route{
-		{method: post, path: "/staff/v1/session", name: "staff.sign_in", access: accessPublic, body: bodyJSON, handle: signIn},
-		{method: get, path: "/staff/v1/session", name: "staff.session", access: accessStaff, body: bodyNone, handle: getStaffSession},
-		{method: del, path: "/staff/v1/session", name: "staff.sign_out", access: accessStaff, body: bodyNone, handle: signOut},
-		{method: post, path: "/staff/v1/links", name: "staff.use_link", access: accessPublic, body: bodyJSON, handle: useStaffLink},
-		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, body: bodyJSON, handle: beginSSO},
-		{method: post, path: "/staff/v1/provider/session", name: "staff.provider_session", access: accessPublic, body: bodyJSON, handle: completeSSO},
-		{method: post, path: "/staff/v1/resets", name: "staff.reset", access: accessPublic, body: bodyJSON, handle: resetStaffPassword},
-		{method: get, path: "/staff/v1/sessions", name: "staff.sessions", access: accessStaff, body: bodyNone, handle: listStaffSessions},
-		{method: del, path: "/staff/v1/sessions/{sessionId}", name: "staff.end_session", access: accessStaff, body: bodyNone, handle: endStaffSession},
-		{method: get, path: "/staff/v1/filters", name: "staff.filters", access: accessStaff, body: bodyNone, handle: listSavedFilters},
-		{method: put, path: "/staff/v1/filters", name: "staff.save_filter", access: accessStaff, body: bodyJSON, handle: putSavedFilter},
-		{method: del, path: "/staff/v1/filters/{filterId}", name: "staff.forget_filter", access: accessStaff, body: bodyNone, handle: deleteSavedFilter},
-		{method: put, path: "/staff/v1/password", name: "staff.password", access: accessStaff, body: bodyJSON, handle: changeStaffPassword},
-		{method: put, path: "/staff/v1/language", name: "staff.language", access: accessStaff, body: bodyJSON, handle: setStaffLanguage},
-		{method: post, path: "/staff/v1/second-factor", name: "staff.begin_second_factor", access: accessStaff, body: bodyJSON, handle: beginSecondFactor},
-		{method: put, path: "/staff/v1/second-factor", name: "staff.confirm_second_factor", access: accessStaff, body: bodyJSON, handle: confirmSecondFactor},
-		{method: get, path: "/staff/v1/members", name: "team.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listStaffMembers},
-		{method: post, path: "/staff/v1/members", name: "team.invite", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: inviteStaff},
-		{method: put, path: "/staff/v1/members/{staffId}", name: "team.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateStaff},
-		{method: del, path: "/staff/v1/members/{staffId}", name: "team.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteStaff},
-		{method: post, path: "/staff/v1/members/{staffId}/link", name: "team.link", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: linkStaff},
-		{method: get, path: "/staff/v1/nodes", name: "nodes.list", access: accessAdmin, area: staff.Nodes, body: bodyNone, handle: listNodes},
-		{method: get, path: "/staff/v1/audit", name: "audit.list", access: accessAdmin, area: staff.Audit, body: bodyNone, handle: listAudit},
+		{method: post, path: "/staff/v1/session", name: "staff.sign_in", access: accessPublic, data: dataOwn, body: bodyJSON, handle: signIn},
+		{method: get, path: "/staff/v1/session", name: "staff.session", access: accessStaff, data: dataOwn, body: bodyNone, handle: withoutInput(Engine.StaffSession)},
+		{method: del, path: "/staff/v1/session", name: "staff.sign_out", access: accessStaff, data: dataOwn, body: bodyNone, handle: signOut},
+		{method: post, path: "/staff/v1/links", name: "staff.use_link", access: accessPublic, data: dataOwn, body: bodyJSON, handle: useStaffLink},
+		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, data: dataOwn, body: bodyJSON, handle: beginSSO},
+		{method: post, path: "/staff/v1/provider/session", name: "staff.provider_session", access: accessPublic, data: dataOwn, body: bodyJSON, handle: completeSSO},
+		{method: post, path: "/staff/v1/resets", name: "staff.reset", access: accessPublic, data: dataOwn, body: bodyJSON, handle: resetStaffPassword},
+		{method: get, path: "/staff/v1/sessions", name: "staff.sessions", access: accessStaff, data: dataOwn, body: bodyNone, handle: listStaffSessions},
+		{method: del, path: "/staff/v1/sessions/{sessionId}", name: "staff.end_session", access: accessStaff, data: dataOwn, body: bodyNone, handle: deleteByID(Engine.EndStaffSession)},
+		{method: get, path: "/staff/v1/filters", name: "staff.filters", access: accessStaff, data: dataOwn, body: bodyNone, handle: listSavedFilters},
+		{method: put, path: "/staff/v1/filters", name: "staff.save_filter", access: accessStaff, data: dataOwn, body: bodyJSON, handle: withBody(Engine.PutSavedFilter)},
+		{method: del, path: "/staff/v1/filters/{filterId}", name: "staff.forget_filter", access: accessStaff, data: dataOwn, body: bodyNone, handle: deleteByID(Engine.DeleteSavedFilter)},
+		{method: put, path: "/staff/v1/password", name: "staff.password", access: accessStaff, data: dataOwn, body: bodyJSON, handle: changeStaffPassword},
+		{method: put, path: "/staff/v1/language", name: "staff.language", access: accessStaff, data: dataOwn, body: bodyJSON, handle: setStaffLanguage},
+		{method: post, path: "/staff/v1/second-factor", name: "staff.begin_second_factor", access: accessStaff, data: dataOwn, body: bodyJSON, handle: beginSecondFactor},
+		{method: put, path: "/staff/v1/second-factor", name: "staff.confirm_second_factor", access: accessStaff, data: dataOwn, body: bodyJSON, handle: withBody(Engine.ConfirmSecondFactor)},
+		{method: get, path: "/staff/v1/members", name: "team.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: listStaffMembers},
+		{method: post, path: "/staff/v1/members", name: "team.invite", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.InviteStaff)},
+		{method: put, path: "/staff/v1/members/{staffId}", name: "team.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.UpdateStaff)},
+		{method: del, path: "/staff/v1/members/{staffId}", name: "team.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteByID(Engine.DeleteStaff)},
+		{method: post, path: "/staff/v1/members/{staffId}/link", name: "team.link", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byID(Engine.LinkStaff)},
+		{method: get, path: "/staff/v1/nodes", name: "nodes.list", access: accessAdmin, area: staff.Nodes, data: dataNone, body: bodyNone, handle: unpaged(Engine.Nodes)},
+		{method: get, path: "/staff/v1/audit", name: "audit.list", access: accessAdmin, area: staff.Audit, data: dataMasked, body: bodyNone, handle: listAudit},
 	}...)
 }
 
@@ -107,8 +107,7 @@ func (x *exchange) authorizeStaff(caller engine.Caller) error {
 	x.call.Caller = caller
 	if x.route.access != accessStaff { // do not mask the user's own backup codes
 		x.redaction = redactionFor(caller.Staff)
-		// the user reads the code out to its recipient
-		x.redaction.codes = x.redaction.codes && x.route.area != staff.HandOut
+		x.redaction.codes = x.redaction.codes && x.route.data != dataAssigned
 		if project := x.http.Request.Header.Peek(headerProject); len(project) > 0 {
 			if err := x.enterProject(string(project)); err != nil {
 				return err
@@ -194,11 +193,6 @@ func (x *exchange) setCookie(name, value string, ttl time.Duration) {
 	x.http.Response.Header.SetCookie(c)
 }
 
-// getStaffSession handles GET /staff/v1/session.
-func getStaffSession(x *exchange) error {
-	return x.respond(x.server.engine.StaffSession(x.ctx, x.call))
-}
-
 // signOut handles DELETE /staff/v1/session.
 func signOut(x *exchange) error {
 	if err := x.server.engine.SignOut(x.ctx, x.call); err != nil {
@@ -214,9 +208,6 @@ func listStaffSessions(x *exchange) error {
 		return x.server.engine.StaffSessions(x.ctx, x.call)
 	})
 }
-
-// endStaffSession handles DELETE /staff/v1/sessions/{sessionId}.
-func endStaffSession(x *exchange) error { return deleteOne(x, x.server.engine.EndStaffSession) }
 
 // changeStaffPassword handles PUT /staff/v1/password.
 func changeStaffPassword(x *exchange) error {
@@ -252,26 +243,9 @@ func beginSecondFactor(x *exchange) error {
 	return x.json(f)
 }
 
-// confirmSecondFactor handles PUT /staff/v1/second-factor.
-func confirmSecondFactor(x *exchange) error {
-	return handleBody(x, x.server.engine.ConfirmSecondFactor)
-}
-
 // listStaffMembers handles GET /staff/v1/members.
 func listStaffMembers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.StaffMember], error) {
 		return x.server.engine.StaffMembers(x.ctx, x.call)
 	})
 }
-
-// inviteStaff handles POST /staff/v1/members.
-func inviteStaff(x *exchange) error { return handleBody(x, x.server.engine.InviteStaff) }
-
-// updateStaff handles PUT /staff/v1/members/{staffId}.
-func updateStaff(x *exchange) error { return putOne(x, x.server.engine.UpdateStaff) }
-
-// deleteStaff handles DELETE /staff/v1/members/{staffId}.
-func deleteStaff(x *exchange) error { return deleteOne(x, x.server.engine.DeleteStaff) }
-
-// linkStaff handles POST /staff/v1/members/{staffId}/link.
-func linkStaff(x *exchange) error { return readOne(x, x.server.engine.LinkStaff) }

@@ -16,24 +16,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importCampaignCSV handles POST /v1/campaigns/{campaignId}/importCSV.
-func importCampaignCSV(x *exchange) error { return importInto(x, engine.FormatCSV) }
-
-// importCampaign handles POST /v1/campaigns/{campaignId}/import.
-func importCampaign(x *exchange) error { return importInto(x, engine.FormatJSON) }
-
-// importVouchersCSV handles POST /v1/vouchers/importCSV, for standalone vouchers.
-func importVouchersCSV(x *exchange) error { return importAs(x, "", engine.FormatCSV) }
-
-// importVouchers handles POST /v1/vouchers/import.
-func importVouchers(x *exchange) error { return importAs(x, "", engine.FormatJSON) }
-
-func importInto(x *exchange, format engine.ImportFormat) error {
-	id, err := x.idParam()
-	if err != nil {
-		return err
+// importInto imports codes into the campaign in the path, or without one as standalone codes.
+func importInto(format engine.ImportFormat) handler {
+	return func(x *exchange) error {
+		id, err := x.idParam()
+		if err != nil {
+			return err
+		}
+		return importAs(x, id, format)
 	}
-	return importAs(x, id, format)
 }
 
 func importAs(x *exchange, campaign string, format engine.ImportFormat) error {

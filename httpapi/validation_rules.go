@@ -6,27 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func createRule(x *exchange) error { return handleBody(x, x.server.engine.CreateValidationRule) }
-func getRule(x *exchange) error    { return readOne(x, x.server.engine.ValidationRule) }
-func deleteRule(x *exchange) error { return deleteOne(x, x.server.engine.DeleteValidationRule) }
-
-// updateRule handles PUT /v1/validation-rules/{ruleId}. All later redemptions see the change (P7).
-func updateRule(x *exchange) error { return putOne(x, x.server.engine.UpdateValidationRule) }
-
 // listRules handles GET /v1/validation-rules.
 func listRules(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at", "name").Between(q.instant("start_date"), q.instant("end_date"))
 	return handleQuery(x, q, page, x.server.engine.ValidationRules)
-}
-
-// assignRule handles POST /v1/validation-rules/{ruleId}/assignments. Existing assignments are kept,
-// so force has no effect.
-func assignRule(x *exchange) error { return putOne(x, x.server.engine.AssignValidationRule) }
-
-// unassignRule handles DELETE /v1/validation-rules/{ruleId}/assignments/{assignmentId}.
-func unassignRule(x *exchange) error {
-	return deleteWithin(x, assignmentID, x.server.engine.UnassignValidationRule)
 }
 
 // listAssignments handles GET /v1/validation-rules/{ruleId}/assignments.

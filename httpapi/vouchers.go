@@ -59,15 +59,6 @@ func decode[T any](x *exchange) (*T, error) {
 	return into, nil
 }
 
-// getVoucher handles GET /v1/vouchers/{code}.
-func getVoucher(x *exchange) error { return readOne(x, x.server.engine.Voucher) }
-
-// updateVoucher handles PUT /v1/vouchers/{code}.
-func updateVoucher(x *exchange) error { return putOne(x, x.server.engine.UpdateVoucher) }
-
-// deleteVoucher handles DELETE /v1/vouchers/{code}.
-func deleteVoucher(x *exchange) error { return deleteOne(x, x.server.engine.DeleteVoucher) }
-
 // listVouchers handles GET /v1/vouchers.
 func listVouchers(x *exchange) error {
 	q := x.query()
@@ -88,20 +79,6 @@ func listVouchers(x *exchange) error {
 	return handleQuery(x, q, filter, x.server.engine.Vouchers)
 }
 
-// enableVoucher handles POST /v1/vouchers/{code}/enable.
-func enableVoucher(x *exchange) error { return setVoucherEnabled(x, true) }
-
-// disableVoucher handles POST /v1/vouchers/{code}/disable.
-func disableVoucher(x *exchange) error { return setVoucherEnabled(x, false) }
-
-func setVoucherEnabled(x *exchange, on bool) error {
-	code, err := x.codeParam()
-	if err != nil {
-		return err
-	}
-	return x.respond(x.server.engine.SetVoucherEnabled(x.ctx, x.call, code, on))
-}
-
 // releaseSession handles DELETE /v1/vouchers/{code}/sessions/{sessionKey}.
 func releaseSession(x *exchange) error {
 	code, err := x.codeParam()
@@ -114,12 +91,6 @@ func releaseSession(x *exchange) error {
 	}
 	return x.respondEmpty(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
 }
-
-// endSession handles DELETE /v1/sessions/{sessionKey}.
-func endSession(x *exchange) error { return deleteOne(x, x.server.engine.EndSession) }
-
-// changeBalance handles POST /v1/vouchers/{code}/balance.
-func changeBalance(x *exchange) error { return putOne(x, x.server.engine.ChangeBalance) }
 
 // listTransactions handles GET /v1/vouchers/{code}/transactions.
 func listTransactions(x *exchange) error {
@@ -135,12 +106,9 @@ func liability(x *exchange) error {
 	return handleQuery(x, q, filter, x.server.engine.Liability)
 }
 
-// voucherTimeline handles GET /v1/vouchers/{code}/timeline.
-func voucherTimeline(x *exchange) error {
-	return listOfCode(x, x.server.engine.Timeline)
-}
-
-func listOfCode[T any](x *exchange, read func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
-	q := x.query()
-	return handleNestedQuery(x, q, q.page(), read)
+func listOfCode[T any](read func(Engine, context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) handler {
+	return func(x *exchange) error {
+		q := x.query()
+		return handleNestedQuery(x, q, q.page(), bind2(x, read))
+	}
 }

@@ -1,0 +1,38 @@
+package httpapi
+
+// dataPolicy states which codes and personal data a route returns, and what protects them. Every
+// route declares one.
+type dataPolicy uint8
+
+const (
+	// dataNone marks responses without codes or customer data. They are masked nevertheless.
+	dataNone dataPolicy = iota + 1
+	// dataMasked marks JSON whose codes and customers are masked according to the caller's rights.
+	dataMasked
+	// dataAssigned is dataMasked with full codes, which the caller passes on to their recipient.
+	dataAssigned
+	// dataFile marks a download or stream. The server cannot mask it, so either its permission covers
+	// the whole content, or the engine omits what the caller may not read.
+	dataFile
+	// dataOwn marks data that belongs to the holder of a session, token or link.
+	dataOwn
+)
+
+// approvalPolicy states how a project's approval settings affect a route. Every route that needs
+// the right to change something declares one. The engine decides each case.
+type approvalPolicy uint8
+
+const (
+	// approvalNever marks changes that always take effect at once.
+	approvalNever approvalPolicy = iota + 1
+	// approvalQueued marks requests that can be stored, and replayed once approved.
+	approvalQueued
+	// approvalBlocks marks changes that can be rejected for lack of approval, but not stored.
+	approvalBlocks
+)
+
+// anyFilter is the unmaskedFilter of a list whose permission covers all its fields.
+const anyFilter = "*"
+
+// importParams are the repeatable parameters of imports.
+var importParams = []string{"fix", "map"}

@@ -1,0 +1,61 @@
+package httpapi
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/staff"
+)
+
+func TestEveryRouteDeclaresItsPolicy(t *testing.T) {
+	t.Parallel()
+
+	for _, r := range routes() {
+		if problem := policyProblem(&r); problem != "" {
+			t.Errorf("%s: %s; see route_policy.go", r.name, problem)
+		}
+	}
+}
+
+func policyProblem(r *route) string {
+	checksArea := slices.Contains([]access{accessRead, accessChange, accessAdmin}, r.access)
+	changes := checksArea && r.right() == staff.Change
+	canReplay := r.method != get && !r.fast && !strings.HasPrefix(r.path, "/management/")
+
+	switch {
+	case r.access == 0, checksArea && r.area == 0:
+		return "declare access and area"
+	case r.data == 0:
+		return "declare data"
+	case checksArea && r.data == dataOwn:
+		return "dataOwn is for routes without an area"
+	case changes != (r.approval != 0):
+		return "declare approval if, and only if, the route changes something"
+	case r.approval == approvalQueued && !canReplay:
+		return "GET, fast and management routes cannot be replayed after approval"
+	}
+
+	return ""
+}
+
+// checkArrayParameters parses two values of every array parameter.
+func checkArrayParameters(t *testing.T, r *route, op *openapi3.Operation) {
+	t.Helper()
+
+	for _, parameter := range op.Parameters {
+		p := parameter.Value
+		if p.In != "query" || p.Schema == nil || !p.Schema.Value.Type.Includes("array") {
+			continue
+		}
+
+		x := &exchange{route: r, http: new(fasthttp.RequestCtx)}
+		x.http.URI().SetQueryString(p.Name + "=a&" + p.Name + "=b")
+		if err := x.query().err; err != nil {
+			t.Errorf("%s: declare %s as repeatable: %v", r.name, p.Name, err)
+		}
+	}
+}
