@@ -59,6 +59,11 @@ func showExplanation(t *table, e *wire.ExplainResponse) {
 
 func showChecks(t *table, checks []wire.ExplainCheck) {
 	for _, check := range checks {
+		// The API also returns the key with which a passed or skipped check would have declined.
+		if check.Passed.Or(true) {
+			check.Key = ""
+		}
+
 		t.row(check.Name, passedText(check.Passed), check.Key, check.Actual, check.Wanted)
 	}
 }
