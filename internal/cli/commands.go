@@ -43,15 +43,17 @@ type grammar struct {
 	Status   statusCmd `cmd:"" group:"server" help:"Show the state of a running server."`
 	Settings configCmd `cmd:"" group:"server" name:"config" help:"Show the server configuration."`
 
-	Voucher  voucherCmds  `cmd:"" group:"codes" help:"Create, show or update a voucher."`
-	Campaign campaignCmds `cmd:"" group:"codes" help:"Show or update a campaign."`
-	Generate generateCmd  `cmd:"" group:"codes" help:"Generate codes for a campaign."`
-	Publish  publishCmd   `cmd:"" aliases:"assign" group:"codes" help:"Assign a campaign code to each customer in a segment or file."`
+	Voucher   voucherCmds  `cmd:"" group:"codes" help:"Create, show or update a voucher."`
+	Campaign  campaignCmds `cmd:"" group:"codes" help:"Show or update a campaign."`
+	Campaigns campaignsCmd `cmd:"" group:"codes" help:"List or create campaigns."`
+	Generate  generateCmd  `cmd:"" group:"codes" help:"Generate codes for a campaign."`
+	Publish   publishCmd   `cmd:"" aliases:"assign" group:"codes" help:"Assign a campaign code to each customer in a segment or file."`
 
-	Redeem  redeemCmd  `cmd:"" group:"checkout" help:"Redeem a code."`
-	Explain explainCmd `cmd:"" group:"checkout" help:"Explain why a code would be accepted or declined, without redeeming it."`
-	Offers  offersCmd  `cmd:"" group:"checkout" help:"List a customer's eligible offers for a cart, best first."`
-	Order   orderCmd   `cmd:"" group:"checkout" help:"Show an order's items and redemptions."`
+	Redeem   redeemCmd   `cmd:"" group:"checkout" help:"Redeem a code."`
+	Rollback rollbackCmd `cmd:"" group:"checkout" help:"Roll back a redemption, restoring its uses and card balances."`
+	Explain  explainCmd  `cmd:"" group:"checkout" help:"Explain why a code would be accepted or declined, without redeeming it."`
+	Offers   offersCmd   `cmd:"" group:"checkout" help:"List a customer's eligible offers for a cart, best first."`
+	Order    orderCmd    `cmd:"" group:"checkout" help:"Show an order's items and redemptions."`
 
 	Import    importCmds   `cmd:"" group:"data" help:"Import codes from a file, or undo an import."`
 	Export    exportCmd    `cmd:"" group:"data" help:"Export vouchers, redemptions, customers or ledgers."`

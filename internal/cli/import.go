@@ -174,7 +174,7 @@ func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, e
 	if c.Create == "" {
 		return nil, nil
 	}
-	req, err := readCampaignFile(c.Campaign, c.Create)
+	req, err := readCampaignFile("--create", c.Campaign, c.Create)
 	if errors.Is(err, os.ErrNotExist) {
 		if _, missing := cl.Campaign(a.ctx, c.Campaign); missing == nil {
 			return nil, nil
@@ -184,14 +184,14 @@ func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, e
 }
 
 // readCampaignFile loads a campaign definition. A non-empty name overrides the file's.
-func readCampaignFile(name, path string) (*wire.CampaignCreate, error) {
+func readCampaignFile(flag, name, path string) (*wire.CampaignCreate, error) {
 	text, err := server.ReadBounded(path, configBytesMax)
 	if err != nil {
-		return nil, usage(fmt.Errorf("--create: %w", err))
+		return nil, usage(fmt.Errorf("%s: %w", flag, err))
 	}
 	req := new(wire.CampaignCreate)
 	if err := wire.Decode(text, req); err != nil {
-		return nil, usage(fmt.Errorf("--create %s: %w", path, err))
+		return nil, usage(fmt.Errorf("%s %s: %w", flag, path, err))
 	}
 	if name != "" {
 		req.Name = name
@@ -206,7 +206,7 @@ func ensureCampaign(a *app, cl *client.Client, name, path string) error {
 	if !client.IsNotFound(err) {
 		return err
 	}
-	req, err := readCampaignFile(name, path)
+	req, err := readCampaignFile("--create", name, path)
 	if err != nil {
 		return err
 	}
