@@ -34,10 +34,11 @@ const (
 
 // gapStats counts and samples the rows with one kind of gap.
 type gapStats struct {
-	rows    int64
-	first   []ImportValue
-	unsure  bool // one may be a discount, a percentage, or unlimited
-	lengths bool // the codes differ in length
+	rows        int64
+	first       []ImportValue
+	unsure      bool   // one may be a discount, a percentage, or unlimited
+	placeholder string // the first, such as n/a
+	lengths     bool   // the codes differ in length
 }
 
 func (v *VoucherCSV) recordGap(g gap) {
@@ -94,7 +95,10 @@ func (v *VoucherCSV) gapQuestions() (all []Doubt) {
 	s, column := &v.analyzer.noLimit, v.Header("redemption_quantity")
 	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
 	if s.unsure || s.rows > 0 && !v.paths && (column != "" || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < generatedCodesMin || s.lengths)) {
-		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Costly: s.unsure, Rows: s.rows, Values: s.first,
+		if s.placeholder != "" {
+			column = cmp.Or(column, v.Header("uses_left"), v.Header("redeemed_quantity"))
+		}
+		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Cell: s.placeholder, Costly: s.unsure, Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansOnce}, {Means: MeansUnlimited}, {Means: MeansOnceEach}}})
 	}
 	return all
@@ -274,7 +278,7 @@ func (row *csvRow) fillLimit() gap {
 	kind := cmp.Or(row.out.Type, row.analyzer.Type)
 	isDiscount := (kind == "" || kind == VoucherDiscount) && (row.discountType != "" || row.discount != nil)
 	answerLimits := row.analyzer.NoLimit == MeansOnce || row.analyzer.NoLimit == MeansOnceEach
-	if row.limitUnknown && r.Quantity.Null && isDiscount && answerLimits {
+	if row.unknownLimit != "" && r.Quantity.Null && isDiscount && answerLimits {
 		r.Quantity = Opt[int64]{}
 	}
 	if r.Quantity.Set || row.analyzer.Quantity.Set || row.maxUses.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" || !isDiscount {

@@ -23,10 +23,10 @@ type cachedRow struct {
 type rowResult struct {
 	bare         bool // the row has only a code
 	gap          gap
-	zeroLimit    bool // its limit is 0
-	unknownLimit bool // its limit is n/a
-	inferred     bool // inferred from a minus sign or a phrase
-	targeted     bool // the discount is restricted to products or collections, or gives an item
+	zeroLimit    bool   // its limit is 0
+	unknownLimit string // the cell, if its limit is n/a
+	inferred     bool   // inferred from a minus sign or a phrase
+	targeted     bool   // the discount is restricted to products or collections, or gives an item
 	unknownType  unknownType
 	dependsOn    string       // see csvRow.dependsOn
 	spent        deferredCell // text that may describe a card's spend

@@ -27,7 +27,7 @@ func endsInNotAvailable(ratio string) bool {
 // n/a, and reports whether the row is one. Only an answer makes it unlimited.
 func (row *csvRow) resolveUnknownLimit() bool {
 	r := &row.out.Redemption
-	if !row.limitUnknown || !r.Quantity.Null || row.analyzer.isCard(row.out) {
+	if row.unknownLimit == "" || !r.Quantity.Null || row.analyzer.isCard(row.out) {
 		return false
 	}
 

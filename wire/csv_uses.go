@@ -115,7 +115,9 @@ func (row *csvRow) parseUsageRatio(cell string) bool {
 	used, limit, is := parseUsedOf(cell)
 	if is {
 		row.maxUses, row.out.Redemption.RedeemedQuantity = limit, Some(used)
-		row.limitUnknown = row.limitUnknown || limit.Null && endsInNotAvailable(cell)
+		if limit.Null && endsInNotAvailable(cell) {
+			row.unknownLimit = cell
+		}
 	}
 	return is
 }
@@ -321,7 +323,10 @@ func isZeroAsDash(cell string) bool {
 // limit is unknown, which resolveUnknownLimit handles.
 func (row *csvRow) setUnlimited(cell string) {
 	row.out.Redemption.Quantity = Cleared[int64]()
-	row.limitUnknown = isNotAvailable(cell)
+	row.unknownLimit = ""
+	if isNotAvailable(cell) {
+		row.unknownLimit = cell
+	}
 }
 
 // isNoLimit is like isUnlimited but also accepts -1. It is not for remaining uses, where -1 may

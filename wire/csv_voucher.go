@@ -126,7 +126,7 @@ type csvRow struct {
 	discountBuf           *Discount // storage for a discount built from columns
 	card                  LoyaltyCard
 	metadata              []csvMember
-	limitUnknown          bool // see setUnlimited
+	unknownLimit          string // the cell; see setUnlimited
 	usesLeft              Opt[int64]
 	usable                deferredCell // ambiguous count; see checkUsable
 	maxUses               Opt[int64]   // the limit in 3/100
@@ -221,7 +221,8 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	}
 	v.result = result
 	v.recordGap(result.gap)
-	if result.unknownLimit && result.gap != gapOfLimit {
+	if result.unknownLimit != "" && result.gap != gapOfLimit {
+		v.analyzer.noLimit.placeholder = cmp.Or(v.analyzer.noLimit.placeholder, strings.Clone(truncateCell(result.unknownLimit)))
 		v.recordGap(gapOfUnknownLimit)
 	}
 	if result.zeroLimit {
@@ -305,7 +306,9 @@ func (v *VoucherCSV) parseRow(out *VoucherImport, cells []string) (result rowRes
 	if bad := row.finish(); bad != nil {
 		return result, cmp.Or(card, v.emptyValue(row, bad), bad.Error())
 	}
-	result.unknownLimit = row.resolveUnknownLimit()
+	if row.resolveUnknownLimit() {
+		result.unknownLimit = row.unknownLimit
+	}
 	if bad := cmp.Or(row.finishTargets(), row.finishOffer()); bad != nil {
 		return result, bad.Error()
 	}

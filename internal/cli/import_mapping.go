@@ -117,6 +117,9 @@ func showMapping(t *table, r *wire.ImportReport) {
 		if row.Kind == "value" {
 			row.Key = "  " + row.Key
 		}
+		if row.Kind == "setting" && row.Column != "" {
+			row.Example = row.Column + ": " + row.Example
+		}
 		if row.Rows > 0 {
 			row.Example += fmt.Sprintf(" (%d)", row.Rows)
 		}
@@ -152,6 +155,12 @@ func (a *app) printUnresolved(r *wire.ImportReport, command string, m *mappingFl
 	switch {
 	case a.json:
 	case open != nil:
+		for _, q := range r.Questions {
+			if q.Stops {
+				a.notef("%s", server.OneLine(q.Text))
+			}
+		}
+
 		command += a.connectionFlags()
 		for _, row := range open {
 			command = m.withoutEntries(command, row.Key) + " --map=" + quoted(row.Key+"=?")

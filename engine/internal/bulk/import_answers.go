@@ -88,17 +88,18 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 
 // stopAtQuestions rejects a file with open questions if the project requires it.
 func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
-	var open, keys []string
+	var keys []string
+	stops := false
 	for _, q := range r.Questions {
 		if q.Stops {
-			open = append(open, q.ID)
+			stops = true
 			keys = append(keys, mapping.KeysOf(&q)...)
 		}
 	}
-	if open != nil && domain.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
+	if stops && domain.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
 		r.Refused = append(r.Refused,
 			"the meaning of "+strings.Join(keys, ", ")+" is unclear: set it with --map, as listed by a dry run",
-			"this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
+			"this project blocks imports with open questions: upload the file again with answers to "+strings.Join(keys, ", "))
 	}
 }
 

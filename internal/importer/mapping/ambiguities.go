@@ -100,6 +100,8 @@ func rowQuestionText(d *wire.Doubt) string {
 		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, pluralize(d.Rows, "row"))
 	case d.Kind == wire.QuestionTwice:
 		return fmt.Sprintf("Codes with conflicting rows: %d. Which row should be imported?", d.Rows)
+	case d.Column != "" && d.Cell != "":
+		return fmt.Sprintf("%s: no limit is given for %s (%s). How often can these codes be used?", d.Column, pluralize(d.Rows, "discount"), d.Cell)
 	case d.Column != "":
 		return fmt.Sprintf("%s: no limit is given for %s. How often can these codes be used?", d.Column, pluralize(d.Rows, "discount"))
 	}
