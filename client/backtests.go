@@ -36,6 +36,21 @@ func (c *Client) CreateBacktest(ctx context.Context, campaign string, req *wire.
 	return get[wire.Backtest](ctx, c, q)
 }
 
+// PreviewBacktestFile returns the mapping table of an order file, and the reason why a backtest would
+// reject it, if any. It sends only the Dates and Map of the request.
+func (c *Client) PreviewBacktestFile(ctx context.Context, campaign string, req *wire.BacktestRequest, orders io.Reader) (*wire.ImportReport, error) {
+	v := url.Values{}
+	for _, entry := range req.Map {
+		v.Add("map", entry)
+	}
+	set(v, "dates", req.Dates)
+
+	q := writeCall(http.MethodPost, nil, "campaigns", campaign, "backtests", "preview").withQuery(v)
+	q.upload, q.transfer = newUpload("orders.csv", orders), true
+
+	return get[wire.ImportReport](ctx, c, q)
+}
+
 // Backtest returns a backtest with its progress or report.
 func (c *Client) Backtest(ctx context.Context, id string) (*wire.Backtest, error) {
 	return get[wire.Backtest](ctx, c, readCall("backtests", id))

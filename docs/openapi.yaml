@@ -1463,6 +1463,29 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Backtest'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/backtests/preview:
+    post:
+      operationId: previewBacktestFile
+      tags: [Campaigns]
+      summary: Preview the mapping of a backtest file
+      description: 'Returns `rows_count`, the `mapping` table, and in `refused` the reason why a backtest would reject the file. Nothing is stored. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if the file is ambiguous.'}
+        - {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'Mapping entries, such as `Postage=shipping_amount`.'}
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema: {$ref: '#/components/schemas/CSVUpload'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportReport'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/backtests/{backtestId}:
     get:
       operationId: getBacktest
@@ -10361,6 +10384,16 @@ components:
         largest: {type: array, items: {$ref: '#/components/schemas/BacktestDiscount'}, description: 'The ten largest discounts.'}
         competitors: {type: array, items: {$ref: '#/components/schemas/BacktestCompetitor'}}
         caveats: {type: array, items: {$ref: '#/components/schemas/BacktestCaveat'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/BacktestWarning'}, description: 'Reasons to distrust the cost. Show them before it.'}
+    BacktestWarning:
+      description: 'More than 5% of the orders were skipped, or lack data that a campaign needs.'
+      type: object
+      required: [kind, orders, total_orders]
+      properties:
+        kind: {type: string, enum: [skipped_orders, missing_data]}
+        condition: {type: string, description: 'The term that needs the data, as in `caveats`.'}
+        orders: {type: integer, description: 'Affected orders.'}
+        total_orders: {type: integer, description: 'The orders of which they are a part.'}
     BacktestCoverage:
       description: 'The orders behind a report. Cancelled, other-currency and invalid orders were skipped.'
       type: object
@@ -10378,7 +10411,7 @@ components:
         cancelled_orders: {type: integer}
         other_currency_orders: {type: integer}
         invalid_orders: {type: integer}
-        errors: {type: array, items: {type: string}, description: 'The first five problems in the file.'}
+        errors: {type: array, items: {type: string}, description: 'The first five problems in the file, by line and column.'}
     BacktestDay:
       description: 'The totals of one day.'
       type: object

@@ -679,6 +679,12 @@ func (e *Engine) CreateBacktest(ctx context.Context, c Call, ref string, req *wi
 	return e.backtest.CreateBacktest(ctx, c, ref, req, file)
 }
 
+// PreviewBacktestFile returns the mapping table of an order file, and the reason why a backtest would
+// reject it, if any. It uses only the Dates and Map of the request, and stores nothing.
+func (e *Engine) PreviewBacktestFile(ctx context.Context, c Call, ref string, req *wire.BacktestRequest, file io.Reader) (*wire.ImportReport, error) {
+	return e.backtest.PreviewBacktestFile(ctx, c, ref, req, file)
+}
+
 // Credentials are an app id and its token.
 type Credentials = bootstrap.Credentials
 

@@ -28,6 +28,7 @@ func backtestRoutes() []route {
 	return []route{
 		{method: post, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.create", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: createBacktest},
 		{method: post, path: "/v1/campaigns/{campaignId}/backtests/upload", name: "backtests.upload", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyUploadCSV, handle: uploadBacktest, repeatable: []string{"map", "with"}},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests/preview", name: "backtests.preview", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyUploadCSV, handle: previewBacktestFile, repeatable: []string{"map"}},
 		{method: get, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.list", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: listBacktests},
 		{method: get, path: "/v1/backtests/{backtestId}", name: "backtests.get", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: getBacktest},
 		{method: post, path: "/v1/backtests/{backtestId}/cancel", name: "backtests.cancel", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyNone, handle: cancelBacktest},

@@ -4,6 +4,7 @@ package httpapi
 
 import (
 	"context"
+	"io"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
@@ -535,6 +536,10 @@ func (f *fake) PortalLink(_ context.Context, c engine.Call, arg0 string, arg1 *w
 
 func (f *fake) Preflight(_ context.Context, c engine.Call, arg0 string, arg1 *wire.PreflightRequest) (*wire.Preflight, error) {
 	return new(wire.Preflight), f.record(c, "Preflight", arg0, arg1)
+}
+
+func (f *fake) PreviewBacktestFile(_ context.Context, c engine.Call, arg0 string, arg1 *wire.BacktestRequest, arg2 io.Reader) (*wire.ImportReport, error) {
+	return new(wire.ImportReport), f.record(c, "PreviewBacktestFile", arg0, arg1, arg2)
 }
 
 func (f *fake) PreviewMatching(_ context.Context, c engine.Call, arg0 *wire.MatchingChange) (*wire.MatchingPreview, error) {

@@ -376,7 +376,7 @@ var calls = map[string]struct {
 
 // elsewhereTested are lines whose request is no plain JSON; each names its test.
 var elsewhereTested = map[string]string{
-	"backtests.create": "TestGoClient", "backtests.upload": "TestGoClient", "backtests.list": "TestGoClient", "backtests.get": "TestGoClient", "backtests.cancel": "TestGoClient", "backtests.export": "TestGoClient",
+	"backtests.create": "TestGoClient", "backtests.upload": "TestGoClient", "backtests.preview": "TestGoClient", "backtests.list": "TestGoClient", "backtests.get": "TestGoClient", "backtests.cancel": "TestGoClient", "backtests.export": "TestGoClient",
 
 	"oauth.token":            "TestOAuthToken",
 	"vouchers.import_csv":    "TestUploads",

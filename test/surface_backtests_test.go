@@ -17,6 +17,11 @@ func tellBacktests(s *surface) {
 	_, err := s.c.CreateCampaign(s.ctx, &create)
 	s.ok(err)
 	const file = "Order,Date,Customer ID,Total\n1,01/04/2025,a,10.00\n2,02/04/2025,a,20.00\n3,03/04/2025,b,30.00\n4,04/04/2025,b,40.00\n"
+	preview, err := s.c.PreviewBacktestFile(s.ctx, create.Name, &wire.BacktestRequest{Dates: wire.DatesDMY}, strings.NewReader(file))
+	s.ok(err)
+	if preview.Rows != 4 || len(preview.Refused) > 0 {
+		s.Errorf("the preview has %d rows, want 4; refused: %q", preview.Rows, preview.Refused)
+	}
 	job, err := s.c.CreateBacktest(s.ctx, create.Name, &wire.BacktestRequest{From: wire.Day(2025, 4, 2), To: wire.Day(2025, 4, 4), Dates: wire.DatesDMY,
 		UptakePercent: wire.Some[wire.Percent](9999), Seed: wire.Some[int64](7), VouchersCount: wire.Some[int64](1)}, strings.NewReader(file))
 	s.ok(err)

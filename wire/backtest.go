@@ -42,6 +42,9 @@ type Backtest struct {
 
 // BacktestReport is what a campaign would have cost. Amounts are in minor units of Currency.
 type BacktestReport struct {
+	// Warnings are reasons to distrust the cost. Show them before it.
+	Warnings []BacktestWarning `json:"warnings,omitempty"`
+
 	Currency   string           `json:"currency"`
 	TimeZone   string           `json:"time_zone"`
 	Assumption string           `json:"assumption"`
@@ -123,4 +126,13 @@ type BacktestCaveat struct {
 	Rule      string `json:"rule,omitempty"`
 	Condition string `json:"condition"` // a rule condition or a campaign field
 	Orders    int64  `json:"orders"`
+}
+
+// BacktestWarning reports that more than 5% of the orders were skipped or lack data that a campaign needs.
+type BacktestWarning struct {
+	// Kind is skipped_orders or missing_data.
+	Kind        string `json:"kind"`
+	Condition   string `json:"condition,omitempty"` // as in BacktestCaveat
+	Orders      int64  `json:"orders"`
+	TotalOrders int64  `json:"total_orders"`
 }

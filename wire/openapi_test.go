@@ -49,7 +49,7 @@ func described() map[string]reflect.Type {
 		PromotionTier{}, PromotionAction{}, PromotionCampaign{}, PromotionSummary{}, PromotionRedemptions{}, PromotionOrders{}, PromotionTierCreate{}, PromotionTierUpdate{}, PromotionTiers{}, CampaignTiers{}, PromotionValidation{}, PromotionOffer{}, QualificationOptions{}, Qualification{}, QualifiedList{}, Qualified{}, NearRedeemable{}, PromotionStack{}, StackTiers{}, PromotionStackCreate{}, PromotionStackUpdate{},
 		PermanentDeletion{}, DeletedData{}, Consent{}, RuleValidation{}, OrderCustomer{}, EarlierOrders{}, CustomEvent{}, CustomEventAnswer{}, CustomEventPerson{}, EventReferral{}, EventLoyalty{}, EarnedByEvent{}, ReferralProgram{}, ReferralEvent{}, ReferrerReward{}, RefereeReward{}, CardsSource{}, ReferralHolder{}, ReferralHoldersAdd{}, ReferralHoldersAdded{},
 		Demo{}, Refusal{}, RefusalCounts{}, RefusalCount{}, Liability{}, CurrencyLiability{}, OriginLiability{}, OwedCards{}, OwedCard{},
-		BacktestRequest{}, Backtest{}, BacktestReport{}, BacktestCoverage{}, BacktestDay{}, BacktestDecline{}, BacktestDiscount{}, BacktestCompetitor{}, BacktestCaveat{},
+		BacktestRequest{}, Backtest{}, BacktestReport{}, BacktestCoverage{}, BacktestDay{}, BacktestDecline{}, BacktestDiscount{}, BacktestCompetitor{}, BacktestCaveat{}, BacktestWarning{},
 		DiscountCosts{}, CampaignCost{}, DiscountSums{}, OrderChanged{}, CardReplacement{}, EventWhy{},
 		Branch{}, BranchPut{}, Till{}, TillPut{}, BranchBudget{}, DaySums{}, DayRow{},
 		Product{}, SKUsOfProduct{}, SKU{}, ProductPut{}, SKUPut{}, ProductCollection{}, CollectionItem{}, ProductCollectionCreate{},

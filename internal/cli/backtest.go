@@ -47,6 +47,9 @@ func (c *backtestCmd) Run(a *app) error {
 	switch c.Results {
 	case "":
 	case "-":
+		for _, w := range job.Report.Warnings {
+			a.notef("Warning: %s", warningText(w))
+		}
 		return cl.BacktestCSV(a.ctx, job.ID, a.out)
 	default:
 		err = saveAs(a, c.Results, func(w io.Writer) error { return cl.BacktestCSV(a.ctx, job.ID, wire.NewSheetWriter(w)) })
@@ -73,6 +76,9 @@ func (c *backtestCmd) start(a *app, cl *client.Client) (*wire.Backtest, error) {
 	file, err := openRows(c.Orders)
 	if err != nil {
 		return nil, usage(err)
+	}
+	if err := c.showFileMapping(a, cl, req, file); err != nil {
+		return nil, errors.Join(err, file.Close())
 	}
 	job, err := cl.CreateBacktest(a.ctx, c.Campaign, req, file)
 	return job, errors.Join(err, file.Close())

@@ -22,16 +22,19 @@ type backtestPrinter struct {
 	zone *time.Location
 }
 
-// showBacktest prints the summary last, where it stays on the screen.
+// showBacktest prints the summary last, where it stays on the screen. Warnings precede both the
+// daily costs and the summary.
 func showBacktest(t *table, report *wire.BacktestReport) {
 	zone, err := time.LoadLocation(report.TimeZone)
 	if err != nil {
 		zone = time.UTC // times are printed with their zone
 	}
 	p := backtestPrinter{t, report, zone}
+	p.warnings()
 	p.details()
 	p.coverage()
 	p.blank()
+	p.warnings()
 	p.field("Uses", p.Uses)
 	p.field("Customers", p.Customers)
 	p.field("Gross cost", p.money(p.GrossCost))
@@ -43,6 +46,32 @@ func showBacktest(t *table, report *wire.BacktestReport) {
 	p.field("Last use", p.time(p.LastUseAt))
 	p.blank()
 	p.row(p.Assumption)
+}
+
+func (p backtestPrinter) warnings() {
+	for _, w := range p.Warnings {
+		p.field("Warning", warningText(w))
+	}
+
+	if len(p.Warnings) > 0 {
+		p.blank()
+	}
+}
+
+var missingDataTexts = map[string]string{
+	"shipping": "a shipping amount",
+	"customer": "a customer",
+	"discount": "the lines or SKUs that the discount needs",
+}
+
+func warningText(w wire.BacktestWarning) string {
+	if w.Kind == "skipped_orders" {
+		return fmt.Sprintf("%d of %d orders are invalid or in another currency. The cost excludes them.", w.Orders, w.TotalOrders)
+	}
+
+	missing := cmp.Or(missingDataTexts[w.Condition], "the data for "+w.Condition)
+
+	return fmt.Sprintf("%d of %d orders lack %s, so the cost is unreliable.", w.Orders, w.TotalOrders, missing)
 }
 
 func (p backtestPrinter) money(amount int64) string { return money(amount, p.Currency) }

@@ -43,10 +43,37 @@ func TestBacktestSendsMapping(t *testing.T) {
 	t.Parallel()
 	server := newFake(t, map[string]reply{
 		"POST /v1/campaigns/sale/backtests/upload?map=A%3Dsource_id&map=B%3Dcreated_at&seed=1&uptake_percent=100": done(`{"id":"bt_1"}`),
+		"POST /v1/campaigns/sale/backtests/preview?map=A%3Dsource_id&map=B%3Dcreated_at":                          done(`{"mapping":[{"key":"A","means":"source_id"}]}`),
 		"GET /v1/backtests/bt_1": done(`{"id":"bt_1","status":"DONE","report":{"currency":"GBP","time_zone":"UTC"}}`),
 	})
 	file, entries := write(t, "orders.csv", "A,B\n"), write(t, "orders.map", "A=source_id\n")
-	if r := call(t, server.connected(t, "backtest", "sale", "--orders", file, "--map", "B=created_at", "--map-file", entries)...); r.code != exitOK {
+	if r := call(t, server.connected(t, "backtest", "sale", "--orders", file, "--map", "B=created_at", "--map-file", entries)...); r.code != exitOK || !strings.Contains(r.out, "→ source_id") {
+		t.Error(r)
+	}
+}
+
+func TestBacktestStopsAtOpenMapping(t *testing.T) {
+	t.Parallel()
+	server := newFake(t, map[string]reply{
+		"POST /v1/campaigns/sale/backtests/preview": done(`{"refused":["no amounts"],"mapping":[{"key":"Sales","kind":"column","state":"open","means":"items.amount"}]}`),
+	})
+
+	r := call(t, server.connected(t, "backtest", "sale", "--orders", write(t, "orders.csv", "Sales\n"))...)
+	if r.code == exitOK || len(server.requests) != 1 || !strings.Contains(r.err, "Sales=items.amount") {
+		t.Error(r)
+	}
+}
+
+func TestBacktestWarnsBeforeAnyCost(t *testing.T) {
+	t.Parallel()
+	server := newFake(t, map[string]reply{
+		"POST /v1/campaigns/sale/backtests": done(`{"id":"bt_1"}`),
+		"GET /v1/backtests/bt_1": done(`{"id":"bt_1","status":"DONE","report":{"currency":"GBP","days":[{"gross_cost":100}],
+			"warnings":[{"kind":"skipped_orders","orders":6,"total_orders":100}]}}`),
+	})
+
+	r := call(t, server.connected(t, "backtest", "sale")...)
+	if beforeCost, _, _ := strings.Cut(r.out, "GBP"); !strings.Contains(beforeCost, "6 of 100 orders") {
 		t.Error(r)
 	}
 }

@@ -15,9 +15,9 @@ import (
 // campaign is a campaign with the offers that it makes to an order.
 type campaign struct {
 	*catalog.Campaign
-	tiers   [][]string // a promotion's offers, as tier IDs; nil for a campaign with codes
-	onItems bool       // a discount depends on the order's lines
-	rules   []*catalog.ValidationRule
+	tiers [][]string // a promotion's offers, as tier IDs; nil for a campaign with codes
+	needs orderData  // of its discounts
+	rules []*catalog.ValidationRule
 
 	codes      int64 // 0 is unlimited
 	usesEach   int64 // of a code, or shard.Unlimited
@@ -33,7 +33,7 @@ func (r *run) loadCampaign(stored *catalog.Campaign) (*campaign, error) {
 		c.rules = append(c.rules, r.view.ValidationRule(assigned.Rule))
 	}
 	if domain.IsPromotion(stored) {
-		c.tiers, c.onItems = r.promotionOffers(r.view, stored.Ordinal)
+		c.tiers, c.needs = r.promotionOffers(r.view, stored.Ordinal)
 		if len(c.tiers) == 0 {
 			return nil, core.Fail(r.call, wire.KeyInvalidPayload, "A promotion of the backtest has no enabled tier. Add or enable one")
 		}
@@ -56,17 +56,17 @@ func (r *run) loadCampaign(stored *catalog.Campaign) (*campaign, error) {
 		encoded = c.sharedSpec.Discount
 	}
 	discount, _, err := promo.DecodeDiscount(encoded)
-	c.onItems = discount.NeedsOrder()
+	c.needs.require(&discount)
 	return c, err
 }
 
 // promotionOffers returns the IDs of the tiers in each offer of a promotion: every enabled tier
-// alone, and every stack. onItems reports whether a discount depends on the order's lines.
-func (s *Service) promotionOffers(v catalog.View, campaign uint32) (offers [][]string, onItems bool) {
+// alone, and every stack. needs covers all their discounts.
+func (s *Service) promotionOffers(v catalog.View, campaign uint32) (offers [][]string, needs orderData) {
 	for _, d := range s.base.Domain.TiersOf(v, campaign) {
 		if t, ok := s.base.Domain.Tiers.Of(d); ok && !t.Off {
 			offers = append(offers, []string{d.ID})
-			onItems = onItems || t.CompiledDiscount.NeedsOrder()
+			needs.require(&t.CompiledDiscount)
 		}
 	}
 	for _, d := range s.base.Domain.StacksOf(v, campaign) {
@@ -74,7 +74,7 @@ func (s *Service) promotionOffers(v catalog.View, campaign uint32) (offers [][]s
 			offers = append(offers, stack.Tiers)
 		}
 	}
-	return offers, onItems
+	return offers, needs
 }
 
 // loadSharedCode adopts the terms of a campaign's only code.

@@ -20,15 +20,21 @@ const (
 )
 
 // exposure counts the orders that were offered a campaign, by the data that they lack.
-type exposure struct{ orders, guests, withoutItems, withoutMetadata int64 }
+type exposure struct{ orders, guests, withoutItems, withoutProducts, withoutShipping, withoutMetadata int64 }
 
-func (e *exposure) add(o *order) {
+func (e *exposure) add(o *order, has orderData) {
 	e.orders++
 	if o.Customer == (coupon.ID{}) {
 		e.guests++
 	}
-	if len(o.Items) == 0 {
+	if !has.items {
 		e.withoutItems++
+	}
+	if !has.products {
+		e.withoutProducts++
+	}
+	if !has.shipping {
+		e.withoutShipping++
 	}
 	if len(o.Metadata) <= len("{}") {
 		e.withoutMetadata++
@@ -43,7 +49,10 @@ func (r *run) caveatsOf(c *campaign, e *exposure) (all []wire.BacktestCaveat) {
 			all = append(all, caveat)
 		}
 	}
-	add(c.onItems, missingData, "", "discount", e.withoutItems)
+	add(c.needs.items && !c.needs.products, missingData, "", "discount", e.withoutItems)
+	add(c.needs.products, missingData, "", "discount", e.withoutProducts)
+	add(c.needs.shipping, missingData, "", "shipping", e.withoutShipping)
+	add(e.guests == e.orders && c.needsCustomer(), missingData, "", "customer", e.guests)
 	add(len(c.Branches) > 0, ignored, "", "branch_ids", e.orders)
 	add(c.Voucher.HolderOnly, ignored, "", "holder_only", e.orders)
 	add(c.JoinOnce, ignored, "", "join_once", e.orders)
@@ -58,7 +67,7 @@ func (r *run) caveatsOf(c *campaign, e *exposure) (all []wire.BacktestCaveat) {
 
 	for _, rule := range c.rules {
 		compiled, ok := r.base.Redemption.Rules.Of(rule)
-		add(ok && compiled.Scope() != nil, missingData, rule.Name, "applicable_to", e.withoutItems)
+		add(ok && compiled.Scope() != nil, missingData, rule.Name, "applicable_to", e.withoutProducts)
 		for _, name := range slices.Sorted(maps.Values(conditionsOf(rule))) {
 			is := func(prefixes ...string) bool {
 				return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
@@ -72,9 +81,11 @@ func (r *run) caveatsOf(c *campaign, e *exposure) (all []wire.BacktestCaveat) {
 				add(true, missingData, rule.Name, name, e.orders)
 			case is("order.metadata"):
 				add(true, missingData, rule.Name, name, e.withoutMetadata)
+			case is("order.items.any", "order.items.every", "order.items.none", "product.id", "product.metadata", "sku.id"):
+				add(true, missingData, rule.Name, name, e.withoutProducts)
+				add(name == "product.metadata", currentData, rule.Name, name, e.orders-e.withoutProducts)
 			case is("order.items.", "product.", "sku."):
 				add(true, missingData, rule.Name, name, e.withoutItems)
-				add(name == "product.metadata", currentData, rule.Name, name, e.orders-e.withoutItems)
 			}
 		}
 	}

@@ -85,14 +85,17 @@ func (s *Service) writeFile(ref fileRef, write func(*bufio.Writer) error) error 
 // saveUpload stores an order file and returns its digest, which identifies a retry.
 func (s *Service) saveUpload(ref fileRef, file io.Reader) (uint64, error) {
 	digest := xxhash.New()
-	err := s.writeFile(ref, func(w *bufio.Writer) error {
-		n, err := io.Copy(io.MultiWriter(digest, w), io.LimitReader(file, coupon.UploadBytesMax+1))
-		if err != nil {
-			return err
-		}
-		return core.CheckBytes(new(core.Call), wire.KeyPayloadTooLarge, "file", int(n), coupon.UploadBytesMax)
-	})
+	err := s.writeFile(ref, func(w *bufio.Writer) error { return copyUpload(io.MultiWriter(digest, w), file) })
 	return digest.Sum64(), err
+}
+
+func copyUpload(w io.Writer, file io.Reader) error {
+	n, err := io.Copy(w, io.LimitReader(file, coupon.UploadBytesMax+1))
+	if err != nil {
+		return err
+	}
+
+	return core.CheckBytes(new(core.Call), wire.KeyPayloadTooLarge, "file", int(n), coupon.UploadBytesMax)
 }
 
 func (s *Service) checkFile(ctx context.Context, ref fileRef) (err error) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -126,7 +127,16 @@ func readReport(v catalog.View, d *catalog.Document) (*wire.BacktestReport, erro
 		return nil, err
 	}
 	report := new(wire.BacktestReport)
-	return report, json.NewDecoder(text).Decode(report)
+	if err := json.NewDecoder(text).Decode(report); err != nil {
+		return nil, err
+	}
+
+	report.Warnings = warningsOf(report)
+	for i, problem := range report.Coverage.Errors {
+		report.Coverage.Errors[i] = orders.WithoutCells(problem) // v1.3.0 stored them
+	}
+
+	return report, nil
 }
 
 func render(v catalog.View, d *catalog.Document) wire.Backtest {

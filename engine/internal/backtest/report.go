@@ -47,9 +47,10 @@ func (t *tally) add(o *order, entersCode bool, result *outcome, net int64) error
 		t.dayEnd = day.Until
 		r.Days = append(r.Days, wire.BacktestDay{Date: time.UnixMilli(o.At).In(t.zone).Format(time.DateOnly)})
 	}
-	t.all.add(o)
+	has := dataOf(t.project, o.Items)
+	t.all.add(o, has)
 	if entersCode {
-		t.entered.add(o)
+		t.entered.add(o, has)
 	}
 	r.Coverage.FirstOrderAt, r.Coverage.LastOrderAt = cmp.Or(r.Coverage.FirstOrderAt, at), at
 	r.Coverage.Amount += o.Amount.Value

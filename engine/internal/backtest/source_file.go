@@ -32,60 +32,107 @@ const (
 type fileSource struct {
 	*run
 	file vfs.File
+	filePass
+}
 
-	invalid    int64
-	errors     []string
+// filePass is the state of one reading of the file.
+type filePass struct {
+	in         pacedFile
 	identities map[coupon.Hash]coupon.ID
+	items      []wire.OrderItem // see orderOf
+
+	hasOrders, hasAmounts bool
+	firstError            string
+	// invalid and errors describe the orders that may be in the period.
+	invalid int64
+	errors  []string
+}
+
+// openMapping starts a pass.
+func (f *fileSource) openMapping(ctx context.Context) (*mapping.Carts, error) {
+	info, err := f.file.Stat()
+	if err != nil {
+		return nil, err
+	}
+
+	f.filePass = filePass{
+		in:         pacedFile{ReaderAt: f.file, size: info.Size(), pace: pacer{run: f.run}},
+		identities: map[coupon.Hash]coupon.ID{},
+	}
+	f.sourceBytes.Add(min(f.in.size, groupingBytesMax))
+
+	options := orders.Options{Currency: f.project.Currency, Zone: f.zone, Dates: f.job.Request.Dates}
+	options.Sort = extsort.Config{CreateFile: f.createSortFile, Step: func() error { return f.in.pace.step(ctx) }}
+	open := func(rewrite func([]string) []string) (*spreadsheet.Table, error) { return f.in.open(ctx, rewrite) }
+
+	return mapping.OfCarts(open, f.job.Request.Map, options)
 }
 
 // orders is a source. Invalid orders are counted and skipped.
 func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error {
-	f.invalid, f.errors = 0, nil
-	f.identities = map[coupon.Hash]coupon.ID{}
-	info, err := f.file.Stat()
+	carts, err := f.openMapping(ctx)
 	if err != nil {
 		return err
 	}
-	in := &pacedFile{ReaderAt: f.file, size: info.Size(), pace: pacer{run: f.run}}
-	options := orders.Options{Currency: f.project.Currency, Zone: f.zone, Dates: f.job.Request.Dates, SumLines: true, ReuseOrders: true}
-	options.Sort = extsort.Config{CreateFile: f.createSortFile, Step: func() error { return in.pace.step(ctx) }}
-	f.sourceBytes.Add(min(in.size, groupingBytesMax))
-	file, err := in.openOrders(ctx, f.job.Request.Map, options)
+
+	file, err := carts.Open()
 	if err != nil {
-		return err
+		return cmp.Or(f.in.err, err)
 	}
+
 	var out order
-	var hasOrders, hasAmounts bool
-	err = file.Each(func(o *orders.Order) (err error) {
-		if problem := f.validate(o); problem != "" {
-			f.invalid++
-			if len(f.errors) < errorsShown {
-				f.errors = append(f.errors, truncate(problem, errorBytesMax))
-			}
+	err = file.EachCart(func(c *orders.Cart) (err error) {
+		if !f.admit(c) {
 			return nil
 		}
-		hasOrders = true
-		hasAmounts = hasAmounts || o.Amount > 0
-		if f.isAfterPeriod(int64(o.Placed)) {
-			return nil
-		}
-		out.Order = wire.Order{SourceID: o.Number, Status: o.Status, Currency: o.Currency, Amount: wire.Some(o.Amount), Items: withUnitPrices(o.Items)}
-		out.At, out.Redemptions = int64(o.Placed), int64(len(o.Codes))
-		out.person, out.progress = o.Customer, 100*in.offset/in.size
-		if out.Customer, err = f.identify(&o.Customer); err != nil {
+
+		out.Order = f.orderOf(c)
+		out.At, out.Redemptions = int64(c.Placed), int64(len(c.Codes))
+		out.person, out.progress = c.Customer, 100*f.in.offset/f.in.size
+		if out.Customer, err = f.identify(&c.Customer); err != nil {
 			return err
 		}
+
 		return yield(&out)
 	})
+
 	switch {
-	case err != nil || in.err != nil || hasAmounts:
-		return cmp.Or(err, in.err)
-	case hasOrders:
+	case err != nil || f.in.err != nil || f.hasAmounts:
+		return cmp.Or(err, f.in.err)
+	case f.hasOrders:
 		return &spreadsheet.FileError{Message: "The file has no amounts. Add or map a column Total, or Quantity and Unit price"}
-	case f.invalid > 0:
-		return &spreadsheet.FileError{Message: "The file has no valid orders: " + f.errors[0]}
+	case f.firstError != "":
+		return &spreadsheet.FileError{Message: "The file has no valid orders: " + f.firstError}
 	}
+
 	return &spreadsheet.FileError{Message: "The file has no orders"}
+}
+
+// admit counts a cart and reports whether to replay it.
+func (f *fileSource) admit(c *orders.Cart) bool {
+	at := int64(c.Placed)
+	problem := truncate(f.validate(&c.Order), errorBytesMax)
+	if problem == "" {
+		f.hasOrders = true
+		f.hasAmounts = f.hasAmounts || c.Amount > 0
+		return !f.isAfterPeriod(at)
+	}
+
+	f.firstError = cmp.Or(f.firstError, problem)
+	if f.isPlausible(c.Placed) && (at < int64(f.job.Request.From) || f.isAfterPeriod(at)) {
+		return false
+	}
+
+	f.invalid++
+	if len(f.errors) < errorsShown {
+		f.errors = append(f.errors, problem)
+	}
+
+	return false
+}
+
+func (f *fileSource) isPlausible(placed wire.Time) bool {
+	return placed > 0 && placed < wire.Time(f.job.document.Created+futureMax.Milliseconds())
 }
 
 // validate returns why an order cannot be replayed, or "".
@@ -93,7 +140,7 @@ func (f *fileSource) validate(o *orders.Order) string {
 	switch {
 	case o.Bad != "":
 		return o.Bad
-	case o.Placed <= 0 || o.Placed >= wire.Time(f.job.document.Created+futureMax.Milliseconds()):
+	case !f.isPlausible(o.Placed):
 		return fmt.Sprintf("line %d: the date is before 1970 or too far in the future", o.Line)
 	case len(o.Number) > orderNumberBytesMax:
 		return fmt.Sprintf("line %d: the order number is longer than %d bytes", o.Line, orderNumberBytesMax)
@@ -137,25 +184,11 @@ type pacedFile struct {
 	io.ReaderAt
 	size, offset int64
 	pace         pacer
-	rewrite      func(cells []string) []string // applies the mapping, if any
 	err          error
 }
 
-func (f *pacedFile) openOrders(ctx context.Context, entries []string, options orders.Options) (*orders.File, error) {
-	if len(entries) > 0 {
-		table, err := f.open(ctx)
-		if err != nil {
-			return nil, err
-		}
-		if f.rewrite, err = mapping.CompileOrders(table.Header(), entries, &options); err != nil {
-			return nil, err
-		}
-	}
-	return orders.Open(func() (*spreadsheet.Table, error) { return f.open(ctx) }, options)
-}
-
-func (f *pacedFile) open(ctx context.Context) (*spreadsheet.Table, error) {
-	table, err := spreadsheet.Open(f, f.size, spreadsheet.Options{IsHeader: orders.IsHeader})
+func (f *pacedFile) open(ctx context.Context, rewrite func(cells []string) []string) (*spreadsheet.Table, error) {
+	table, err := spreadsheet.Open(f, f.size, spreadsheet.Options{IsHeader: orders.IsCartHeader})
 	if err != nil {
 		return nil, err
 	}
@@ -163,10 +196,7 @@ func (f *pacedFile) open(ctx context.Context) (*spreadsheet.Table, error) {
 		if f.err == nil {
 			f.err = f.pace.step(ctx)
 		}
-		if f.rewrite != nil {
-			return f.rewrite(cells)
-		}
-		return cells
+		return rewrite(cells)
 	})
 	return table, nil
 }

@@ -24,7 +24,7 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 	session := mapping.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
 	session.Map(hints.Map)
 	o.Generic, o.SumLines = session.Setting("format") != "", session.Setting("total") == "lines"
-	fields, format := orders.Detect(rows.Header(), o.Generic)
+	fields, format := orders.Detect(rows.Header(), o)
 	opts := wire.ImportReading{ImportHints: wire.ImportHints{Dates: hints.Dates}}
 	session.Bind(fields, nil, &opts)
 	rows.Rewrite(session.Observe)

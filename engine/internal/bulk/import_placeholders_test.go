@@ -37,6 +37,7 @@ func TestUnknownLimitIsUnlimitedOnlyByAnswer(t *testing.T) {
 	}
 
 	w.stopAtOpenQuestions(false)
+	w.hasAll(w.dryInto("ten", "Coupon code,Max uses\nLIMIT-1,1\nLIMIT-2,n/a\n").Mapping, `"key":"@limit","kind":"setting","column":"Max uses","example":"n/a"`)
 	job := w.importJob(w.Call, &ImportRequest{Campaign: "ten", Format: FormatCSV}, "Coupon code,Max uses\nLIMIT-1,n/a\n")
 	w.hasAll(job, `"kind":"limit"`)
 	w.hasAll(w.Voucher("LIMIT-1"), `"quantity":1,`)

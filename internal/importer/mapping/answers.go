@@ -18,6 +18,9 @@ type Talk struct {
 	badAnswers []string                     // invalid answers
 	saved      map[string]wire.ImportAnswer // saved answers by key
 
+	columnOptions []string // the fields that a column can be mapped to
+	settings      []setting
+
 	names      []string // the trimmed header
 	entries    []entry  // the mapping
 	edited     bool     // the request has mapping entries
@@ -49,6 +52,7 @@ var oneAnswer = regexp.MustCompile(`^([0-9]{4})([a-z]+)$`)
 func NewTalk(list string, header []string, answers string, memory map[string]wire.ImportAnswer) *Talk {
 	t := &Talk{list: list, answers: map[string]string{}, saved: memory, ids: map[string]bool{}, learned: map[string]wire.ImportAnswer{}, survey: new(Survey)}
 	t.names = trimmed(header)
+	t.columnOptions, t.settings = strings.Fields(columnFields[list]), slices.Clone(settings[:])
 	var names []string
 	for _, name := range header {
 		names = append(names, nameOf(name))

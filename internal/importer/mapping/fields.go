@@ -63,9 +63,9 @@ var settings = [...]setting{
 }
 
 // settingOptions returns nil if the file type has no such setting.
-func settingOptions(file, name string) []string {
-	for _, s := range settings {
-		if s.name == name && strings.Contains(s.files, file) {
+func (t *Talk) settingOptions(name string) []string {
+	for _, s := range t.settings {
+		if s.name == name && strings.Contains(s.files, t.list) {
 			return strings.Fields(s.options)
 		}
 	}

@@ -106,9 +106,9 @@ func (t *Talk) Map(entries []string) {
 	}
 	for _, text := range entries {
 		e, ok := parseEntry(t.names, text)
-		options := strings.Fields(columnFields[t.list])
+		options := t.columnOptions
 		if e.setting != "" {
-			options = settingOptions(t.list, e.setting)
+			options = t.settingOptions(e.setting)
 		}
 		switch {
 		case !ok || options == nil || len(t.names) == 0:

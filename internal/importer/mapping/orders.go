@@ -1,12 +1,8 @@
 package mapping
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/orders"
-	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -50,24 +46,4 @@ func (l *Orders) Ask(t *Talk) {
 		ask("customer.source_id", true, func(c *column) bool { return c.mostly(isIdentifier) || c.mostly(isWords) }, "customer.email", "customer.phone")
 	}
 	ask("total_amount", false, func(c *column) bool { return c.mostly(isNumber) && c.any(isFraction) }, "amount", "items.price", "items.amount")
-}
-
-// CompileOrders applies mapping entries to the options of an order file, and returns the function
-// that rewrites its rows. Unlike an import, it reads no rows, raises no questions and saves nothing.
-func CompileOrders(header, entries []string, o *orders.Options) (func(cells []string) []string, error) {
-	t := NewTalk(orderFile, header, "", nil)
-	t.Map(entries)
-	o.Generic = t.Setting("format") != ""
-	if total := t.Setting("total"); total != "" {
-		o.SumLines = total == "lines"
-	}
-	fields, _ := orders.Detect(header, o.Generic)
-	var reading wire.ImportReading
-	t.Bind(fields, nil, &reading)
-	if len(t.invalid) > 0 {
-		return nil, &spreadsheet.FileError{Message: strings.Join(t.invalid, "; ")}
-	}
-	t.Read(&reading)
-	o.Dates, o.Amounts, o.Meanings = cmp.Or(reading.Dates, o.Dates), reading.Amounts, reading.Meanings
-	return t.rewrite, nil
 }

@@ -159,7 +159,7 @@ func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
 	if means == wire.MeansValues && q != nil && q.chosen == nil {
 		q = nil
 	}
-	row := t.newRow(target{column: c.header}, means, q, strings.Fields(columnFields[t.list]))
+	row := t.newRow(target{column: c.header}, means, q, t.columnOptions)
 	if slices.Contains(t.locked, c.header) {
 		row.Options = nil
 	}
@@ -252,7 +252,7 @@ func (q *question) means() string {
 }
 
 func (t *Talk) settingRows(d Detection) (rows []wire.ImportMapping) {
-	for _, s := range settings {
+	for _, s := range t.settings {
 		means, matters := d.Settings[s.name]
 		q := t.findQuestion(func(q *question) bool { return q.kind == s.name })
 		if !strings.Contains(s.files, t.list) || !matters && q == nil && t.Setting(s.name) == "" {
@@ -266,7 +266,7 @@ func (t *Talk) settingRows(d Detection) (rows []wire.ImportMapping) {
 		row.Kind = "setting"
 		if q != nil && q.ambiguity != nil {
 			row.Column, row.Example, row.Rows = q.ambiguity.Column, q.ambiguity.Cell, q.ambiguity.Rows
-			if len(q.ambiguity.Values) > 0 {
+			if row.Example == "" && len(q.ambiguity.Values) > 0 {
 				row.Example = q.ambiguity.Values[0].Code
 			}
 			if s.name == wire.QuestionAmounts && wire.FormOf(q.ambiguity.Cell).Fraction {

@@ -44,11 +44,7 @@ func (a *assembler) add(r *row) error {
 }
 
 func (a *assembler) startOrder(first *row) {
-	if a.order == nil || !a.options.ReuseOrders {
-		a.order = new(Order)
-	}
-
-	*a.order = Order{Number: first.number, Line: first.line, Items: a.order.Items[:0]}
+	a.order = &Order{Number: first.number, Line: first.line}
 	first.copyTo(&a.first)
 	a.rows = 0
 }
@@ -66,9 +62,7 @@ func (a *assembler) finishOrder() error {
 	if o.Customer == (wire.Person{}) {
 		a.anonymous++
 	}
-	if a.rows > 1 {
-		a.resolveRepeatedLines(o)
-	}
+	a.resolveRepeatedLines(o, a.rows)
 	if a.sumsLines() {
 		o.Amount = max(o.Amount, o.lineSum)
 	}
@@ -79,23 +73,28 @@ func (a *assembler) finishOrder() error {
 // resolveRepeatedLines handles an order in which every line is repeated, as when overlapping
 // exports are joined. A register also repeats a line that is scanned twice, so the copies are
 // dropped only if the total rules them out: two lines of 10.00 are one in an order of 12.00.
-func (a *assembler) resolveRepeatedLines(o *Order) {
+func (f *File) resolveRepeatedLines(o *Order, rows int) {
+	if rows == 1 {
+		return
+	}
+
 	copies := countCopies(o.Items)
 	if copies < 2 {
 		return
 	}
 
-	hasTotal := a.has(total, gross)
+	hasTotal := f.has(total, gross)
 	if hasTotal && o.lineSum == o.Amount {
 		return
 	}
 
 	onlyOneCopyFits := hasTotal && o.lineSum > o.Amount && o.lineSum/int64(copies) <= o.Amount
 	if !onlyOneCopyFits {
-		a.repeated++
+		f.repeated++
 		return
 	}
 
+	o.lineSum /= int64(copies)
 	seen := map[lineKey]int{}
 	o.Items = slices.DeleteFunc(o.Items, func(item wire.OrderItem) bool {
 		key := keyOf(&item)

@@ -30,7 +30,7 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 	if amount, ok := plainCents(text); ok && r.hasCents(o.Currency) && coupon.CheckAmount(amount) == nil {
 		return amount
 	}
-	amount, problem := major(text, o.Currency)
+	amount, problem := r.major(text, o.Currency)
 	if problem == "" && coupon.CheckAmount(amount) != nil {
 		problem = "is outside the allowed range for amounts"
 	}
@@ -53,7 +53,11 @@ func (f *File) hasCents(currency string) bool {
 }
 
 // major converts 12.50 to 1250, rounding half up.
-func major(text, currency string) (amount int64, problem string) {
+func (f *File) major(text, currency string) (amount int64, problem string) {
+	if exact := f.exactAmount(text, currency); exact != nil {
+		return roundHalfUp(exact), ""
+	}
+
 	exact, ok := new(big.Rat), decimal.MatchString(text)
 	if ok {
 		_, ok = exact.SetString(text)
@@ -62,11 +66,7 @@ func major(text, currency string) (amount int64, problem string) {
 		return wire.MajorAmount(text, currency)
 	}
 	unit, problem := wire.MajorAmount("1", currency)
-	exact.Add(exact.Mul(exact, big.NewRat(unit, 1)), big.NewRat(1, 2))
-	if rounded := new(big.Int).Quo(exact.Num(), exact.Denom()); rounded.IsInt64() {
-		return rounded.Int64(), problem
-	}
-	return -1, problem
+	return roundHalfUp(exact.Mul(exact, big.NewRat(unit, 1))), problem
 }
 
 // count parses an integer, or 0 if empty.

@@ -9,4 +9,6 @@
 //     or a card.
 //   - H5 Rows with one number form one order, wherever they are in the file. If they contradict each
 //     other or one is malformed, the whole order is invalid. Grouping takes bounded memory.
+//   - H6 A cart is invalid only if its number, date, status, currency, customer or goods are
+//     unreadable or contradictory. An order to import is invalid if any mapped cell is.
 package orders

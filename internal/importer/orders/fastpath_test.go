@@ -12,7 +12,7 @@ func TestFastPathsAgreeWithGeneralParsers(t *testing.T) {
 	for cell, fast := range map[string]bool{"0": true, "7": true, "012.5": true, "12.05": true, "999999999999.99": true,
 		"": false, "1.": false, ".5": false, "1.250": false, "1,25": false, "-1": false, "1.2.3": false, "99999999999999999999": false} {
 		got, ok := plainCents(cell)
-		want, problem := major(cell, "GBP")
+		want, problem := new(File).major(cell, "GBP")
 		if ok != fast || ok && (got != want || problem != "") {
 			t.Errorf("plainCents(%q) = %d, %v; want %d, %v", cell, got, ok, want, fast)
 		}

@@ -52,6 +52,8 @@ type format struct {
 	generic bool
 	// states overrides the shared status words.
 	states map[string]state
+	// goodsNames adds to vocabulary.OrderGoodsNames.
+	goodsNames string
 	// caveat is a note for dry runs.
 	caveat string
 }
@@ -71,12 +73,12 @@ var formats = [...]format{
 		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
 		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
 	}},
-	{title: "Magento's order table", signature: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order table", signature: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, goodsNames: " subtotal", columns: map[field][]string{
 		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},
 		total: {"grand_total"}, discount: {"discount_amount"}, refunded: {"total_refunded"}, email: {"customer_email"}, code: {"coupon_code"},
 		itemID: {"sku"}, itemName: {"name"}, quantity: {"qty_ordered"}, lineTotal: {"row_total"},
 	}},
-	{title: "Magento's order grid", signature: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order grid", signature: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, goodsNames: " subtotal", columns: map[field][]string{
 		number: {"ID"}, placed: {"Purchase Date"}, status: {"Status"}, total: {"Grand Total (Base)"}, refunded: {"Total Refunded"}, email: {"Customer Email"},
 	}},
 	{title: "Stripe payments", signature: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
@@ -114,7 +116,7 @@ var states = [...]struct {
 
 // stateOf parses a status, ignoring WooCommerce's "wc-" prefix.
 func (f *format) stateOf(cell string) (s state, known bool) {
-	word := spelling.Fold(strings.TrimPrefix(cell, "wc-"))
+	word := spelling.Fold(strings.TrimPrefix(spelling.ASCII(cell), "wc-"))
 	if s, known = f.states[word]; known {
 		return s, true
 	}

@@ -34,24 +34,25 @@ func genericIndexes(header []string) map[field][]int {
 	return indexes
 }
 
-func missingColumns(indexes map[field][]int) (names []string) {
+func missingColumns(indexes map[field][]int, allowsGuests bool) (names []string) {
 	if indexes[number] == nil {
 		names = append(names, "Order number")
 	}
 	if indexes[placed] == nil {
 		names = append(names, "Date")
 	}
-	if indexes[sourceID] == nil && indexes[email] == nil && indexes[phone] == nil {
+	if !allowsGuests && indexes[sourceID] == nil && indexes[email] == nil && indexes[phone] == nil {
 		names = append(names, "Email or Customer number")
 	}
 	return names
 }
 
 func (f *File) initGeneric() error {
-	f.format, f.indexes = &format{title: "a list of orders", generic: true}, genericIndexes(f.header)
+	f.format = &format{title: "a list of orders", generic: true}
+	f.indexes = f.format.detectColumns(f.header, f.options.Carts)
 	f.format.minor = f.options.Amounts == wire.AmountsMinor
 	f.applyMeanings()
-	if missing := missingColumns(f.indexes); missing != nil {
+	if missing := missingColumns(f.indexes, f.options.Carts); missing != nil {
 		var known []string
 		for i := range formats {
 			known = append(known, fmt.Sprintf("%s (%s)", formats[i].title, strings.Join(formats[i].signature, ", ")))
@@ -59,7 +60,7 @@ func (f *File) initGeneric() error {
 		return fileErrorf("The header matches no known export format. For a generic order file, add or map the columns %s. Known formats and their columns: %s",
 			strings.Join(missing, ", "), strings.Join(known, "; "))
 	}
-	for _, at := range slices.Concat(f.indexes[total], f.indexes[gross]) {
+	for _, at := range f.unitColumns() {
 		_, unit, cents := wire.ColumnUnit(f.header[at])
 		f.format.minor, f.unitKnown = cents || f.options.Amounts == wire.AmountsMinor, cents || unit != "" || f.options.Amounts != ""
 		if _, err := coupon.ParseCurrency(wire.CurrencyOf(unit)); err == nil {
@@ -77,7 +78,7 @@ func (r *row) inferUnit() {
 	if !r.format.generic || r.unitKnown {
 		return
 	}
-	for _, fld := range [...]field{total, gross} {
+	for _, fld := range [...]field{total, gross, goods} {
 		cell := r.get(fld)
 		// invalid currencies are reported per order
 		switch in, _ := coupon.ParseCurrency(r.currency()); {

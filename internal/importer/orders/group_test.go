@@ -57,7 +57,7 @@ func TestRowOrderDoesNotMatter(t *testing.T) {
 		text := l.header + "\n" + strings.Join(rapid.Permutation(rows).Draw(t, "rows"), "\n") + "\n"
 
 		fs := vfs.NewMem()
-		options := Options{Currency: "EUR", Zone: time.UTC, SumLines: true, ReuseOrders: rapid.Bool().Draw(t, "reuse")}
+		options := Options{Currency: "EUR", Zone: time.UTC, SumLines: true}
 		options.Sort.RunBytes = rapid.SampledFrom([]int{0, 1, 300}).Draw(t, "run bytes")
 		options.Sort.CreateFile = func() (extsort.File, error) { return extsort.CreateFile(fs, rand.Text(), nil) }
 		f, err := Open(func() (*spreadsheet.Table, error) { return opened(text) }, options)

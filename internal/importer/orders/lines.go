@@ -84,6 +84,10 @@ func (r *row) readLists(o *Order) {
 	for _, entry := range entries(r.get(refundList), "amount") {
 		o.Refunded += r.money(o, refundList, member(entry, "amount"))
 	}
+	r.readLineList(o)
+}
+
+func (r *row) readLineList(o *Order) {
 	for _, at := range r.indexes[lineList] {
 		switch entry := r.cell(at); {
 		case member(entry, "giftcard-name") != "":

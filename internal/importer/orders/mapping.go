@@ -9,19 +9,21 @@ import (
 )
 
 // Detect returns the field of each column ("" if unknown) and the title of the export format, if
-// any. With generic, export formats are not considered.
-func Detect(header []string, generic bool) (fields []string, title string) {
-	indexes := genericIndexes(header)
-	if known := formatOf(header); known != nil && !generic {
-		indexes, title = known.columnIndexes(header), known.title
+// any. It uses the options Generic and Carts.
+func Detect(header []string, o Options) (fields []string, title string) {
+	known := formatOf(header)
+	if known == nil || o.Generic {
+		known = &format{generic: true}
 	}
+
+	indexes := known.detectColumns(header, o.Carts)
 	fields = make([]string, len(header))
 	for fld, columns := range indexes {
 		for _, at := range columns {
 			fields[at] = string(fld)
 		}
 	}
-	return fields, title
+	return fields, known.title
 }
 
 func (f *format) columnIndexes(header []string) map[field][]int {
@@ -46,6 +48,9 @@ func (f *File) applyMeanings() {
 		if at >= 0 && m.Means != wire.MeansNote {
 			f.indexes[field(m.Means)] = []int{at}
 		}
+	}
+	if f.options.Carts {
+		dropRefunds(f.indexes)
 	}
 	maps.DeleteFunc(f.indexes, func(_ field, columns []int) bool { return len(columns) == 0 })
 }
@@ -72,6 +77,9 @@ func (f *File) Settings() map[string]string {
 		return map[string]string{}
 	}
 	all := map[string]string{wire.QuestionDates: f.options.Dates}
+	if f.options.Carts && !f.format.minor {
+		all["decimal"] = f.options.Decimal
+	}
 	if !f.format.generic {
 		return all
 	}
@@ -79,7 +87,7 @@ func (f *File) Settings() map[string]string {
 	if f.format.minor {
 		all[wire.QuestionAmounts] = wire.AmountsMinor
 	}
-	if f.hasOnlyLines() {
+	if f.hasOnlyLines() && !f.options.Carts {
 		all["total"] = "zero"
 	}
 	return all

@@ -56,9 +56,10 @@ func (o *Order) fail(line int, reason string) {
 }
 
 func (r *row) rejectCell(o *Order, fld field, cell, reason string) {
-	name := string(fld)
-	if r.has(fld) {
-		name = r.header[r.indexes[fld][0]]
+	name := r.columnName(fld)
+	if r.options.Carts {
+		o.fail(r.line, name+describeBadCell(fld, cell))
+		return
 	}
 	if cell == "" {
 		o.fail(r.line, name+" is empty"+reason)
@@ -76,22 +77,25 @@ func (r *row) isExcluded() bool {
 
 // begin reads an order's first row.
 func (r *row) begin(o *Order) {
+	if is := r.readHeading(o); o.Bad == "" {
+		r.readMoney(o, is)
+	}
+}
+
+// readHeading reads the number, status, date, customer and currency.
+func (r *row) readHeading(o *Order) state {
 	is, known := r.state()
 	switch {
 	case !known && r.get(status) == "":
 		r.rejectCell(o, status, "", ". If the row is another item of an order, add the row that has the order's status")
-		return
+		return is
 	case !known:
 		r.rejectCell(o, status, r.get(status), ", which is not a known status: use paid, pending or cancelled")
-		return
+		return is
 	case wire.Unnamed(o.Number):
 		r.rejectCell(o, number, o.Number, ", but every order needs a number")
 	}
-	for _, fld := range [...]field{number, sourceID, phone} {
-		if problem := headers.CheckIdentifier("source_id", r.get(fld)); problem != "" {
-			r.rejectCell(o, fld, r.get(fld), ", which "+problem)
-		}
-	}
+	r.checkIdentifiers(o)
 	if yes, isBool := spelling.YesNo(r.get(cancelled)); yes || !isBool && wire.CellValue(r.get(cancelled)) != "" {
 		is.status = wire.OrderCanceled
 	}
@@ -100,10 +104,25 @@ func (r *row) begin(o *Order) {
 	o.Currency = r.currency()
 	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
 		r.rejectCell(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
-		return
 	}
-	r.readMoney(o, is)
+
+	return is
 }
+
+// checkIdentifiers rejects identifiers that a spreadsheet has damaged. A cart needs only its number.
+func (r *row) checkIdentifiers(o *Order) {
+	for _, fld := range [...]field{number, sourceID, phone} {
+		if r.options.Carts && fld != number {
+			return
+		}
+
+		if problem := headers.CheckIdentifier("source_id", r.get(fld)); problem != "" {
+			r.rejectCell(o, fld, r.get(fld), ", which "+problem)
+		}
+	}
+}
+
+func (r *row) isIntact(fld field) bool { return headers.CheckIdentifier("source_id", r.get(fld)) == "" }
 
 // cachedStatesMax bounds File.states. Real files have a few.
 const cachedStatesMax = 64
@@ -139,17 +158,19 @@ func (r *row) parseState(cell string) (s state, known bool) {
 	return state{status: wire.OrderCreated}, true
 }
 
-func (r *row) currency() string { return cmp.Or(wire.CurrencyOf(r.get(currency)), r.options.Currency) }
+func (r *row) currency() string {
+	return cmp.Or(wire.CurrencyOf(spelling.ASCII(r.get(currency))), r.options.Currency)
+}
 
 // customer returns the row's strongest identifier (H3).
 func (r *row) customer() wire.Person {
 	address := headers.Plain("email", r.get(email))
 	switch {
-	case !wire.Unnamed(r.get(sourceID)):
+	case !wire.Unnamed(r.get(sourceID)) && r.isIntact(sourceID):
 		return wire.Person{SourceID: r.get(sourceID)}
 	case coupon.EmailName(address, false) != "":
 		return wire.Person{Email: address}
-	case coupon.PhoneName(r.get(phone)) != "":
+	case coupon.PhoneName(r.get(phone)) != "" && r.isIntact(phone):
 		return wire.Person{Phone: r.get(phone)}
 	}
 	return wire.Person{}

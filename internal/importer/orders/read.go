@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -25,8 +26,10 @@ type Options struct {
 	Meanings []wire.ColumnMeaning
 	Generic  bool // do not detect export formats
 	SumLines bool // in a file without totals, an order's amount is the sum of its lines
-	// ReuseOrders lets Each overwrite an order and its items once yield has returned.
-	ReuseOrders bool
+	// Carts opens the file for EachCart instead of Each.
+	Carts bool
+	// Decimal is the decimal separator in a file of carts: "point", "comma", or empty to detect it.
+	Decimal string
 	// Sort provides the temporary files in which the rows of a large file are grouped by order.
 	Sort extsort.Config
 }
@@ -59,7 +62,7 @@ type File struct {
 
 // IsHeader reports whether cells is a supported header.
 func IsHeader(cells []string) bool {
-	return formatOf(cells) != nil || missingColumns(genericIndexes(cells)) == nil
+	return formatOf(cells) != nil || missingColumns(genericIndexes(cells), false) == nil
 }
 
 func fileErrorf(format string, args ...any) error {
@@ -84,14 +87,20 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 		return nil, err
 	}
 	f.mapped, f.shared = f.mappedIndexes(), f.sharedColumns()
-	return f, f.analyze()
+	if !o.Carts {
+		return f, f.analyze()
+	}
+
+	err = f.cartFileError(f.analyze())
+
+	return f, cmp.Or(f.checkCartAmounts(), err)
 }
 
 func (f *File) initExport() error {
 	if f.format.utc {
 		f.options.Zone = time.UTC
 	}
-	f.indexes = f.format.columnIndexes(f.header)
+	f.indexes = f.format.detectColumns(f.header, f.options.Carts)
 	f.applyMeanings()
 	return f.checkHeader()
 }
@@ -107,7 +116,7 @@ func (f *File) checkHeader() error {
 			return fileErrorf("The file has %s, but no column %s: include it in the export", f.format.title, names[0])
 		}
 	}
-	if f.has(sourceID, email, phone) {
+	if f.has(sourceID, email, phone) || f.options.Carts {
 		return nil
 	}
 	if names := f.format.columns[email]; len(names) > 0 {
@@ -222,6 +231,8 @@ func (f *File) analyze() error {
 	f.referenceDate = referenceDates[f.options.Dates]
 	unclear := ""
 	var days *wire.Doubt
+	var decimals separators
+	amounts := slices.Concat(f.indexes[total], f.indexes[gross], f.indexes[goods], f.indexes[price], f.indexes[lineTotal])
 	err := f.survey(func(r *row) error {
 		switch cell := r.get(placed); {
 		case f.referenceDate != "", cell == "", isISODate(cell):
@@ -232,8 +243,12 @@ func (f *File) analyze() error {
 			_, days = wire.OrderOfDays(f.header[f.indexes[placed][0]], []string{cell})
 		}
 		r.inferUnit()
+		for _, at := range amounts {
+			decimals.observe(r.cell(at))
+		}
 		return f.rollbacks.record(r)
 	})
+	f.options.Decimal = cmp.Or(f.options.Decimal, decimals.only())
 	if err == nil && f.referenceDate == "" && unclear != "" {
 		if days != nil {
 			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return referenceDates[way.Means] == "" })
@@ -247,8 +262,7 @@ func (f *File) analyze() error {
 	return err
 }
 
-// Each visits the orders, which yield may retain unless Options.ReuseOrders is set.
-// Call it only once.
+// Each visits the orders, which yield may retain. Call it only once.
 func (f *File) Each(yield func(*Order) error) error {
 	orders := assembler{File: f, yield: yield}
 	err := f.eachGroupedRow(orders.add)
@@ -257,6 +271,10 @@ func (f *File) Each(yield func(*Order) error) error {
 	}
 	f.notes = append(f.notes, f.summaryNotes()...)
 
+	return explainSortError(err)
+}
+
+func explainSortError(err error) error {
 	if errors.Is(err, extsort.ErrTooLarge) {
 		return fileErrorf("The file is too large to group by order: sort it by order number, or split it by date")
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,13 +15,15 @@ import (
 var (
 	// identifierFields identify the customer, strongest first.
 	identifierFields = []field{sourceID, email, phone}
-	moneyFields      = []field{total, gross, discount, refunded}
+	moneyFields      = []field{total, gross, discount, refunded, goods, shipping, tax}
 	otherFields      = []field{code, status, placed, cancelled, currency, couponList, refundList, lineList}
 )
 
 type sharedColumn struct {
 	field field
 	index int
+	// zeroIsAbsent is set for the amounts that Etsy, for one, writes in one row and as 0 in the rest.
+	zeroIsAbsent bool
 }
 
 func (f *File) sharedColumns() (columns []sharedColumn) {
@@ -31,7 +34,7 @@ func (f *File) sharedColumns() (columns []sharedColumn) {
 
 	for _, fld := range fields {
 		for _, at := range f.indexes[fld] {
-			columns = append(columns, sharedColumn{fld, at})
+			columns = append(columns, sharedColumn{fld, at, f.options.Carts && slices.Contains(moneyFields, fld)})
 		}
 	}
 
@@ -40,6 +43,10 @@ func (f *File) sharedColumns() (columns []sharedColumn) {
 
 // isAbsent reports whether a cell is empty or a placeholder.
 func (c sharedColumn) isAbsent(cell string) bool {
+	if c.zeroIsAbsent && !strings.ContainsAny(spelling.ASCII(cell), "123456789") {
+		return true
+	}
+
 	return wire.CellValue(cell) == "" || c.field == sourceID && wire.Unnamed(cell)
 }
 

@@ -215,6 +215,15 @@ const PaymentNames = " paymentstatus financialstatus paid zahlungsstatus bezahlt
 // BuyerNames: The buyer, if the cells are email addresses.
 const BuyerNames = " customer client buyer kunde kundin cliente klant klient müşteri zákazník kund vásárló vevő "
 
+// OrderGoodsNames: Headers for the value of an order's goods before discounts, beside its total.
+const OrderGoodsNames = " goodsamount ordervalue grosssales merchandisetotal warenwert "
+
+// OrderShippingNames: Headers for the shipping that a customer was charged.
+const OrderShippingNames = " shipping shippingamount shippingtotal totalshipping ordershipping ordershippingamount shippingcost shippingfee shippingcharge shippingprice shippingandhandling orderdelivery deliveryfee deliverycharge postage postageandpackaging versand versandkosten porto fraisdeport fraisdelivraison gastosdeenvío spesedispedizione verzendkosten frete portes kosztdostawy kosztwysyłki "
+
+// OrderTaxNames: Headers for tax on top of the prices. Do not list VAT, which consumer prices include.
+const OrderTaxNames = " tax taxes taxamount taxtotal totaltax salestax ordertax ordersalestax ordertotaltaxamount "
+
 // OrderPaid: Order status: paid.
 const OrderPaid = " paid authorized processing complete completed shipped delivered succeeded success bezahlt abgeschlossen versendet versandt geliefert erledigt payé payée terminé terminée expédié expédiée livré livrée paiementaccepté pagado completado enviado entregado pagato completato spedito consegnato betaald afgerond verzonden geleverd opłacone zapłacone zrealizowane wysłane dostarczone pago concluído entregue ödendi tamamlandı teslimedildi zaplaceno dokončeno vyřízeno odesláno betald slutförd skickad levererad betalt gennemført afsendt leveret fullført levert fizetve kifizetve teljesítve kiszállítva "
 

@@ -1,6 +1,7 @@
 // Server messages about backtests.
 export const backtests: Record<string, string> = {
   'Too many backtests are queued. Cancel one, or wait for it to finish': 'Zu viele Backtests warten. Brechen Sie einen ab oder warten Sie, bis er fertig ist',
+  'Too many order files are being read. Retry later': 'Es werden gerade zu viele Bestelldateien gelesen. Versuchen Sie es später erneut',
   'Only discount campaigns and promotions can be backtested': 'Backtests gibt es nur für Rabattkampagnen und Aktionen',
   'The period must end after it starts': 'Das Ende des Zeitraums muss nach dem Beginn liegen',
   'The uptake must be above 0 and at most 100': 'Die Nutzungsquote muss über 0 liegen und darf höchstens 100 betragen',

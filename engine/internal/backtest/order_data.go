@@ -1,0 +1,65 @@
+package backtest
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// orderData is what an order has, or what a discount needs.
+type orderData struct {
+	items    bool // lines other than shipping
+	products bool // lines with a product ID
+	shipping bool
+}
+
+func dataOf(p *catalog.Project, items []wire.OrderItem) (has orderData) {
+	for i := range items {
+		it := domain.ToItem(&items[i])
+		it.Role = domain.RoleOf(p, &it)
+
+		switch {
+		case it.IsShipping():
+			has.shipping = true
+		case it.SourceID != "" || it.ProductID != "" || it.SKUID != "":
+			has.items, has.products = true, true
+		case it.HasAmount || it.HasPrice:
+			has.items = true
+		}
+	}
+
+	return has
+}
+
+// require adds what a discount needs.
+func (needs *orderData) require(d *promo.Discount) {
+	isShipping := func(t promo.Target) bool {
+		return (&promo.Item{ProductID: t.ID, SourceID: t.SourceID}).IsShipping()
+	}
+	onProducts := slices.ContainsFunc(d.ApplicableTo, func(t promo.Target) bool { return !isShipping(t) })
+	onShipping := slices.ContainsFunc(d.ApplicableTo, isShipping) ||
+		d.Gives(&promo.Item{ProductID: promo.ShippingUnit, SourceID: promo.ShippingSource})
+
+	needs.shipping = needs.shipping || onShipping
+	needs.products = needs.products || onProducts
+	needs.items = needs.items || d.Buy.Quantity > 0 || d.NeedsOrder() && !onShipping
+}
+
+// needsCustomer reports whether a limit or rule of the campaign depends on the customer.
+func (c *campaign) needsCustomer() bool {
+	for _, rule := range c.rules {
+		for _, name := range conditionsOf(rule) { // order: any match gives the same result
+			if strings.Contains(name, "customer") {
+				return true
+			}
+		}
+	}
+
+	return c.Voucher.PerCustomer > 0 || c.sharedSpec.PerCustomer > 0 || slices.ContainsFunc(c.Limits, func(l catalog.Limit) bool {
+		return strings.HasPrefix(l.Scope, "per_customer")
+	})
+}
