@@ -26,6 +26,18 @@ await test(async () => {
   })
 
   await marketer.goto(`${address}/console/campaigns/new?draft=${draft.id}&step=9`)
+  const sales = 'Order,Date,SKU,Sales,Quantity\n1,2024-03-02,POT,240.00,3\n2,2024-03-03,TEA,70.00,2\n3,soon,TEA,35.00,1\n'
+  await marketer.getByLabel('Order file').setInputFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer: Buffer.from(sales) })
+  await marketer.getByText('Select a meaning for the rows').waitFor()
+  expect('an unmapped file can be run', await marketer.getByRole('button', { name: 'Run backtest' }).isDisabled())
+  await marketer.getByLabel('Meaning of Sales').selectOption('items.amount')
+  await marketer.getByRole('button', { name: 'Run backtest' }).click()
+  await marketer.getByText('1 of 3 orders are invalid').waitFor()
+  expect('two orders do not cost 10.00', /\b10\.00/.test(await marketer.locator('.backtest-figures').innerText()))
+  await examine(marketer, 'a backtest of a file')
+  if (process.env.PICTURES) await marketer.screenshot({ path: `${process.env.PICTURES}/backtest-file.png`, fullPage: true })
+
+  await marketer.getByRole('button', { name: 'Use stored orders' }).click()
   await marketer.getByRole('button', { name: 'Run backtest' }).click()
   await marketer.getByText('would have run out').waitFor()
   const figures = await marketer.locator('.backtest-figures').innerText()

@@ -13,6 +13,7 @@ import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { dayAfter } from '../../zone'
+import { OrderFileField } from './order-file'
 import { BacktestReport } from './report'
 import '../offers/offers.css'
 import './backtest.css'
@@ -36,7 +37,12 @@ function Runner({ campaign, codes }: { campaign: Campaign; codes: number }) {
   const { t } = useText()
   const f = useFormat()
   const translate = useServerMessage()
-  const [options, setOptions] = useState<Options>(() => ({ from: dayAfter(dayOf(Date.now(), f.zone), -defaultDays), lastDay: '', uptake: 100, competitors: [] }))
+  const [orders, setOrders] = useState<backtests.OrderFile>()
+  const preview = useQuery(backtests.preview(campaign.id, orders))
+  const fileIsReady = !orders || (!preview.isFetching && preview.data?.refused.length === 0)
+  const [recently] = useState(() => dayAfter(dayOf(Date.now(), f.zone), -defaultDays))
+  const [chosen, setOptions] = useState<Partial<Options>>({})
+  const options: Options = { from: orders ? '' : recently, lastDay: '', uptake: 100, competitors: [], ...chosen }
   const [expanded, setExpanded] = useState(false)
   const { data: job, error: readError } = useQuery(backtests.latest(campaign.id, false))
   const start = useMutation(backtests.start(campaign.id))
@@ -48,18 +54,19 @@ function Runner({ campaign, codes }: { campaign: Campaign; codes: number }) {
     if (job && running) return cancel.mutate(job.id)
     const { from, lastDay, uptake, competitors } = options
     cancel.reset()
-    start.mutate({ ...(from && { from }), ...(lastDay && { to: dayAfter(lastDay, 1) }), uptake_percent: uptake, with: competitors, vouchers_count: codes })
+    start.mutate({ ...(from && { from }), ...(lastDay && { to: dayAfter(lastDay, 1) }), uptake_percent: uptake, with: competitors, vouchers_count: codes, orders })
   }
   return (
     <Section title={t.backtest.title}>
       <div className="backtest">
         <p className="dim">{t.backtest.lead}</p>
+        <OrderFileField orders={orders} preview={preview} onChange={setOrders} />
         <details onToggle={(e) => setExpanded(e.currentTarget.open)}>
           <summary>{t.backtest.options}</summary>
           {expanded && <OptionFields campaign={campaign} options={options} set={(changed) => setOptions((now) => ({ ...now, ...changed }))} />}
         </details>
         <div className="backtest-run">
-          <Button variant="default" onClick={press}>{running ? t.backtest.cancel : t.backtest.run}</Button>
+          <Button variant="default" disabled={!running && !fileIsReady} onClick={press}>{running ? t.backtest.cancel : t.backtest.run}</Button>
           {job && running && <Progress value={job.progress} aria-label={t.backtest.title} />}
           <span className="dim" aria-live="polite">{job && t.backtest.statuses[job.status]}</span>
         </div>

@@ -3,6 +3,7 @@ import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Note } from '../../parts'
 import { saveFile } from '../../save'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { useDeclineReason } from '../offers/decline-reason'
 import { CostChart } from './chart'
@@ -33,6 +34,7 @@ export function BacktestReport({ job, report, codes }: Props & { codes: number |
   return (
     <>
       {(job.outdated || (codes ?? tested) !== tested) && <Note tone="warn">{text.outdated}</Note>}
+      <Warnings report={report} />
       <dl className="backtest-figures">{figures.map(([name, value]) => <div key={name}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
       {report.exhausted_at && <Note tone="warn">{text.exhausted(f.time(report.exhausted_at))}</Note>}
       <CostChart report={report} />
@@ -43,6 +45,25 @@ export function BacktestReport({ job, report, codes }: Props & { codes: number |
       {coverage.redeemed_orders === coverage.orders && <Note tone="warn">{text.onlyRedeemed}</Note>}
       <Table title={text.caveats} columns={[text.orders]} rows={report.caveats.map((c) => [`${c.rule ?? c.campaign} · ${conditionName(c.condition)}: ${text.caveatKinds[c.kind]}`, f.count(c.orders)])} />
       <Details job={job} report={report} />
+    </>
+  )
+}
+
+function Warnings({ report }: Pick<Props, 'report'>) {
+  const { t } = useText()
+  const f = useFormat()
+  const translate = useServerMessage()
+  const conditionName = useConditionName()
+  const { skipped, missing } = t.backtest.warnings
+
+  const warnings = (report.warnings ?? []).map(({ kind, condition = '', orders, total_orders: total }) => (
+    kind === 'skipped_orders' ? skipped(f.count(orders), f.count(total)) : missing(f.count(orders), f.count(total), conditionName(condition))
+  ))
+
+  return (
+    <>
+      {warnings.map((warning) => <Note key={warning} tone="warn">{warning}</Note>)}
+      <Table title={t.backtest.fileErrors} columns={[]} rows={(report.coverage.errors ?? []).map((problem) => [translate(problem)])} />
     </>
   )
 }

@@ -20,14 +20,21 @@ const fileOf = (rows: Row[]) => rows.filter((row) => row.state === 'mapped' || r
 /** The editable meaning of each column, type or status value, and setting. Each change starts a dry run. */
 export function Mapping({ report, hints, say, busy }: ReportProps & { busy: boolean }) {
   const { t } = useText()
+  if (!report.mapping) return null
+  return <Section title={t.j.mapping.title} aside={t.j.mapping.help}><MappingTable report={report} map={hints.map} busy={busy} onMap={(map) => say({ map })} /></Section>
+}
+
+/** `map` has the user's entries. While `busy`, the report does not reflect them yet. */
+export function MappingTable({ report, map, busy, onMap }: { report: Report; map: string[]; busy: boolean; onMap: (map: string[]) => void }) {
+  const { t } = useText()
   const w = t.j.mapping
   if (!report.mapping) return null
-  const change = (entries: string[]) => say({ map: [...hints.map.filter((old) => !entries.map(keyOf).includes(keyOf(old))), ...entries] })
+  const change = (entries: string[]) => onMap([...map.filter((old) => !entries.map(keyOf).includes(keyOf(old))), ...entries])
   const suggestions = openRows(report).filter((row) => row.means)
-  const pending = (row: Row) => (busy ? hints.map.find((entry) => keyOf(entry) === row.key)?.slice(row.key.length + 1) : undefined)
+  const pending = (row: Row) => (busy ? map.find((entry) => keyOf(entry) === row.key)?.slice(row.key.length + 1) : undefined)
   const file = fileOf(report.mapping)
   return (
-    <Section title={w.title} aside={w.help}>
+    <>
       <table className="mapping">
         <thead><tr><th>{t.j.inFile}</th><th>{t.j.example}</th><th>{t.j.becomes}</th><th>{t.j.l.fields['status']}</th></tr></thead>
         <tbody>
@@ -38,10 +45,10 @@ export function Mapping({ report, hints, say, busy }: ReportProps & { busy: bool
       </table>
       <div className="acts mapping-acts">
         {suggestions.length > 0 && <Button variant="default" disabled={busy} onClick={() => change(suggestions.map(entryOf))}>{w.accept(suggestions.length)}</Button>}
-        {hints.map.length > 0 && <Button variant="subtle" onClick={() => say({ map: [] })}>{w.reset}</Button>}
+        {map.length > 0 && <Button variant="subtle" onClick={() => onMap([])}>{w.reset}</Button>}
         {file && <Button variant="subtle" component="a" download="import.map" href={`data:text/plain;charset=utf-8,${encodeURIComponent(file)}`}>{w.download}</Button>}
       </div>
-    </Section>
+    </>
   )
 }
 
