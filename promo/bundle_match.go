@@ -32,7 +32,7 @@ func (d *Discount) bundleFits(it *Item) (fits int) {
 // none. Afterwards the parts hold the discounted units.
 func (d *Discount) discountBundles(o *Order, r *Result) coupon.Outcome {
 	r.sortParts(o)
-	picked := d.matchBundles(d.lots(o, r))
+	picked, _ := d.matchBundles(d.lots(o, r))
 	if picked == nil {
 		return coupon.OrderRules
 	}
@@ -130,10 +130,10 @@ type pick struct {
 
 // matchBundles fills as many bundles as possible, and returns nil if that is none. Full-price items
 // choose first, so that "buy one, get one half price" discounts the cheaper unit.
-func (d *Discount) matchBundles(lots []lot) (picked []pick) {
+func (d *Discount) matchBundles(lots []lot) (picked, required []pick) {
 	count, spare := d.countBundles(lots)
 	if count == 0 {
-		return nil
+		return nil, nil
 	}
 	for _, fullPrice := range [...]bool{true, false} {
 		for i, item := range d.bundle {
@@ -149,12 +149,14 @@ func (d *Discount) matchBundles(lots []lot) (picked []pick) {
 					wanted -= l.units
 				}
 			}
-			if !fullPrice {
+			if fullPrice {
+				required = append(required, pick{item.quantity, taken})
+			} else {
 				picked = append(picked, pick{item.quantity, taken})
 			}
 		}
 	}
-	return picked
+	return picked, required
 }
 
 // priceBundles adds each bundle's discount to its parts, in proportion to their cost. Identical
@@ -162,10 +164,7 @@ func (d *Discount) matchBundles(lots []lot) (picked []pick) {
 func (d *Discount) priceBundles(r *Result, picked []pick) {
 	batch := Result{coin: r.coin}
 	for len(picked[0].lots) > 0 {
-		count := int64(coupon.AmountMax)
-		for _, p := range picked {
-			count = min(count, max(p.lots[0].units/p.quantity, 1))
-		}
+		count := identicalBundles(picked)
 		batch.parts = batch.parts[:0]
 		for i := range picked {
 			batch.parts = picked[i].consume(batch.parts, count)

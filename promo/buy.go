@@ -98,6 +98,11 @@ func (d *Discount) earnedRounds(o *Order, r *Result, units []FreeUnits) (times, 
 			other = sumUnits(other, d.payable(it, line))
 		}
 	}
+	return b.rounds(only, both, other, free)
+}
+
+// rounds solves the inequalities of earnedRounds.
+func (b *Buy) rounds(only, both, other, free int64) (times, spare int64) {
 	bought := sumUnits(only, both)
 	times = max(only/b.Quantity, min(bought/b.Quantity, (bought+free+other)/(b.Quantity+free)))
 	times = min(times, b.Repeat)

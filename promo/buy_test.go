@@ -27,7 +27,7 @@ func TestBuyAndGet(t *testing.T) {
 		}
 		var r Result
 		got := d.Evaluate(o, &r)
-		if text := units(&r); got == coupon.OK && text != want || got != coupon.OK && got.String() != want {
+		if text := describeUnits(&r); got == coupon.OK && text != want || got != coupon.OK && got.String() != want {
 			t.Errorf("outcome %v\ngot  %s\nwant %s", got, text, want)
 		}
 	}
@@ -56,8 +56,8 @@ func TestBoughtUnitsAreNotFree(t *testing.T) {
 	d := with(unitOff(2, AddMissingItems), func(d *Discount) { d.Buy = buy(2, 1, "shirt") })
 	var r Result
 	got := d.Evaluate(cart(priced("shirt", 1, 10), priced("shirt", 1, 12), priced("shirt", 1, 14)), &r)
-	if want := "46-20=26 2(2)20-20 1(0)12-0 1(0)14-0"; got != coupon.OK || units(&r) != want {
-		t.Errorf("outcome %v, got %s, want %s", got, units(&r), want)
+	if want := "46-20=26 2(2)20-20 1(0)12-0 1(0)14-0"; got != coupon.OK || describeUnits(&r) != want {
+		t.Errorf("outcome %v, got %s, want %s", got, describeUnits(&r), want)
 	}
 }
 

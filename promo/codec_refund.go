@@ -8,17 +8,26 @@ import "fmt"
 //	units, lines, steps: each a count followed by that many numbers
 //
 // A sale stores the sum of its refunds, which is all the next refund needs.
-const refundVersion = 1
+// Format 2, which needs data format 5, ends with a ledger (codec_ledger.go).
+const (
+	refundVersion       = 1
+	refundVersionLedger = 2
+)
 
 // AppendRefund appends the stored form of a refund to dst.
 func AppendRefund(dst []byte, f *Refund) []byte {
-	dst = append(dst, refundVersion, flagOf(f.Rest))
-	for _, list := range [...][]int64{f.Units, f.Lines, f.Steps} {
-		dst = appendNumber(dst, int64(len(list)))
-		for _, n := range list {
-			dst = appendNumber(dst, n)
-		}
+	version := byte(refundVersion)
+	if f.ledger != nil {
+		version = refundVersionLedger
 	}
+
+	dst = append(dst, version, flagOf(f.Rest))
+	dst = appendNumbers(appendNumbers(appendNumbers(dst, f.Units), f.Lines), f.Steps)
+
+	if f.ledger != nil {
+		dst = appendLedger(dst, f.ledger)
+	}
+
 	return dst
 }
 
@@ -26,14 +35,14 @@ func AppendRefund(dst []byte, f *Refund) []byte {
 // ErrCorrupt or ErrVersion. The refund does not alias src.
 func DecodeRefund(src []byte) (f Refund, rest []byte, err error) {
 	r := newReader(src)
-	if version := r.U8(); r.Ok() && version != refundVersion {
+	version := r.U8()
+	if r.Ok() && version != refundVersion && version != refundVersionLedger {
 		return Refund{}, nil, fmt.Errorf("%w: refund %d", ErrVersion, version)
 	}
 	f.Rest = r.flag()
-	for _, list := range [...]*[]int64{&f.Units, &f.Lines, &f.Steps} {
-		for n := r.count(); n > 0 && r.Ok(); n-- {
-			*list = append(*list, r.number())
-		}
+	f.Units, f.Lines, f.Steps = r.numbers(), r.numbers(), r.numbers()
+	if version == refundVersionLedger {
+		f.ledger = r.ledger()
 	}
 	if err := r.err(); err != nil {
 		return Refund{}, nil, err

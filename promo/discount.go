@@ -49,6 +49,9 @@ type Discount struct {
 	limitsUnits bool
 	unitsMax    int64
 
+	// use is set by WithUse, and is stored with the allocation.
+	use *Use
+
 	AmountOff   int64          // Amount: minor units, 1 to coupon.AmountMax
 	PercentOff  coupon.Percent // Percent: above 0, at most coupon.PercentMax
 	FixedAmount int64          // Fixed: minor units, 0 = free

@@ -120,8 +120,8 @@ func TestManyUnits(t *testing.T) {
 	f := func(o *Order, want string) {
 		t.Helper()
 		var r Result
-		if got := many.Evaluate(o, &r); got != coupon.OK || units(&r) != want {
-			t.Errorf("outcome %v, got %s, want %s", got, units(&r), want)
+		if got := many.Evaluate(o, &r); got != coupon.OK || describeUnits(&r) != want {
+			t.Errorf("outcome %v, got %s, want %s", got, describeUnits(&r), want)
 		}
 	}
 	if err := many.Validate(); err != nil {

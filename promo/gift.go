@@ -48,11 +48,16 @@ func (g Gift) check(o *Order) coupon.Outcome {
 // apply pays the remaining total in r with the card. A decline changes only r.GiftMaximum.
 func (g Gift) apply(r *Result) coupon.Outcome {
 	r.GiftMaximum = g.maximum(r)
-	if (g.HasCredits && g.Credits > g.Balance) || (g.Balance == 0 && r.GiftMaximum > 0) {
+	if g.isShort(r.GiftMaximum) {
 		return coupon.GiftAmountExceeded
 	}
 	r.pay(min(g.Balance, r.GiftMaximum))
 	return coupon.OK
+}
+
+// isShort reports whether the card lacks the requested credits, or is empty while an amount is due.
+func (g Gift) isShort(due int64) bool {
+	return g.HasCredits && g.Credits > g.Balance || g.Balance == 0 && due > 0
 }
 
 // maximum returns the most the card may pay, ignoring its balance.

@@ -3,6 +3,7 @@ package promo
 import (
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -104,6 +105,19 @@ func (d *Discount) computePartDiscounts(r *Result) {
 	case Fixed:
 		fixedOnParts(d, r)
 	}
+}
+
+// priceRuns sets the discount of each unit, before any cap. It may split and reorder the runs.
+func (d *Discount) priceRuns(runs units.Runs, coin int64) units.Runs {
+	switch d.Kind {
+	case Amount:
+		return amountOnRuns(d, runs, coin)
+	case Percent:
+		return percentOnRuns(d, runs, coin)
+	case Fixed:
+		return fixedOnRuns(d, runs)
+	}
+	return nil
 }
 
 // appendValue encodes the fields of the discount's kind.

@@ -1,6 +1,9 @@
 package promo
 
-import "github.com/scrip-engine/scrip/wire"
+import (
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/wire"
+)
 
 var amountSpec = kindSpec{
 	name:    wire.DiscountAmount,
@@ -43,6 +46,46 @@ func amountOnParts(d *Discount, r *Result) {
 			r.parts[i].off = min(d.AmountOff, r.parts[i].cost)
 		}
 	}
+}
+
+func amountOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
+	switch d.Effect {
+	case ApplyToItemsProportionally:
+		return runs.Spread(d.AmountOff, coin)
+	case ApplyToItemsProportionallyByQuantity:
+		return divideEqually(runs, d.AmountOff)
+	case ApplyToItemsByQuantity:
+		for i := range runs {
+			runs[i].Off = min(d.AmountOff, runs[i].Price)
+		}
+
+		return runs
+	}
+
+	// The amount applies once per product, which traits expresses as a cap on the whole price.
+	return runs.Spread(runs.Cost(), coin)
+}
+
+// divideEqually gives each unit an equal share of amount. Units that cost less than a share become
+// free, and the others divide the rest.
+func divideEqually(runs units.Runs, amount int64) units.Runs {
+	runs.Sort(units.CheapestFirst)
+	count := runs.Count()
+
+	free := 0
+	for ; free < len(runs) && runs[free].Price <= amount/count; free++ {
+		run := &runs[free]
+		run.Off = run.Price
+		amount -= run.Count * run.Price
+		count -= run.Count
+	}
+
+	rest := runs[free:]
+	for i := range rest {
+		rest[i].Off = amount/count + 1
+	}
+
+	return append(runs[:free], rest.Scale(amount, 1)...)
 }
 
 func encodeAmount(dst []byte, d *Discount) []byte { return appendNumber(dst, d.AmountOff) }

@@ -2,6 +2,7 @@ package promo
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,6 +26,14 @@ func fixedOnParts(d *Discount, r *Result) {
 		p := &r.parts[i]
 		p.off = p.cost - p.costAt(d.FixedAmount)
 	}
+}
+
+func fixedOnRuns(d *Discount, runs units.Runs) units.Runs {
+	for i := range runs {
+		runs[i].Off = fixedOnTotal(d, runs[i].Price)
+	}
+
+	return runs
 }
 
 func encodeFixed(dst []byte, d *Discount) []byte { return appendNumber(dst, d.FixedAmount) }

@@ -2,6 +2,7 @@ package promo
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,6 +47,13 @@ func percentOnParts(d *Discount, r *Result) {
 			r.parts[i].off = min(r.parts[i].off, d.AmountLimit)
 		}
 	}
+}
+
+// percentOnRuns rounds once, like percentOnParts.
+func percentOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
+	rounding := Result{coin: coin}
+
+	return runs.Spread(rounding.percent(d.PercentOff, runs.Cost()), coin)
 }
 
 func encodePercent(dst []byte, d *Discount) []byte {

@@ -25,6 +25,10 @@ type Order struct {
 	Coin         int64
 	CardsInCoins bool
 
+	// ByUnit makes a Stack price runs of units, and a Sale refund by their allocation. Otherwise a
+	// discount is averaged over its line, as in sales up to v1.3.0.
+	ByUnit bool
+
 	Items []Item
 }
 

@@ -90,6 +90,10 @@ func unitsCovered(off, cost, units, coin int64) int64 {
 // Purchase writes into g the order as the validation rules of d see it after the steps so far.
 // given holds the units of each line that codes give away, as for Goods.
 func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
+	if s.byUnit() && d.mergesLines {
+		s.purchaseByUnit(g, given)
+		return
+	}
 	o, r := s.order, &s.result
 	if d.OfGoods || o == nil {
 		s.Goods(g, given)

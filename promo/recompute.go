@@ -26,7 +26,7 @@ func (r *Result) shares() []int64 {
 
 // recomputed re-evaluates the codes on the retained items. No card pays more than it did.
 func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
-	retained := retainedAmounts{make([]int64, len(sold.Lines)+1), make([]int64, len(s.Steps)), make([]int64, len(s.Steps))}
+	retained := retainedAmounts{lines: make([]int64, len(sold.Lines)+1), steps: make([]int64, len(s.Steps)), units: make([]int64, len(s.Steps))}
 	order, some := s.retainedOrder(sold, returned)
 	if !some {
 		return retained
@@ -35,11 +35,13 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	var goods Goods
 	given := s.freeUnits(len(order.Items), -1)
 	recomputed.Start(order)
+	retained.stack = &recomputed
 	for i := range s.Steps {
 		step, outcome, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)
 			if recomputed.Purchase(&goods, given, step.Discount); s.Meets != nil && !s.Meets(i, &goods) {
+				recomputed.Nothing(step.Discount)
 				continue
 			}
 			for line, units := range s.freeUnits(len(order.Items), i) {
@@ -50,13 +52,16 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 				unwanted = recomputed.returnedFreeCost(step, returned)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
-			retained.units[i] = recomputed.CountUnits(step.Discount)
-			outcome = recomputed.DiscountAtMost(step.Discount, limit, step.Lines)
+			discount := s.discountForRecompute(i)
+			retained.units[i] = recomputed.CountUnits(discount)
+			outcome = recomputed.DiscountAtMost(discount, limit, step.Lines)
 		} else {
 			outcome = recomputed.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}
 		if outcome == coupon.OK {
 			retained.steps[i] = max(recomputed.steps[len(recomputed.steps)-1].Taken()-unwanted, 0)
+		} else {
+			recomputed.Nothing(step.Discount)
 		}
 	}
 	r := recomputed.Result()

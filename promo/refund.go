@@ -1,6 +1,10 @@
 package promo
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // Policy determines how discounts are treated in a partial return.
 //
@@ -45,6 +49,10 @@ type Refund struct {
 	Lines []int64
 	// Steps holds, per code, the gift card refund or the lapsed discount.
 	Steps []int64
+
+	// These are set only for a sale that was priced by unit.
+	ledger        *ledger // the prices since the last Recompute return, or nil
+	retainedUnits []int64 // see Sale.RetainedUnits; not stored
 }
 
 // Total returns the amount refunded to the customer.
@@ -59,6 +67,7 @@ func (f *Refund) Total() (total int64) {
 func (f *Refund) Add(later *Refund) {
 	f.Units, f.Lines, f.Steps = addSlices(f.Units, later.Units), addSlices(f.Lines, later.Lines), addSlices(f.Steps, later.Steps)
 	f.Rest = f.Rest || later.Rest
+	f.ledger = cmp.Or(later.ledger, f.ledger)
 }
 
 // Left returns a line's returnable units, given the cumulative refund f and the sale's result.
@@ -125,12 +134,19 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 	if kept, all := s.retainedUnitemized(&sold, &returned); kept == 0 && all > 0 && !returned.Rest {
 		f.Rest, returned.Rest = true, true // it was all tax
 	}
+	if s.Order != nil && s.Order.ByUnit {
+		s.refundByUnit(&f, &sold, &returned, paid, policy)
+		return f, coupon.OK
+	}
 	var retained retainedAmounts
 	if policy == Recompute && s.Order != nil {
 		retained = s.recomputed(&sold, &returned)
 	} else {
 		retained = s.prorateRetained(&sold, &returned)
-		s.adjustForEarlierReturns(&sold, &returned, paid, &retained)
+		if !returned.IsAll(&sold) {
+			before := s.prorateRetained(&sold, s.returnedBefore(&sold))
+			s.adjustForEarlierReturns(&before, paid, &retained)
+		}
 	}
 	s.roundRetained(paid, &retained)
 	s.computeRefund(&f, paid, &retained)
@@ -141,7 +157,8 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 // unitemized amount, and each code's share.
 type retainedAmounts struct {
 	lines, steps []int64
-	units        []int64 // that each step with a unit limit discounts; Recompute only
+	units        []int64 // that each step with a unit limit discounts
+	stack        *Stack  // the recomputed order, with a step for each of the sale; may be nil
 }
 
 // computeRefund refunds the amount paid, less earlier refunds and the retained amounts. A line whose
@@ -233,13 +250,14 @@ func (s *Sale) retainedUnitemized(sold *Result, returned *Refund) (kept, all int
 	return kept, all
 }
 
+// returnedBefore returns what earlier returns took back, with an entry for every line.
+func (s *Sale) returnedBefore(sold *Result) *Refund {
+	return &Refund{Units: addSlices(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest}
+}
+
 // adjustForEarlierReturns corrects the Keep amounts if earlier returns diverged from them through Recompute or
 // cash rounding. It prorates what the customer and cards have actually paid.
-func (s *Sale) adjustForEarlierReturns(sold *Result, returned *Refund, owed []int64, retained *retainedAmounts) {
-	if returned.IsAll(sold) {
-		return
-	}
-	before := s.prorateRetained(sold, &Refund{Units: addSlices(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest})
+func (s *Sale) adjustForEarlierReturns(before *retainedAmounts, owed []int64, retained *retainedAmounts) {
 	same, paid := true, part{} // by the customer; the cards follow
 	for i, one := range owed {
 		rest := one - at(s.Refunded.Lines, i)
@@ -264,7 +282,7 @@ func (s *Sale) adjustForEarlierReturns(sold *Result, returned *Refund, owed []in
 	for i := range r.parts {
 		left += r.parts[i].weight
 	}
-	r.allocate(prorate(left, s.paidOf(retained), s.paidOf(&before)))
+	r.allocate(prorate(left, s.paidOf(retained), s.paidOf(before)))
 	for i := range s.Steps {
 		if s.Steps[i].Discount == nil {
 			retained.steps[i] = r.parts[i+1].off

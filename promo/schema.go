@@ -225,3 +225,17 @@ func (p *schemaProperty) checkListed(path string, raw []byte) error {
 	}
 	return nil
 }
+
+// WithoutRequired returns a copy of the schema in which every property is optional.
+func (s *Schema) WithoutRequired() *Schema {
+	relaxed := *s
+	relaxed.properties = maps.Clone(s.properties)
+
+	for _, name := range s.names {
+		optional := *s.properties[name]
+		optional.Optional = true
+		relaxed.properties[name] = &optional
+	}
+
+	return &relaxed
+}

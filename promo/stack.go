@@ -23,6 +23,7 @@ type Stack struct {
 	result  Result
 	steps   []Step
 	lines   []Line // result.Lines before the current step
+	runs    runHistory
 }
 
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
@@ -36,7 +37,16 @@ func (s *Stack) Start(o *Order) coupon.Outcome {
 	if s.outcome != coupon.OK {
 		s.result.reset()
 	}
+	if s.byUnit() {
+		s.startRuns()
+	}
 	return s.outcome
+}
+
+// allocates reports whether the stack evaluates d on runs of units. A discount of an older evaluation
+// works on the lines' totals, except that one on all merchandise has the same amount either way.
+func (s *Stack) allocates(d *Discount) bool {
+	return s.byUnit() && (d.mergesLines || d.OfGoods && !d.NeedsOrder())
 }
 
 // Discount applies a validated discount. It declines like Discount.Evaluate.
@@ -46,6 +56,8 @@ func (s *Stack) Discount(d *Discount) coupon.Outcome {
 		return s.outcome
 	case s.order == nil && d.NeedsOrder():
 		return coupon.MissingOrder
+	case s.allocates(d):
+		return s.discountByUnit(d)
 	}
 	d = d.forOrder(s.order)
 	before, outcome := s.begin(), coupon.OK
@@ -70,6 +82,9 @@ func (s *Stack) Gift(g Gift) coupon.Outcome {
 	if outcome := g.check(s.order); outcome != coupon.OK {
 		return outcome
 	}
+	if s.byUnit() {
+		return s.giftByUnit(g)
+	}
 	before := s.begin()
 	s.result.enableCardRounding(s.order)
 	outcome := g.apply(&s.result)
@@ -83,7 +98,7 @@ func (s *Stack) Gift(g Gift) coupon.Outcome {
 func (s *Stack) Repeat(step *Step, sameLines bool) {
 	before := s.begin()
 	if sameLines && step.padded(len(s.result.Lines)).replay(&s.result) {
-		s.end(step.Discount, &before, coupon.OK)
+		s.endAs(step, &before)
 		return
 	}
 	s.restore(&before)
@@ -125,6 +140,20 @@ func (s *Stack) end(d *Discount, before *Result, outcome coupon.Outcome) coupon.
 		s.restore(before)
 		return outcome
 	}
+	s.endAs(&Step{Discount: d}, before)
+	return coupon.OK
+}
+
+// endAs records a step with the discount of model and, as far as it fits, its allocation.
+func (s *Stack) endAs(model *Step, before *Result) {
+	planned := model.allocation
+	if step := s.record(model.Discount, before); step.ByUnit {
+		s.follow(step, planned)
+	}
+}
+
+// record appends the step that led from before to the current result.
+func (s *Stack) record(d *Discount, before *Result) *Step {
 	if len(s.steps) < cap(s.steps) {
 		s.steps = s.steps[:len(s.steps)+1] // reuse the old step's slices
 	} else {
@@ -135,8 +164,9 @@ func (s *Stack) end(d *Discount, before *Result, outcome coupon.Outcome) coupon.
 	if d == nil {
 		step.GiftMaximum = s.result.GiftMaximum
 	}
+	step.ByUnit, step.allocation = s.byUnit(), allocation{}
 	step.record(before, &s.result, s.lines)
-	return coupon.OK
+	return step
 }
 
 // restore restores a snapshot, keeping grown buffers.

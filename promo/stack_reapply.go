@@ -36,7 +36,8 @@ func (s *Stack) DiscountAtMost(d *Discount, limit int64, had []int64) coupon.Out
 		s.restore(&before)
 		return coupon.InvalidAmount
 	}
-	return s.end(step.Discount, &before, coupon.OK)
+	s.endAs(&step, &before)
+	return coupon.OK
 }
 
 // allocateCapped allocates a capped step across its lines.
@@ -93,7 +94,9 @@ func (s *Stack) AsGiven(amount int64, lines []int64) bool {
 		s.restore(&before)
 		return false
 	}
-	return s.end(step.Discount, &before, coupon.OK) == coupon.OK
+	step.allocation = previous.allocation
+	s.endAs(&step, &before)
+	return true
 }
 
 // Undo removes the last step.

@@ -19,6 +19,10 @@ type Step struct {
 	// Lines holds each line's share. The rest of Order is unitemized.
 	Lines []int64
 	Units []StepUnits // free units, in line order
+
+	// ByUnit is set if the step has an allocation; see Order.ByUnit.
+	ByUnit     bool
+	allocation allocation
 }
 
 // StepUnits records the units of one line that a step made free.

@@ -30,6 +30,10 @@ func (d *Discount) capParts(r *Result) {
 // CountUnits returns the number of units that d would discount as the next step, or 0 if d does not
 // come from AtMostUnits. It leaves the stack unchanged.
 func (s *Stack) CountUnits(d *Discount) (total int64) {
+	if d.limitsUnits && s.allocates(d) {
+		g, _ := s.Bid(d).grant(s.Runs()) // a decline has no units
+		return g.count()
+	}
 	for _, n := range s.unitsByLine(d) {
 		total = sumUnits(total, n)
 	}
@@ -70,6 +74,12 @@ func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy)
 	returned, own := s.Refunded, &s.Steps[step]
 	returned.Add(f)
 	held := own.Discount.unitsMax
+	if f.retainedUnits != nil {
+		if own.Taken() > 0 && returned.Steps[step] >= own.Taken() {
+			return 0
+		}
+		return min(f.retainedUnits[step], held)
+	}
 	var sold Result
 	switch {
 	case s.Order == nil || Replay(s.Order, s.Steps, &sold) != coupon.OK:

@@ -21,9 +21,9 @@ func priced(id string, quantity, price int64) Item {
 
 func cart(items ...Item) *Order { return &Order{Items: items} }
 
-// units writes what happened: amount, discount and total of the order, then for
+// describeUnits writes what happened: amount, discount and total of the order, then for
 // each line quantity(free)×amount−discount, and a plus before lines added.
-func units(r *Result) string {
+func describeUnits(r *Result) string {
 	text := fmt.Sprintf("%d-%d=%d", r.Amount, r.TotalDiscountAmount, r.TotalAmount)
 	for i, l := range r.Lines {
 		mark := " "
@@ -47,7 +47,7 @@ func TestFreeUnits(t *testing.T) {
 		if got := d.Evaluate(o, &r); got != coupon.OK {
 			t.Fatalf("refused: %v", got)
 		}
-		if got := units(&r); got != want {
+		if got := describeUnits(&r); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 		if r.DiscountAmount != min(o.AlreadyDiscounted, r.InitialAmount) || r.ItemsDiscountAmount != r.ItemsAppliedDiscountAmount {
@@ -116,13 +116,13 @@ func TestFreeShipping(t *testing.T) {
 		{cart(priced("shirt", 1, 2000), priced(ShippingUnit, 1, 499)), "2499-499=2000 1(0)2000-0 1(1)499-499"},
 		{cart(priced("shirt", 1, 2000)), "2000-0=2000 1(0)2000-0 +prod_5h1pp1ng:1(1)0-0"},
 	} {
-		if got := ship.Evaluate(c.order, &r); got != coupon.OK || units(&r) != c.want {
-			t.Errorf("outcome %v, got %s, want %s", got, units(&r), c.want)
+		if got := ship.Evaluate(c.order, &r); got != coupon.OK || describeUnits(&r) != c.want {
+			t.Errorf("outcome %v, got %s, want %s", got, describeUnits(&r), c.want)
 		}
 	}
 	ship.Product = Ref{Name: "Parcel", Price: 499, HasPrice: true}
-	if ship.Evaluate(cart(priced("shirt", 1, 2000)), &r); units(&r) != "2499-499=2000 1(0)2000-0 +prod_5h1pp1ng:1(1)499-499" {
-		t.Errorf("with a price: %s", units(&r))
+	if ship.Evaluate(cart(priced("shirt", 1, 2000)), &r); describeUnits(&r) != "2499-499=2000 1(0)2000-0 +prod_5h1pp1ng:1(1)499-499" {
+		t.Errorf("with a price: %s", describeUnits(&r))
 	}
 }
 

@@ -1,0 +1,202 @@
+package units
+
+import (
+	"iter"
+	"slices"
+)
+
+// Runs is a list of disjoint runs. Methods that return runs keep their order and leave the receiver
+// unchanged, unless they state otherwise.
+type Runs []Run
+
+// Count returns the number of units.
+func (rs Runs) Count() (count int64) {
+	for i := range rs {
+		count += rs[i].Count
+	}
+
+	return count
+}
+
+// Cost returns the remaining price of all units.
+func (rs Runs) Cost() (cost int64) {
+	for i := range rs {
+		cost += rs[i].Count * rs[i].Price
+	}
+
+	return cost
+}
+
+// Off returns the proposed discount on all units.
+func (rs Runs) Off() (off int64) {
+	for i := range rs {
+		off += rs[i].Count * rs[i].Off
+	}
+
+	return off
+}
+
+// Set returns the positions of the units.
+func (rs Runs) Set() Set {
+	if len(rs) == 0 {
+		return nil
+	}
+
+	spans := make([]Span, len(rs))
+	for i := range rs {
+		spans[i] = rs[i].Span
+	}
+
+	return Union(spans)
+}
+
+// Sort sorts the runs in place and returns them.
+func (rs Runs) Sort(compare func(a, b Run) int) Runs {
+	slices.SortFunc(rs, compare)
+	return rs
+}
+
+// Where returns the runs that keep accepts.
+func (rs Runs) Where(keep func(*Run) bool) Runs {
+	count := 0
+	for i := range rs {
+		if keep(&rs[i]) {
+			count++
+		}
+	}
+
+	kept := make(Runs, 0, count)
+	for i := range rs {
+		if keep(&rs[i]) {
+			kept = append(kept, rs[i])
+		}
+	}
+
+	return kept
+}
+
+// First returns the first n units, or all if there are fewer.
+func (rs Runs) First(n int64) (first Runs) {
+	for _, run := range rs {
+		if n <= 0 {
+			break
+		}
+
+		run.Count = min(run.Count, n)
+		n -= run.Count
+		first = append(first, run)
+	}
+
+	return first
+}
+
+// MoveTo removes the first n units from the list and appends them to dst.
+func (rs *Runs) MoveTo(dst Runs, n int64) Runs {
+	for n > 0 && len(*rs) > 0 {
+		head := &(*rs)[0]
+		cut := head.First + min(head.Count, n)
+		n -= cut - head.First
+
+		dst = append(dst, head.between(head.First, cut))
+		*head = head.between(cut, head.End())
+
+		if head.Count == 0 {
+			*rs = (*rs)[1:]
+		}
+	}
+
+	return dst
+}
+
+// In returns the units that are in the set.
+func (rs Runs) In(set Set) (inside Runs) {
+	for i := range rs {
+		run := &rs[i]
+		for _, span := range set.overlapping(run.Span) {
+			inside = append(inside, run.between(max(run.First, span.First), min(run.End(), span.End())))
+		}
+	}
+
+	return inside
+}
+
+// NotIn returns the units that are not in the set. For an empty set, that is the receiver itself.
+func (rs Runs) NotIn(set Set) Runs {
+	if len(set) == 0 {
+		return rs
+	}
+
+	outside := make(Runs, 0, len(rs))
+	for _, run := range rs {
+		next := run.First
+		for _, span := range set.overlapping(run.Span) {
+			if next < span.First {
+				outside = append(outside, run.between(next, span.First))
+			}
+			next = span.End()
+		}
+
+		if next < run.End() {
+			outside = append(outside, run.between(next, run.End()))
+		}
+	}
+
+	return outside
+}
+
+// Groups yields the sublists of neighboring runs that belong together. They share the receiver's
+// elements, but appending to one does not affect the next.
+func (rs Runs) Groups(together func(a, b *Run) bool) iter.Seq[Runs] {
+	return func(yield func(Runs) bool) {
+		for start := 0; start < len(rs); {
+			end := rs.groupEnd(start, together)
+			if !yield(rs[start:end:end]) {
+				return
+			}
+			start = end
+		}
+	}
+}
+
+func (rs Runs) groupEnd(start int, together func(a, b *Run) bool) int {
+	end := start + 1
+	for end < len(rs) && together(&rs[start], &rs[end]) {
+		end++
+	}
+
+	return end
+}
+
+// AppendUpdated appends rs to dst, with some of its units replaced by updated. Both lists must be in
+// order of position, and each updated run must lie within one run of rs. Identical neighbors merge.
+func (rs Runs) AppendUpdated(dst, updated Runs) Runs {
+	for i := range rs {
+		run := &rs[i]
+		next := run.First
+
+		for len(updated) > 0 && !run.Precedes(updated[0].Span) {
+			dst = dst.appendMerged(run, next, updated[0].First)
+			next = updated[0].End()
+			dst = dst.appendMerged(&updated[0], updated[0].First, next)
+			updated = updated[1:]
+		}
+
+		dst = dst.appendMerged(run, next, run.End())
+	}
+
+	return dst
+}
+
+// appendMerged appends the units of run from first up to end, which directly follow those of rs.
+func (rs Runs) appendMerged(run *Run, first, end int64) Runs {
+	if first == end {
+		return rs
+	}
+
+	if last := len(rs) - 1; last >= 0 && rs[last].Line == run.Line && Interchangeable(&rs[last], run) {
+		rs[last].Count += end - first
+		return rs
+	}
+
+	return append(rs, run.between(first, end))
+}

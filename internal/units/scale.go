@@ -1,0 +1,175 @@
+package units
+
+import (
+	"cmp"
+	"math/bits"
+	"slices"
+)
+
+// Spread divides total among the units in proportion to their prices, and stores each share in Off.
+// It modifies rs as Scale does.
+func (rs Runs) Spread(total, coin int64) Runs {
+	for i := range rs {
+		rs[i].Off = rs[i].Price
+	}
+
+	return rs.Scale(total, coin)
+}
+
+// Scale reduces the proposed discounts proportionally until they add up to at most total. It
+// reorders, splits and appends to rs, and returns the result. Shares are multiples of coin where the
+// amounts allow it.
+//
+// Shares are rounded by largest remainder, first among articles and then among the units of each. An
+// article's share is thus within one minor unit of its exact value, whatever its quantity. For 1.00
+// off three units at 2.00 and one at 1.00:
+//
+//	articles  0.857 and 0.143 become 0.86 and 0.14
+//	units     0.86 becomes 0.29, 0.29 and 0.28
+func (rs Runs) Scale(total, coin int64) Runs {
+	weight := rs.Off()
+	if weight <= total {
+		return rs
+	}
+
+	rs.Sort(Compare)
+
+	articles := make([]articleShare, 0, typicalArticles)
+	for start := 0; start < len(rs); {
+		end := rs.groupEnd(start, SameArticle)
+		articles = append(articles, articleShare{start: start, end: end, product: rs[start].Product, weight: rs[start:end].Off()})
+		start = end
+	}
+
+	divideAmongArticles(articles, total, weight, coin)
+
+	for i := range articles {
+		rs = rs.divideAmongUnits(&articles[i], coin)
+	}
+
+	return rs
+}
+
+// typicalArticles is the number of articles that Scale handles without allocating.
+const typicalArticles = 8
+
+// articleShare is the part of an amount that belongs to the runs from start up to end.
+type articleShare struct {
+	start, end int
+	product    int
+	weight     int64
+	amount     int64
+	remainder  int64
+}
+
+// divideAmongArticles sets the amounts, and reorders the articles.
+func divideAmongArticles(articles []articleShare, total, weight, coin int64) {
+	isFractional := func(a articleShare) bool { return a.weight%coin != 0 }
+	if coin <= 1 || total%coin != 0 || slices.ContainsFunc(articles, isFractional) {
+		coin = 1
+	}
+
+	left := total
+	for i := range articles {
+		article := &articles[i]
+		article.amount, article.remainder = divide(total/coin, article.weight, weight)
+		article.amount *= coin
+		left -= article.amount
+	}
+
+	if left == 0 {
+		return
+	}
+
+	slices.SortFunc(articles, func(a, b articleShare) int {
+		if a.remainder != b.remainder {
+			return cmp.Compare(b.remainder, a.remainder)
+		}
+
+		return cmp.Or(cmp.Compare(a.product, b.product), cmp.Compare(a.weight, b.weight), cmp.Compare(a.start, b.start))
+	})
+
+	for i := range left / coin {
+		articles[i].amount += coin
+	}
+}
+
+// divideAmongUnits stores an article's amount in its runs. Runs that it splits off are appended.
+func (rs Runs) divideAmongUnits(article *articleShare, coin int64) Runs {
+	if article.weight == 0 {
+		return rs
+	}
+
+	own := rs[article.start:article.end]
+
+	isFractional := func(r Run) bool { return r.Off%coin != 0 }
+	if coin <= 1 || article.amount%coin != 0 || slices.ContainsFunc(own, isFractional) {
+		coin = 1
+	}
+
+	for i := range own {
+		run := &own[i]
+		run.Off, run.remainder = divide(article.amount/coin, run.Off, article.weight)
+		run.Off *= coin
+	}
+
+	left := (article.amount - own.Off()) / coin
+	if left == 0 {
+		return rs
+	}
+
+	slices.SortStableFunc(own, func(a, b Run) int { return cmp.Compare(b.remainder, a.remainder) })
+
+	isTie := func(a, b *Run) bool { return a.remainder == b.remainder && Interchangeable(a, b) }
+	for start := article.start; left > 0; {
+		end := rs[:article.end].groupEnd(start, isTie)
+		count := min(left, rs[start:end].Count())
+
+		rs = rs.roundUp(start, end, count, coin)
+		left -= count
+		start = end
+	}
+
+	return rs
+}
+
+// roundUp adds a coin to count of the interchangeable units in rs[start:end]. Lines take part in
+// proportion to their quantities, so that equal lines get nearly equal amounts.
+func (rs Runs) roundUp(start, end int, count, coin int64) Runs {
+	units := rs[start:end].Count()
+
+	for count > 0 {
+		lineEnd := rs[:end].groupEnd(start, SameLine)
+		lineUnits := rs[start:lineEnd].Count()
+
+		wanted, remainder := divide(count, lineUnits, units)
+		if remainder > 0 {
+			wanted++
+		}
+
+		count -= wanted
+		units -= lineUnits
+
+		for i := start; wanted > 0; i++ {
+			if run := rs[i]; run.Count > wanted {
+				rs = append(rs, run.between(run.First+wanted, run.End()))
+				rs[i].Count = wanted
+			}
+
+			rs[i].Off += coin
+			wanted -= rs[i].Count
+		}
+
+		start = lineEnd
+	}
+
+	return rs
+}
+
+// divide returns amount × part ÷ whole and the remainder. part must not exceed whole.
+func divide(amount, part, whole int64) (quotient, remainder int64) {
+	high, low := bits.Mul64(uint64(amount), uint64(part))
+	q, r := bits.Div64(high, low, uint64(whole))
+
+	return int64(q), int64(r)
+}

@@ -1,0 +1,93 @@
+package promo
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// allocation records which units a step took. An order-level amount has no entries, since its line
+// shares determine those of the units.
+type allocation struct {
+	discounted []share   // in order of position
+	required   units.Set // met the purchase condition
+	withheld   units.Set // left out only because of a unit limit
+}
+
+// share is a span of units that each got the same discount.
+type share struct {
+	units.Span
+	off int64
+}
+
+// sharesOf sorts runs by position, and returns their discounts.
+func sharesOf(runs units.Runs) (shares []share) {
+	for _, run := range runs.Sort(units.ByPosition) {
+		if len(shares) > 0 {
+			last := &shares[len(shares)-1]
+			if last.Line == run.Line && last.End() == run.First && last.off == run.Off {
+				last.Count += run.Count
+				continue
+			}
+		}
+
+		shares = append(shares, share{run.Span, run.Off})
+	}
+
+	return shares
+}
+
+// onLine returns the discounted units of one line.
+func (a *allocation) onLine(line int) []share {
+	byLine := func(s share, line int) int { return cmp.Compare(s.Line, line) }
+
+	start, _ := slices.BinarySearchFunc(a.discounted, line, byLine)
+	end, _ := slices.BinarySearchFunc(a.discounted, line+1, byLine)
+
+	return a.discounted[start:end]
+}
+
+// involved returns the discounted and required units.
+func (a *allocation) involved() units.Set {
+	spans := make([]units.Span, len(a.discounted))
+	for i := range spans {
+		spans[i] = a.discounted[i].Span
+	}
+
+	return units.Union(spans, a.required)
+}
+
+// Involved returns the units that the step discounted or required.
+func (s *Step) Involved() units.Set { return s.allocation.involved() }
+
+// DiscountedUnits returns how many units of a line got the step's item discount, including those
+// that it added. The step must be priced by unit.
+func (s *Step) DiscountedUnits(line int) (count int64) {
+	for _, u := range s.Units {
+		if u.Line == line {
+			return u.Free
+		}
+	}
+
+	for _, one := range s.allocation.onLine(line) {
+		count += one.Count
+	}
+
+	return count
+}
+
+// PricedByUnit reports whether a recorded sale was priced by unit: it has a discount, and all of its
+// discounts have an allocation.
+func PricedByUnit(steps []Step) bool {
+	found := false
+
+	for i := range steps {
+		if steps[i].Discount != nil && !steps[i].ByUnit {
+			return false
+		}
+		found = found || steps[i].ByUnit
+	}
+
+	return found
+}

@@ -1,0 +1,217 @@
+package promo
+
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// Bid is a discount matched against the lines of an order that is priced by unit. It computes what
+// the discount would take from a list of runs, and changes nothing. A bid is valid until its stack
+// changes.
+type Bid struct {
+	discount *Discount
+	stack    *Stack
+	use      Use
+	coin     int64 // rounding unit
+
+	lines    []lineMatch
+	declined coupon.Outcome // a decline that follows from the lines alone
+
+	promised    units.Set   // units that other codes of the request will make free
+	sameBenefit units.Steps // earlier steps with the discount's benefit
+}
+
+// lineMatch records how the terms of a discount refer to one line.
+type lineMatch struct {
+	discountable bool
+	qualifies    bool  // counts toward Discount.Buy
+	fits         uint8 // one bit per bundle item
+}
+
+// grant is the effect of one discount on the units of an order.
+type grant struct {
+	discounted units.Runs // with the discount in Off
+	required   units.Runs // the units that meet its purchase condition
+	missing    []int64    // free units to add, for each product of a UNIT discount
+}
+
+// count returns the number of units that a unit limit counts.
+func (g *grant) count() int64 {
+	count := min(g.discounted.Count(), coupon.AmountMax)
+	for _, n := range g.missing {
+		count = sumUnits(count, n)
+	}
+
+	return count
+}
+
+// involved returns the discounted and required units.
+func (g *grant) involved() units.Set { return units.Union(g.discounted.Set(), g.required.Set()) }
+
+// Bid matches a discount against the order as the next step. The stack must price by unit.
+func (s *Stack) Bid(d *Discount) *Bid {
+	b := &Bid{discount: d, stack: s, use: d.Use(), coin: s.coin()}
+
+	b.matchLines()
+	b.promised = s.promised(func(line int) int64 { return s.order.Items[line].Given }).Set()
+
+	for i := 0; b.use.Benefit != (Benefit{}) && i < len(s.steps); i++ {
+		if b.use.Benefit.Is(s.steps[i].Discount.Use().Benefit) {
+			b.sameBenefit = b.sameBenefit.With(i)
+		}
+	}
+
+	return b
+}
+
+func (b *Bid) matchLines() {
+	d, result := b.discount, &b.stack.result
+	b.lines = make([]lineMatch, len(result.Lines))
+
+	var gifts []FreeUnits
+	if d.Kind == Unit {
+		gifts = d.free(new([1]FreeUnits))
+	}
+
+	for i := range b.lines {
+		match, item := &b.lines[i], result.item(b.stack.order, i)
+		match.qualifies = d.countsTowardBuy(item)
+
+		switch {
+		case d.Kind == Unit:
+			match.discountable = mayFree(gifts, item)
+		case len(d.bundle) > 0:
+			match.fits = uint8(d.bundleFits(item))
+			match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
+		default:
+			match.discountable = d.inScope(item)
+		}
+	}
+
+	if d.Kind != Unit && !d.coversWholeOrder() {
+		b.declined = b.checkLines()
+	}
+}
+
+// checkLines declines an item discount that matches an unpriced line, or none at all.
+func (b *Bid) checkLines() coupon.Outcome {
+	found := false
+
+	for i, match := range b.lines {
+		if !match.discountable {
+			continue
+		}
+
+		if _, priced, _ := b.stack.result.item(b.stack.order, i).amount(); !priced {
+			return coupon.MissingAmount
+		}
+		found = true
+	}
+
+	// If only a validation rule excludes the lines, the code has no effect instead.
+	excludedByRule := len(b.discount.Scopes) > 0 && len(b.discount.ApplicableTo) == 0
+	if !found && !excludedByRule {
+		return coupon.OrderRules
+	}
+
+	return coupon.OK
+}
+
+// evaluate returns the discount's grant as the next step of the stack. It returns NoEffect if the
+// discount would apply, but other offers have used the units that it needs.
+func (b *Bid) evaluate() (grant, coupon.Outcome) {
+	g, outcome := b.grant(b.stack.Runs())
+
+	gotNothing := outcome == coupon.OrderRules || outcome == coupon.OK && g.count() == 0 && len(g.required) == 0
+	isRestricted := b.sameBenefit != "" || b.use.Once || b.use.Competes
+	if !gotNothing || !isRestricted {
+		return g, outcome
+	}
+
+	unrestricted := *b
+	unrestricted.use, unrestricted.sameBenefit = Use{}, ""
+
+	if alone, _ := unrestricted.grant(b.stack.Runs()); alone.count() > 0 || len(alone.required) > 0 {
+		return grant{}, coupon.NoEffect
+	}
+
+	return g, outcome
+}
+
+// grant applies the discount to the available units of pool. The grant of an order-level discount
+// has only its required units.
+func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
+	if b.declined != coupon.OK {
+		return grant{}, b.declined
+	}
+
+	pool = b.available(pool)
+
+	switch {
+	case b.discount.Kind == Unit:
+		return b.grantFreeUnits(pool)
+	case len(b.discount.bundle) > 0:
+		return b.grantBundles(pool)
+	}
+
+	return b.grantItems(pool)
+}
+
+// available returns a copy of the units of pool that the discount may discount or require.
+func (b *Bid) available(pool units.Runs) units.Runs {
+	pool = pool.Where(func(run *units.Run) bool {
+		if !b.Involves(run.Line) || run.Is(units.Uncounted|units.Given) {
+			return false
+		}
+
+		lost := b.use.Competes && run.Is(units.Claimed)
+		used := b.discount.countsUnits() && run.RequiredBy.Intersects(b.sameBenefit)
+
+		return !lost && !used
+	})
+
+	if b.use.Competes {
+		pool = pool.NotIn(b.promised)
+	}
+
+	return pool.NotIn(b.use.Excluded)
+}
+
+// Involves reports whether the discount can discount or require the units of a line.
+func (b *Bid) Involves(line int) bool { return b.lines[line].discountable || b.lines[line].qualifies }
+
+// qualifying returns the units that count toward Discount.Buy.
+func (b *Bid) qualifying(pool units.Runs) units.Runs {
+	return pool.Where(func(run *units.Run) bool {
+		return b.lines[run.Line].qualifies && !run.Is(units.Unpaid) && !run.RequiredBy.Intersects(b.sameBenefit)
+	}).NotIn(b.promised)
+}
+
+// require chooses count units to meet the purchase condition. It prefers those that the discount
+// cannot apply to and then the most expensive, so that two codes give what one repeated offer would.
+func (b *Bid) require(qualifying units.Runs, count int64) units.Runs {
+	return qualifying.Sort(func(x, y units.Run) int {
+		return cmp.Or(falseFirst(b.lines[x.Line].discountable, b.lines[y.Line].discountable), units.DearestFirst(x, y))
+	}).First(count)
+}
+
+// withheld returns the units that would take part if the discount had no unit limit.
+func (b *Bid) withheld(limited *grant) units.Set {
+	if !b.discount.limitsUnits || b.discount.unitsMax == coupon.AmountMax {
+		return nil
+	}
+
+	unlimited := *b
+	unlimited.discount = b.discount.AtMostUnits(coupon.AmountMax)
+
+	all, _ := unlimited.grant(b.stack.Runs()) // a decline has no units
+
+	return b.stack.Runs().In(all.involved()).NotIn(limited.involved()).Set()
+}
+
+// amountOff returns the discount on a whole order or bundle that costs base.
+func (b *Bid) amountOff(base int64) int64 { return b.discount.amountOff(&Result{coin: b.coin}, base) }
+
+func falseFirst(a, b bool) int { return cmp.Compare(flagOf(a), flagOf(b)) }

@@ -1,0 +1,142 @@
+package promo
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// Allocation encoding, which needs data format 5. Numbers are encoded as in discounts, and a span is
+// its line, first unit and count:
+//
+//	flags u8
+//	with allocationBenefit: campaign, terms u64
+//	with allocationUnits:   count, then span and discount per unit; count, then required spans;
+//	                        count, then withheld spans
+//
+// An ordinary order-level discount takes one byte.
+const (
+	allocationBenefit = 1 << iota
+	allocationUnits
+	allocationOnce
+	allocationAutomatic
+	allocationCompetes
+	allocationLate
+	allocationFlags = 1<<iota - 1
+)
+
+// AppendAllocation appends what AppendStep leaves out of a step that was priced by unit.
+func AppendAllocation(dst []byte, s *Step) []byte {
+	a, use := &s.allocation, s.Discount.Use()
+
+	hasBenefit := use.Benefit != Benefit{}
+	hasUnits := len(a.discounted)+len(a.required)+len(a.withheld) > 0
+
+	dst = append(dst, flagOf(hasBenefit)*allocationBenefit|
+		flagOf(hasUnits)*allocationUnits|
+		flagOf(use.Once)*allocationOnce|
+		flagOf(use.Automatic)*allocationAutomatic|
+		flagOf(use.Competes)*allocationCompetes|
+		flagOf(use.Late)*allocationLate)
+
+	if hasBenefit {
+		dst = appendNumber(dst, int64(use.Benefit.campaign))
+		dst = binary.LittleEndian.AppendUint64(dst, use.Benefit.terms)
+	}
+
+	if !hasUnits {
+		return dst
+	}
+
+	dst = appendNumber(dst, int64(len(a.discounted)))
+	for _, one := range a.discounted {
+		dst = appendNumber(appendSpan(dst, one.Span), one.off)
+	}
+
+	return appendSet(appendSet(dst, a.required), a.withheld)
+}
+
+func appendSet(dst []byte, set units.Set) []byte {
+	dst = appendNumber(dst, int64(len(set)))
+	for _, span := range set {
+		dst = appendSpan(dst, span)
+	}
+
+	return dst
+}
+
+func appendSpan(dst []byte, span units.Span) []byte {
+	return appendNumber(appendNumber(appendNumber(dst, int64(span.Line)), span.First), span.Count)
+}
+
+// DecodeAllocation completes a decoded step with the output of AppendAllocation. An empty src leaves
+// it a step of the older arithmetic. Errors wrap ErrCorrupt or ErrVersion.
+func (s *Step) DecodeAllocation(src []byte) error {
+	if len(src) == 0 {
+		return nil
+	}
+
+	r := newReader(src)
+
+	flags := r.U8()
+	if flags&^allocationFlags != 0 {
+		return fmt.Errorf("%w: allocation flags %#x", ErrVersion, flags)
+	}
+
+	use := Use{
+		Once:      flags&allocationOnce != 0,
+		Automatic: flags&allocationAutomatic != 0,
+		Competes:  flags&allocationCompetes != 0,
+		Late:      flags&allocationLate != 0,
+	}
+
+	if flags&allocationBenefit != 0 {
+		use.Benefit = Benefit{campaign: uint32(r.number()), terms: r.U64()}
+	}
+
+	if flags&allocationUnits != 0 {
+		s.allocation = allocation{discounted: r.shares(), required: r.set(), withheld: r.set()}
+	}
+
+	if r.Len() > 0 {
+		r.Fail("bytes after an allocation")
+	}
+
+	s.ByUnit = true
+	if s.Discount != nil && flags&^allocationUnits != 0 {
+		s.Discount = s.Discount.WithUse(use)
+	}
+
+	return r.err()
+}
+
+func (r *reader) shares() (shares []share) {
+	var span units.Span
+	for n := r.count(); n > 0 && r.Ok(); n-- {
+		span = r.spanAfter(span)
+		shares = append(shares, share{span, r.number()})
+	}
+
+	return shares
+}
+
+func (r *reader) set() (set units.Set) {
+	var span units.Span
+	for n := r.count(); n > 0 && r.Ok(); n-- {
+		span = r.spanAfter(span)
+		set = append(set, span)
+	}
+
+	return set
+}
+
+func (r *reader) spanAfter(previous units.Span) units.Span {
+	span := units.Span{Line: int(r.number()), First: r.number(), Count: r.number()}
+	if span.Count == 0 || span.Line >= coupon.OrderItemsMax || !previous.Precedes(span) {
+		r.Fail("units out of order")
+	}
+
+	return span
+}

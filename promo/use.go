@@ -1,0 +1,118 @@
+package promo
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// Use describes how a discount takes part in a sale that is priced by unit. With the zero value it
+// may take any unit.
+type Use struct {
+	// Benefit identifies the discounts that may not count the same paid unit.
+	Benefit Benefit
+
+	// Once keeps an item discount off the units that already have one.
+	Once bool
+
+	// Automatic marks a promotion that Scrip selected. If it Competes, it claims the units that it
+	// discounts or requires, and leaves out those that an earlier one claimed.
+	Automatic, Competes bool
+
+	// Late marks a promotion that joined the order in a change, for added units only.
+	Late bool
+
+	// Excluded units take no part. They are not recorded.
+	Excluded units.Set
+
+	// Trial skips the preparation of the step for storage.
+	Trial bool
+}
+
+// Benefit identifies what a purchase condition earns. A paid unit qualifies once for each benefit.
+type Benefit struct {
+	campaign uint32 // 0 for a standalone code
+	terms    uint64 // digest of the discount; 0 if it has no purchase condition
+}
+
+// BenefitIn returns the benefit of the discount in the campaign with the given ordinal.
+func (d *Discount) BenefitIn(campaign uint32) Benefit {
+	if d.Buy.Quantity == 0 && len(d.bundle) == 0 {
+		return Benefit{}
+	}
+
+	digest := sha256.Sum256(AppendDiscount(nil, d))
+
+	return Benefit{campaign: campaign, terms: binary.LittleEndian.Uint64(digest[:]) | 1}
+}
+
+// Is reports whether two benefits come from one campaign or have equal terms.
+func (b Benefit) Is(other Benefit) bool {
+	sameCampaign := b.campaign != 0 && b.campaign == other.campaign
+	sameTerms := b.terms != 0 && b.terms == other.terms
+
+	return sameCampaign || sameTerms
+}
+
+// WithUse returns a copy of d for the given use.
+func (d *Discount) WithUse(use Use) *Discount {
+	clone := *d
+	clone.use = &use
+
+	return &clone
+}
+
+// Use returns the argument of WithUse, or the zero value. d may be nil.
+func (d *Discount) Use() Use {
+	if d == nil || d.use == nil {
+		return Use{}
+	}
+
+	return *d.use
+}
+
+// PricesByUnit reports whether the discount has evaluation 3, which Order.ByUnit requires.
+func (d *Discount) PricesByUnit() bool { return d.mergesLines }
+
+// Stage is the position of a discount when those of an order are sorted by what they apply to.
+type Stage uint8
+
+// Stages in order of application.
+const (
+	StageItems    Stage = iota // item discounts, bundles and "buy X, get Y"
+	StageGifts                 // free products without a purchase condition
+	StageOrder                 // discounts on the whole order
+	StageShipping              // discounts on shipping only
+)
+
+// Stage classifies the discount by its terms.
+func (d *Discount) Stage() Stage {
+	switch {
+	case d.discountsOnlyShipping():
+		return StageShipping
+	case d.Kind == Unit && d.Buy.Quantity == 0:
+		return StageGifts
+	case d.Effect == ApplyToOrder:
+		return StageOrder
+	}
+
+	return StageItems
+}
+
+func (d *Discount) discountsOnlyShipping() bool {
+	isOther := func(t Target) bool { return !isShipping(t.ID) && !isShipping(t.SourceID) }
+
+	return isShipping(d.UnitType) || len(d.ApplicableTo) > 0 && !slices.ContainsFunc(d.ApplicableTo, isOther)
+}
+
+// coversWholeOrder reports whether the discount is recorded as an order-level amount.
+func (d *Discount) coversWholeOrder() bool {
+	return d.Effect == ApplyToOrder && len(d.Scopes) == 0 && !d.limitsUnits
+}
+
+// countsUnits reports whether the discount applies to a limited number of units per purchase.
+func (d *Discount) countsUnits() bool {
+	return d.Kind == Unit || len(d.bundle) > 0 || d.AggregatedQuantityLimit > 0
+}
