@@ -24,6 +24,10 @@ const (
 const (
 	// RedeemablesMax is the maximum number of codes in a redemption, matching the SDKs.
 	RedeemablesMax = 30
+	// PromotionsMax is the maximum number of automatic promotions on an order, besides its codes.
+	PromotionsMax = 128
+	// OrderRedemptionsMax bounds both together. More than RedeemablesMax need format 5.
+	OrderRedemptionsMax = RedeemablesMax + PromotionsMax
 	// PublishedCodesMax is the maximum number of codes in a publication, matching the SDKs.
 	PublishedCodesMax = 50
 	// BatchMax bounds the redemptions in a batch. At 2 µs each, a batch occupies a shard for 2 ms.

@@ -177,10 +177,10 @@ func (s *Shard) evaluationCurrent(h *Header, o *redemption) bool {
 	if h.Flags&FlagPast != 0 && !o.createsCustomer && !s.orderHistoryUnchanged(h.Seen, o.customer) {
 		return false
 	}
-	if h.Flags&FlagPaid != 0 && !s.paymentsUnchanged(h.Seen, o.Project, o.Parts[0].Details) {
+	if h.Flags&FlagPaid != 0 && !s.paymentsUnchanged(h.Seen, o.Project, o.orderDetails()) {
 		return false
 	}
-	if h.Flags&FlagPaid != 0 && !s.redeemedOrderUnchanged(h.Seen, o.Project, o.Parts[0].Details) {
+	if h.Flags&FlagPaid != 0 && !s.redeemedOrderUnchanged(h.Seen, o.Project, o.orderDetails()) {
 		return false
 	}
 	return s.periodsCurrent(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)

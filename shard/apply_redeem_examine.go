@@ -24,6 +24,10 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 		r.Outcome = coupon.Reevaluate
 		return
 	}
+	if o.missedQuote() {
+		r.Outcome = coupon.Reevaluate
+		return
+	}
 	if o.replaces != nil {
 		s.addRefundedUsage(o)
 	}
@@ -179,7 +183,7 @@ func (s *Shard) hasCapacity(o *redemption, body int) bool {
 	if o.ReserveUntil == 0 {
 		return true
 	}
-	units := s.reservations.units
+	units := s.reservations.units + quoteUnits(o.Quote)
 	for i := range o.Parts {
 		units += 1 + len(o.Parts[i].Takes)
 	}

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
@@ -14,9 +15,10 @@ import (
 // reserve replaces the session's reservation with the order.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
+	created.quote = slices.Clone(o.Quote)
 	if o.MultiCapture {
 		created.until, created.paying, created.multiCapture = o.ReserveUntil, true, true
-		created.order = orderDigest(o.Project, DetailOf(o.Parts[0].Details, TagOrderSource))
+		created.order = orderDigest(o.Project, DetailOf(o.orderDetails(), TagOrderSource))
 	}
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
@@ -32,8 +34,11 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 		defer s.unlockAll(&o.stripes)
 		s.createCustomerOf(h, o)
 	}
-	s.swapReservation(o.own, created)
 	*r = Reply{ReservedUntil: created.until, Customer: o.customer}
+	if created.units() == 0 {
+		created = nil // an order without codes or a quote only ends the previous reservation
+	}
+	s.swapReservation(o.own, created)
 }
 
 // appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a

@@ -30,7 +30,9 @@ type Order struct {
 	// SessionsMax limits the customer's open sessions, including this one; 0 is unlimited. It
 	// applies only when reserving.
 	SessionsMax uint32
-	Parts       []Part // 1 to coupon.RedeemablesMax, no code twice, in order of application
+	// Parts has up to coupon.OrderRedemptionsMax codes, none twice, in order of application. It may be
+	// empty only with TagAutomatic.
+	Parts []Part
 	// Details is stored in the parent record. A single code stores only its part's details.
 	Details []byte
 	// Name is NameOf the first of several requested codes, or 0 for a single code. It locates the
@@ -47,6 +49,21 @@ type Order struct {
 	// deduct only what they pay. Every order that uses such a reservation must set it. It needs
 	// format 4.
 	MultiCapture bool
+
+	// Quote is stored with a Paying reservation, and is opaque to the shard. QuoteSeen is the
+	// QuoteDigest of the quote that a redemption found in its session. If the session has another
+	// one, the reply is Reevaluate. Both need format 5.
+	Quote     []byte
+	QuoteSeen uint64
+}
+
+// orderDetails returns details that contain the order's source ID.
+func (q *Order) orderDetails() []byte {
+	if len(q.Parts) == 0 {
+		return q.Details
+	}
+
+	return q.Parts[0].Details
 }
 
 // NoCode is the ordinal of a nonexistent code.
@@ -90,14 +107,16 @@ const (
 	orderKept         = 1 << 2
 	orderShared       = 1 << 3
 	orderPaying       = 1 << 4
+	orderQuoted       = 1 << 6
 	orderMultiCapture = 1 << 7
-	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderMultiCapture
+	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderQuoted | orderMultiCapture
 )
 
 // AppendOrder appends the body to dst.
 func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
-	dst = append(dst, boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
+	quoted := len(r.Quote) > 0 || r.QuoteSeen != 0
+	dst = append(dst, boolByte(quoted)*orderQuoted|boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
 		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying|boolByte(r.MultiCapture)*orderMultiCapture)
 	dst = le.AppendUint32(dst, r.Project)
 	dst = le.AppendUint16(dst, r.Currency)
@@ -113,6 +132,9 @@ func AppendOrder(dst []byte, r *Order) []byte {
 	}
 	if r.Name != 0 {
 		dst = le.AppendUint64(dst, r.Name)
+	}
+	if quoted {
+		dst = le.AppendUint64(appendBytes(dst, r.Quote), r.QuoteSeen)
 	}
 	dst = binary.AppendUvarint(dst, uint64(len(r.Parts)))
 	for i := range r.Parts {
@@ -163,7 +185,13 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	}
 	r.Kept, r.Shared, r.Paying = flags&orderKept != 0, flags&orderShared != 0, flags&orderPaying != 0
 	r.MultiCapture = flags&orderMultiCapture != 0
-	n := c.Count(coupon.RedeemablesMax)
+	if flags&orderQuoted != 0 {
+		c.quote(r)
+	}
+	n := c.Count(coupon.OrderRedemptionsMax)
+	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
+		minParts = 0
+	}
 	for range n {
 		if len(parts) < cap(parts) {
 			parts = parts[:len(parts)+1]
@@ -244,10 +272,10 @@ func (c *cursor) requestDetails() []byte {
 
 // AppendUse appends a complete command for q, as a Redeem if that is equivalent.
 func AppendUse(dst []byte, h *Header, q *Order) []byte {
-	p := &q.Parts[0]
-	if !q.isRedeem(h) {
+	if len(q.Parts) == 0 || !q.isRedeem(h) {
 		return AppendOrder(AppendHeader(dst, h), q)
 	}
+	p := &q.Parts[0]
 	h.Kind, h.BasisMask, h.BasisVersion = KindRedeem, p.BasisMask, p.BasisVersion
 	r := Redeem{Ordinal: p.Ordinal, Project: q.Project, Campaign: p.Campaign, Currency: q.Currency,
 		Order: q.Amount, Discount: p.Discount, Applied: p.Applied, GiftMax: p.GiftMax, GiftAsked: p.GiftAsked,

@@ -93,7 +93,7 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
 			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
 			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false}}, details, false, 0, 0, false},
-		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false, false, false}}
+		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0}}
 }
 
 func formatReversal(kind Kind, details []byte) *command {

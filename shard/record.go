@@ -308,6 +308,8 @@ const (
 	TagCause         Tag = 75 // balance change: see Cause
 	TagDebt          Tag = 83 // of a ledger entry of a card with debt, see Debt
 	TagRepays        Tag = 84 // of a transfer of money that repays a debt and replaces no card
+	TagAllocation    Tag = 96 // redemption priced by unit: see promo.AppendAllocation
+	TagAutomatic     Tag = 97 // order: Scrip selected its promotions; the number that did not fit, a uvarint
 	TagUnits         Tag = 90 // redemption: units that limits count; partial rollback: those that remain
 	TagUncaptured    Tag = 91 // capture or order change: reserved amount that is still unpaid, as a uvarint
 )

@@ -13,6 +13,9 @@ const (
 	reservedMultiCapture = 1 << 7
 )
 
+// reservedQuote precedes a quote and the number of parts, which is always smaller. It needs format 5.
+const reservedQuote = 255
+
 // writeReservations writes reservations in expiration order. They are immutable, so it needs no
 // lock.
 func (snap *Snapshot) writeReservations(w *snapshotWriter) {
@@ -22,6 +25,9 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 		w.b = appendHash(w.b, h.name)
 		w.i64(h.until)
 		w.u64(packID(h.customer))
+		if len(h.quote) > 0 {
+			w.b = appendBytes(append(w.b, reservedQuote), h.quote)
+		}
 		w.u8(byte(len(h.parts)))
 		for i := range h.parts {
 			p := &h.parts[i]
@@ -52,7 +58,12 @@ func (s *Shard) readReservations(r *snapshotReader) {
 	var last *reservation
 	for n := r.u32(); n > 0 && r.err == nil; n-- {
 		h := &reservation{name: hashAt(r.raw(16)), until: r.i64(), customer: unpackID(r.u64())}
-		for k := r.u8(); k > 0 && r.err == nil; k-- {
+		parts := r.u8()
+		if parts == reservedQuote {
+			h.quote, h.paying = slices.Clone(r.bytes(quoteBytesMax)), true
+			parts = r.u8()
+		}
+		for k := parts; k > 0 && r.err == nil; k-- {
 			h.parts = append(h.parts, s.readReservedPart(r, h))
 		}
 		if h.multiCapture {
@@ -61,7 +72,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 		if r.err != nil {
 			return
 		}
-		if len(h.parts) == 0 || len(h.parts) > coupon.RedeemablesMax || h.until <= s.now || h.customer.Slot >= coupon.Slots ||
+		if h.units() == 0 || len(h.parts) > coupon.OrderRedemptionsMax || h.until <= s.now || h.customer.Slot >= coupon.Slots ||
 			last != nil && compareReservations(last, h) >= 0 || s.reservations.byName[h.name] != nil || h.name.IsZero() {
 			r.fail("reservation")
 			return

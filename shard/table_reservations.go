@@ -18,6 +18,7 @@ type reservation struct {
 	paying       bool        // see Order.Paying
 	multiCapture bool        // see Order.MultiCapture
 	order        coupon.Hash // orderDigest, if multiCapture
+	quote        []byte      // see Order.Quote; dropped when a part is released or added
 	parts        []reservedPart
 	at           int // heap index; owned by Apply
 }
@@ -51,7 +52,7 @@ func (p *reservedPart) cost(m Measure) int64 {
 
 // units returns the cost against reservedUnitsMax.
 func (res *reservation) units() int {
-	n := len(res.parts)
+	n := len(res.parts) + quoteUnits(res.quote)
 	for i := range res.parts {
 		n += len(res.parts[i].takes)
 	}
@@ -59,7 +60,9 @@ func (res *reservation) units() int {
 }
 
 // bytes returns the cost against the budget.
-func (res *reservation) bytes() int { return reservationBytes + res.units()*reservedUnitBytes }
+func (res *reservation) bytes() int {
+	return reservationBytes + res.units()*reservedUnitBytes + len(res.quote)
+}
 
 // reservations holds all reservations and their totals, guarded by meta. Totals are rebuilt on
 // restore.
