@@ -19,6 +19,8 @@ type StackingRules struct {
 	GiftCards string `json:"gift_cards,omitempty" since:"3"`
 	// Conflict chooses among discounts that cannot be combined; empty means the first.
 	Conflict string `json:"conflict_rule,omitempty" since:"4"`
+	// Products limits the item discounts per unit; empty means no limit.
+	Products string `json:"products_mode,omitempty" since:"5"`
 }
 
 // StackingPatch updates StackingRules. Clearing a rule restores its default.
@@ -36,6 +38,17 @@ type StackingPatch struct {
 	NoEffect             Patch[string]   `json:"redeemables_no_effect_rule,omitzero"`
 	GiftCards            Patch[string]   `json:"gift_cards,omitzero" since:"3"`
 	Conflict             Patch[string]   `json:"conflict_rule,omitzero" since:"4"`
+	Products             Patch[string]   `json:"products_mode,omitzero" since:"5"`
+}
+
+// sinceStacking returns the version that a command's sorting rule needs. Older nodes could store any
+// rule, but would not apply it.
+func sinceStacking(b Body) uint32 {
+	if update, ok := b.(*UpdateProject); ok && update.Stacking.Sorting.value == "ITEMS_FIRST" {
+		return Format5
+	}
+
+	return firstVersion
 }
 
 func (p *StackingPatch) check(c *checker) {
@@ -52,6 +65,7 @@ func (p *StackingPatch) check(c *checker) {
 	c.wordOrNone("stacking_rules.redeemables_no_effect_rule", p.NoEffect.value)
 	c.wordOrNone("stacking_rules.gift_cards", p.GiftCards.value)
 	c.wordOrNone("stacking_rules.conflict_rule", p.Conflict.value)
+	c.wordOrNone("stacking_rules.redeemables_products_application_mode", p.Products.value)
 }
 
 func (c *checker) names(field string, names []string, limit int) {
@@ -75,4 +89,5 @@ func (p *StackingPatch) applyTo(s *StackingRules, changed *[]string) {
 	p.NoEffect.applyTo(&s.NoEffect, "stacking_rules.redeemables_no_effect_rule", changed)
 	p.GiftCards.applyTo(&s.GiftCards, "stacking_rules.gift_cards", changed)
 	p.Conflict.applyTo(&s.Conflict, "stacking_rules.conflict_rule", changed)
+	p.Products.applyTo(&s.Products, "stacking_rules.redeemables_products_application_mode", changed)
 }

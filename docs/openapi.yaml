@@ -7883,6 +7883,7 @@ components:
         past: {type: boolean, description: 'Records a pre-migration redemption, which counts toward the customer''s history but consumes nothing else. Give the discount in `order.discount_amount`, or a card payment in `gift.credits` or `reward.points`. Rejected in validations and explanations. *Scrip extension.*'}
         created_at: {type: string, format: date-time, description: 'When the redemption occurred. Ignored without `past` or `sold`. *Scrip extension.*'}
         now: {type: string, format: date-time, description: 'The time to simulate, for requests without side effects. Defaults to now. *Scrip extension.*'}
+        expected_total: {type: integer, minimum: 0, description: 'The `order.total_amount` that you have authorized. If the redemption has another total, it fails with `outdated_copy` and changes nothing. Validations ignore it. *Scrip extension.*'}
         sold: {type: boolean, description: 'Reports a completed sale, with the amount granted for each redeemable. Declined redeemables are returned in `beyond_limit`. Requires `order.source_id` and the `sold` scope. *Scrip extension.*'}
     Identifiers:
       description: 'The values by which `per_identifier` limits are counted, such as `{"device": "a81f"}`. Empty values are ignored. *Scrip extension.*'
@@ -8391,14 +8392,14 @@ components:
         exclusive_categories: {type: array, items: {type: string}}
         joint_categories: {type: array, items: {type: string}}
         redeemables_application_mode: {type: string, enum: [ALL, PARTIAL]}
-        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
+        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, ITEMS_FIRST]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
         gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
-        redeemables_products_application_mode: {type: string, enum: [STACK], description: 'Several discounts may apply to one product.'}
+        redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'A rollback adds the discount back to the order total.'}
         category_hierarchy: {type: array, items: {type: string}, description: 'The categories in the order in which `CATEGORY_HIERARCHY` applies them. *Scrip extension.*'}
     ManagedProject:
@@ -8481,14 +8482,14 @@ components:
         exclusive_categories: {type: array, items: {type: string}}
         joint_categories: {type: array, items: {type: string}}
         redeemables_application_mode: {type: string, enum: [ALL, PARTIAL]}
-        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
+        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, ITEMS_FIRST]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
         gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
-        redeemables_products_application_mode: {type: string, enum: [STACK], description: 'Several discounts may apply to one product.'}
+        redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'A rollback adds the discount back to the order total.'}
         category_hierarchy: {type: array, items: {type: string}, description: 'The categories in the order in which `CATEGORY_HIERARCHY` applies them. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
@@ -8535,12 +8536,12 @@ components:
         exclusive_categories: {type: [array, 'null'], items: {type: string}}
         joint_categories: {type: [array, 'null'], items: {type: string}}
         redeemables_application_mode: {type: [string, 'null'], enum: [ALL, PARTIAL, null]}
-        redeemables_sorting_rule: {type: [string, 'null'], enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, null]}
+        redeemables_sorting_rule: {type: [string, 'null'], enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, ITEMS_FIRST, null]}
         category_hierarchy: {type: [array, 'null'], items: {type: string}}
         redeemables_no_effect_rule: {type: [string, 'null'], enum: [REDEEM_ANYWAY, SKIP, null]}
         conflict_rule: {type: [string, 'null'], enum: [BEST_DEAL, FIRST, null], description: '*Scrip extension.*'}
         gift_cards: {type: [string, 'null'], enum: [LAST, REQUESTED_ORDER, null], description: '*Scrip extension.*'}
-        redeemables_products_application_mode: {type: string, enum: [STACK]}
+        redeemables_products_application_mode: {type: string, enum: [STACK, ONCE]}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER]}
     VoucherValidation:
       description: The result of a legacy voucher validation.

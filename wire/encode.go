@@ -859,6 +859,9 @@ func (v *RedeemRequest) append(w *writer) {
 	if v.Sold {
 		b = appendBool(append(b, `,"sold":`...), v.Sold)
 	}
+	if v.ExpectedTotal.Set {
+		b = appendOptInt(append(b, `,"expected_total":`...), v.ExpectedTotal)
+	}
 	w.buf = closeObject(b, start)
 }
 

@@ -41,6 +41,9 @@ type RedeemRequest struct {
 	// Sold reports an offline sale completed at CreatedAt. Each redeemable carries the amount
 	// granted. Scrip extension.
 	Sold bool `json:"sold,omitempty"`
+	// ExpectedTotal makes a redemption fail with outdated_copy, and change nothing, unless the order's
+	// total_amount has this value. Scrip extension.
+	ExpectedTotal Opt[int64] `json:"expected_total,omitzero"`
 
 	order    Order
 	customer Customer
@@ -57,7 +60,8 @@ type (
 )
 
 var requestFields = fieldNames{"redeemables", "order", "customer", "tracking_id", "metadata", "options",
-	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned", "sold"}
+	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned", "sold",
+	"expected_total"}
 
 // Reset empties r and keeps its memory. The next Decode overwrites
 // everything that was decoded before.
@@ -228,6 +232,8 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.bool(&r.Scanned))
 		case 18:
 			f.done(in.bool(&r.Sold))
+		case 19:
+			f.done(in.amount(&r.ExpectedTotal))
 		}
 	}
 	if r.CreatedAt = placed.Value; (r.Past || r.Sold) && dated && !placed.Set && f.err == nil {

@@ -2,8 +2,9 @@ package wire
 
 // Values of StackingRules.SortingRule.
 const (
-	SortRequested = "REQUESTED_ORDER"    // in the order of the request
-	SortCategory  = "CATEGORY_HIERARCHY" // by CategoryHierarchy, then request order
+	SortRequested  = "REQUESTED_ORDER"    // in the order of the request
+	SortCategory   = "CATEGORY_HIERARCHY" // by CategoryHierarchy, then request order
+	SortItemsFirst = "ITEMS_FIRST"        // item discounts, gifts, order discounts, shipping, then payments
 )
 
 // Values of StackingRules.NoEffectRule, for a discount or gift card that takes nothing off an
@@ -25,11 +26,15 @@ const (
 	ConflictFirst    = "FIRST"     // exclusive discounts win, then earlier ones
 )
 
-// Values of the rules that are not configurable.
+// Values of StackingRules.ProductsMode.
 const (
-	ProductsStack     = "STACK"      // several discounts may apply to one product
-	RollbackWithOrder = "WITH_ORDER" // rollback restores the order total
+	ProductsStack = "STACK" // several item discounts may apply to one unit
+	ProductsOnce  = "ONCE"  // only the first does
 )
+
+// RollbackWithOrder is the only value of StackingRules.RollbackOrderMode: a rollback restores the
+// order total.
+const RollbackWithOrder = "WITH_ORDER"
 
 // StackingRules defines how redeemables combine. Strict clients require every field but the last.
 type StackingRules struct {
@@ -45,13 +50,13 @@ type StackingRules struct {
 	ExclusiveCategories []string `json:"exclusive_categories"`
 	JointCategories     []string `json:"joint_categories"`
 	ApplicationMode     string   `json:"redeemables_application_mode"` // ModeAll or ModePartial
-	SortingRule         string   `json:"redeemables_sorting_rule"`     // SortRequested or SortCategory
-	// CategoryLimits and the four fields after NoEffectRule are not configurable.
+	SortingRule         string   `json:"redeemables_sorting_rule"`     // SortRequested, SortCategory or SortItemsFirst
+	// CategoryLimits, the two lists and RollbackOrderMode are not configurable.
 	CategoryLimits           Raw      `json:"applicable_redeemables_category_limits"` // none
 	NoEffectRule             string   `json:"redeemables_no_effect_rule"`             // NoEffectSkip or NoEffectRedeem
 	NoEffectSkipCategories   []string `json:"no_effect_skip_categories"`              // none
 	NoEffectRedeemCategories []string `json:"no_effect_redeem_anyway_categories"`     // none
-	ProductsMode             string   `json:"redeemables_products_application_mode"`  // ProductsStack
+	ProductsMode             string   `json:"redeemables_products_application_mode"`  // ProductsStack or ProductsOnce
 	RollbackOrderMode        string   `json:"redeemables_rollback_order_mode"`        // RollbackWithOrder
 	// CategoryHierarchy is the category order for SortCategory. Other codes come last. Scrip
 	// extension.
@@ -85,12 +90,12 @@ type StackingRulesUpdate struct {
 	ExclusiveCategories            Opt[[]string] `json:"exclusive_categories,omitzero" null:"keep"`
 	JointCategories                Opt[[]string] `json:"joint_categories,omitzero" null:"keep"`
 	ApplicationMode                Opt[string]   `json:"redeemables_application_mode,omitzero" null:"keep" enum:"ALL,PARTIAL"`
-	SortingRule                    Opt[string]   `json:"redeemables_sorting_rule,omitzero" null:"keep" enum:"REQUESTED_ORDER,CATEGORY_HIERARCHY"`
+	SortingRule                    Opt[string]   `json:"redeemables_sorting_rule,omitzero" null:"keep" enum:"REQUESTED_ORDER,CATEGORY_HIERARCHY,ITEMS_FIRST"`
 	CategoryHierarchy              Opt[[]string] `json:"category_hierarchy,omitzero" null:"keep"`
 	NoEffectRule                   Opt[string]   `json:"redeemables_no_effect_rule,omitzero" null:"keep" enum:"REDEEM_ANYWAY,SKIP"`
 	GiftCards                      Opt[string]   `json:"gift_cards,omitzero" null:"keep" enum:"LAST,REQUESTED_ORDER"`
 	ConflictRule                   Opt[string]   `json:"conflict_rule,omitzero" null:"keep" enum:"BEST_DEAL,FIRST"`
-	// These may be sent back as they were read.
-	ProductsMode      string `json:"redeemables_products_application_mode,omitempty" enum:"STACK" later:"ONCE"`
+	ProductsMode                   string        `json:"redeemables_products_application_mode,omitempty" enum:"STACK,ONCE"`
+	// RollbackOrderMode may be sent back as it was read.
 	RollbackOrderMode string `json:"redeemables_rollback_order_mode,omitempty" enum:"WITH_ORDER" later:"WITHOUT_ORDER"`
 }

@@ -113,7 +113,7 @@ func TestUndoneCodesRedeemOnNoNode(t *testing.T) {
 	c := newCluster(t, 3, withoutEarlyArchiving)
 	a, b := c.lead(0), c.nodes[1]
 	for _, g := range a.core.Groups() {
-		a.ok(g.RaiseVersion(c.ctx, catalog.Format4))
+		a.ok(g.RaiseVersion(c.ctx, catalog.NewestVersion))
 	}
 	made, budget := a.importMany()
 	tune := func(w *world, budget int64) {

@@ -1,6 +1,7 @@
 package campaigns
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -44,6 +45,10 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 				fmt.Sprintf("must be from 1 to %d", wire.RedeemablesMax))
 		}
 	}
+	if w.ProductsMode == wire.ProductsOnce && domain.EvaluationOf(p) < wire.Evaluation3 {
+		return catalog.StackingPatch{}, core.Field(c, wire.KeyNotSupported, "stacking_rules.redeemables_products_application_mode",
+			"ONCE needs evaluation 3: set it in the project first")
+	}
 	w.ExclusiveCategories, w.JointCategories = categoryNames(c, v, w.ExclusiveCategories), categoryNames(c, v, w.JointCategories)
 	w.CategoryHierarchy = categoryNames(c, v, w.CategoryHierarchy)
 	if err := checkCategories(c, p, &w); err != nil {
@@ -56,6 +61,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 		ExclusiveCategories:  domain.PatchOf(w.ExclusiveCategories), JointCategories: domain.PatchOf(w.JointCategories),
 		Mode: domain.PatchOf(w.ApplicationMode), Sorting: domain.PatchOf(w.SortingRule), Hierarchy: domain.PatchOf(w.CategoryHierarchy),
 		NoEffect: domain.PatchOf(w.NoEffectRule), GiftCards: domain.PatchOf(w.GiftCards), Conflict: patchConflictRule(p, w.ConflictRule),
+		Products: patchProductsMode(p, w.ProductsMode),
 	}, nil
 }
 
@@ -82,6 +88,18 @@ func patchConflictRule(p *catalog.Project, requested wire.Opt[string]) catalog.P
 		return catalog.Clear[string]()
 	}
 	return catalog.Set(rule)
+}
+
+// patchProductsMode omits an unchanged mode, since older nodes cannot decode the field.
+func patchProductsMode(p *catalog.Project, requested string) catalog.Patch[string] {
+	switch requested {
+	case "", cmp.Or(p.Stacking.Products, wire.ProductsStack):
+		return catalog.Patch[string]{}
+	case wire.ProductsStack:
+		return catalog.Clear[string]()
+	}
+
+	return catalog.Set(requested)
 }
 
 // checkCategories rejects duplicate and contradictory categories.
@@ -112,6 +130,6 @@ func noStackingRules() wire.StackingRulesUpdate {
 		RedeemablesLimit: number, ApplicableLimit: number, ApplicablePerCategory: number,
 		ApplicableExclusive: number, ApplicableExclusivePerCategory: number,
 		ExclusiveCategories: names, JointCategories: names, ApplicationMode: word, SortingRule: word,
-		CategoryHierarchy: names, NoEffectRule: word, GiftCards: word, ConflictRule: word,
+		CategoryHierarchy: names, NoEffectRule: word, GiftCards: word, ConflictRule: word, ProductsMode: wire.ProductsStack,
 	}
 }

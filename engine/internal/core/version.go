@@ -22,7 +22,8 @@ func (co *Core) VersionFor(ctx context.Context, need uint32) error {
 		return err
 	}
 	for _, g := range co.Groups() {
-		if err := g.RaiseVersion(ctx, need); err != nil {
+		// A concurrent request may have raised it further.
+		if err := g.RaiseVersion(ctx, need); err != nil && g.Status().ActiveVersion < need {
 			return err
 		}
 	}
@@ -36,6 +37,9 @@ func (co *Core) checkVersion(need uint32) error {
 	}
 	return nil
 }
+
+// CanWrite reports whether VersionFor would allow the version. It changes nothing.
+func (co *Core) CanWrite(version uint32) bool { return co.checkVersion(version) == nil }
 
 // HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
 // older nodes remain.

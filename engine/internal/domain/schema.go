@@ -79,6 +79,15 @@ func (svc *Service) schemaOf(v catalog.View, project uint32, name string) *promo
 }
 
 func (svc *Service) CheckSchema(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
+	return svc.checkSchema(v, c, object, field, metadata, func(s *promo.Schema) *promo.Schema { return s })
+}
+
+// CheckPartialSchema is CheckSchema for metadata to which a later request may add required keys.
+func (svc *Service) CheckPartialSchema(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
+	return svc.checkSchema(v, c, object, field, metadata, (*promo.Schema).WithoutRequired)
+}
+
+func (svc *Service) checkSchema(v catalog.View, c *core.Call, object, field string, metadata []byte, adapt func(*promo.Schema) *promo.Schema) error {
 	if len(metadata) <= len("{}") || !v.HasDocuments() {
 		return nil
 	}
@@ -87,7 +96,7 @@ func (svc *Service) CheckSchema(v catalog.View, c *core.Call, object, field stri
 	if schema == nil {
 		return nil
 	}
-	err := schema.Check(field, metadata, named)
+	err := adapt(schema).Check(field, metadata, named)
 	var bad *wire.FieldError
 	if errors.As(err, &bad) {
 		return core.Field(c, bad.Key, bad.Field, bad.Field+" "+bad.Message)
@@ -120,8 +129,15 @@ func (svc *Service) CheckOrderSchemas(v catalog.View, c *core.Call, o *wire.Orde
 	if !v.HasDocuments() {
 		return nil
 	}
+	return CheckOrderMetadata(o, prefix, func(object, field string, metadata []byte) error {
+		return svc.CheckSchema(v, c, object, field, metadata)
+	})
+}
+
+// CheckOrderMetadata calls check for the metadata of an order and of each line that has any.
+func CheckOrderMetadata(o *wire.Order, prefix string, check func(object, field string, metadata []byte) error) error {
 	if len(o.Metadata) > 0 {
-		if err := svc.CheckSchema(v, c, SchemaOrder, prefix+"metadata", o.Metadata); err != nil {
+		if err := check(SchemaOrder, prefix+"metadata", o.Metadata); err != nil {
 			return err
 		}
 	}
@@ -129,7 +145,7 @@ func (svc *Service) CheckOrderSchemas(v catalog.View, c *core.Call, o *wire.Orde
 		if len(o.Items[i].Metadata) == 0 {
 			continue
 		}
-		if err := svc.CheckSchema(v, c, schemaOrderItem, prefix+"items["+strconv.Itoa(i)+"].metadata", o.Items[i].Metadata); err != nil {
+		if err := check(schemaOrderItem, prefix+"items["+strconv.Itoa(i)+"].metadata", o.Items[i].Metadata); err != nil {
 			return err
 		}
 	}

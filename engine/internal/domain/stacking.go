@@ -28,6 +28,7 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 	out.NoEffectRule = cmp.Or(s.NoEffect, wire.NoEffectRedeem)
 	out.GiftCards = s.GiftCards
 	out.ConflictRule = s.Conflict
+	out.ProductsMode = cmp.Or(s.Products, wire.ProductsStack)
 	if s.Mode != "" {
 		out.ApplicationMode = s.Mode
 	}

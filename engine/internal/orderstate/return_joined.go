@@ -43,6 +43,11 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		out.Order.Amount = max(out.Order.Amount, of[i].Order.Amount)
 	}
 	out.Order.Items = slices.Clone(out.Order.Items)
+	steps := make([]promo.Step, len(with))
+	for i := range with {
+		steps[i] = of[i].Steps[at[i]]
+	}
+	out.Order.ByUnit = promo.PricedByUnit(steps)
 	for i := range with { // restore shipping and fee roles
 		if step := &of[i].Steps[at[i]]; step.Discount != nil && AreSameLines(of[i].Order.Items, base.Order.Items) {
 			promo.SetRoles(out.Order.Items, step.Discount.Roles)
@@ -63,6 +68,8 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
 			if fits {
 				added[of[i]], step = moved.Added, &moved.Step
+			} else if onBase, ok := step.OnLines(of[i].Order.Items, base.Order.Items); ok && out.Order.ByUnit {
+				step, fits = &onBase, true
 			}
 			again.Repeat(step, fits)
 		}

@@ -62,7 +62,10 @@ func ReadSingleSteps(rec *shard.Record) (s render.OrderSteps, err error) {
 		}
 		step.Discount = &d
 	}
-	s.Steps = []promo.Step{step}
+	if err := step.DecodeAllocation(shard.DetailOf(rec.Details, shard.TagAllocation)); err != nil {
+		return s, err
+	}
+	s.Steps, s.Order.ByUnit = []promo.Step{step}, step.ByUnit
 	return s, nil
 }
 

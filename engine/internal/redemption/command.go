@@ -20,6 +20,9 @@ func (co *Checkout) Command() ([]byte, error) {
 	h := co.commandHeader(q)
 	if co.req.Past {
 		h.Kind = shard.KindPast
+	}
+	// In the compact form a card pays from its balance at the commit, which could change the total.
+	if co.req.Past || co.req.ExpectedTotal.Set {
 		return co.setCommand(shard.AppendOrder(shard.AppendHeader(co.buf.command[:0], &h), q))
 	}
 	return co.setCommand(shard.AppendUse(co.buf.command[:0], &h, q))
@@ -99,6 +102,7 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 	if ev.session.reserves() {
 		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.sessionTTL(), uint32(ev.session.maxOpen), ev.session.paying
 	}
+	ev.attachQuote(q)
 	result, err := ev.ownResult()
 	if err != nil {
 		return nil, err
@@ -114,6 +118,10 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 		}
 		p.use.Details = ev.withImportMark(domain.WithFormer(ev.Call, ev.withPriorDeduction(p.withReward(ev.withTier(ev.withDiscount(ev.encodeDetails(result), p, result), p)))))
 		p.use.Details = ev.withAdded(p, result)
+		if ev.Cart.Order.ByUnit {
+			ev.buf.details = ev.withAllocation(p.use.Details, ev.lastStep())
+			p.use.Details = ev.buf.details
+		}
 	} else if err := ev.recordSteps(q); err != nil {
 		return nil, err
 	}
@@ -138,6 +146,7 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
 		}
 		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
+		p.use.Details = ev.withAllocation(p.use.Details, &steps[i])
 	}
 	return nil
 }

@@ -78,7 +78,9 @@ func (ev *Evaluation) withDiscount(details []byte, p *Part, result *promo.Result
 		return details
 	}
 	// The step's discount includes the resolved scopes, roles and currency.
-	if own := ev.lastStep().Discount; len(ev.lines) > 0 || p.converted || p.paysWithPoints() || len(own.Scopes)+len(own.Roles) > 0 {
+	own := ev.lastStep().Discount
+	isResolved := len(ev.lines) > 0 || p.converted || len(own.Scopes)+len(own.Roles) > 0
+	if isResolved || p.paysWithPoints() || p.quoted != nil {
 		d = promo.AppendDiscount(nil, own)
 	}
 	ev.buf.details = shard.AppendLong(details, shard.TagDiscount, d)

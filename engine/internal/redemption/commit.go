@@ -51,6 +51,9 @@ func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *Checkout) format() uint32 {
+	if co.Evaluation.Cart.Order.ByUnit {
+		return catalog.Format5
+	}
 	if co.session.multiCapture || co.Evaluation.Order != nil && orderstate.HasTax(co.Evaluation.Order.Items) || co.replaces != nil && co.replaces.isPaidWithPoints() {
 		return catalog.Format4
 	}

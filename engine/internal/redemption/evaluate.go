@@ -14,6 +14,14 @@ import (
 // nothing; the shard repeats the limit checks when it applies the command. Rules read customer
 // profiles and segment totals on demand, and mark the input if they need the order history.
 func evaluate(in *Input) *Evaluation {
+	if ev := evaluateQuoted(in); ev != nil {
+		return ev
+	}
+	return evaluateNamed(in)
+}
+
+// evaluateNamed evaluates the codes that the request names, and resolves their conflicts.
+func evaluateNamed(in *Input) *Evaluation {
 	ev := evaluateWithout(in, nil)
 	if len(ev.Parts) > 1 && ev.needsBestDeal() {
 		return bestDeal(ev)
@@ -26,25 +34,40 @@ func evaluate(in *Input) *Evaluation {
 
 // evaluateWithout leaves out the codes that have a wire.Skip key in skips, which is in request order.
 func evaluateWithout(in *Input, skips []string) *Evaluation {
+	ev := prepareEvaluation(in, skips)
+	ev.sortParts()
+	ev.applySorted()
+	return ev
+}
+
+// prepareEvaluation returns an evaluation whose cart is ready for pricing.
+func prepareEvaluation(in *Input, skips []string) *Evaluation {
 	ev := NewEvaluation(in)
 	for i, key := range skips {
 		ev.Parts[i].skip, ev.Parts[i].displaced = key, key != ""
 	}
 	ev.Cart.Order.Expected = in.priorOrder.fixedCurrency
 	ev.normalizeFreeItemLines()
+	ev.Cart.Order.ByUnit = in.pricesByUnit()
+	if ev.Cart.Order.ByUnit {
+		ev.alignPriorSteps()
+	}
 	ev.AttachProducts()
 	if in.session.reserves() && in.openReservations >= in.session.maxOpen {
 		ev.sessionLimit = &shard.Check{Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
 			Actual: in.openReservations, Wanted: in.session.maxOpen}
 	}
 	ev.repeatOverLimitDeclines()
-	ev.sortParts()
+	return ev
+}
+
+// applySorted applies the codes in the order of ev.sorted.
+func (ev *Evaluation) applySorted() {
 	for !ev.evaluatePass(false) {
 	}
 	if len(ev.sorted) > 1 && slices.ContainsFunc(ev.sorted, func(p *Part) bool { return p.check.Refuses && !ev.isOmitted(p) }) {
 		ev.evaluatePass(true)
 	}
-	return ev
 }
 
 // evaluatePass evaluates each code once. It returns false after omitting a declined or ineffective code;
@@ -66,7 +89,7 @@ func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
 			continue // by an earlier pass
 		}
 		p.skip = ""
-		if !ev.isOnOrder(p) {
+		if !ev.isOnOrder(p) && p.quoted == nil {
 			p.skip = rules.skip(p)
 		}
 		if failed && p.skip == "" && p.previous == nil {
@@ -114,6 +137,8 @@ func (ev *Evaluation) evaluateCode(p *Part) {
 		ev.markFreeUnits(p)
 		ev.CaptureOrder(p)
 		switch {
+		case p.quoted != nil && p.quoted.step.Discount != nil:
+			f.Evaluated = ev.applyQuoted(p)
 		case v.InPoints():
 			f.Evaluated = ev.applyLoyaltyCard(p)
 		case v.IsGift:
@@ -130,6 +155,7 @@ func (ev *Evaluation) evaluateCode(p *Part) {
 			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // the card is not needed
 			idle = true
 		}
+		idle = idle || f.Evaluated == coupon.NoEffect && !v.IsGift // other offers have used its units
 		ev.checkEligibility(p)
 		if f.PIN != coupon.OK {
 			ev.waivePINIfReserved(p)
@@ -217,7 +243,7 @@ func (ev *Evaluation) applyDiscount(p *Part) coupon.Outcome {
 			return coupon.CurrencyMismatch
 		}
 	}
-	decline := ev.Stack.Discount(ev.limitUnits(p, d))
+	decline := ev.Stack.Discount(ev.limitUnits(p, ev.withUse(p, d)))
 	if decline == coupon.OK && ev.req.Sold {
 		decline = ev.applyReportedAmount(p)
 	}
@@ -315,6 +341,9 @@ func (ev *Evaluation) Declined() (*shard.Check, *Part) {
 		if check, p := ev.offlineSaleDecline(); check != nil || ev.replaces != nil { // a change may leave the order without codes
 			return check, p
 		}
+	}
+	if p := ev.brokenQuote; p != nil {
+		return &p.check, p
 	}
 	var worst, idle *Part
 	for _, p := range ev.sorted {

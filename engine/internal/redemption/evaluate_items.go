@@ -63,6 +63,9 @@ func (ev *Evaluation) markFreeUnits(p *Part) {
 		}
 		ev.Cart.Order.Items[i].Given = n
 	}
+	if p.freeUnits != nil && ev.Cart.Order.ByUnit {
+		ev.releaseSameBenefit(p)
+	}
 }
 
 // lacksShipping reports whether a free shipping code found no shipping line.

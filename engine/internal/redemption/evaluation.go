@@ -27,6 +27,7 @@ type evaluationState struct {
 	stepsBefore   int              // leading steps of stack that belong to earlier requests
 	PurchasedOnly bool             // the current code applies to purchased items only
 	sessionLimit  *shard.Check     // set if the customer has too many reservations
+	brokenQuote   *Part            // a code of the session's quote that is now declined
 }
 
 // evaluationBuffers holds the fields of an Evaluation whose memory is reused.
@@ -45,8 +46,8 @@ type evaluationBuffers struct {
 
 	body shard.Order // of the command
 	buf  struct {
-		details, items []byte
-		lines          []int64
+		details, items, allocation []byte
+		lines                      []int64
 	}
 }
 
@@ -60,6 +61,7 @@ type Part struct {
 	converted        bool              // the discount has several currencies, and one was selected
 	maxPayment       int64             // the most that a card may pay; see balanceDue
 	units            unitGrant
+	quoted           *quotedCode // its result in the session's quote, if that applies
 
 	use         shard.Part    // what the command takes from the code
 	check       shard.Check   // why the code is declined, if it is

@@ -21,8 +21,9 @@ type Input struct {
 	View    catalog.View
 	Project *catalog.Project
 	rules   *wire.StackingRules
-	partial bool  // declined codes are omitted instead of failing the request
-	Now     int64 // Unix milliseconds
+	partial bool   // declined codes are omitted instead of failing the request
+	Now     int64  // Unix milliseconds
+	branch  string // the ID of the caller's store
 
 	Codes   []Redeemable // in request order
 	stackID coupon.Hash  // of the request's first promotion stack, if any
@@ -31,7 +32,8 @@ type Input struct {
 	profile          *profileCache   // decrypted when a rule first needs it
 	orderHistory     customerHistory // the customer's order history
 	session          session
-	openReservations int64 // the customer's other reservations
+	openReservations int64       // the customer's other reservations
+	fixedPrice       *priceQuote // the quote of the session that a redemption consumes, or nil
 
 	orderBytes int              // size of the request's order as JSON
 	priorOrder storedOrderState // the stored order

@@ -231,7 +231,11 @@ func TestUnitLimitRefunds(t *testing.T) {
 				discount := fmt.Sprintf(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_ITEMS","evaluation":%d}`, evaluation)
 				s := newLimitedSale(t, discount, `{"scope":"per_campaign","units":1}`)
 				r := s.buy(saleCart("a", c.items...), c.off)
-				for i, want := range c.steps {
+				steps := c.steps
+				if name == "discount never grows" && evaluation == wire.Evaluation3 { // full-price units return first
+					steps = []step{{keep, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 0, 0}}
+				}
+				for i, want := range steps {
 					if got := s.returnOne(r, want.line, want.policy); got != want.refund {
 						t.Fatalf("return %d refunds %d, want %d", i, got, want.refund)
 					}

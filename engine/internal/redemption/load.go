@@ -22,7 +22,6 @@ type loader struct {
 	requested []wire.Redeemable // the request's redeemables, with promotion stacks expanded
 	Group     *core.ShardGroup  // owns all codes; nil if none of them can exist
 	location  shard.Spot        // the caller's store and register
-	branch    string            // the ID of that store
 
 	id      core.Identity // idempotency key and fingerprint
 	anchor  anchor        // where the key is stored
@@ -129,6 +128,9 @@ func (ld *loader) load(ctx context.Context) error {
 		return err
 	}
 	if err := ld.loadStoredOrder(ctx); err != nil {
+		return err
+	}
+	if err := ld.loadQuote(); err != nil {
 		return err
 	}
 	ld.consistent = ld.loadConsistent()

@@ -127,7 +127,11 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if r.hasReceipt() {
 		return r.concludeDuplicate(ctx)
 	}
-	return r.conclude(ctx)
+	action, err := r.conclude(ctx)
+	if err != nil || action == actionDecline {
+		return action, err
+	}
+	return action, r.checkExpectedTotal(ctx)
 }
 
 // concludeDuplicate handles a card payment that the order does not need. It replays the earlier

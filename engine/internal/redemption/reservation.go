@@ -24,6 +24,9 @@ type session struct {
 	until int64
 	// paying protects it from takeover. It is set only if every node supports that.
 	paying bool
+	// exists is set if the shard has the reservation, and quote is the encoded price that it fixes.
+	exists bool
+	quote  []byte
 	// multiCapture is set if the request creates or captures a multi-capture reservation.
 	multiCapture bool
 	// tookOver has a bit for each code whose takeover was attempted.

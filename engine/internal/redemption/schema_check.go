@@ -10,6 +10,9 @@ func (in *Input) checkSchemas() error {
 		return nil
 	}
 	check := func(object, field string, metadata []byte) error {
+		if in.quote {
+			return in.Service.domain.CheckPartialSchema(in.View, in.Call, object, field, metadata)
+		}
 		return in.Service.domain.CheckSchema(in.View, in.Call, object, field, metadata)
 	}
 	if err := check(domain.SchemaRedemption, "metadata", in.req.Metadata); err != nil {
@@ -25,5 +28,5 @@ func (in *Input) checkSchemas() error {
 	if in.req.Order == nil {
 		return nil
 	}
-	return in.Service.domain.CheckOrderSchemas(in.View, in.Call, in.req.Order, "order.")
+	return domain.CheckOrderMetadata(in.req.Order, "order.", check)
 }

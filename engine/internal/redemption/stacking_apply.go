@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,9 +39,24 @@ func (ev *Evaluation) sortParts() {
 	for i, p := range ev.sorted {
 		p.responseIndex = i
 	}
+	if rules.SortingRule == wire.SortItemsFirst {
+		slices.SortStableFunc(ev.sorted, compareStages)
+	}
 	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
 		slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(a.paymentRank(), b.paymentRank()) })
 	}
+}
+
+// compareStages orders discounts by what they apply to, and payments after them.
+func compareStages(a, b *Part) int {
+	return cmp.Or(cmp.Compare(a.paymentRank(), b.paymentRank()), cmp.Compare(a.stage(), b.stage()))
+}
+
+func (p *Redeemable) stage() promo.Stage {
+	if p.discount == nil {
+		return promo.StageOrder
+	}
+	return p.discount.Stage()
 }
 
 // paymentRank returns 0 for a discount, 1 for a payment with points and 2 for a gift card.

@@ -7,8 +7,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// dealsPerClass bounds the combinations that bestDeal prices for each class of leading discount.
-const dealsPerClass = 4
+const (
+	// dealsPerClass bounds the greedy combinations for each class of leading discount.
+	dealsPerClass = 4
+
+	// exactDealsMax bounds the discounts of which bestDeal prices every allowed subset.
+	exactDealsMax = 8
+)
 
 // dealClass groups discounts with the same exclusions. Separate bounds keep many exclusive offers
 // from crowding out a combination of ordinary ones.
@@ -45,34 +50,112 @@ func (ev *Evaluation) saving() (sum int64) {
 
 // bestDeal returns the evaluation that saves the most, and releases the others. first, the
 // evaluation in request order, wins ties.
-//
-// Trying every subset would be exponential. Instead, each discount in turn leads a combination that
-// is filled with the most valuable compatible ones.
 func bestDeal(first *Evaluation) *Evaluation {
-	best, ranked := first, first.rankDiscounts()
-	var tried [][]string
-	perClass := map[dealClass]int{}
-	for _, leader := range ranked {
-		code := leader.stackedCode()
-		class := dealClass{code.alone, slices.Contains(first.rules.ExclusiveCategories, code.category), slices.Contains(first.rules.JointCategories, code.category)}
-		skips := first.combination(leader, ranked)
-		if perClass[class] == dealsPerClass || slices.ContainsFunc(tried, func(other []string) bool { return slices.Equal(other, skips) }) {
-			continue
-		}
-		perClass[class]++
-		tried = append(tried, skips)
+	ranked := first.rankDiscounts()
+
+	deals := first.greedyDeals(ranked)
+	if first.Cart.Order.ByUnit {
+		deals = first.appendSubsets(deals, ranked)
+	}
+
+	best := first
+	for _, skips := range deals {
 		other := evaluateWithout(first.Input, skips)
 		if other.Applies() && other.saving() > best.saving() {
 			best, other = other, best
 		}
+
 		if other != first {
 			other.Release()
 		}
 	}
+
 	if best != first {
 		first.Release()
 	}
+
 	return best
+}
+
+// greedyDeals lets each discount in turn lead a combination that is filled with the most valuable
+// compatible ones. It returns the skip keys of each combination.
+func (ev *Evaluation) greedyDeals(ranked []contender) (deals [][]string) {
+	perClass := map[dealClass]int{}
+
+	for i, leader := range ranked {
+		code := leader.stackedCode()
+		class := dealClass{
+			alone:     code.alone,
+			exclusive: slices.Contains(ev.rules.ExclusiveCategories, code.category),
+			joint:     slices.Contains(ev.rules.JointCategories, code.category),
+		}
+
+		skips := ev.combination(ledBy(ranked, i), nil)
+		if perClass[class] < dealsPerClass && !slices.ContainsFunc(deals, func(other []string) bool { return slices.Equal(other, skips) }) {
+			perClass[class]++
+			deals = append(deals, skips)
+		}
+	}
+
+	return deals
+}
+
+// ledBy returns the discounts with one of them moved to the front.
+func ledBy(ranked []contender, leader int) []contender {
+	return slices.Concat(ranked[leader:leader+1], ranked[:leader], ranked[leader+1:])
+}
+
+// appendSubsets adds the allowed subsets of the competing discounts. Discounts beyond exactDealsMax
+// join each subset where they fit. Smaller subsets matter too, since one discount can take the order
+// below the minimum of a better one.
+func (ev *Evaluation) appendSubsets(deals [][]string, ranked []contender) [][]string {
+	ranked = ev.competitorsFirst(ranked)
+	varied := min(len(ranked), exactDealsMax)
+
+	for subset := 1<<varied - 1; subset > 0; subset-- {
+		var included, excluded []contender
+
+		for i, discount := range ranked {
+			if i >= varied || subset>>(varied-1-i)&1 != 0 {
+				included = append(included, discount)
+			} else {
+				excluded = append(excluded, discount)
+			}
+		}
+
+		skips := ev.combination(included, excluded)
+
+		isSame := func(other []string) bool {
+			return slices.EqualFunc(other, skips, func(a, b string) bool { return (a == "") == (b == "") })
+		}
+		if !slices.ContainsFunc(deals, isSame) {
+			deals = append(deals, skips)
+		}
+	}
+
+	return deals
+}
+
+// competitorsFirst moves the discounts that no other one displaces to the end.
+func (ev *Evaluation) competitorsFirst(ranked []contender) []contender {
+	displaced := make([]bool, len(ev.Parts))
+	for leader := range ranked {
+		for i, key := range ev.combination(ledBy(ranked, leader), nil) {
+			displaced[i] = displaced[i] || key != ""
+		}
+	}
+
+	var competitors, others []contender
+
+	for _, discount := range ranked {
+		if displaced[discount.index] {
+			competitors = append(competitors, discount)
+		} else {
+			others = append(others, discount)
+		}
+	}
+
+	return append(competitors, others...)
 }
 
 // rankDiscounts prices each new discount alone, and returns those that apply, best first.
@@ -99,38 +182,45 @@ func (ev *Evaluation) rankDiscounts() (ranked []contender) {
 	return ranked
 }
 
-// combination returns the skip keys that leave the leader and the best discounts that fit with it.
-// Payments keep their place. A code that does not apply on its own stays skipped, so that it cannot
-// fail the request.
-func (ev *Evaluation) combination(leader contender, ranked []contender) []string {
+// combination returns the skip keys that leave those of the included discounts that fit together,
+// preferring the first. Payments keep their place. A code that does not apply on its own stays
+// skipped, so that it cannot fail the request.
+func (ev *Evaluation) combination(included, excluded []contender) []string {
 	skips, filter := make([]string, len(ev.Parts)), ev.orderFilter()
+
 	admit := func(p *Part) {
 		skips[p.index] = filter.skip(p)
 		if skips[p.index] == "" {
 			filter.onOrder = append(filter.onOrder, p.stackedCode())
 		}
 	}
+
 	for _, p := range ev.chosen {
 		if !ev.isNewDiscount(p) && !ev.isOnOrder(p) {
 			admit(p)
 		}
 	}
+
 	for _, p := range ev.sorted {
 		if p.lostConflict() && p.paymentRank() == 0 {
 			skips[p.index] = p.skip
 		}
 	}
-	admit(leader.Part)
-	for _, other := range ranked {
-		if other != leader {
-			admit(other.Part)
-		}
+
+	for _, discount := range included {
+		admit(discount.Part)
 	}
+
 	for _, p := range ev.sorted {
 		if p.lostConflict() && p.paymentRank() != 0 {
 			admit(p)
 		}
 	}
+
+	for _, discount := range excluded {
+		skips[discount.index] = cmp.Or(filter.skip(discount.Part), wire.SkipExclusion)
+	}
+
 	return skips
 }
 

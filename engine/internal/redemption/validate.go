@@ -124,6 +124,11 @@ func (val validation) begin(ctx context.Context) error {
 	}
 	val.encodeOrder()
 	val.prepareQueries()
+	if session := val.req.Session; session != nil && session.Paying {
+		if err := val.checkSchemas(); err != nil {
+			return err
+		}
+	}
 	return val.checkStoredSize()
 }
 

@@ -125,6 +125,9 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s Orde
 		if err != nil {
 			return s, err
 		}
+		if err := step.DecodeAllocation(shard.DetailOf(children[i].Details, shard.TagAllocation)); err != nil {
+			return s, err
+		}
 		s.Steps = append(s.Steps, step)
 	}
 	s.Head, s.HasOrder = OrderHead(b, parent)
@@ -132,7 +135,7 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s Orde
 	if s.Items, err = b.orderLines(parent); err != nil {
 		return s, err
 	}
-	s.Order = promo.Order{Amount: parent.Order, HasAmount: true}
+	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
 	s.Order.Items = slices.Grow(s.Order.Items, len(s.Items))
 	for i := range s.Items {
 		s.Order.Items = append(s.Order.Items, domain.ToItem(&s.Items[i]))

@@ -1,0 +1,160 @@
+package redemption
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// pricesByUnit chooses the arithmetic of a request. It prices by unit if every discount of the order
+// has evaluation 3, no stored sale of the order has the older arithmetic, and all nodes can read the
+// allocation. Every later operation follows what the records show (promo.PricedByUnit).
+func (in *Input) pricesByUnit() bool {
+	if in.req.Order == nil || in.req.Past || !in.Service.core.CanWrite(catalog.Format5) {
+		return false
+	}
+
+	stored := in.storedArithmetic()
+	if stored.byLine {
+		return false
+	}
+
+	// These features have no older results, so older discounts do not turn them off.
+	if in.rules.ProductsMode == wire.ProductsOnce {
+		return true
+	}
+
+	requested := in.requestedArithmetic()
+
+	return !requested.byLine && (requested.byUnit || stored.byUnit)
+}
+
+// arithmetic records which kinds of discounts were found.
+type arithmetic struct{ byUnit, byLine bool }
+
+func (a *arithmetic) add(byUnit bool) {
+	a.byUnit = a.byUnit || byUnit
+	a.byLine = a.byLine || !byUnit
+}
+
+// storedArithmetic examines the discounts that the order already has.
+func (in *Input) storedArithmetic() (found arithmetic) {
+	for i := range in.paid.steps {
+		if step := &in.paid.steps[i]; step.Discount != nil || step.ByUnit {
+			found.add(step.ByUnit)
+		}
+	}
+
+	for i := 0; in.replaces != nil && i < len(in.replaces.previous); i++ {
+		if rec := &in.replaces.previous[i].rec; rec.IsDiscount() {
+			found.add(shard.HasField(rec.Details, shard.TagAllocation))
+		}
+	}
+
+	return found
+}
+
+// requestedArithmetic examines the request's discounts. A payment with points follows the project.
+func (in *Input) requestedArithmetic() (found arithmetic) {
+	for i := range in.Codes {
+		switch code := &in.Codes[i]; {
+		case code.discount != nil:
+			found.add(code.discount.PricesByUnit())
+		case code.paysWithPoints() && domain.EvaluationOf(in.Project) >= wire.Evaluation3:
+			found.add(true)
+		}
+	}
+
+	return found
+}
+
+// withUse sets which units d may share with the order's other discounts. The discounts of an
+// offline sale were already granted, so nothing restricts them.
+func (ev *Evaluation) withUse(p *Part, d *promo.Discount) *promo.Discount {
+	if !ev.Cart.Order.ByUnit || ev.req.Sold {
+		return d
+	}
+
+	isRecorded := p.previous != nil && p.previous.discount != nil
+	if isRecorded {
+		return d // it keeps its terms, which include its use
+	}
+
+	use := promo.Use{Benefit: p.benefit(), Once: ev.rules.ProductsMode == wire.ProductsOnce}
+	if !use.Once && use.Benefit == (promo.Benefit{}) {
+		return d
+	}
+
+	return d.WithUse(use)
+}
+
+func (p *Part) benefit() promo.Benefit {
+	if p.discount == nil {
+		return promo.Benefit{}
+	}
+
+	return cmp.Or(p.discount.Use().Benefit, p.discount.BenefitIn(p.Look.View.Campaign))
+}
+
+// releaseSameBenefit unmarks the free units of the other codes with p's benefit. Those codes take
+// their units in turn, and one that finds none left is skipped.
+func (ev *Evaluation) releaseSameBenefit(p *Part) {
+	benefit := p.benefit()
+
+	for _, other := range ev.sorted {
+		if other == p || other.freeUnits == nil || !benefit.Is(other.benefit()) {
+			continue
+		}
+
+		for line, count := range other.freeUnits {
+			ev.Cart.Order.Items[line].Given -= count
+		}
+	}
+}
+
+// alignPriorSteps moves the steps of earlier requests to the current lines, so that their units are
+// recognized in a cart that was reordered or extended. All evaluations of an input have the same
+// lines, so they share the result.
+func (ev *Evaluation) alignPriorSteps() {
+	var lines []promo.Item
+
+	for i := range ev.paid.steps {
+		prior := &ev.paid.steps[i]
+		if prior.items == nil || orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items) {
+			continue
+		}
+
+		if lines == nil {
+			lines = slices.Clone(ev.Cart.Order.Items)
+		}
+
+		if moved, ok := prior.OnLines(prior.items, lines); ok {
+			prior.Step, prior.items = moved, lines
+		}
+	}
+}
+
+// withAllocation stores the allocation of a discount that was priced by unit.
+func (ev *Evaluation) withAllocation(details []byte, step *promo.Step) []byte {
+	if !step.ByUnit || step.Discount == nil {
+		return details
+	}
+
+	ev.buf.allocation = promo.AppendAllocation(ev.buf.allocation[:0], step)
+
+	return shard.AppendLong(details, shard.TagAllocation, ev.buf.allocation)
+}
+
+// Attributes returns the line's fields that a collection's filter can read, besides its IDs and price.
+func (k *resolvedLine) Attributes() string {
+	it := k.item
+
+	return strings.Join([]string{string(it.Metadata), string(it.SKU.Metadata), string(it.Product.Metadata), it.SKU.SKU, it.Product.Name}, "\x00")
+}

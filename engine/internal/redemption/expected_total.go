@@ -1,0 +1,43 @@
+package redemption
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// checkExpectedTotal rejects a redemption whose total is not the one that the shop has authorized.
+// Like a decline, the rejection must come from current state (P1).
+func (r *Redemption) checkExpectedTotal(ctx context.Context) error {
+	expected, ok := r.req.ExpectedTotal.Get()
+	if !ok {
+		return nil
+	}
+
+	if r.req.Sold || r.req.Order == nil {
+		return core.Field(r.Call, wire.KeyInvalidPayload, "expected_total", "needs an order, and is not allowed with sold")
+	}
+
+	own, err := r.Evaluation.ownResult()
+	if err != nil {
+		return err
+	}
+
+	total := max(own.TotalAmount-r.Evaluation.priorDeduction(), 0)
+	if total == expected {
+		return nil
+	}
+
+	if err := r.confirm(ctx); err != nil {
+		return err
+	}
+
+	if !r.consistent {
+		return errReload
+	}
+
+	return core.Field(r.Call, wire.KeyOutdatedCopy, "expected_total",
+		fmt.Sprintf("The order's total is now %d, not %d. Nothing was redeemed: validate the cart again", total, expected))
+}

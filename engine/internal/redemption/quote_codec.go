@@ -1,0 +1,101 @@
+package redemption
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Quote encoding, which needs data format 5. Numbers are uvarints, and texts are length-prefixed:
+//
+//	version u8 = 1, time, binding
+//	inputs: count, then object, key
+//	codes:  count, then index, response index, skip key, outcome, units, points, step, allocation
+//
+// The step and its allocation are empty for a code without a discount.
+const quoteVersion = 1
+
+func (q *priceQuote) append(dst []byte) []byte {
+	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(len(q.inputs)))
+
+	for _, input := range q.inputs {
+		dst = appendText(appendText(dst, input.object), input.key)
+	}
+
+	dst = appendNumbers(dst, uint64(len(q.codes)))
+
+	for i := range q.codes {
+		code := &q.codes[i]
+
+		var step, allocation []byte
+		if code.step.Discount != nil {
+			step, allocation = promo.AppendStep(nil, &code.step), promo.AppendAllocation(nil, &code.step)
+		}
+
+		dst = appendNumbers(dst, uint64(code.index), uint64(code.responseIndex))
+		dst = appendText(dst, code.skip)
+		dst = appendNumbers(dst, uint64(code.decline), uint64(code.units), uint64(code.points))
+		dst = appendText(appendText(dst, step), allocation)
+	}
+
+	return dst
+}
+
+func appendNumbers(dst []byte, numbers ...uint64) []byte {
+	for _, n := range numbers {
+		dst = binary.AppendUvarint(dst, n)
+	}
+
+	return dst
+}
+
+func appendText[T string | []byte](dst []byte, text T) []byte {
+	return append(binary.AppendUvarint(dst, uint64(len(text))), text...)
+}
+
+func decodeQuote(src []byte) (*priceQuote, error) {
+	r := binread.New(src)
+	text := func() []byte { return r.Bytes(len(src)) }
+
+	if r.U8() != quoteVersion {
+		r.Fail("unknown version")
+	}
+
+	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint()}
+
+	for range r.Count(len(src)) {
+		q.inputs = append(q.inputs, ruleInput{object: string(text()), key: string(text())})
+	}
+
+	for range r.Count(coupon.OrderRedemptionsMax) {
+		code := quotedCode{index: int(r.Uvarint()), responseIndex: int(r.Uvarint()), skip: string(text())}
+		code.decline, code.units, code.points = coupon.Outcome(r.Uvarint()), int64(r.Uvarint()), int64(r.Uvarint())
+
+		if err := code.decodeStep(text(), text()); err != nil {
+			return nil, fmt.Errorf("decode quote: %w", err)
+		}
+
+		q.codes = append(q.codes, code)
+	}
+
+	if !r.Ok() {
+		return nil, fmt.Errorf("decode quote: %s", r.Fault())
+	}
+
+	return q, nil
+}
+
+func (c *quotedCode) decodeStep(step, allocation []byte) (err error) {
+	if len(step) == 0 {
+		return nil
+	}
+
+	if c.step, _, err = promo.DecodeStep(step); err != nil {
+		return err
+	}
+
+	return c.step.DecodeAllocation(allocation)
+}
