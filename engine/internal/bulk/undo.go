@@ -44,7 +44,7 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	if job.Kind == wire.AsyncVouchersMatching {
 		return b.undoMatching(ctx, &c, job)
 	}
-	if err := b.awaitShards(ctx, &c); err != nil {
+	if err := b.core.AwaitShards(ctx, &c); err != nil {
 		return nil, err
 	}
 	list, into := io.Pipe()

@@ -188,7 +188,7 @@ func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error
 // withdrawAll idempotently withdraws or reinstates codes.
 func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal, restore bool) error {
 	c := core.SystemCall(project)
-	if err := b.awaitShards(ctx, &c); err != nil {
+	if err := b.core.AwaitShards(ctx, &c); err != nil {
 		return err
 	}
 	var sent sync.WaitGroup
@@ -215,16 +215,6 @@ func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal,
 		err = errors.Join(err, <-failed)
 	}
 	return err
-}
-
-// awaitShards waits until the local shards have applied the codes of all finished jobs.
-func (b *Bulk) awaitShards(ctx context.Context, c *core.Call) error {
-	for _, g := range b.core.Shards {
-		if err := b.core.AwaitReadIndex(ctx, c, g.Log); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // withdrawConcurrency limits in-flight commands. They share a disk write and delay redemptions by a few

@@ -122,6 +122,26 @@ func (co *Core) CheckWritable(c *Call) error {
 	return nil
 }
 
+// SyncShards makes subsequent reads of every shard linearizable, even if the call allows stale reads.
+func (co *Core) SyncShards(ctx context.Context, c *Call) error {
+	for _, g := range co.Shards {
+		if _, err := g.Log.ReadIndex(ctx); err != nil {
+			return Replication(c, err)
+		}
+	}
+
+	return nil
+}
+
+// AwaitShards is AwaitReadIndex for every shard.
+func (co *Core) AwaitShards(ctx context.Context, c *Call) error {
+	if c.Stale {
+		return nil
+	}
+
+	return co.SyncShards(ctx, c)
+}
+
 type Readable interface {
 	ReadIndex(ctx context.Context) (uint64, error)
 	Applied() uint64

@@ -13,12 +13,7 @@ import (
 
 // SyncMessages makes a subsequent FindMessage linearizable.
 func (svc *Service) SyncMessages(ctx context.Context, c *core.Call) error {
-	for _, g := range svc.core.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return core.Replication(c, err)
-		}
-	}
-	return nil
+	return svc.core.SyncShards(ctx, c)
 }
 
 // FindMessage reads the record of a processed queue message of any age, from memory or else the

@@ -37,10 +37,8 @@ func (q Qualifier) begin(ctx context.Context) error {
 	if err := q.Service.core.AwaitReadIndex(ctx, q.Call, q.Service.core.CatLog); err != nil {
 		return err
 	}
-	for _, g := range q.Service.core.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return core.Replication(q.Call, err)
-		}
+	if err := q.Service.core.SyncShards(ctx, q.Call); err != nil {
+		return err
 	}
 	q.Confirmed = true
 	if err := q.loadCatalog(); err != nil {

@@ -110,11 +110,12 @@ func (svc *Service) AuditJobCards(ctx context.Context, f *catalog.JobFinish) err
 	if job == nil || f.Created == 0 || job.Kind != wire.AsyncGenerate && job.Kind != wire.AsyncVoucherImport && job.Kind != wire.AsyncCampaignImport {
 		return nil
 	}
+	if err := svc.core.SyncShards(ctx, new(core.Call)); err != nil {
+		return err
+	}
+
 	given := map[string]int64{}
 	for _, g := range svc.core.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return err
-		}
 		if err := addIssued(given, g, job); err != nil {
 			return err
 		}

@@ -46,10 +46,8 @@ func (vc *voucherCreation) issueGenerated(ctx context.Context) (*wire.Voucher, e
 		return out, nil
 	}
 	// A concurrent duplicate may have succeeded.
-	for _, g := range vc.e.core.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return nil, rejection
-		}
+	if vc.e.core.SyncShards(ctx, vc.c) != nil {
+		return nil, rejection
 	}
 	if out, err := vc.replayGenerated(ctx); out != nil || err != nil {
 		return out, err
