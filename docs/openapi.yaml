@@ -7720,6 +7720,7 @@ components:
         key: {type: string, description: 'A stable, machine-readable error key. See `docs/errors`.'}
         message: {type: string, description: 'A human-readable message, which can change between versions.'}
         details: {type: string, description: 'Details about this occurrence of the error.'}
+        keyed_details: {$ref: '#/components/schemas/KeyedMessage'}
         request_id: {type: string, description: 'The `X-Request-Id` of the response.'}
         resource_id: {type: string, description: 'Identifies the affected resource, together with `resource_type`.'}
         resource_type: {type: string}
@@ -12256,6 +12257,13 @@ components:
       properties:
         codes: {type: array, items: {type: string}}
         object: {type: string, const: staff_backup_codes}
+    KeyedMessage:
+      description: 'The `details` of an error in translatable form. Only some errors have it. *Scrip extension.*'
+      type: object
+      required: [key]
+      properties:
+        key: {type: string, description: 'A stable message key. Show `details` if you do not know it.'}
+        params: {type: array, items: {type: string}, description: 'The values in the message, in a fixed order.'}
     APIKeyCreate:
       description: 'Request body of `POST /v1/keys`.'
       type: object

@@ -89,7 +89,7 @@ func TestEachErrorIsInGermanOrAPIOnly(t *testing.T) {
 	all := serverSentences(t, elsewhere)
 	for _, sentence := range all {
 		if !german[sentence] && !slices.Contains(forPrograms, sentence) {
-			t.Errorf("no German for %q: write it into %s, or into %s if no page can cause it", sentence, germanFiles, programsFile)
+			t.Errorf("no German for %q: give it a key in internal/messages/keyed.go, or write it into %s, or into %s if no page can cause it", sentence, germanFiles, programsFile)
 		}
 	}
 	for _, sentence := range forPrograms {

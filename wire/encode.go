@@ -772,6 +772,11 @@ func (v *Error) append(w *writer) {
 		v.Lacks.append(w)
 		b = w.buf
 	}
+	if v.KeyedDetails != nil {
+		w.buf = append(b, `,"keyed_details":`...)
+		v.KeyedDetails.append(w)
+		b = w.buf
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1569,6 +1574,15 @@ func (v *Lacks) append(w *writer) {
 	}
 	w.closeList()
 	b = w.buf
+	w.buf = closeObject(b, start)
+}
+
+func (v *KeyedMessage) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"key":`...), v.Key)
+	if len(v.Params) > 0 {
+		b = appendStrings(append(b, `,"params":`...), v.Params)
+	}
 	w.buf = closeObject(b, start)
 }
 

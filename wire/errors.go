@@ -48,6 +48,14 @@ type Error struct {
 	ShopperMessage string `json:"shopper_message,omitempty"`
 	// Lacks describes the unmet requirements, if known.
 	Lacks *Lacks `json:"lacks,omitempty"`
+	// KeyedDetails is Details in translatable form. Only some errors have it.
+	KeyedDetails *KeyedMessage `json:"keyed_details,omitempty"`
+}
+
+// KeyedMessage identifies a message and the values in it. Scrip extension.
+type KeyedMessage struct {
+	Key    string   `json:"key"`
+	Params []string `json:"params,omitempty"`
 }
 
 // NewError returns an Error with the key's status, message and outcome. An unknown key becomes

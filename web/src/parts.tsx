@@ -4,7 +4,7 @@ import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-reac
 import { lazy, useEffect, useState, type ReactNode } from 'react'
 import { isVersionConflict, RequestError } from './api/client'
 import { LazyBoundary } from './lazy-boundary'
-import { useServerMessage } from './server-message'
+import { useErrorDetails } from './server-message'
 import { useText } from './text'
 
 export function Logo({ size = 28 }: { size?: number }) {
@@ -68,9 +68,9 @@ const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
  */
 export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
   const { t } = useText()
-  const serverMessage = useServerMessage()
+  const errorDetails = useErrorDetails()
   const apiError = error instanceof RequestError ? error.answer : undefined
-  const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : serverMessage(apiError?.details) // rule messages are user text
+  const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : errorDetails(apiError) // rule messages are user text
   if (error instanceof RequestError && apiError?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={apiError.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import type { components } from './api/schema'
 import { translatorFor } from './api/server-messages'
 import { useText } from './text'
 
@@ -7,4 +8,17 @@ export function useServerMessage() {
   const { language } = useText()
   const words = useQuery({ ...translatorFor(language), enabled: language !== 'en' }).data
   return <T extends string | undefined>(text: T) => (text && words ? words.say(text) : text)
+}
+
+/** Translates an error's details by key, or else by matching their English. */
+export function useErrorDetails() {
+  const { t } = useText()
+  const serverMessage = useServerMessage()
+
+  return (error: Pick<components['schemas']['Error'], 'details' | 'keyed_details'> | undefined) => {
+    const { key = '', params = [] } = error?.keyed_details ?? {}
+    const text = t.serverMessages[key]
+
+    return typeof text === 'function' ? text(...params) : (text ?? serverMessage(error?.details))
+  }
 }

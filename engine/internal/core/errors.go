@@ -6,6 +6,7 @@ import (
 	"io/fs"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,6 +25,14 @@ const operatorRetrySeconds = 60
 func OperatorRequired(c *Call, details string) *wire.Error {
 	e := Fail(c, wire.KeyUnavailable, details)
 	e.RetryAfter = operatorRetrySeconds
+	return e
+}
+
+// FailWith is Fail with a keyed message, which the console translates. Prefer it for new errors.
+func FailWith(c *Call, key string, message messages.Key, params ...string) *wire.Error {
+	e := Fail(c, key, message.English(params...))
+	e.KeyedDetails = &wire.KeyedMessage{Key: string(message), Params: params}
+
 	return e
 }
 

@@ -8,6 +8,7 @@ import { de as report } from './report'
 import { de as cart } from './cart'
 import { de as tried } from './try'
 import { de as errors } from './errors'
+import { de as serverMessages } from './messages'
 import { de as promotions } from './promotions'
 import { de as products } from './products'
 import { de as running } from './admin'
@@ -249,6 +250,7 @@ export const de: Text = {
   currency: 'Währung',
   toStart: 'Zur Startseite',
   errors,
+  serverMessages,
 
   roles: {
     owner: 'Inhaber', admin: 'Admin', marketer: 'Marketing', support: 'Kundendienst', finance: 'Finanzen', analyst: 'Analyse', till: 'Kasse', auditor: 'Revision',

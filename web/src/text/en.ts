@@ -8,6 +8,7 @@ import { en as report } from './report'
 import { en as cart } from './cart'
 import { en as tried } from './try'
 import { en as errors } from './errors'
+import { en as serverMessages } from './messages'
 import { en as promotions } from './promotions'
 import { en as products } from './products'
 import { en as running } from './admin'
@@ -249,6 +250,7 @@ export const en = {
   toStart: 'Go to home page',
   /** Error titles by key. Details come from the server. */
   errors,
+  serverMessages,
 
   roles: {
     owner: 'Owner', admin: 'Admin', marketer: 'Marketer', support: 'Support', finance: 'Finance', analyst: 'Analyst', till: 'Cashier', auditor: 'Auditor',

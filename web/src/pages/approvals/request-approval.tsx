@@ -6,7 +6,7 @@ import { isVersionConflict, type RequestError } from '../../api/client'
 import * as approvals from '../../api/approvals'
 import { ActionButton } from '../../confirm'
 import { Failed, Note } from '../../parts'
-import { useServerMessage } from '../../server-message'
+import { useErrorDetails } from '../../server-message'
 import { useText } from '../../text'
 import { useAsSent } from './as-sent'
 import './approvals.css'
@@ -19,7 +19,7 @@ const unsent = new Map<string, string>()
 /** Prompts for an approval request. It renders inside another form, so it is not a form itself. */
 export default function RequestApproval({ refused, kept, readAnew }: { refused: RequestError; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
   const { t } = useText()
-  const serverMessage = useServerMessage()
+  const errorDetails = useErrorDetails()
   const url = refused.request?.url ?? ''
   const [reason, setReason] = useState(unsent.get(url) ?? '')
   const { box, changed, check } = useAsSent()
@@ -44,7 +44,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
     <div ref={box} className="asking">
       {card && <PendingCredit card={card} />}
       <Note tone="warn">
-        <b>{t.rq.askTitle}</b> {serverMessage(refused.answer?.details)}. {kept ?? t.nothingChanged}
+        <b>{t.rq.askTitle}</b> {errorDetails(refused.answer)}. {kept ?? t.nothingChanged}
         {competitors.length > 0 && <p>{t.rq.alreadyWaits(subjects(...competitors))}</p>}
         <div className="ask-release">
           <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => type(e.currentTarget.value)}

@@ -1,0 +1,36 @@
+package messages
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Key identifies a message that clients translate without parsing its English. A released key keeps
+// its name and the order of its parameters. The console's texts are in web/src/text/messages.ts.
+type Key string
+
+// Message keys.
+const (
+	BacktestTestsPersonalData Key = "backtest_tests_personal_data"
+	ImportCreatesSetInUse     Key = "import_creates_set_in_use"
+	KeyCannotChangeTeam       Key = "key_cannot_change_team"
+	SetNeedsApproval          Key = "set_needs_approval"
+)
+
+// english holds each message, with {1}, {2}, … for its parameters.
+var english = map[Key]string{
+	BacktestTestsPersonalData: "A rule of this backtest tests personal data, so its results per order require permission to read customers",
+	ImportCreatesSetInUse:     "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
+	KeyCannotChangeTeam:       "A restricted management key cannot invite team members or change their roles",
+	SetNeedsApproval:          "Approval is required to change {1}, because the active campaign {2} uses it",
+}
+
+// English returns the message with its parameters filled in.
+func (k Key) English(params ...string) string {
+	var pairs []string
+	for i, param := range params {
+		pairs = append(pairs, "{"+strconv.Itoa(i+1)+"}", param)
+	}
+
+	return strings.NewReplacer(pairs...).Replace(english[k])
+}

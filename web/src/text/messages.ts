@@ -1,0 +1,24 @@
+// Server messages by key; see internal/messages/keyed.go.
+
+export type Messages = Record<string, string | ((...params: string[]) => string)>
+
+export const en: Messages = {
+  backtest_tests_personal_data:
+    'A rule of this backtest tests personal data, so its results per order require permission to view customers',
+  import_creates_set_in_use: (name: string, campaign: string) =>
+    `The import would create ${name}, which the active campaign ${campaign} refers to. Create it separately, with approval`,
+  key_cannot_change_team: 'A restricted management key can’t invite team members or change their roles',
+  set_needs_approval: (name: string, campaign: string) =>
+    `Approval is required to change ${name}, because the active campaign ${campaign} uses it`,
+}
+
+export const de: Messages = {
+  backtest_tests_personal_data:
+    'Eine Regel prüft personenbezogene Daten. Die Ergebnisse je Bestellung erfordern deshalb das Recht, Kunden zu sehen',
+  import_creates_set_in_use: (name: string, campaign: string) =>
+    `Der Import würde ${name} anlegen, worauf die aktive Kampagne ${campaign} verweist. Legen Sie den Eintrag einzeln mit Freigabe an`,
+  key_cannot_change_team:
+    'Ein eingeschränkter Verwaltungsschlüssel kann weder Teammitglieder einladen noch Rollen ändern',
+  set_needs_approval: (name: string, campaign: string) =>
+    `Änderungen an ${name} brauchen eine Freigabe, weil die aktive Kampagne ${campaign} davon abhängt`,
+}
