@@ -164,15 +164,11 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		}
 	}
 	ordinal := uint32(x.next.campaigns.size()) + 1
-	m := &Campaign{
-		ID: mint(coupon.PrefixCampaign, ordinal), Ordinal: ordinal, Project: b.Project,
-		Name: b.Name, Description: b.Description, DisplayName: b.DisplayName, DisplayNames: b.DisplayNames, CampaignType: b.CampaignType, Type: b.Type,
-		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
-		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
-		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		Automatic: b.Automatic, JoinBy: b.JoinBy,
-		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
-	}
+	m := b.Campaign()
+	m.ID, m.Ordinal = mint(coupon.PrefixCampaign, ordinal), ordinal
+	m.Created, m.Updated = x.next.now, x.next.now
+	m.CreatedIndex, m.Version = x.next.index, x.next.index
+
 	for _, rule := range b.rules() {
 		added := x.newAssignment(rule, m.Ordinal)
 		added.ID = mint(coupon.PrefixRuleAssignment, ordinal)
@@ -181,6 +177,19 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	x.next.putCampaign(nil, m)
 	x.record("campaign.created", m.Project, m.ID, summary{Name: m.Name})
 	return m, coupon.OK
+}
+
+// Campaign returns the campaign that the command creates, without its identity, times and rules.
+func (b *CreateCampaign) Campaign() *Campaign {
+	return &Campaign{
+		Project: b.Project,
+		Name:    b.Name, Description: b.Description, DisplayName: b.DisplayName, DisplayNames: b.DisplayNames, CampaignType: b.CampaignType, Type: b.Type,
+		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
+		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
+		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
+		Automatic: b.Automatic, JoinBy: b.JoinBy,
+		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing,
+	}
 }
 
 func (b *CreateCampaign) rules() []uint32 {

@@ -3,6 +3,8 @@ package catalog
 import (
 	"bytes"
 	"reflect"
+
+	"github.com/scrip-engine/scrip/internal/campaignfield"
 )
 
 // CampaignTerms are the discount and use limits of a campaign's codes.
@@ -66,10 +68,17 @@ func (b *UpdateCampaign) On(m *Campaign) *Campaign {
 }
 
 func (m *Campaign) affectsRedemptions(old *Campaign) bool {
-	same := func(a, b any) bool { return reflect.DeepEqual(a, b) }
-	return !same(m.Voucher, old.Voucher) || m.Start != old.Start || m.End != old.End || !same(m.Limits, old.Limits) ||
-		!bytes.Equal(m.Schedule, old.Schedule) || m.TimeZone != old.TimeZone || m.SessionSeconds != old.SessionSeconds ||
-		m.PublicCodes != old.PublicCodes || m.AskPIN != old.AskPIN || m.Exclusive != old.Exclusive || m.InStore != old.InStore ||
-		m.Automatic != old.Automatic || m.JoinBy != old.JoinBy ||
-		!same(m.Branches, old.Branches) || !same(m.Publishing, old.Publishing)
+	// Released logs compare a nil and an empty value as equal for the schedule, and only there (C1).
+	now := *m
+	if bytes.Equal(now.Schedule, old.Schedule) {
+		now.Schedule = old.Schedule
+	}
+
+	for _, field := range campaignfield.Affecting(campaignfield.Redemptions) {
+		if !reflect.DeepEqual(field.Value(&now), field.Value(old)) {
+			return true
+		}
+	}
+
+	return false
 }

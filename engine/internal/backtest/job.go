@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/campaignfield"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/wire"
@@ -157,16 +158,7 @@ func termsDigest(v catalog.View, campaigns []*catalog.Campaign) string {
 	p := v.Project(campaigns[0].Project)
 	terms := []any{p.Stacking, p.TimeZone}
 	for _, c := range campaigns {
-		terms = append(terms, c.Voucher.Discount, c.Voucher.Quantity, c.Voucher.PerCustomer, c.Schedule, c.TimeZone, c.Exclusive, c.Category)
-		if c.Automatic { // only if set, so that stored digests stay valid
-			terms = append(terms, "automatic")
-		}
-		for _, l := range c.Limits {
-			terms = append(terms, l)
-		}
-		for _, assigned := range c.Rules {
-			terms = append(terms, v.ValidationRule(assigned.Rule).Definition)
-		}
+		terms = append(terms, pricingTerms(v, c)...)
 		for _, d := range v.DocumentsOfCampaign(c.Ordinal) {
 			if d.Kind == catalog.DocumentTier || d.Kind == catalog.DocumentStack {
 				terms = append(terms, d.Body)
@@ -176,4 +168,30 @@ func termsDigest(v catalog.View, campaigns []*catalog.Campaign) string {
 	text, err := json.Marshal(terms)
 	invariant.Check(err == nil, "B2: the catalog holds only valid JSON")
 	return strconv.FormatUint(xxhash.Sum64(text), 16)
+}
+
+// pricingTerms returns the campaign's fields that affect prices, in the form that stored digests hash.
+func pricingTerms(v catalog.View, c *catalog.Campaign) (terms []any) {
+	for _, field := range campaignfield.Affecting(campaignfield.Pricing) {
+		switch value := field.Value(c).(type) {
+		case []catalog.Limit:
+			for _, limit := range value {
+				terms = append(terms, limit)
+			}
+		case []catalog.RuleAssignment:
+			for _, assigned := range value {
+				terms = append(terms, v.ValidationRule(assigned.Rule).Definition)
+			}
+		default:
+			terms = append(terms, value)
+		}
+	}
+
+	for _, field := range campaignfield.Affecting(campaignfield.PricingIfSet) {
+		if field.IsSet(c) {
+			terms = append(terms, field.Shown, field.Value(c))
+		}
+	}
+
+	return terms
 }

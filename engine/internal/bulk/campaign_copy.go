@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"reflect"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/campaignfield"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -74,33 +76,37 @@ func (b *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campai
 
 // differs returns the first campaign-level field in which a and b differ, or "".
 func (a *campaignCopy) differs(b *campaignCopy) string {
-	rules := func(c *campaignCopy) (all []string) {
-		for i := range c.Rules {
-			all = append(all, string(c.Rules[i].Rules))
-		}
-		return all
-	}
-	x, y := &a.Campaign, &b.Campaign
-	for _, f := range [...]struct {
-		name string
-		same bool
-	}{
-		{"start_date", x.StartDate == y.StartDate},
-		{"expiration_date", x.ExpirationDate == y.ExpirationDate},
-		{"join_by", x.JoinBy == y.JoinBy},
-		{"automatic", x.Automatic.Or(false) == y.Automatic.Or(false)},
-		{"active", x.Active.Or(true) == y.Active.Or(true) && x.Draft.Or(false) == y.Draft.Or(false)},
-		{"limits", len(x.Limits)+len(y.Limits) == 0 || reflect.DeepEqual(x.Limits, y.Limits)},
-		{"time_zone", x.TimeZone == y.TimeZone},
-		{"branch_ids", reflect.DeepEqual(x.BranchIDs, y.BranchIDs)},
-		{"ask_pin", cmp.Or(x.AskPIN, wire.AskPINTyped) == cmp.Or(y.AskPIN, wire.AskPINTyped)},
-		{"exclusive", x.Exclusive.Or(false) == y.Exclusive.Or(false)},
-		{"schedule", reflect.DeepEqual(x.Schedule, y.Schedule)},
-		{"validation_rules", reflect.DeepEqual(rules(a), rules(b))},
-	} {
-		if !f.same {
-			return f.name
+	x, y := reflect.ValueOf(a.normalized()), reflect.ValueOf(b.normalized())
+
+	for field := range campaignfield.All() {
+		copied, ok := x.Type().FieldByName(field.Copied)
+		if ok && !reflect.DeepEqual(x.FieldByIndex(copied.Index).Interface(), y.FieldByIndex(copied.Index).Interface()) {
+			name, _, _ := strings.Cut(copied.Tag.Get("json"), ",")
+			return cmp.Or(name, field.Shown)
 		}
 	}
+
 	return ""
+}
+
+// normalized returns the campaign with explicit defaults, and with its rules' conditions in place of
+// their IDs.
+func (a *campaignCopy) normalized() wire.CampaignCreate {
+	c := a.Campaign
+	c.Active = wire.Some(c.Active.Or(true))
+	c.AskPIN = cmp.Or(c.AskPIN, wire.AskPINTyped)
+	for _, flag := range []*wire.Opt[bool]{&c.Draft, &c.Exclusive, &c.Automatic} {
+		*flag = wire.Some(flag.Or(false))
+	}
+
+	if len(c.Limits) == 0 {
+		c.Limits = nil
+	}
+
+	c.ValidationRules = nil
+	for i := range a.Rules {
+		c.ValidationRules = append(c.ValidationRules, string(a.Rules[i].Rules))
+	}
+
+	return c
 }

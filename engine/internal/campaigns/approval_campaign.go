@@ -5,12 +5,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -51,9 +49,9 @@ func (svc *Service) pendingCampaignCommand(v catalog.View, rules catalog.Release
 	}
 	switch b := body.(type) {
 	case *catalog.CreateCampaign:
-		return svc.pendingCampaignChange(v, rules, nil, &catalog.Campaign{Project: b.Project, Name: b.Name, Type: b.Type, Start: b.Start, End: b.End,
-			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
-			TimeZone: b.TimeZone, Branches: b.Branches, InStore: b.InStore, Automatic: b.Automatic, JoinBy: b.JoinBy, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
+		created := b.Campaign()
+		created.Rules = assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))
+		return svc.pendingCampaignChange(v, rules, nil, created)
 	case *catalog.UpdateCampaign:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign { return AfterUpdate(old, b) })
 	case *catalog.SetCampaignEnabled:
@@ -122,12 +120,14 @@ func (svc *Service) pendingCampaignChange(v catalog.View, rules catalog.Releases
 		limits = nil
 	}
 	n.Changes = fieldChanges(before, svc.campaignFields(v, now))
+
+	edit := campaignEdit{before: previous, after: now, ignoreBudgets: rules.BudgetFrom != 0}
 	switch {
 	case rules.Campaigns && starts:
 		n.Kind = wire.RequestCampaign
 	case !now.Draft && raisesBudget(limits, now.Limits, rules.BudgetFrom):
 		n.Kind = wire.RequestBudget
-	case rules.Campaigns && now.Active && increasesValue(v, previous, now, rules.BudgetFrom != 0):
+	case rules.Campaigns && now.Active && edit.isMoreGenerous():
 		n.Kind = wire.RequestCampaign
 	case now.Voucher.Type == wire.VoucherGift && now.Voucher.GiftAmount > previous.Voucher.GiftAmount && vouchers.Reaches(now.Voucher.GiftAmount, rules.CardFrom):
 		n.Kind = wire.RequestCard
@@ -173,96 +173,6 @@ func raisesBudget(previous, now []catalog.Limit, from int64) bool {
 		old := sameLimit(previous, l)
 		return isBudget(&l) && vouchers.Reaches(l.Most, from) && (old == nil || l.Most > old.Most)
 	})
-}
-
-// increasesValue reports whether a change may increase a running campaign's value. butBudgets excludes
-// budgets, which then have their own threshold.
-func increasesValue(v catalog.View, previous, current *catalog.Campaign, butBudgets bool) bool {
-	grantOf := func(m *catalog.Campaign) *domain.Grant {
-		g := &domain.Grant{Claimable: m.Claimable, From: m.Start, Until: m.End, Sum: m.Voucher.GiftAmount,
-			Terms: domain.MustJSON([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor})}
-		for i := range m.Rules {
-			g.Rules = append(g.Rules, v.ValidationRule(m.Rules[i].Rule).ID)
-		}
-		return g
-	}
-	more := func(previous, current, none int64) bool {
-		return previous != none && (current == none || current > previous)
-	}
-	own := slices.ContainsFunc(current.Limits, func(l catalog.Limit) bool { // overrides the limit for all stores
-		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(previous.Limits, l) == nil && !(butBudgets && isBudget(&l))
-	})
-	elsewhere := len(previous.Branches) > 0 && (len(current.Branches) == 0 || slices.ContainsFunc(current.Branches, func(id string) bool { return !slices.Contains(previous.Branches, id) }))
-	if current.Automatic && !previous.Automatic || more(previous.JoinBy, current.JoinBy, 0) {
-		return true
-	}
-	a, b := &previous.Voucher, &current.Voucher
-	return own || elsewhere || current.InStore && !previous.InStore || grantOf(current).Exceeds(grantOf(previous)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
-		a.HolderOnly && !b.HolderOnly || previous.JoinOnce && !current.JoinOnce || previous.Exclusive && !current.Exclusive || slices.ContainsFunc(previous.Limits, func(l catalog.Limit) bool {
-		after := sameLimit(current.Limits, l)
-		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
-	})
-}
-
-// campaignFields returns the campaign fields shown to the approver.
-func (svc *Service) campaignFields(v catalog.View, m *catalog.Campaign) map[string]json.RawMessage {
-	shown := struct {
-		Name         string               `json:"name,omitempty"`
-		Active       bool                 `json:"active"`
-		Type         string               `json:"type,omitempty"`
-		Start        wire.Time            `json:"start_date,omitzero"`
-		End          wire.Time            `json:"expiration_date,omitzero"`
-		Discount     *wire.Discount       `json:"discount,omitempty"`
-		Gift         int64                `json:"gift_amount,omitempty"`
-		Points       int64                `json:"points,omitempty"`
-		Currency     string               `json:"currency,omitempty"`
-		Quantity     int64                `json:"quantity,omitempty"`
-		PerCustomer  int64                `json:"per_customer,omitempty"`
-		HolderOnly   bool                 `json:"holder_only,omitempty"`
-		JoinOnce     bool                 `json:"join_once,omitempty"`
-		Claimable    bool                 `json:"claimable,omitempty"`
-		Exclusive    bool                 `json:"exclusive,omitempty"`
-		InStore      bool                 `json:"in_store,omitempty"`
-		Automatic    bool                 `json:"automatic,omitempty"`
-		JoinBy       wire.Time            `json:"join_by,omitzero"`
-		PublishedFor string               `json:"activity_duration_after_publishing,omitempty"`
-		TimeZone     string               `json:"time_zone,omitempty"`
-		Schedule     json.RawMessage      `json:"schedule,omitempty"`
-		Limits       []wire.CampaignLimit `json:"limits,omitempty"`
-		Rules        []string             `json:"rules,omitempty"`
-		Branches     []string             `json:"branches,omitempty"`
-	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: svc.render.CampaignVoucher(m).Discount,
-		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
-		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, InStore: m.InStore, Automatic: m.Automatic, JoinBy: wire.Time(m.JoinBy), Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
-	for _, id := range m.Branches {
-		if d, ok := v.DocumentByRef(m.Project, catalog.DocumentBranch, id); ok {
-			var branch struct{ Name string }
-			if domain.ReadContent(d.Body, &branch) == nil {
-				id = cmp.Or(branch.Name, id)
-			}
-		}
-		shown.Branches = append(shown.Branches, id)
-	}
-	if m.Voucher.Type == wire.VoucherLoyalty {
-		shown.Gift, shown.Points = 0, shown.Gift
-	}
-	for i := range m.Rules {
-		shown.Rules = append(shown.Rules, v.ValidationRule(m.Rules[i].Rule).Name)
-	}
-	budgets := map[string]int64{}
-	for i := range m.Limits {
-		if l := &m.Limits[i]; isBudget(l) && l.Scope == wire.ScopePerCampaign {
-			budgets[strings.TrimSuffix("budget."+l.Period, ".")] = l.Most
-		} else {
-			shown.Limits = append(shown.Limits, render.Limit(l))
-		}
-	}
-	fields := map[string]json.RawMessage{}
-	_ = json.Unmarshal([]byte(domain.MustJSON(&shown)), &fields) // cannot fail
-	for name, maximum := range budgets {
-		fields[name] = fmt.Append(nil, maximum)
-	}
-	return fields
 }
 
 // pendingRuleChange describes a change to the conditions of a running campaign's rule.

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/campaignfield"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -81,10 +82,15 @@ func campaignGrant(v catalog.View, m *catalog.Campaign) *domain.Grant {
 	for i := range m.Rules {
 		g.Rules = append(g.Rules, v.ValidationRule(m.Rules[i].Rule).ID)
 	}
-	terms := catalog.Campaign{Type: m.Type, Voucher: m.Voucher, Limits: m.Limits, Schedule: m.Schedule, TimeZone: m.TimeZone,
-		PublicCodes: m.PublicCodes, AskPIN: m.AskPIN, Branches: m.Branches, Publishing: m.Publishing}
-	terms.Claimable, terms.Voucher.Discount = false, nil
-	g.Terms = domain.MustJSON(&terms)
+
+	terms := map[string]any{}
+	for _, field := range campaignfield.Affecting(campaignfield.Grants) {
+		if field.IsSet(m) {
+			terms[field.Path] = field.Value(m)
+		}
+	}
+	g.Terms = domain.MustJSON(terms)
+
 	return g
 }
 

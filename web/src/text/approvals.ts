@@ -63,6 +63,7 @@ export const en = {
     fields: {
       goodwill: 'Store credit for', reason: 'Reason',
       name: 'Name', active: 'Enabled', start_date: 'Starts', expiration_date: 'Expires', discount: 'Value', gift_amount: 'Value per card', points: 'Points per card', currency: 'Currency',
+      category: 'Category', gift_effect: 'Card applies to', collection: 'Collection', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Listed entries', deleted: 'Delete',
       quantity: 'Uses per code', per_customer: 'Uses per customer', holder_only: 'Assigned customer only', in_store: 'Applies in stores', automatic: 'Selected automatically', join_by: 'Sign-up deadline', exclusive: 'Can’t combine with other discounts', join_once: 'One code per customer', claimable: 'Claimable by customers',
       activity_duration_after_publishing: 'Validity after assignment', time_zone: 'Time zone', schedule: 'Schedule', limits: 'Limits', branches: 'Stores', rules: 'Rules', rule: 'Rule', conditions: 'Conditions',
       budget: 'Budget', 'budget.day': 'Daily budget', 'budget.week': 'Weekly budget', 'budget.month': 'Monthly budget', balance: 'Balance', largest_card: 'Highest card value', job: 'Action',
@@ -279,6 +280,7 @@ export const de: typeof en = {
     fields: {
       goodwill: 'Kulanz für', reason: 'Grund',
       name: 'Name', active: 'Aktiviert', start_date: 'Beginnt', expiration_date: 'Gültig bis', discount: 'Wert', gift_amount: 'Wert pro Karte', points: 'Punkte pro Karte', currency: 'Währung',
+      category: 'Kategorie', gift_effect: 'Karte gilt für', collection: 'Kollektion', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Aufgeführte Einträge', deleted: 'Löschen',
       quantity: 'Einlösungen je Code', per_customer: 'Einlösungen je Kunde', holder_only: 'Nur für den Inhaber des Codes', in_store: 'Gilt in Filialen', automatic: 'Automatisch ausgewählt', join_by: 'Anmeldeschluss', exclusive: 'Nicht mit anderen Rabatten kombinierbar', join_once: 'Ein Code je Kunde', claimable: 'Von Kunden abrufbar',
       activity_duration_after_publishing: 'Gültigkeit nach Zuweisung', time_zone: 'Zeitzone', schedule: 'Zeitplan', limits: 'Limits', branches: 'Filialen', rules: 'Regeln', rule: 'Regel', conditions: 'Bedingungen',
       budget: 'Budget', 'budget.day': 'Tagesbudget', 'budget.week': 'Wochenbudget', 'budget.month': 'Monatsbudget', balance: 'Guthaben', largest_card: 'Höchster Kartenwert', job: 'Aktion',
