@@ -23,6 +23,11 @@ func (svc *Service) CheckCatalogApproval(c *core.Call, body catalog.Body) error 
 	if !applies {
 		return nil
 	}
+
+	if edit, ok := setEditOf(v, body); ok {
+		return svc.checkSetApproval(c, v, rules, edit, body)
+	}
+
 	switch b := body.(type) {
 	case *catalog.UpdateProject:
 		return svc.vouchers.CheckApproval(c, svc.pendingSettingsChange(v.Project(b.Project), b))

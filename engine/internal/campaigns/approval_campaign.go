@@ -22,12 +22,12 @@ func NewCampaignChange(v catalog.View, m *catalog.Campaign) *core.PendingChange 
 	return n
 }
 
-// VersionOf returns a version that covers a campaign, its rules and its tiers.
+// VersionOf returns a version that covers a campaign, its rules, its tiers and the sets they use.
 func VersionOf(v catalog.View, m *catalog.Campaign) string {
 	if m.Ordinal == 0 {
 		return ""
 	}
-	newest, tiers := m.Version, 0
+	newest, tiers := max(m.Version, setReferencesOf(v, m).newestVersion(v, m.Project)), 0
 	for i := range m.Rules {
 		newest = max(newest, v.ValidationRule(m.Rules[i].Rule).Version)
 	}

@@ -116,3 +116,17 @@ func (svc *Service) CreateSet(ctx context.Context, c *core.Call, k core.Document
 func (s *MemberSet) NeedsSummary() bool {
 	return slices.ContainsFunc(s.Filter.Fields(), func(field string) bool { return strings.HasPrefix(field, summaryField) })
 }
+
+// CountMembers counts the members in the entries that CreateSet writes.
+func CountMembers(entries []catalog.DocumentEntry) (count int) {
+	const memberBytes = 8
+
+	for _, entry := range entries {
+		var page membersContent
+		if entry.Kind == catalog.DocumentMembers && json.Unmarshal(entry.Body, &page) == nil {
+			count += len(page.List) / memberBytes
+		}
+	}
+
+	return count
+}

@@ -23,6 +23,7 @@ import { useRuleSentence } from '../rules/sentence'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
 import { useExportCodes } from './export-count'
+import { filterText, type Filter } from './filter-text'
 import { useMultiUseWarning } from './multi-use'
 import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
 import { changeOf, resumes, isBulkChange, nameOf, starts } from './describe'
@@ -33,7 +34,7 @@ const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_s
 
 /** Formats a field's value. Unknown values are shown raw, so the approver sees everything. */
 function useValue(r: Approval) {
-  const { t } = useText()
+  const { t, locale } = useText()
   const f = useFormat()
   const gives = useBenefitLabel()
   const offer = useOffer()
@@ -57,6 +58,7 @@ function useValue(r: Approval) {
     if (field === 'gift') return gives({ gift: value as never })
     if (field === 'limits') return limits(value as Limit[], everywhere)
     if (field === 'rules') return (value as string[]).map((name) => plain.find((one) => one.name === name)?.shown ?? name).join(', ')
+    if (field === 'filter') return filterText(value as Filter, locale)
     if (field === 'conditions') return rule(value as object)
     if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
     return Array.isArray(value) ? value.join(', ') : JSON.stringify(value)
@@ -69,6 +71,9 @@ function BeforeAfter({ from, to }: { from: string; to: string }) {
   const { t } = useText()
   return <><span className="was">{from}</span> <IconArrowNarrowRight size={16} stroke={1.6} role="img" aria-label={t.rq.becomes} /> <b>{to}</b></>
 }
+
+/** Fields that describe a change, and so have no previous value. */
+const withoutPrevious = ['rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns']
 
 const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
@@ -88,7 +93,7 @@ export function Facts({ request: r }: { request: Approval }) {
     <dl className="sums">
       {r.changes.filter((c) => !plain(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
         <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
-          {whole || ['rule', 'goodwill', 'reason'].includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
+          {whole || withoutPrevious.includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
       ))}
       {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
