@@ -1,11 +1,11 @@
 package wire
 
 import (
-	"encoding/csv"
 	"io"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/csvout"
 )
 
 // HeaderBranch carries the ID or source ID of the caller's store. A register's store is implied.
@@ -136,7 +136,7 @@ func (d *DaySums) WriteCSV(w io.Writer) error {
 			if err != nil {
 				return err
 			}
-			row := []string{[...]string{"till", "branch", "project"}[level], d.Date, r.BranchID, GuardedText(r.Branch), r.TillID, GuardedText(r.Till), r.Currency}
+			row := []string{[...]string{"till", "branch", "project"}[level], d.Date, r.BranchID, r.Branch, r.TillID, r.Till, r.Currency}
 			for _, f := range r.metrics() {
 				if row = append(row, strconv.FormatInt(*f.of, 10)); f.isMoney {
 					row[len(row)-1] = in.Decimal(*f.of)
@@ -145,5 +145,5 @@ func (d *DaySums) WriteCSV(w io.Writer) error {
 			rows = append(rows, row)
 		}
 	}
-	return csv.NewWriter(w).WriteAll(rows)
+	return csvout.NewWriter(w).WriteAll(rows)
 }

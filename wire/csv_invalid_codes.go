@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -313,5 +314,5 @@ func cardValue(row *VoucherImport) (amount int64, has bool) {
 // Computed reports whether text starts like a spreadsheet formula, or with the apostrophe that
 // escapes one.
 func Computed(text string) bool {
-	return text != "" && strings.ContainsRune("=+-@\t\r'", rune(text[0]))
+	return csvout.IsFormula(text)
 }

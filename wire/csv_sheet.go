@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -20,7 +21,7 @@ import (
 
 // SheetText escapes text so that a spreadsheet neither evaluates nor reformats it.
 func SheetText(text string) string {
-	if needsSheetEscape(text) && !isNumber(text) {
+	if needsSheetEscape(text) && !csvout.IsNumber(text) {
 		return "'" + embeddedFormula.ReplaceAllString(text, "$1'$2")
 	}
 	return text
@@ -34,17 +35,7 @@ var (
 // GuardedText escapes only formulas, for machine-readable files that may be opened in a
 // spreadsheet.
 func GuardedText(text string) string {
-	if Computed(text) && !isNumber(text) {
-		return "'" + text
-	}
-	return text
-}
-
-// isNumber matches numbers that a spreadsheet preserves: -3000 and 12.50, but not 007 or +5.
-func isNumber(text string) bool {
-	whole, behind, point := strings.Cut(strings.TrimPrefix(text, "-"), ".")
-	isDigits := func(s string) bool { return s != "" && strings.Trim(s, digits) == "" }
-	return isDigits(whole) && (whole == "0" || whole[0] != '0') && (!point || isDigits(behind)) && len(whole)+len(behind) <= sheetPrecision
+	return csvout.Escape(text)
 }
 
 // FromSheet reverses SheetText, including that of earlier releases.
@@ -54,9 +45,6 @@ func FromSheet(cell string) string {
 	}
 	return cell
 }
-
-// sheetPrecision is how many digits of a number a spreadsheet keeps.
-const sheetPrecision = 15
 
 // needsSheetEscape reports whether a spreadsheet would evaluate or reformat text.
 func needsSheetEscape(text string) bool {
@@ -94,7 +82,7 @@ func needsSheetEscape(text string) bool {
 	case first == 0:
 		return false
 	case plain:
-		return first > sheetPrecision || first > 1 && text[0] == '0'
+		return first > csvout.Precision || first > 1 && text[0] == '0'
 	case runs == 0:
 		return true // 12.5, 3-4, 10:30, 2026-11-23, 10 %
 	case word == "e" || word == "d" || word == "am" || word == "pm" || word == "a" || word == "p":

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"encoding/csv"
 	"errors"
 	"io"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -98,7 +98,7 @@ func (c *generateCmd) save(a *app, cl *client.Client, r *generateReport) error {
 	}
 	err := file(c.PINs, func(w io.Writer) error {
 		if r.Job == "" {
-			return csv.NewWriter(w).WriteAll([][]string{{"Code", "PIN"}, {r.Code, r.pin}})
+			return csvout.NewWriter(w, "Code").WriteAll([][]string{{"Code", "PIN"}, {r.Code, r.pin}})
 		}
 		return cl.PINsCSV(a.ctx, r.Job, w)
 	})

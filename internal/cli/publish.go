@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"context"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	lists "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -99,7 +99,7 @@ func (c *publishCmd) output(a *app) (io.Writer, func(complete bool) error, error
 }
 
 func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publishReport, err error) {
-	w := csv.NewWriter(to)
+	w := csvout.NewWriter(to, "customer", "code")
 	defer w.Flush()
 	if err := w.Write([]string{"customer", "code"}); err != nil {
 		return r, err

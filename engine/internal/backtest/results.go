@@ -9,7 +9,7 @@ import (
 )
 
 // resultsWriter writes a CSV row per replayed order. Rows omit the customer, so the file outlives no
-// erasure.
+// erasure. The stored file is unescaped, as in every release; downloads escape it.
 type resultsWriter struct {
 	w        *bufio.Writer
 	currency string

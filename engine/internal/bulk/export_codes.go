@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/csv"
 	"encoding/json"
 	"io"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -49,7 +49,7 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	if err := b.customers.AwaitViews(ctx); err != nil {
 		return domain.ViewError(&c, err)
 	}
-	out := csv.NewWriter(b.reports.WhileOpen(&c, w))
+	out := csvout.NewWriter(b.reports.WhileOpen(&c, w), "Code", "Redeemed By")
 	if err := out.Write(exportHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -65,7 +65,7 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 }
 
 // writeCodes writes a row per matching code, skipping those for which cells returns nil.
-func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
+func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csvout.Writer, cells func(*shard.CodeView) []string) error {
 	var l shard.Look
 	for q.Limit = lists.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
@@ -111,7 +111,7 @@ func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 	if v.HasPIN {
 		hasPIN = "true"
 	}
-	return append(append(append(cells, past...), conditions...), wire.GuardedText(v.Campaign), "", hasPIN)
+	return append(append(append(cells, past...), conditions...), v.Campaign, "", hasPIN)
 }
 
 // campaignCell encodes the campaign, which is written in the row of its first code.
@@ -165,7 +165,7 @@ func extendedCells(v *wire.Voucher) []string {
 		cells[1] = v.Gift.Origin
 	}
 	if v.Holder != nil {
-		cells[2], cells[3], cells[4] = wire.GuardedText(v.Holder.SourceID), wire.GuardedText(v.Holder.Email), wire.GuardedText(v.Holder.Phone)
+		cells[2], cells[3], cells[4] = v.Holder.SourceID, v.Holder.Email, v.Holder.Phone
 	}
 	for _, assignment := range v.ValidationAssignment.Data {
 		var a wire.RuleAssignment
@@ -194,7 +194,7 @@ func codeCells(v *wire.Voucher) []string {
 	if v.LoyaltyCard != nil {
 		row[8], row[9] = strconv.FormatInt(v.LoyaltyCard.Points.Value, 10), strconv.FormatInt(v.LoyaltyCard.Balance.Value, 10)
 	}
-	row = append(append(row, discountCells(v.Discount)...), optionalCell(v.Redemption.PerCustomer), "", wire.GuardedText(v.Category), wire.GuardedText(v.AdditionalInfo), "")
+	row = append(append(row, discountCells(v.Discount)...), optionalCell(v.Redemption.PerCustomer), "", v.Category, v.AdditionalInfo, "")
 	if v.HolderOnly {
 		row[len(row)-4] = "true"
 	}
@@ -219,7 +219,7 @@ func discountCells(d *wire.Discount) []string {
 	if value == "" || !bytes.Equal(plain.AppendJSON(nil), encoded) {
 		return []string{"", "", "", "", "", string(encoded)}
 	}
-	return []string{d.Type, value, optionalCell(d.AmountLimit), wire.GuardedText(d.UnitType), d.Effect, ""}
+	return []string{d.Type, value, optionalCell(d.AmountLimit), d.UnitType, d.Effect, ""}
 }
 
 func optionalCell(n wire.Opt[int64]) string {

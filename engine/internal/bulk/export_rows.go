@@ -2,7 +2,6 @@ package bulk
 
 import (
 	"bytes"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -10,13 +9,14 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // exportRows writes objects as CSV or JSON Lines.
 type exportRows struct {
 	out      *bytes.Buffer
-	csv      *csv.Writer // nil: JSON
+	csv      *csvout.Writer // nil: JSON
 	names    []string
 	paths    []string
 	cells    []string
@@ -61,7 +61,7 @@ func newExportRows(out *bytes.Buffer, kind *exportType, req *wire.ExportCreate, 
 	}
 	r.omitsPIN = kind.codes && slices.Contains(r.paths, "code") && !slices.Contains(r.paths, pinColumn)
 	if req.Format != wire.ExportLines {
-		r.csv = csv.NewWriter(out)
+		r.csv = csvout.NewWriter(out)
 		r.major = req.Amounts == wire.AmountsMajor
 		r.unit = kind.priced && slices.Contains(r.paths, "price") && (!own || r.major)
 	}
@@ -140,7 +140,7 @@ func (r *exportRows) writeJSONLine() {
 	r.out.WriteString("}\n")
 }
 
-// cellOf converts a JSON value to a cell, escaping spreadsheet formulas.
+// cellOf converts a JSON value to a cell.
 func cellOf(value []byte) string {
 	switch {
 	case len(value) == 0 || string(value) == "null":
@@ -148,11 +148,11 @@ func cellOf(value []byte) string {
 	case value[0] != '"':
 		return string(value)
 	case bytes.IndexByte(value, '\\') < 0:
-		return wire.GuardedText(string(value[1 : len(value)-1]))
+		return string(value[1 : len(value)-1])
 	}
 	var text string
 	if json.Unmarshal(value, &text) != nil {
 		return ""
 	}
-	return wire.GuardedText(text)
+	return text
 }

@@ -2,7 +2,6 @@ package bulk
 
 import (
 	"context"
-	"encoding/csv"
 	"encoding/json"
 	"io"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -64,7 +64,7 @@ func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	if err := b.customers.AwaitViews(ctx); err != nil {
 		return domain.ViewError(&c, err)
 	}
-	out, by := csv.NewWriter(b.reports.WhileOpen(&c, w)), b.drawnBy(job)
+	out, by := csvout.NewWriter(b.reports.WhileOpen(&c, w), "Code"), b.drawnBy(job)
 	if err := out.Write([]string{"Code", "PIN"}); err != nil {
 		return core.AsWire(&c, err)
 	}

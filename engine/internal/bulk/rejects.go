@@ -2,12 +2,12 @@ package bulk
 
 import (
 	"context"
-	"encoding/csv"
 	"io"
 	"strconv"
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +31,7 @@ func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 	if err := b.syncRejects(ctx, job); err != nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on an unreachable node. Try again later")
 	}
-	out := csv.NewWriter(b.reports.WhileOpen(&c, w))
+	out := csvout.NewWriter(b.reports.WhileOpen(&c, w))
 	if err := out.Write(rejectsHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -43,7 +43,7 @@ func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 		if ctx.Err() != nil {
 			return false
 		}
-		// csv.Writer keeps the first error; Flush below reports it.
+		// csvout.Writer keeps the first error; Flush below reports it.
 		_ = out.Write([]string{strconv.FormatInt(r.Row, 10), r.Code, r.Reason, r.Details})
 		return true
 	})

@@ -3,7 +3,6 @@ package reports
 import (
 	"cmp"
 	"context"
-	"encoding/csv"
 	"fmt"
 	"io"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -79,7 +79,7 @@ func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQu
 	if q.Mask == nil {
 		svc.domain.Audit(ctx, &c, "code_list.exported", o.scopeID)
 	}
-	out := csv.NewWriter(svc.WhileOpen(&c, w))
+	out := csvout.NewWriter(svc.WhileOpen(&c, w))
 	rows := [][]string{{"Code", "Voucher Id", "Campaign", "Money Origin", "Created At", "Expiration Date", "Currency", "Owed"}}
 	for cards := []wire.OwedCard(nil); o.more; rows = rows[:0] {
 		if cards, err = o.next(ctx, cards[:0], lists.ExportPage); err != nil {
@@ -97,7 +97,7 @@ func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQu
 
 func liabilityCells(k *wire.OwedCard) []string {
 	in, _ := coupon.ParseCurrency(k.Currency) // always valid
-	return []string{wire.GuardedText(k.Code), k.VoucherID, wire.GuardedText(k.Campaign), k.Origin, k.CreatedAt.String(), k.ExpirationDate.String(),
+	return []string{k.Code, k.VoucherID, k.Campaign, k.Origin, k.CreatedAt.String(), k.ExpirationDate.String(),
 		k.Currency, in.Decimal(k.Owed)}
 }
 
