@@ -35,7 +35,8 @@ type job struct {
 	Error    *wire.Error          `json:"error,omitempty"`
 	Upload   fileRef              `json:"upload,omitzero"`
 	Results  fileRef              `json:"results,omitzero"`
-	Terms    string               `json:"terms,omitempty"` // termsDigest at the time of the run
+	Terms    string               `json:"terms,omitempty"`    // termsDigest at the time of the run
+	Personal bool                 `json:"personal,omitempty"` // a rule of the run tested personal data
 
 	document *catalog.Document
 }
@@ -87,12 +88,13 @@ func (s *Service) update(ctx context.Context, c core.Call, id string, edit func(
 }
 
 // complete stores the report and marks the job as done in one command, unless it was cancelled.
-func (s *Service) complete(ctx context.Context, c *core.Call, id string, report *wire.BacktestReport, results fileRef, terms string) error {
+func (s *Service) complete(ctx context.Context, c *core.Call, id string, report *wire.BacktestReport, r *run) error {
 	j, err := s.findJob(ctx, c, id)
 	if err != nil || j.finished() {
 		return err
 	}
-	j.Status, j.Progress, j.Results, j.Terms = wire.AsyncDone, 100, results, terms
+	j.Status, j.Progress, j.Results, j.Terms = wire.AsyncDone, 100, r.results, r.terms
+	j.Personal = r.testsPersonalData()
 	body, err := json.Marshal(j)
 	if err != nil {
 		return err

@@ -182,7 +182,7 @@ func TestCancel(t *testing.T) {
 	if _, err := r.execute(stopped); !errors.Is(err, context.Canceled) {
 		t.Errorf("a stopped run returned %v", err)
 	}
-	w.OK(w.service.complete(w.Context(), &w.Call, id, new(wire.BacktestReport), r.results, ""))
+	w.OK(w.service.complete(w.Context(), &w.Call, id, new(wire.BacktestReport), r))
 	w.equal("status after a late result", w.finish(id).Status, wire.BacktestCancelled)
 	w.equal("files", w.filesAfterCleanup(), 0)
 }

@@ -92,7 +92,7 @@ func (s *Service) runJob(ctx context.Context, j *job) error {
 	r := &run{Service: s, call: &c, job: j, view: s.core.Catalog.View(), results: results}
 	report, err := s.supervise(ctx, r)
 	if err == nil {
-		err = s.complete(ctx, &c, id, report, results, r.terms)
+		err = s.complete(ctx, &c, id, report, r)
 	}
 	if err == nil || ctx.Err() != nil {
 		return ctx.Err()
