@@ -12035,7 +12035,7 @@ components:
       required: [campaign_id, name, voucher]
       properties:
         campaign_id: {type: string}
-        name: {type: string}
+        name: {type: string, description: 'The display name, or the name of a campaign without one.'}
         description: {type: string}
         voucher: {$ref: '#/components/schemas/CampaignVoucher'}
         start_date: {type: string, format: date-time}

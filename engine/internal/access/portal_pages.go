@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -90,8 +91,13 @@ func (p *Service) addRewardTerms(ctx context.Context, r redemption.Qualifier, pr
 
 func (p *Service) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, decline *wire.Error) wire.WalletOffer {
 	c := ev.View.Campaign(o.Campaign)
-	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: p.render.CampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: decline, DisplayName: domain.DisplayName(ev.Call, c), Terms: ev.TermsForShopper(),
+	displayName := domain.DisplayName(ev.Call, c)
+
+	voucher := p.render.CampaignVoucher(c)
+	voucher.CodeConfig = nil // the pattern would help to guess other customers' codes
+
+	return wire.WalletOffer{CampaignID: c.ID, Name: cmp.Or(displayName, c.Name), Description: c.Description, Voucher: voucher,
+		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: decline, DisplayName: displayName, Terms: ev.TermsForShopper(),
 		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(decline)}
 }
 
@@ -102,6 +108,7 @@ func (p *Service) walletCode(ctx context.Context, ev *redemption.Evaluation, o *
 	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.redemption.ReservedUntil(&l.View))
 	if c := ev.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, domain.DisplayName(ev.Call, c)
+		out.Voucher.Campaign = cmp.Or(out.DisplayName, c.Name)
 		clampToCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
