@@ -12269,7 +12269,7 @@ components:
       type: object
       properties:
         name: {type: string}
-        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT, MANAGEMENT], description: '`CHECKOUT` can validate, reserve, redeem and refund. `SHOP` can also write orders, customers and products, and report completed sales. `CLIENT` creates a public key for `/client/v1`, and `MANAGEMENT` a key for `/management/v1`.'}
+        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT, MANAGEMENT, MANAGEMENT_RESTRICTED], description: '`CHECKOUT` can validate, reserve, redeem and refund. `SHOP` can also write orders, customers and products, and report completed sales. `CLIENT` creates a public key for `/client/v1`, and `MANAGEMENT_RESTRICTED` a key for `/management/v1`. `MANAGEMENT` can also invite users and change their roles, and so create an admin.'}
         scopes: {type: array, maxItems: 32, items: {type: string}, description: 'Scopes such as `offers` or `offers:read`. They restrict the role''s permissions and never extend them.'}
         networks: {type: array, maxItems: 32, items: {type: string}, description: 'The allowed IP addresses or CIDR ranges, such as `192.0.2.0/24`.'}
         expires_at: {type: string, format: date-time, description: 'When the key expires. By default, it never does.'}

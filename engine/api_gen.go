@@ -1225,6 +1225,9 @@ const RoleCustomer = core.RoleCustomer
 // RoleManagement may access only /management/v1, for all projects.
 const RoleManagement = core.RoleManagement
 
+// RoleManagementRestricted is RoleManagement without the right to change the team.
+const RoleManagementRestricted = core.RoleManagementRestricted
+
 // RoleShop extends RoleCheckout with writing orders, customers and products, and reporting
 // sales.
 const RoleShop = core.RoleShop

@@ -98,6 +98,10 @@ var accessKinds = [...]Kind{
 		English: {"Your code for {shop}", "Hello,\n\nYour sign-in code for {shop} is:\n\n{code}\n\nIt can be used once and expires in {minutes} minutes. Do not share it. We will never ask you for it.\n\nIf you did not request this code, you can ignore this email.\n"},
 		"de":    {"Ihr Code für {shop}", "Guten Tag,\n\nIhr Anmeldecode für {shop} lautet:\n\n{code}\n\nEr ist einmalig verwendbar und {minutes} Minuten gültig. Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.\n\nFalls Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren.\n"},
 	}},
+	{Name: "role_granted", Fields: []string{Shop, "key", "who", "role", fieldLink}, Need: "who", In: map[string]Text{
+		English: {"{shop}: an API key granted access", "Hello,\n\nThe API key {key} gave {who} access to {shop} with the role {role}.\n\nIf you did not expect this, revoke the key and disable the account: {link}\n"},
+		"de":    {"{shop}: Zugang per API-Schlüssel vergeben", "Guten Tag,\n\nder API-Schlüssel {key} hat {who} Zugang zu {shop} mit der Rolle {role} gegeben.\n\nFalls Sie das nicht erwartet haben, widerrufen Sie den Schlüssel und sperren Sie das Konto: {link}\n"},
+	}},
 	{Name: WebhookEnded, Fields: []string{Shop, "address", "error", fieldLink}, Need: "address", In: map[string]Text{
 		English: {"{shop}: webhook disabled", "Hello,\n\nA webhook for {shop} was disabled because its endpoint no longer accepts events:\n\n{address}\n\nLast response: {error}\n\nOnce the endpoint is fixed, enable the webhook again: {link}\n"},
 		"de":    {"{shop}: Webhook deaktiviert", "Guten Tag,\n\nein Webhook von {shop} wurde deaktiviert, weil der Endpunkt keine Ereignisse mehr annimmt:\n\n{address}\n\nLetzte Antwort: {error}\n\nAktivieren Sie den Webhook, sobald der Endpunkt wieder funktioniert: {link}\n"},

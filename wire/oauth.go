@@ -73,7 +73,7 @@ func Elements[T any](list *[]T) []T {
 // APIKeyCreate is the body of POST /v1/keys.
 type APIKeyCreate struct {
 	Name string `json:"name,omitempty"`
-	Role string `json:"role,omitempty" enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT"`
+	Role string `json:"role,omitempty" enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT,MANAGEMENT_RESTRICTED"`
 	// Scopes restricts the key to areas such as "offers" or "offers:read". Absent means all.
 	Scopes *[]string `json:"scopes,omitempty" most:"32"`
 	// Networks restricts the key to CIDR ranges such as 192.0.2.0/24. Absent means any.

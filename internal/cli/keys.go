@@ -23,7 +23,7 @@ type keysCmd struct {
 type keysCreateCmd struct {
 	connection
 	Name string `help:"Descriptive name of the key."`
-	Role string `help:"Role (${enum}). CHECKOUT can validate, reserve, redeem and roll back; SHOP can also write orders, customers and products." enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT" default:"USER"`
+	Role string `help:"Role (${enum}). CHECKOUT can validate, reserve, redeem and roll back; SHOP can also write orders, customers and products. Prefer MANAGEMENT_RESTRICTED to MANAGEMENT, which can create admins." enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT,MANAGEMENT_RESTRICTED" default:"USER"`
 	Key  string `help:"Idempotency key." placeholder:"KEY"`
 
 	Scope   []string `help:"Restrict the key to a scope, such as offers or offers:read. Repeatable. Defaults to everything the role allows." placeholder:"AREA"`

@@ -14,6 +14,7 @@ const (
 	BacktestTestsPersonalData Key = "backtest_tests_personal_data"
 	ImportCreatesSetInUse     Key = "import_creates_set_in_use"
 	KeyCannotChangeTeam       Key = "key_cannot_change_team"
+	ManagementKeyProject      Key = "management_key_project"
 	SetNeedsApproval          Key = "set_needs_approval"
 )
 
@@ -22,6 +23,7 @@ var english = map[Key]string{
 	BacktestTestsPersonalData: "A rule of this backtest tests personal data, so its results per order require permission to read customers",
 	ImportCreatesSetInUse:     "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
 	KeyCannotChangeTeam:       "A restricted management key cannot invite team members or change their roles",
+	ManagementKeyProject:      "Management keys must belong to the project {1}, and cannot have scopes",
 	SetNeedsApproval:          "Approval is required to change {1}, because the active campaign {2} uses it",
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,6 +44,11 @@ func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCr
 		class = catalog.ClientKey
 	case core.RoleManagement:
 		class = catalog.ManagementKey
+	case core.RoleManagementRestricted:
+		class = catalog.ManagementKey
+		if err := p.core.VersionFor(ctx, catalog.Format5); err != nil { // older nodes would not restrict it
+			return nil, core.Replication(&c, err)
+		}
 	case core.RoleShop:
 		if err := p.core.VersionFor(ctx, shopsSince); err != nil {
 			return nil, core.Replication(&c, err)
@@ -93,8 +99,11 @@ func (p *Service) validateNewKey(c *core.Call, req *wire.APIKeyCreate) error {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("scopes[%d]", i), err.Error())
 		}
 	}
-	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !p.hasGlobalAccess(p.core.Catalog.View(), &c.Caller) || domain.ProjectOf(c, p.core.Catalog.View()).Name != domain.DefaultProject) {
-		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is only for keys of the project "+domain.DefaultProject+", without scopes")
+	manages := req.Role == core.RoleManagement || req.Role == core.RoleManagementRestricted
+	if manages && (len(wire.Elements(req.Scopes)) > 0 || !p.hasGlobalAccess(p.core.Catalog.View(), &c.Caller) || domain.ProjectOf(c, p.core.Catalog.View()).Name != domain.DefaultProject) {
+		err := core.FailWith(c, wire.KeyInvalidPayload, messages.ManagementKeyProject, domain.DefaultProject)
+		err.Field = "role"
+		return err
 	}
 	if req.Role == core.RoleClient && len(wire.Elements(req.Scopes))+len(wire.Elements(req.Networks)) > 0 {
 		return core.Field(c, wire.KeyInvalidPayload, "role", "CLIENT keys cannot have scopes or networks: configure public keys with PUT /v1/project")

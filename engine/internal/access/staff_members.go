@@ -71,7 +71,7 @@ func (p *Service) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wir
 
 // InviteStaff creates a team member and returns a link for setting their password.
 func (p *Service) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
-	if err := p.requireGlobalAccess(ctx, &c); err != nil {
+	if err := p.requireTeamChange(ctx, &c); err != nil {
 		return nil, err
 	}
 	email, name := foldEmail(req.Email), strings.TrimSpace(req.Name)
@@ -86,6 +86,8 @@ func (p *Service) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffM
 	if err != nil {
 		return nil, err
 	}
+
+	p.reportGrant(ctx, &c, p.renderMember(d))
 	return p.issueLink(ctx, &c, d)
 }
 
@@ -95,6 +97,8 @@ func (p *Service) LinkStaff(ctx context.Context, c core.Call, id string) (*wire.
 	if err != nil {
 		return nil, err
 	}
+
+	p.reportGrant(ctx, &c, p.renderMember(d))
 	return p.issueLink(ctx, &c, d)
 }
 
@@ -156,7 +160,7 @@ func isOwnerCall(c *core.Call) bool {
 
 // staffMember finds the member to modify. Only owners may modify owners.
 func (p *Service) staffMember(ctx context.Context, c *core.Call, id string) (*catalog.Document, error) {
-	if err := p.requireGlobalAccess(ctx, c); err != nil {
+	if err := p.requireTeamChange(ctx, c); err != nil {
 		return nil, err
 	}
 	d, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, id)
@@ -197,6 +201,10 @@ func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *
 	}
 	out := p.renderMember(d)
 	if out.Role != before.Role || out.State != before.State {
+		if out.State != wire.StaffDisabled {
+			p.reportGrant(ctx, &c, out)
+		}
+
 		c.Key = ""
 		if err := p.revokeSessions(ctx, &c, d.Ordinal, 0); err != nil {
 			return nil, err

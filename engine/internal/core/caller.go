@@ -120,6 +120,8 @@ const (
 	RoleShop = "SHOP"
 	// RoleManagement may access only /management/v1, for all projects.
 	RoleManagement = "MANAGEMENT"
+	// RoleManagementRestricted is RoleManagement without the right to change the team.
+	RoleManagementRestricted = "MANAGEMENT_RESTRICTED"
 	// RoleClient is the role of public keys, accepted only by client methods.
 	RoleClient = "CLIENT"
 	// RoleCustomer is accepted only by customer portal methods.

@@ -19,6 +19,7 @@ export const en = {
   mailKinds: {
     invitation: 'Team invitation', reset: 'Password reset', sign_in_code: 'Customer sign-in code',
     webhook_ended: 'Webhook disabled', webhook_refused: 'Webhook deliveries failing',
+    role_granted: 'Access granted by API key',
     sink_failing: 'Event delivery failing',
     source_stopped: 'Command queue stalled', request_waits: 'Approval requested', request_answered: 'Approval decision', gift_card: 'Purchased gift card', gift_card_page: 'Printable gift card',
     birthday: 'Birthday code', after_order: 'Post-purchase code', absence: 'Win-back code', balance_ends: 'Gift card expiring soon', points_end: 'Points expiring soon',
@@ -139,6 +140,7 @@ export const en = {
   keyMay: 'Permissions',
   keyRoles: {
     CHECKOUT: 'Checkout', SHOP: 'Shop', USER: 'All except API keys, settings and approvals', VIEWER: 'Read-only', ADMIN: 'Full access', CLIENT: 'Publishable (browser)',
+    MANAGEMENT_RESTRICTED: 'Management, restricted (recommended)', MANAGEMENT: 'Management, including the team',
   } as Record<string, string>,
   keyRolesHelp: {
     CHECKOUT: 'Can validate, reserve, redeem and roll back. Can’t top up cards or export codes.',
@@ -146,6 +148,8 @@ export const en = {
     USER: 'Can create campaigns and codes, redeem, and manage customers and balances.',
     VIEWER: 'Can view all data, including codes.',
     ADMIN: 'Can also manage API keys, the team and settings.',
+    MANAGEMENT_RESTRICTED: 'Can manage all projects and their webhooks. Can’t change the team.',
+    MANAGEMENT: 'Can create admins, who have access to all codes and balances. Prefer a restricted key.',
     CLIENT: 'This key is public. Its permissions are set in the project settings.',
   } as Record<string, string>,
   keyAreas: {
@@ -210,6 +214,7 @@ export const de: typeof en = {
   mailKinds: {
     invitation: 'Einladung ins Team', reset: 'Passwort zurücksetzen', sign_in_code: 'Anmeldecode für Kunden',
     webhook_ended: 'Webhook deaktiviert', webhook_refused: 'Webhook-Zustellung fehlgeschlagen',
+    role_granted: 'Zugang per API-Schlüssel vergeben',
     sink_failing: 'Ereigniszustellung gestört',
     source_stopped: 'Befehlswarteschlange blockiert', request_waits: 'Freigabe angefordert', request_answered: 'Entscheidung zur Freigabe', gift_card: 'Gekaufte Geschenkkarte', gift_card_page: 'Geschenkkarte zum Ausdrucken',
     birthday: 'Geburtstagscode', after_order: 'Code nach dem Kauf', absence: 'Code zur Rückgewinnung', balance_ends: 'Geschenkkarte läuft bald ab', points_end: 'Punkte verfallen bald',
@@ -325,13 +330,16 @@ export const de: typeof en = {
   newKey: 'Neuer API-Schlüssel',
   keyName: 'Name des Schlüssels',
   keyMay: 'Berechtigungen',
-  keyRoles: { CHECKOUT: 'Checkout', SHOP: 'Shop', USER: 'Alles außer Schlüsseln, Einstellungen und Freigaben', VIEWER: 'Nur Lesen', ADMIN: 'Vollzugriff', CLIENT: 'Öffentlich (Browser)' },
+  keyRoles: { CHECKOUT: 'Checkout', SHOP: 'Shop', USER: 'Alles außer Schlüsseln, Einstellungen und Freigaben', VIEWER: 'Nur Lesen', ADMIN: 'Vollzugriff', CLIENT: 'Öffentlich (Browser)',
+    MANAGEMENT_RESTRICTED: 'Verwaltung, eingeschränkt (empfohlen)', MANAGEMENT: 'Verwaltung, mit Team' },
   keyRolesHelp: {
     CHECKOUT: 'Prüft, reserviert, löst ein und gibt zurück. Er lädt keine Karten auf und exportiert keine Codes.',
     SHOP: 'Löst ein, gibt zurück und schreibt Bestellungen, Kunden und Produkte. Er legt keine Codes an und lädt keine Karten auf.',
     USER: 'Legt Kampagnen und Codes an, löst ein, ändert Kunden und Guthaben.',
     VIEWER: 'Liest alles, auch Codes.',
     ADMIN: 'Verwaltet auch API-Schlüssel, Team und Einstellungen.',
+    MANAGEMENT_RESTRICTED: 'Verwaltet alle Projekte und ihre Webhooks. Das Team kann er nicht ändern.',
+    MANAGEMENT: 'Kann Admins anlegen, die Zugriff auf alle Codes und Guthaben haben. Verwenden Sie besser einen eingeschränkten Schlüssel.',
     CLIENT: 'Dieser Schlüssel ist öffentlich. Seine Berechtigungen legen Sie in den Projekteinstellungen fest.',
   },
   keyAreas: {

@@ -8,6 +8,7 @@ export const en: Messages = {
   import_creates_set_in_use: (name: string, campaign: string) =>
     `The import would create ${name}, which the active campaign ${campaign} refers to. Create it separately, with approval`,
   key_cannot_change_team: 'A restricted management key can’t invite team members or change their roles',
+  management_key_project: (project: string) => `Management keys must belong to the project ${project}`,
   set_needs_approval: (name: string, campaign: string) =>
     `Approval is required to change ${name}, because the active campaign ${campaign} uses it`,
 }
@@ -19,6 +20,7 @@ export const de: Messages = {
     `Der Import würde ${name} anlegen, worauf die aktive Kampagne ${campaign} verweist. Legen Sie den Eintrag einzeln mit Freigabe an`,
   key_cannot_change_team:
     'Ein eingeschränkter Verwaltungsschlüssel kann weder Teammitglieder einladen noch Rollen ändern',
+  management_key_project: (project: string) => `Verwaltungsschlüssel müssen zum Projekt ${project} gehören`,
   set_needs_approval: (name: string, campaign: string) =>
     `Änderungen an ${name} brauchen eine Freigabe, weil die aktive Kampagne ${campaign} davon abhängt`,
 }

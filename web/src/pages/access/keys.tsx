@@ -13,7 +13,7 @@ import { useText } from '../../text'
 import { useActorLabel } from '../support/names'
 import { SecretBox } from './secret'
 
-type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'SHOP' | 'CLIENT'
+type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'SHOP' | 'CLIENT' | 'MANAGEMENT_RESTRICTED' | 'MANAGEMENT'
 
 const day = 86_400_000
 
@@ -42,6 +42,7 @@ export function Keys() {
               <td className="a2">
                 {t.keyRoles[k.role] ?? k.role}
                 <span className="sub">{[...(k.scopes ?? []).map((s) => t.keyAreas[s] ?? s), ...(k.networks ? [t.keyFrom(k.networks.join(', '))] : [])].join(' · ')}</span>
+                {k.role === 'MANAGEMENT' && <span className="sub">{t.keyRolesHelp.MANAGEMENT}</span>}
                 {k.legacy_rights && <span className="sub">{t.keyLegacyRights}</span>}
               </td>
               <td className="a3">{f.time(k.created_at)}{k.maker_id && <span className="sub">{did({ type: 'staff', id: k.maker_id })}</span>}<span className="sub">{k.last_used_at ? t.keyUsed(f.time(k.last_used_at)) : t.keyNeverUsed}</span></td>
@@ -76,7 +77,7 @@ function NewKey({ open, close, made }: { open: boolean; close: () => void; made:
   const [networks, setNetworks] = useState<string[]>([])
   const [days, setDays] = useState('0')
   const narrow = role !== 'CLIENT'
-  const areas = narrow && role !== 'CHECKOUT' && role !== 'SHOP'
+  const areas = ['ADMIN', 'USER', 'VIEWER'].includes(role)
   const create = useMutation({
     ...keys.create,
     onSuccess: (key) => {
