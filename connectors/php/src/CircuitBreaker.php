@@ -6,7 +6,11 @@ namespace Scrip\Connector;
 
 use Closure;
 
-/** The timeout budget of a shop request, and the circuit breaker. */
+/**
+ * The timeout budget of a shop request, and the circuit breaker.
+ *
+ * @internal
+ */
 final class CircuitBreaker
 {
     private const FAILURES_BEFORE_PAUSE = 3;

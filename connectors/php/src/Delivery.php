@@ -13,6 +13,8 @@ use Throwable;
  *
  *   D1  A request is stored before it is sent, and retried unchanged until it gets a response. Only then is the next one computed.
  *   D2  Each write compares the row's version, so only one of several processes continues.
+ *
+ * @internal
  */
 final class Delivery
 {

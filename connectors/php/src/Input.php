@@ -9,6 +9,8 @@ use RangeException;
 /**
  * Validates and normalizes the shop's arrays. Numeric strings and whole floats are accepted. Invalid input throws a RangeException
  * that names the field.
+ *
+ * @internal
  */
 final class Input
 {

@@ -6,7 +6,11 @@ namespace Scrip\Connector;
 
 use UnexpectedValueException;
 
-/** The order state that Scrip has acknowledged. connectors/node/src/note.ts documents the fields. */
+/**
+ * The order state that Scrip has acknowledged. connectors/node/src/note.ts documents the fields.
+ *
+ * @internal
+ */
 final class Note
 {
     public string $orderId = '';

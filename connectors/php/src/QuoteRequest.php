@@ -7,7 +7,11 @@ namespace Scrip\Connector;
 use RangeException;
 use UnexpectedValueException;
 
-/** Builds a cart's validation request, and converts the response to discounts per line. */
+/**
+ * Builds a cart's validation request, and converts the response to discounts per line.
+ *
+ * @internal
+ */
 final class QuoteRequest
 {
     /** The server's limits. More codes would fail the whole request, including the valid ones. */

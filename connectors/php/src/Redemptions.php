@@ -4,7 +4,11 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** The steps that synchronize an order's redemptions with the shop's discounts and payments. */
+/**
+ * The steps that synchronize an order's redemptions with the shop's discounts and payments.
+ *
+ * @internal
+ */
 final class Redemptions
 {
     public readonly Sale $sale;

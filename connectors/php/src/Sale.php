@@ -6,7 +6,11 @@ namespace Scrip\Connector;
 
 use RangeException;
 
-/** An order in Scrip's format: undiscounted lines, and each code's discount. */
+/**
+ * An order in Scrip's format: undiscounted lines, and each code's discount.
+ *
+ * @internal
+ */
 final class Sale
 {
     /**

@@ -6,7 +6,11 @@ namespace Scrip\Connector;
 
 use RangeException;
 
-/** Pure functions that derive the next request from an order's current and acknowledged states. */
+/**
+ * Pure functions that derive the next request from an order's current and acknowledged states.
+ *
+ * @internal
+ */
 final class Settle
 {
     private const STATUSES = ['open' => null, 'placed' => 'CREATED', 'paid' => 'PAID', 'fulfilled' => 'FULFILLED'];

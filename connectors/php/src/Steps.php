@@ -4,7 +4,11 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** Steps shared by several order states. A step is a request and its effect on the note. */
+/**
+ * Steps shared by several order states. A step is a request and its effect on the note.
+ *
+ * @internal
+ */
 final class Steps
 {
     public function __construct(private readonly Note $note)

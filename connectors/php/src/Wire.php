@@ -4,7 +4,11 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** Request builders. See docs/openapi.yaml. */
+/**
+ * Request builders. See docs/openapi.yaml.
+ *
+ * @internal
+ */
 final class Wire
 {
     /** The built-in shipping product. */
