@@ -201,9 +201,14 @@ web-deps:
 	@scripts/web-deps.sh
 
 .PHONY: compat
-compat: build ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
+compat: build web-deps ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
 	go test -C tools -vet=off ./compat
 	go run -C tools -buildvcs=false ./compat
+	node --test compat/connector.test.mjs
+
+.PHONY: compat-exports
+compat-exports: ## accept the new exports of frozen packages, in compat/exports.txt
+	go run -C tools -buildvcs=false ./compat -exports
 
 .PHONY: compat-record
 compat-record: build ## record the public interface and a sample data directory of RELEASE

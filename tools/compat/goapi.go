@@ -15,7 +15,7 @@ import (
 
 // diffGoAPI returns breaking changes to the recorded Go API.
 func diffGoAPI(t *tree, recorded map[string][]byte) (found []finding, err error) {
-	was := &recording{tree: t, files: recorded, read: map[string]*types.Package{}}
+	was := newRecording(t, recorded)
 	offered, err := declare(t)
 	if err != nil {
 		return nil, err
@@ -25,7 +25,7 @@ func diffGoAPI(t *tree, recorded map[string][]byte) (found []finding, err error)
 			delete(offered, path) // use the compiled package, which has all names
 		}
 	}
-	is := &recording{tree: t, files: offered, read: map[string]*types.Package{}}
+	is := newRecording(t, offered)
 	for _, path := range slices.Sorted(maps.Keys(recorded)) {
 		old, err := was.Import(t.module + path)
 		if err != nil {
@@ -53,6 +53,10 @@ type recording struct {
 	*tree
 	files map[string][]byte
 	read  map[string]*types.Package
+}
+
+func newRecording(t *tree, files map[string][]byte) *recording {
+	return &recording{tree: t, files: files, read: map[string]*types.Package{}}
 }
 
 // Import implements types.Importer.

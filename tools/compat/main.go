@@ -16,8 +16,17 @@ func main() {
 	binary := flag.String("binary", "../bin/scrip", "program that was built from it")
 	releases := flag.String("releases", "../compat", "folder of what releases offered")
 	record := flag.String("record", "", "write what the tree offers under this release's name, instead of checking")
+	exports := flag.Bool("exports", false, "write the new exports of frozen packages to "+exportsFile+", instead of checking")
 	flag.Parse()
-	if err := run(*tree, *binary, *releases, *record); err != nil {
+
+	var err error
+	if *exports {
+		err = writeExports(*tree, *releases)
+	} else {
+		err = run(*tree, *binary, *releases, *record)
+	}
+
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "compat:", err)
 		os.Exit(1)
 	}
@@ -33,7 +42,7 @@ func run(dir, binary, releases, record string) error {
 		return err
 	}
 	if record != "" {
-		return now.write(filepath.Join(releases, record))
+		return errors.Join(now.write(filepath.Join(releases, record)), writeExports(dir, releases))
 	}
 	folders, err := filepath.Glob(filepath.Join(releases, "*", "commands.txt.gz"))
 	if err != nil || len(folders) == 0 {
@@ -58,7 +67,7 @@ func run(dir, binary, releases, record string) error {
 			"or enter a change that must be in allowed.txt with its reason (compat/README.md)", broken)
 	}
 	fmt.Println("compat: the tree has all that these releases offered:", strings.Join(names, ", "))
-	return nil
+	return checkExports(now.tree, releases)
 }
 
 // surface is the public interface of a build.

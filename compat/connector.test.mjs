@@ -1,0 +1,116 @@
+// Runs each released Node.js library, taken from the Git history, against bin/scrip.
+
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+const require = createRequire(join(root, 'web/package.json'))
+const ts = require('typescript')
+process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
+
+/** Findings of the connection check that are faults of the released library. */
+const falseFindings = {
+  'v1.2.0': ['evaluation'], // accepts only evaluation 2, and new projects have 3
+}
+
+const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
+
+/** Returns the releases in the changelog that include the library. */
+function releases() {
+  const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8')
+  const paths = ['connectors/node/src', 'connectors/node/test/server.ts']
+
+  return [...changelog.matchAll(/^## (v\S+) .*\n\nCommit `(\w+)`/gm)]
+    .map(([, version, commit]) => ({
+      version,
+      commit,
+      files: git('ls-tree', '-r', '--name-only', commit, ...paths)
+        .split('\n')
+        .filter(Boolean),
+    }))
+    .filter(({ files }) => files.length > 0)
+}
+
+function compile({ commit, files }, dir) {
+  for (const file of files) {
+    const output = join(dir, file.replace(/\.ts$/, '.js'))
+    mkdirSync(dirname(output), { recursive: true })
+    writeFileSync(
+      output,
+      ts.transpile(git('show', `${commit}:${file}`), { module: 'commonjs', target: 'es2022', esModuleInterop: true }),
+    )
+  }
+
+  return {
+    library: require(join(dir, 'connectors/node/src')),
+    Server: require(join(dir, 'connectors/node/test/server')).Server,
+  }
+}
+
+async function sellAndCancel({ MemoryStore, Outbox, totals }, scrip, server) {
+  await server.api('/v1/vouchers/TEN', { discount: { type: 'PERCENT', percent_off: 10 } })
+  await server.api('/v1/vouchers/CARD', { gift: { amount: 5000 } })
+
+  const basket = { currency: 'USD', shipping: 490, lines: [{ id: '1', productId: 'pot', quantity: 2, amount: 6000 }] }
+  const quote = await scrip.quote({ ...basket, id: 'cart', codes: ['TEN', 'UNKNOWN'] }, { last: null })
+  assert.equal(totals(quote.discounts).amount, 600)
+  assert.deepEqual(
+    quote.refused.map(({ code }) => code),
+    ['UNKNOWN'],
+  )
+
+  const card = { id: 'payment', code: 'CARD', amount: 2000 }
+  const order = {
+    ...basket,
+    id: '17',
+    cartId: 'cart',
+    status: 'paid',
+    discounts: quote.discounts,
+    total: 5890,
+    cards: [card],
+  }
+  const store = new MemoryStore()
+  const outbox = new Outbox(scrip, store, { readOrder: async () => order, changedSince: async () => ({ items: [] }) })
+  const settle = async () => {
+    await store.mark(order.id)
+    assert.equal((await outbox.drain()).settled, 1)
+    return { uses: await server.uses('TEN'), balance: await server.balance('CARD') }
+  }
+  assert.deepEqual(await settle(), { uses: 1, balance: 3000 })
+
+  order.lines[0].returned = 1
+  card.refunded = 500
+  assert.deepEqual(await settle(), { uses: 1, balance: 3500 })
+
+  order.status = 'cancelled'
+  assert.deepEqual(await settle(), { uses: 0, balance: 5000 })
+}
+
+const released = releases()
+assert.ok(released.length > 0, 'CHANGELOG.md names no release with the library')
+
+for (const release of released) {
+  test(`the library of ${release.version} connects, sells, refunds and cancels`, async (t) => {
+    const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
+    t.after(() => rmSync(dir, { recursive: true }))
+    const { library, Server } = compile(release, dir)
+
+    const server = await Server.open()
+    t.after(() => server.close())
+    const scrip = new library.Scrip({ ...server.shop, timeoutMs: 60_000 })
+
+    const { findings } = await scrip.check({ currencies: ['USD'] })
+    assert.deepEqual(
+      findings.map(({ key }) => key),
+      falseFindings[release.version] ?? [],
+    )
+
+    await sellAndCancel(library, scrip, server)
+  })
+}
