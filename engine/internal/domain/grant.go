@@ -26,8 +26,8 @@ type Grant struct {
 	Rules       []string // conditions on recipients and spending
 }
 
-// Exceeds reports whether g grants anything that previous does not.
-func (g *Grant) Exceeds(previous *Grant) bool {
+// exceeds reports whether g grants anything that previous does not.
+func (g *Grant) exceeds(previous *Grant) bool {
 	if g == nil || previous == nil {
 		return g != nil
 	}
@@ -45,7 +45,7 @@ func CanGrantValue(c *core.Call) bool {
 
 // AuthorizeGrant rejects an unauthorized change that grants more money or points.
 func AuthorizeGrant(c *core.Call, previous, current *Grant) error {
-	if CanGrantValue(c) || !current.Exceeds(previous) {
+	if CanGrantValue(c) || !current.exceeds(previous) {
 		return nil
 	}
 	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance")
