@@ -11410,6 +11410,7 @@ components:
         validation_rule_id: {type: string}
         rule_key: {type: string}
         shopper_message: {type: string}
+        keyed_details: {$ref: '#/components/schemas/KeyedMessage'}
         lacks: {$ref: '#/components/schemas/Lacks'}
     APIKey:
       description: 'An API key. `app_token` is returned only when it is created.'
