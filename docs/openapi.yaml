@@ -10144,6 +10144,17 @@ components:
         redemptions: {$ref: '#/components/schemas/CampaignRedemptionCount'}
         limits: {type: array, items: {$ref: '#/components/schemas/LimitUsage'}, description: 'The usage of `per_campaign` limits. *Scrip extension.*'}
         as_of: {type: string, format: date-time}
+        loyalty: {$ref: '#/components/schemas/LoyaltySummary'}
+    LoyaltySummary:
+      description: 'The members and points of a loyalty program. Issued points are either spent, removed or outstanding. *Scrip extension.*'
+      type: object
+      required: [issued_points, members_count, outstanding_points, removed_points, spent_points]
+      properties:
+        members_count: {type: integer, description: 'The number of cards that have an owner.'}
+        issued_points: {type: integer, description: 'Initial, earned and manually added points.'}
+        spent_points: {type: integer, description: 'Points spent on rewards and payments, net of refunds.'}
+        removed_points: {type: integer, description: 'Points that expired, were reversed or deducted, or were on a deleted card.'}
+        outstanding_points: {type: integer, description: 'The sum of all balances.'}
     CampaignLive:
       description: Live statistics for a campaign.
       type: object
@@ -10240,9 +10251,9 @@ components:
         running: {type: boolean, description: 'Whether the sale is in progress.'}
         disabled_by: {type: string, enum: [sink, webhook, mail_server], description: 'The integration that disables the sale, if any.'}
     WeekOverview:
-      description: Precomputed project totals for this week and last week.
+      description: Precomputed project totals for this week, last week and the last 30 days.
       type: object
-      required: [as_of, currency, days, last_week, object, this_week, time_zone]
+      required: [as_of, currency, days, last_week, object, recent_days, this_week, time_zone]
       properties:
         object: {type: string, const: week_overview}
         time_zone: {type: string}
@@ -10250,8 +10261,19 @@ components:
         this_week: {$ref: '#/components/schemas/WeekSums'}
         last_week: {$ref: '#/components/schemas/WeekSums'}
         days: {type: array, items: {$ref: '#/components/schemas/WeekDay'}, description: 'The seven days of this week.'}
+        recent_days: {type: array, items: {$ref: '#/components/schemas/OverviewDay'}, description: 'The last 30 days, ending with today.'}
         refusals_incomplete: {type: boolean, description: 'Whether decline counts are incomplete because a node did not respond or there were too many distinct reasons.'}
         as_of: {type: string, format: date-time}
+    OverviewDay:
+      description: 'A project''s totals for one day, in minor units. Refunds are not deducted.'
+      type: object
+      required: [date, discount_amount, order_amount, redeemed_count, refused_count]
+      properties:
+        date: {type: string, description: 'The day in the project''s time zone, such as `2027-01-31`.'}
+        redeemed_count: {type: integer}
+        discount_amount: {type: integer}
+        order_amount: {type: integer, description: 'The total order amount before discounts.'}
+        refused_count: {type: integer, description: 'The number of declined redemptions and validations.'}
     WeekSums:
       description: Counts and totals in minor units. As in reports, refunds are not deducted.
       type: object
@@ -12042,6 +12064,7 @@ components:
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         refusal: {$ref: '#/components/schemas/Error', description: 'The reason the offer cannot currently be used.'}
+        referrer_reward: {$ref: '#/components/schemas/CampaignVoucher', description: 'In a referral program, the code that the customer gets for each friend. The other terms then describe the friend''s discount.'}
         unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'The rule conditions or limits that cause the decline.'}
         display_name: {type: string, description: 'The campaign''s name, localized by `Accept-Language`.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'The eligible items and purchase requirements.'}
@@ -12078,10 +12101,11 @@ components:
         program: {$ref: '#/components/schemas/WalletProgram'}
         time_zone: {type: string, description: 'For loyalty cards, the time zone of points expiration dates.'}
         unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'The rule conditions or limits that cause the decline.'}
-        uses_left: {type: integer, description: 'The customer''s remaining uses under all non-periodic limits. Omitted if there is no such limit.'}
+        uses_left: {type: integer, description: 'The customer''s remaining uses under all non-periodic limits, or for a referral code those of all friends. Omitted if there is no such limit.'}
         reserved_until: {type: string, format: date-time, description: 'When the code''s last reservation expires.'}
         pending: {type: array, items: {$ref: '#/components/schemas/WalletPending'}, description: 'Pending points, earliest activation first.'}
         replaced_by: {type: string, description: 'The ID of the replacement that received a lost card''s balance.'}
+        referrer_reward: {$ref: '#/components/schemas/CampaignVoucher', description: 'In a referral program, the code that the customer gets for each friend. The other terms then describe the friend''s discount.'}
     WalletProgram:
       description: The ways a member can spend points.
       type: object

@@ -252,6 +252,17 @@ type CampaignSummary struct {
 	// Limits holds the usage of ScopePerCampaign limits. Scrip extension.
 	Limits []LimitUsage `json:"limits,omitempty"`
 	AsOf   Time         `json:"as_of"`
+	// Loyalty is set for loyalty programs. Scrip extension.
+	Loyalty *LoyaltySummary `json:"loyalty,omitempty"`
+}
+
+// LoyaltySummary totals the cards of a loyalty program. Issued - Spent - Removed = Outstanding.
+type LoyaltySummary struct {
+	Members     int64 `json:"members_count"`      // cards that have an owner
+	Issued      int64 `json:"issued_points"`      // initial, earned and manually added
+	Spent       int64 `json:"spent_points"`       // net of refunds
+	Removed     int64 `json:"removed_points"`     // expired, reversed, deducted or deleted
+	Outstanding int64 `json:"outstanding_points"` // the sum of all balances
 }
 
 // CampaignLive holds the real-time statistics of GET /v1/campaigns/{campaignId}/live. Scrip

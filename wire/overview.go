@@ -118,6 +118,17 @@ type WeekOverview struct {
 	// RefusalsIncomplete is as in CampaignOverview.
 	RefusalsIncomplete bool `json:"refusals_incomplete,omitempty"`
 	AsOf               Time `json:"as_of"`
+	// RecentDays holds the last 30 days, ending with today.
+	RecentDays []OverviewDay `json:"recent_days"`
+}
+
+// OverviewDay holds a project's totals for one day, as in WeekSums.
+type OverviewDay struct {
+	Date           string `json:"date"`
+	Redeemed       int64  `json:"redeemed_count"`
+	DiscountAmount int64  `json:"discount_amount"`
+	OrderAmount    int64  `json:"order_amount"`
+	Refused        int64  `json:"refused_count"`
 }
 
 // WeekSums holds totals as in ReportSums for [From, Until).

@@ -84,6 +84,8 @@ type WalletOffer struct {
 	Times *WalletTimes `json:"times,omitempty"`
 	// Unmet lists the rules or limits behind Refusal. The pointer keeps the type comparable.
 	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
+	// ReferrerReward is the code that the owner of a referral code gets for each friend.
+	ReferrerReward *CampaignVoucher `json:"referrer_reward,omitempty"`
 }
 
 // UnmetCondition is a condition that the customer currently fails regardless of the cart.
@@ -150,6 +152,7 @@ type WalletCode struct {
 	// Unmet is as in WalletOffer.
 	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
 	// UsesLeft is the customer's remaining uses under all lifetime limits. Absent means unlimited.
+	// For a referral code, it counts the uses of all friends.
 	UsesLeft Opt[int64] `json:"uses_left,omitzero"`
 	// ReservedUntil is when the code's last reservation expires.
 	ReservedUntil Time `json:"reserved_until,omitzero"`
@@ -157,6 +160,8 @@ type WalletCode struct {
 	Pending *[]WalletPending `json:"pending,omitempty"`
 	// ReplacedBy is the ID of a lost card's replacement.
 	ReplacedBy string `json:"replaced_by,omitempty"`
+	// ReferrerReward is as in WalletOffer.
+	ReferrerReward *CampaignVoucher `json:"referrer_reward,omitempty"`
 }
 
 // WalletPending holds pending points and their activation time.

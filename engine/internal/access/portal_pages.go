@@ -43,6 +43,13 @@ func (p *Service) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wal
 		if !isCode && (item.Object() != wire.ObjectCampaign || has[item.Campaign]) {
 			continue
 		}
+		if domain.ReferralProgramOf(r.View.Campaign(item.Campaign)) != nil {
+			has[item.Campaign] = true
+			if err := p.addReferral(ctx, call, item, out); err != nil {
+				return nil, err
+			}
+			continue
+		}
 		ev, err := r.Try(ctx, item)
 		if err != nil {
 			return nil, err

@@ -183,7 +183,7 @@ func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
 	if v.Limit != shard.Unlimited {
 		within(v.Limit, v.Used)
 	}
-	if v.PerCustomer > 0 {
+	if v.PerCustomer > 0 && !ev.assume.AnyCustomer {
 		within(v.PerCustomer, v.CustomerUses)
 	}
 	own := []string{wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign}

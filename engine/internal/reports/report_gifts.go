@@ -106,6 +106,9 @@ func (svc *Service) CampaignSummary(ctx context.Context, c core.Call, ref string
 	if campaign.Voucher.Type == wire.VoucherLoyalty {
 		r := &out.Redemptions
 		r.RedeemedPoints, r.LockedPoints, r.LockedGiftAmount = wire.Some(spent), wire.Some(credits), wire.Some[int64](0)
+		if out.Loyalty, err = svc.loyaltySummary(campaign, n.Held); err != nil {
+			return nil, domain.ViewError(&c, err)
+		}
 	}
 	return out, nil
 }

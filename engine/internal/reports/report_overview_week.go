@@ -69,6 +69,10 @@ func (svc *Service) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOv
 		}
 		week.Refused, out.RefusalsIncomplete = int64(found.Total), out.RefusalsIncomplete || incomplete
 	}
+
+	if err := svc.addRecentDays(ctx, &c, p, w.zone, out); err != nil {
+		return nil, err
+	}
 	return out, nil
 }
 
@@ -87,7 +91,12 @@ func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
 
 // declinesBetween counts a project's declines on all nodes, tolerating incomplete results.
 func (svc *Service) declinesBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ refusals.Counts, incomplete bool, _ error) {
-	found, missing, err := svc.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
+	return svc.availableDeclines(ctx, c, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
+}
+
+// availableDeclines runs a query on all nodes. Missing nodes or too many rows make it incomplete.
+func (svc *Service) availableDeclines(ctx context.Context, c *core.Call, q *refusals.CountQuery) (_ refusals.Counts, incomplete bool, _ error) {
+	found, missing, err := svc.clusterDeclineCounts(ctx, q)
 	switch {
 	case errors.Is(err, refusals.ErrTooManyRows):
 		return refusals.Counts{}, true, nil
