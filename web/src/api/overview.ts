@@ -17,4 +17,11 @@ export const campaigns = (query: Query) => queryOptions({
   refetchInterval: pollInterval,
 })
 
-export const week = queryOptions({ queryKey: ['campaigns', 'week'], queryFn: ({ signal }) => unwrap(api.GET('/v1/overview/week', { signal })), refetchInterval: pollInterval })
+export const week = queryOptions({
+  queryKey: ['campaigns', 'week'],
+  queryFn: async ({ signal }) => {
+    const overview = await unwrap(api.GET('/v1/overview/week', { signal }))
+    return { ...overview, recent_days: overview.recent_days ?? [] } // a v1.3.0 node may respond during an upgrade
+  },
+  refetchInterval: pollInterval,
+})

@@ -185,6 +185,7 @@ export const en = {
   },
 
   weeks: 'This week vs last week',
+  last30Days: 'Last 30 days',
   both: (first: string, until: string) => `${first} to ${until} in both weeks`,
   sales: 'Sales with offers',
   dayByDay: 'Redemptions by day',
@@ -461,6 +462,7 @@ export const de: typeof en = {
   },
 
   weeks: 'Vergleich zur Vorwoche',
+  last30Days: 'Letzte 30 Tage',
   both: (first, until) => `Jeweils ${first} bis ${until}`,
   sales: 'Umsatz mit Angeboten',
   dayByDay: 'Einlösungen pro Tag',

@@ -13,7 +13,8 @@ import { useProgressSummary } from './progress'
 import { useCampaignAlert, useOtherAlerts, type Alert } from './alerts'
 import { GettingStarted } from './getting-started'
 import { useCampaignTitle } from './title'
-import { Days, Weeks } from './week'
+import { RecentDays } from './recent-days'
+import { Weeks } from './week'
 
 /** The number of active campaigns listed. */
 const shown = 8
@@ -38,7 +39,7 @@ export function Home() {
   const failed = [list, week, sample, others.failed, places.failed].find((q) => q?.error)
   if (!failed && (list.isPending || week.isPending || sample.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
-  const isIdle = isNew && week.data?.this_week.redeemed_count === 0 && week.data.days.every((d) => d.last_week === 0)
+  const isIdle = isNew && week.data?.recent_days.every((day) => day.redeemed_count === 0)
   const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody
   return (
     <>
@@ -52,11 +53,11 @@ export function Home() {
         </ul>
       )}
       {isNew && <GettingStarted />}
-      {week.data && !isIdle && <Weeks week={week.data} />}
+      {week.data && week.data.recent_days.length > 0 && !isIdle && <RecentDays overview={week.data} />}
       {!isIdle && (
         <div className="cols halves">
-          {week.data && <Days week={week.data} />}
           {list.data && <Running all={rows} count={list.data.counts.running} />}
+          {week.data && <Weeks week={week.data} />}
         </div>
       )}
     </>

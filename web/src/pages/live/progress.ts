@@ -87,11 +87,14 @@ export function useProgressSummary() {
   }
 }
 
-/** Formats a week-over-week change, if a percentage is meaningful. */
+/** Below this many events, a percentage is mostly noise: 1 to 11 would be "+1,000%". */
+const comparableCountMin = 50
+
+/** Formats a week-over-week change, if last week's figure is based on enough events. */
 export function useChange() {
   const { locale } = useText()
   const signed = new Intl.NumberFormat(locale, { style: 'percent', signDisplay: 'exceptZero' })
-  return (now: number, before: number) => (before > 0 ? signed.format(now / before - 1).replace('-', '−') : '')
+  return (now: number, before: number, countBefore = before) => (before > 0 && countBefore >= comparableCountMin ? signed.format(now / before - 1).replace('-', '−') : '')
 }
 
 /** Returns the button label and tab that address a campaign's problem. */

@@ -1,10 +1,10 @@
 import { useState } from 'react'
-import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import { useReportLabels } from './report-labels'
+import { useReportLabels, type ReportRange } from './report-labels'
 
-type Report = components['schemas']['CampaignReport']
+type Sums = { redeemed_count: number; refused_count: number; discount_amount: number; discount_returned_amount?: number }
+type Report = ReportRange & { currency: string; days: (Sums & { date: string; start?: string })[]; total: Sums }
 
 /** The next of 1, 2, 5, 10, 20 and so on. */
 export function roundStep(least: number) {
@@ -32,13 +32,15 @@ export function ActivityChart({ report }: { report: Report }) {
   const every = report.interval === 'minute' ? roundStep(gap) : gap
   const day = at === undefined ? undefined : days[at]
   const shown = day ?? report.total
+  const returned = shown.discount_returned_amount ?? 0
+  const hasDiscounts = report.total.discount_amount + (report.total.discount_returned_amount ?? 0) > 0
   return (
     <figure className="chart">
       <figcaption className="legend tab">
         <span className="strong">{day ? long(day) : period}</span>
         <span><i className="key" />{t.o.nRedeemed(f.count(shown.redeemed_count))}</span>
         <span><i className="key refused" />{t.o.nRefused(f.count(shown.refused_count))}</span>
-        {report.total.discount_amount + report.total.discount_returned_amount > 0 && <span>{t.o.netDiscount(f.money(shown.discount_amount - shown.discount_returned_amount, report.currency))} {shown.discount_returned_amount > 0 && t.o.afterReturns}</span>}
+        {hasDiscounts && <span>{t.o.netDiscount(f.money(shown.discount_amount - returned, report.currency))} {returned > 0 && t.o.afterReturns}</span>}
       </figcaption>
       <div className="plot" aria-hidden="true" onPointerLeave={() => setAt(undefined)}>
         {Array.from({ length: above + below + 1 }, (_, i) => <p key={i} style={{ top: part(i * rise) }}><span>{count.format(Math.abs(above - i) * rise)}</span></p>)}

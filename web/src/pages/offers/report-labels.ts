@@ -3,11 +3,11 @@ import { timeFormat } from '../../clock'
 import { useText } from '../../text'
 import { wallAt } from '../../zone'
 
-type Report = components['schemas']['CampaignReport']
 type Row = Pick<components['schemas']['ReportDay'], 'date' | 'start'>
+export type ReportRange = Pick<components['schemas']['CampaignReport'], 'interval' | 'time_zone' | 'from' | 'to'>
 
 /** Returns labels for a report's rows: short for the chart's axis, long for its caption and the table. */
-export function useReportLabels({ interval, time_zone: zone, from, to, days }: Report) {
+export function useReportLabels({ interval, time_zone: zone, from, to, days }: ReportRange & { days: Row[] }) {
   const { t, locale } = useText()
   const dayMonth = { day: 'numeric', month: 'short' } as const
   const date = (options: Intl.DateTimeFormatOptions) => {
