@@ -19,6 +19,7 @@ import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
 import { approvalChanges, ApprovalSettings, approvalsFormOf } from '../approvals/settings'
 import { DefaultsField } from './defaults'
+import { DiscountBasis } from './discount-basis'
 import './admin.css'
 
 type Update = components['schemas']['ProjectUpdate']
@@ -99,7 +100,6 @@ function Edit({ project }: { project: Project }) {
   // Saved separately: relaxing approval rules needs approval, which must not delay other settings.
   const saveReleases = useMutation({ ...projects.save, onSuccess: (now) => take({ releases: formOf(now, f).releases }) })
   const fixed = !may('project', 'change')
-  const whole = (units: string) => f.money(f.amount(units))
   const changes = changesOf(was, form, f.amount)
   const releases = approvalChanges(was.releases, form.releases, f)
   const unsaved = hasAny(changes) || hasAny(releases)
@@ -131,12 +131,7 @@ function Edit({ project }: { project: Project }) {
         {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
       </SettingsSection>
       <SettingsSection id="discounts" title={t.navigation.settings.discounts} disabled={fixed}>
-        <Choice label={t.u.counts} value={form.evaluation} onChange={(evaluation) => set({ evaluation })}
-          options={[
-            { value: '3', label: t.u.countsProducts, help: t.u.countsProductsHelp },
-            { value: '2', label: t.u.countsGoods, help: t.u.countsGoodsHelp(whole('6'), whole('60'), whole('10')) },
-            { value: '1', label: t.u.countsAll, help: t.u.countsAllHelp(whole('7')) },
-          ]} />
+        <DiscountBasis value={form.evaluation} onChange={(evaluation) => set({ evaluation })} />
         {changes.evaluation !== undefined && changes.evaluation > project.evaluation && <Note tone="warn">{t.u.countsNew}</Note>}
         <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
         <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
