@@ -45,6 +45,16 @@ export async function asks(page, method, path, body, project) {
   return answer.status() === 204 ? undefined : answer.json()
 }
 
+/** Polls a campaign until a background worker has added a matching code. */
+export async function issuedCode(page, campaign, matches = () => true) {
+  for (let attempt = 0; attempt < 2000; attempt++) {
+    const code = (await asks(page, 'GET', `/v1/vouchers?campaign=${encodeURIComponent(campaign)}`)).vouchers.find(matches)?.code
+    if (code) return code
+    await new Promise((done) => setTimeout(done, 50))
+  }
+  throw new Error(`no code in ${campaign}`)
+}
+
 /** Opens a page from the sidebar, through its section if that is collapsed. */
 export async function go(page, name) {
   const link = page.locator('aside nav').getByRole('link', { name, exact: true, includeHidden: true })
@@ -119,9 +129,11 @@ export async function examine(page, name) {
   await page.setViewportSize(size)
 }
 
-/** Runs a test and says what is wrong. */
+/** Runs a test and says what is wrong. args are flags of the full browser, such as for a fake camera. */
 export async function test(steps, args = []) {
-  browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-dev-shm-usage', ...args] })
+  // The headless shell renders the same pages without a window's toolbars, which saves CPU time.
+  const executablePath = args.length > 0 ? '/usr/bin/chromium' : '/usr/bin/chromium-headless-shell'
+  browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-dev-shm-usage', ...args] })
   try {
     await steps()
   } catch (e) {
