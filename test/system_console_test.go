@@ -24,6 +24,7 @@ func TestSystemConsoleClosing(t *testing.T)     { usePages(t, "closing.mjs") }
 func TestSystemConsoleBasics(t *testing.T)      { usePages(t, "console.mjs") }
 func TestSystemConsoleDemo(t *testing.T)        { usePages(t, "demo.mjs") }
 func TestSystemConsoleAutomations(t *testing.T) { usePages(t, "due.mjs") }
+func TestSystemConsoleFirstHour(t *testing.T)   { usePages(t, "first-hour.mjs") }
 func TestSystemConsoleGoods(t *testing.T)       { usePages(t, "goods.mjs") }
 func TestSystemConsoleJobs(t *testing.T)        { usePages(t, "jobs.mjs") }
 func TestSystemConsoleKeyboard(t *testing.T)    { usePages(t, "keyboard.mjs") }
@@ -36,6 +37,7 @@ func TestSystemConsoleOverview(t *testing.T)    { usePages(t, "overview.mjs") }
 func TestSystemConsoleUsers(t *testing.T)       { usePages(t, "people.mjs") }
 func TestSystemConsolePins(t *testing.T)        { usePages(t, "pins.mjs") }
 func TestSystemConsolePortal(t *testing.T)      { usePages(t, "portal.mjs") }
+func TestSystemConsolePrograms(t *testing.T)    { usePages(t, "programs.mjs") }
 func TestSystemConsoleQuestions(t *testing.T)   { usePages(t, "questions.mjs") }
 func TestSystemConsoleApprovals(t *testing.T)   { usePages(t, "requests.mjs") }
 func TestSystemConsoleRoles(t *testing.T)       { usePages(t, "roles.mjs") }

@@ -1,6 +1,6 @@
-// Creates each offer type in the console, redeems it and checks the total.
+// Creates each offer type in the console, redeems it and checks the total. See also programs.mjs.
 import assert from 'node:assert/strict'
-import { address, asks, examine, opened, owner, person, scan, test } from './browser.mjs'
+import { address, asks, issuedCode, opened, owner, person, scan, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
 const prices = { camera: 40000, lens: 10000, film: 500 }
@@ -70,16 +70,6 @@ async function act(action, prepare) {
   await dialog.waitFor({ state: 'detached' })
 }
 
-/** Polls a list until a background worker has added a matching code. */
-async function issuedCode(campaign, matches = () => true) {
-  for (let attempt = 0; attempt < 2000; attempt++) {
-    const code = (await api('GET', `vouchers?campaign=${encodeURIComponent(campaign)}`)).vouchers.find(matches)?.code
-    if (code) return code
-    await new Promise((done) => setTimeout(done, 50))
-  }
-  throw new Error(`no code in ${campaign}`)
-}
-
 async function discounts() {
   await create('Amount off order', 'ORDER', {
     value: async () => {
@@ -142,29 +132,6 @@ async function discounts() {
   assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), dry: true, now: new Date(serverNow() + 100 * 86_400_000).toISOString() }), 'voucher_expired')
 }
 
-async function programs() {
-  await begin('Loyalty program', 'Club')
-  await examine(page, 'offer types')
-  await next(2)
-  await fill('Points per reward', '100')
-  await fill('Reward value', '5')
-  await launch()
-  await api('POST', 'orders', { source_id: 'earns', customer: { source_id: 'cat' }, amount: 12000, status: 'PAID' })
-  const card = await issuedCode('Club', (v) => v.loyalty_card.balance === 120)
-  const { data: [{ reward }] } = await api('GET', `loyalties/members/${card}/rewards`)
-  const bought = await api('POST', `loyalties/members/${card}/redemption`, { reward: { id: reward.id } })
-  assert.deepEqual([bought.amount, await total(bought.reward.voucher.code, { amount: 2000 }, 'cat')], [100, 1500])
-
-  await begin('Referral program', 'Invite')
-  await next(2)
-  await fill('Discount value', '10%')
-  await fill('Reward value', '7')
-  await launch()
-  const { voucher } = await api('POST', 'publications', { campaign: 'Invite', customer: { source_id: 'cat' } })
-  assert.equal(await total(voucher.code, { amount: 2000 }, 'dan'), 1800)
-  assert.equal(await total(await issuedCode('Invite (rewards)'), { amount: 2000 }, 'cat'), 1300)
-}
-
 /** Returns the code of a single card worth 50.00. */
 async function giftCards() {
   await begin('Gift cards', 'Batch')
@@ -177,7 +144,7 @@ async function giftCards() {
   await fill('Number of codes', '1')
   await next(6)
   await launch()
-  assert.equal(await total(await issuedCode('Batch'), { amount: 4000 }), 1500)
+  assert.equal(await total(await issuedCode(page, 'Batch'), { amount: 4000 }), 1500)
 
   await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
   await press('Issue gift card')
@@ -260,7 +227,6 @@ await test(async () => {
   await page.reload()
   await pointOfSale(await giftCards())
   await lifecycle()
-  await programs()
   await discounts()
   await approval()
 })

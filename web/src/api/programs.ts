@@ -1,7 +1,8 @@
 // Loyalty and referral programs. Each has a second campaign that issues its reward codes.
 import { queryOptions } from '@tanstack/react-query'
-import { api, unwrap } from './client'
-import { withoutWaiting, type Key } from './mutation'
+import { read as readCampaign } from './campaigns'
+import { api, ignoreNotFound, unwrap, type Campaign } from './client'
+import { change, quiet, withoutWaiting, type Key } from './mutation'
 import type { components } from './schema'
 
 type Schemas = components['schemas']
@@ -9,7 +10,8 @@ type Schemas = components['schemas']
 export type NewProgram = {
   names: Pick<Schemas['CampaignCreate'], 'name' | 'display_name' | 'display_names'>
   reward: { campaign: string; label: string; amount: number }
-  terms: { friendDiscount: Schemas['Discount'] } | { every: number; points: number; rewardPoints: number }
+  settings: Schemas['CampaignCreate']
+  terms: { friendRules: string[] } | { every: number; points: number; rewardPoints: number }
 }
 
 const at = (campaignId: string) => ({ params: { path: { campaignId } } })
@@ -18,7 +20,7 @@ const onDemand = { type: 'AUTO_UPDATE', draft: true } as const
 type Undo = () => Promise<unknown>
 
 /** Creates the drafts, recording how to remove each object. It returns the campaign IDs. */
-async function createDrafts({ names, reward, terms }: NewProgram, undo: Undo[]) {
+async function createDrafts({ names, reward, settings, terms }: NewProgram, undo: Undo[]) {
   const campaign = async (body: Schemas['CampaignCreate']) => {
     const { id } = await unwrap(api.POST('/v1/campaigns', { body: { ...body, ...onDemand } }))
     undo.push(() => unwrap(api.DELETE('/v1/campaigns/{campaignId}', at(id))))
@@ -26,16 +28,14 @@ async function createDrafts({ names, reward, terms }: NewProgram, undo: Undo[]) 
   }
   const discount = { type: 'AMOUNT', amount_off: reward.amount, effect: 'APPLY_TO_ORDER' } as const
   const rewards = await campaign({ ...names, name: reward.campaign, voucher: { type: 'DISCOUNT_VOUCHER', discount, redemption: { quantity: 1 } } })
-  if ('friendDiscount' in terms) {
-    const program = await campaign({
-      ...names, campaign_type: 'REFERRAL_PROGRAM', join_once: true, claimable: true, referral_program: { referrer_reward: { campaign: rewards } },
-      voucher: { type: 'DISCOUNT_VOUCHER', discount: terms.friendDiscount, redemption: { quantity: null, per_customer: 1 } },
-    })
+  if ('friendRules' in terms) {
+    const program = await campaign({ ...settings, campaign_type: 'REFERRAL_PROGRAM', join_once: true, claimable: true, referral_program: { referrer_reward: { campaign: rewards } } })
+    if (terms.friendRules.length > 0) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(program), body: { validation_rules: terms.friendRules } }))
     return { program, rewards }
   }
   const { id: rewardId } = await unwrap(api.POST('/v1/rewards', { body: { name: reward.label, parameters: { campaign: { id: rewards } } } }))
   undo.push(() => unwrap(api.DELETE('/v1/rewards/{rewardId}', { params: { path: { rewardId } } })))
-  const program = await campaign({ ...names, campaign_type: 'LOYALTY_PROGRAM', join_once: true, auto_join: true, voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 0 } } })
+  const program = await campaign({ ...settings, campaign_type: 'LOYALTY_PROGRAM', join_once: true, auto_join: true })
   const loyalty = { type: 'PROPORTIONAL', calculation_type: 'ORDER_TOTAL_AMOUNT', order: { total_amount: { every: terms.every, points: terms.points } } } as const
   await unwrap(api.POST('/v1/loyalties/{campaignId}/earning-rules', { ...at(program), body: [{ event: 'order.paid', active: true, loyalty }] }))
   await unwrap(api.POST('/v1/loyalties/{campaignId}/rewards', { ...at(program), body: [{ reward: rewardId, parameters: { loyalty: { points: terms.rewardPoints } } }] }))
@@ -55,18 +55,50 @@ export const create = withoutWaiting(async ({ launch, ...request }: NewProgram &
   }
 }, 'campaigns')
 
-/** A loyalty program's first earning rules and rewards. */
-export const loyaltyTerms = (id: string) => queryOptions({
-  queryKey: ['campaigns', 'one', id, 'loyalty'] as Key,
-  queryFn: async ({ signal }) => {
-    const [rules, assignments] = await Promise.all([
-      unwrap(api.GET('/v1/loyalties/{campaignId}/earning-rules', { signal, ...at(id) })),
-      unwrap(api.GET('/v1/loyalties/{campaignId}/rewards', { signal, ...at(id) })),
-    ])
-    const rewards = await Promise.all(assignments.data.map(async ({ reward_id: rewardId, parameters }) => {
-      const reward = await unwrap(api.GET('/v1/rewards/{rewardId}', { signal, params: { path: { rewardId } } }))
-      return { ...reward, points: parameters.loyalty?.points }
-    }))
-    return { rules: rules.data, rewards }
+export type EarningRule = Schemas['EarningRule']
+export type Reward = Schemas['Reward'] & { assignmentId: string; points: number | undefined }
+export type Terms = { rules: EarningRule[]; rewards: Reward[]; campaigns: Campaign[] }
+
+async function readLoyaltyTerms(campaignId: string, signal: AbortSignal) {
+  const firstPage = { signal, params: { path: { campaignId }, query: { limit: 100 } } }
+  const [rules, assignments] = await Promise.all([
+    unwrap(api.GET('/v1/loyalties/{campaignId}/earning-rules', firstPage)),
+    unwrap(api.GET('/v1/loyalties/{campaignId}/rewards', firstPage)),
+  ])
+
+  const rewards = await Promise.all(assignments.data.map(async ({ id, reward_id: rewardId, parameters }) => {
+    const reward = await unwrap(api.GET('/v1/rewards/{rewardId}', { signal, params: { path: { rewardId } } }))
+    return { ...reward, assignmentId: id, points: parameters.loyalty?.points }
+  }))
+  return { rules: rules.data, rewards }
+}
+
+/** A program's earning rules and rewards, and the campaigns that issue its reward codes. */
+export const terms = (program: Campaign) => queryOptions({
+  queryKey: ['campaigns', 'one', program.id, 'terms'] as Key,
+  queryFn: async ({ signal }): Promise<Terms> => {
+    const { rules, rewards } = program.campaign_type === 'LOYALTY_PROGRAM' ? await readLoyaltyTerms(program.id, signal) : { rules: [], rewards: [] }
+
+    const ids = new Set([program.referral_program?.referrer_reward?.campaign, ...rewards.map((reward) => reward.parameters.campaign?.id)])
+    const found = await Promise.all([...ids].flatMap((id) => (id ? readCampaign(id, signal).catch(ignoreNotFound) : [])))
+    return { rules, rewards, campaigns: found.filter((campaign) => campaign !== undefined) }
   },
 })
+
+export const setEarning = (campaignId: string, earningRuleId: string, loyalty: EarningRule['loyalty']) =>
+  unwrap(api.PUT('/v1/loyalties/{campaignId}/earning-rules/{earningRuleId}', { params: { path: { campaignId, earningRuleId } }, body: { loyalty } }))
+
+export const setRewardPrice = (campaignId: string, assignmentId: string, points: number) =>
+  unwrap(api.PUT('/v1/loyalties/{campaignId}/rewards/{assignmentId}', { params: { path: { campaignId, assignmentId } }, body: { parameters: { loyalty: { points } } } }))
+
+export const setRewardValue = (campaignId: string, amount: number) =>
+  unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(campaignId), body: { voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: amount } } } }))
+
+export const renameReward = (rewardId: string, name: string) => unwrap(api.PUT('/v1/rewards/{rewardId}', { params: { path: { rewardId } }, body: { name } }))
+
+export type Edit = () => Promise<unknown>
+
+/** Applies edits in order, and stops at the first failure. */
+export const applyEdits = quiet(change(async (edits: Edit[]) => {
+  for (const edit of edits) await edit()
+}, 'campaigns', 'requests'))

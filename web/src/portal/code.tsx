@@ -28,21 +28,24 @@ export function CodePage({ code, among, format }: ViewProps) {
   const reason = v.gift?.balance === 0 ? words.replaced(code, among) || t.reasons['gift_amount_exceeded']
     : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
     : stuck ? sentences(...reasons(t, format.money, code)) : words.whyNotSpent(code)
+  const usesLeft = v.is_referral_code ? t.referral.left : t.usesLeft
+  const showsUses = v.is_referral_code || code.uses_left !== 0 // other exhausted codes show their decline
   const [added] = useState(history.state === 'added')
   useEffect(() => history.replaceState(null, ''), []) // show the notice only once
   return (
     <>
       {added && <p className="added" role="status">{t.added}</p>}
       <div className="head">
-        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · ${suffixOf(code, among)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · ${suffixOf(code, among)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : words.headline(code)}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
+          {!over && words.referral(code).map((line) => <li key={line}><b>{line}</b></li>)}
           {words.tier(code) && <li><b>{words.tier(code)}</b></li>}
           {words.conditions(code).map((text) => <li key={text}><b>{v.loyalty_card ? t.toSpend(text) : text}</b></li>)}
           {!over && words.pending(code) && <li className="dim">{words.pending(code)}</li>}
           {words.reserved(code) && <li className="soon">{words.reserved(code)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
-          {!over && code.uses_left ? <li className={v.gift ? 'soon' : 'dim'}>{words.lastUses(v, code.uses_left) || (card ? t.toSpend : String)(t.usesLeft(code.uses_left))}</li> : null}
+          {!over && showsUses && code.uses_left !== undefined ? <li className={v.gift ? 'soon' : 'dim'}>{words.lastUses(v, code.uses_left) || (card ? t.toSpend : String)(usesLeft(code.uses_left))}</li> : null}
           {!over && words.pointsEnd(code) && <li className={pointsExpireSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>

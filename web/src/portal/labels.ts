@@ -95,7 +95,18 @@ export function useLabels(f: Format, inFull = false) {
     return [...cap(gives), ...conditionLabels.conditions(r), ...(dated ? lasts(r) : []), balances.lastUses(gives, r.voucher?.redemption?.quantity)].filter(Boolean)
   }
 
+  /** Describes both sides of a referral. It is empty for other codes. */
+  const referral = ({ voucher, referrer_reward: reward }: Code | Offer): string[] => {
+    if (!voucher.is_referral_code) return []
+
+    const friends = t.referral.friendsGet(worth(voucher).words)
+    return reward ? [friends, t.referral.youGet(worth(reward).words)] : [friends]
+  }
+
   return {
+    referral,
+    /** The benefit, unless it is meant for the customer's friends. */
+    headline: ({ voucher }: Code | Offer) => (voucher.is_referral_code ? t.referral.title : worth(voucher).words),
     ...conditionLabels,
     ...balances,
     /** Decline reasons that the dates do not already explain. */

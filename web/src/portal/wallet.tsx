@@ -68,17 +68,19 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
     }
   }
   const later = offer.refusal && (!words.begins(offer) || isUseless(offer))
-  const gives = words.worth(offer.voucher).words
+  const gives = words.headline(offer)
+  const action = offer.voucher.is_referral_code ? t.referral.getCode : t.claim
   return (
     <div className={later ? 'offer later' : 'offer'}>
       <div>
         <b>{gives}</b>
         <p>{offer.display_name || offer.description || offer.name}</p>
+        {words.referral(offer).map((line) => <p key={line}>{line}</p>)}
         <p>{[...words.conditions(offer), ...words.lasts(offer), words.lastUses(offer.voucher, offer.voucher.redemption?.quantity)].filter(Boolean).join(' · ')}</p>
         {later && <p>{words.why(offer)}</p>}
         {error && <p className="wrong" role="alert">{error === true ? t.claimUnknown : `${t.claimFailed} ${reason(t, error)}`}</p>}
       </div>
-      {!later && <button type="button" className="big" aria-label={`${t.claim}: ${gives}`} disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
+      {!later && <button type="button" className="big" aria-label={`${action}: ${gives}`} disabled={busy} onClick={() => void claim()}>{action}</button>}
     </div>
   )
 }
@@ -97,6 +99,7 @@ function OwnedCode({ code, among, format }: { code: Code; among: Code[]; format:
         <span className={isBlocked(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
           <b>{name}</b>
+          {words.referral(code).map((line) => <small key={line}>{line}</small>)}
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span><CodeSuffix code={code} among={among} name={words.name} /></small>
           {words.lastUses(v, code.uses_left) && <small>{words.lastUses(v, code.uses_left)}</small>}

@@ -23,6 +23,8 @@ import { de as pins } from './pins'
 import { de as planning } from './planning'
 import { de as backtest } from './backtests'
 import { de as wizard } from './wizard'
+import { de as programs } from './programs'
+import { de as returns } from './returns'
 import { de as roles } from './roles'
 import { plural } from './plural'
 import { de as service } from './support'
@@ -55,6 +57,8 @@ export const de: Text = {
   plan: planning,
   backtest,
   wizard,
+  programs,
+  returns,
   o: offersText,
   cart,
   tried,

@@ -23,6 +23,8 @@ import { en as pins } from './pins'
 import { en as planning } from './planning'
 import { en as backtest } from './backtests'
 import { en as wizard } from './wizard'
+import { en as programs } from './programs'
+import { en as returns } from './returns'
 import { en as roles } from './roles'
 import { plural } from './plural'
 import { en as live } from './live'
@@ -54,6 +56,8 @@ export const en = {
   plan: planning,
   backtest,
   wizard,
+  programs,
+  returns,
   o: offersText,
   cart,
   tried,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { extraCharges, nameOf, priceOf, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
+const { extraCharges, hasUnitemizedCharges, nameOf, priceOf, returnedLine, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
 
 test('a line shows the price that each piece has, or none', () => {
   assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
@@ -30,4 +30,15 @@ test('the lines and what is beside them add up to the order', () => {
 
 test('nothing is to pay for a cancelled order', () => {
   assert.deepEqual(['CREATED', 'PAID', 'CANCELED'].map((status) => toPay({ status, total_amount: 1000, returned_amount: 300 })), [700, 700, 0])
+})
+
+test('a return names a position only if the IDs do not identify the line', () => {
+  const lines = [{ product_id: 'tea', sku_id: 'small' }, { product_id: 'tea', sku_id: 'large' }, { product_id: 'tea' }, { amount: 100 }]
+  assert.deepEqual(lines.map((_, position) => returnedLine(lines, position)), [lines[0], lines[1], { product_id: 'tea', line: 2 }, { line: 3 }])
+})
+
+test('the tax of a line is not a separate charge', () => {
+  const items = [{ amount: 1000, exclusive_tax_amount: 80 }]
+  assert.deepEqual([1080, 1580].map((amount) => hasUnitemizedCharges({ amount, items })), [false, true])
+  assert.equal(hasUnitemizedCharges({ amount: 1000 }), true)
 })

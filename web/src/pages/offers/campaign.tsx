@@ -22,11 +22,14 @@ import { useRemedy } from '../live/progress'
 import { usePendingFix, useApprovalAlert, useCampaignProblem } from '../live/alerts'
 import { useRelativeTime } from '../live/relative-time'
 import { CampaignApprovals, useApprovalLabels, useToggleWarning } from '../approvals/campaign'
+import { LoyaltyFigures, RewardFigures } from '../programs/figures'
+import { ProgramSettings } from '../programs/settings'
 import { useCountsSince } from './counts-since'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
 import { Codes, Assignments, Redemptions, Declines, DeclineReasons } from './lists'
+import { isProgramCampaign } from './offer-types'
 import { useSharedCode } from './own-code'
 import { CampaignActions, DeleteDraft } from './lifecycle'
 import { ProgramTerms } from './program'
@@ -96,7 +99,7 @@ export function Campaign() {
         <Tabs.Panel value="refused"><Declines campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="given"><Assignments campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="history"><History campaign={c.id} /></Tabs.Panel>
-        <Tabs.Panel value="settings"><Settings campaign={c} /></Tabs.Panel>
+        <Tabs.Panel value="settings">{isProgramCampaign(c) ? <ProgramSettings key={c.id} campaign={c} /> : <Settings campaign={c} />}</Tabs.Panel>
       </Tabs>
     </>
   )
@@ -192,7 +195,8 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
       {c.codes_warning && <Note tone="warn">{t.o.guessShort}</Note>}
       <div className="cols campaign">
         <div>
-          <Figures c={c} summary={s} />
+          {c.campaign_type === 'LOYALTY_PROGRAM' ? <LoyaltyFigures totals={s?.loyalty} /> : <Figures c={c} summary={s} />}
+          {isProgramCampaign(c) && <RewardFigures program={c} />}
           <DayByDay campaign={c} />
           {may('redemptions') && <DeclineReasons campaign={c} linked />}
         </div>

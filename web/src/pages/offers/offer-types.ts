@@ -14,6 +14,8 @@ export type OfferType = (typeof offerTypes)[number]
 
 export const isProgram = (offer: OfferType) => offer === 'loyalty' || offer === 'referral'
 
+export const isProgramCampaign = (c: Campaign) => c.campaign_type === 'LOYALTY_PROGRAM' || c.campaign_type === 'REFERRAL_PROGRAM'
+
 export type BundleRow = { quantity: string; targets: string[]; fullPrice: boolean }
 export type CurrencyAmount = { currency: string; amount: string }
 
@@ -38,6 +40,13 @@ export type OfferFields = {
   points: string
   rewardPoints: string
   reward: string
+  // The limits of a program. Its uses are referrals, or rewards bought with points.
+  usesPerMember: string
+  programUses: string
+  newCustomersOnly: boolean
+  friendMinimum: string
+  friendBudget: string
+  expiryMonths: string
 }
 
 export const blankOffer: OfferFields = {
@@ -45,6 +54,7 @@ export const blankOffer: OfferFields = {
   buyQuantity: '1', getQuantity: '1', getFrom: 'same', getTargets: [], getPercent: '100', oncePerOrder: false,
   bundle: [{ quantity: '2', targets: [], fullPrice: false }],
   units: '', unitsPerCustomer: '', months: '', subscribers: '', points: '1', rewardPoints: '', reward: '',
+  usesPerMember: '', programUses: '', newCustomersOnly: true, friendMinimum: '', friendBudget: '', expiryMonths: '',
 }
 
 /** Whether the offer sets a price instead of deducting a value. */
@@ -118,7 +128,7 @@ const arePickable = (targets: Target[] | null | undefined) =>
 
 /** The offer type whose form can edit the whole of a campaign's discount, if there is one. */
 export function offerTypeOf(c: Campaign): OfferType | undefined {
-  if (c.campaign_type === 'LOYALTY_PROGRAM' || c.campaign_type === 'REFERRAL_PROGRAM' || (c.promotion?.tiers?.length ?? 1) !== 1) return undefined
+  if (isProgramCampaign(c) || (c.promotion?.tiers?.length ?? 1) !== 1) return undefined
   const d = discountIn(c)
   if (!d) return c.voucher?.gift ? 'cards' : undefined
   const buyGet = readBuyGet(d)

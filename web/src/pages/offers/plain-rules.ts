@@ -20,6 +20,6 @@ export function usePlainRules() {
     const name = r.name ?? r.id
     const shown = least && [en, de].some((o) => name.startsWith(o.ruleFrom(''))) && name.replace(/\D/g, '') === f.money(least).replace(/\D/g, '') ? t.o.ruleFrom(f.money(least))
       : only && isFirst(only) && [en, de].some((o) => name === o.firstOrder) ? t.o.firstOrder : name
-    return { id: r.id, name, shown, least }
+    return { id: r.id, name, shown, least, isFirstOrder: only !== undefined && isFirst(only) }
   })
 }

@@ -9,7 +9,10 @@ import { useFormat } from '../../format'
 import { Failed, Section, stateOf } from '../../parts'
 import { useText } from '../../text'
 import { useApprovalLabels } from '../approvals/campaign'
-import { discountOf, namesOf, readCount, spendUnit, type Form } from './form'
+import { programOf } from '../programs/form'
+import { useFriendRules } from '../programs/friend-rules'
+import { namesOf, readCount, spendUnit, type Form } from './form'
+import { isProgramCampaign } from './offer-types'
 
 /** Creates the program of a validated form. If launches need approval, its campaigns remain drafts. */
 export function useCreateProgram(onError: (e: Error) => unknown) {
@@ -17,6 +20,7 @@ export function useCreateProgram(onError: (e: Error) => unknown) {
   const f = useFormat()
   const navigate = useNavigate()
   const launch = !useApprovalLabels()
+  const rules = useFriendRules([])
   const { mutate, error, isPending } = useMutation({
     ...programs.create,
     onError,
@@ -25,24 +29,27 @@ export function useCreateProgram(onError: (e: Error) => unknown) {
       return navigate({ to: '/campaigns/$id', params: { id } })
     },
   })
-  const create = (form: Form) => {
+  const create = async (form: Form) => {
+    const friendRules = await rules.resolve(form)
+    if (!friendRules) return
+
     const amount = f.amount(form.reward) ?? 0
-    const friendDiscount = discountOf(form, f.amount)
     mutate({
       launch,
       names: namesOf(form),
       reward: { campaign: t.wizard.rewardsOf(form.name.trim()), label: t.off(f.money(amount)), amount },
-      terms: friendDiscount ? { friendDiscount } : { every: spendUnit(f.amount), points: readCount(form.points) ?? 0, rewardPoints: readCount(form.rewardPoints) ?? 0 },
+      settings: programOf(form, f),
+      terms: form.offer === 'referral' ? { friendRules } : { every: spendUnit(f.amount), points: readCount(form.points) ?? 0, rewardPoints: readCount(form.rewardPoints) ?? 0 },
     })
   }
-  return { create, error, isPending }
+  return { create, error: rules.error ?? error, isPending: rules.isPending || isPending }
 }
 
 /** The earning rates and rewards on a program's page. */
 export function ProgramTerms({ campaign: c }: { campaign: Campaign }) {
   const { wizard: w } = useText().t
   const f = useFormat()
-  const { data, error, refetch } = useQuery({ ...programs.loyaltyTerms(c.id), enabled: c.campaign_type === 'LOYALTY_PROGRAM' })
+  const { data, error, refetch } = useQuery({ ...programs.terms(c), enabled: isProgramCampaign(c) })
   const referrerReward = c.referral_program?.referrer_reward?.campaign
   const rates = (data?.rules ?? []).filter((rule) => rule.active).flatMap(({ loyalty }) => loyalty.order?.total_amount ?? loyalty.order?.amount ?? [])
   if (error) return <Failed error={error} again={() => void refetch()} />

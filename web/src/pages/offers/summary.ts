@@ -86,12 +86,14 @@ export function useAnswers() {
   const f = useFormat()
   const partsOf = useParts()
   return (form: Form): string[] => {
+    if (isProgram(form.offer)) return [t.wizard.types[form.offer]] // the review step has the rest
+
     const p = partsOf(form)
     const uses = form.uses === 'once' ? 1 : form.uses === 'many' && readCount(form.usesMany)
     const often = form.kind === 'each' ? (uses ? t.plan.usesEach(uses) : t.plan.anyUsesEach) : uses ? t.plan.usesAll(uses) : !p.inAll && t.plan.anyUses
     const prefix = readPrefix(form.prefix)
     return [
-      [t.wizard.types[form.offer], form.offer !== 'cards' && !isProgram(form.offer) && joined(t.o.kindNames[form.kind], p.channel)].filter(Boolean).join(' · '),
+      [t.wizard.types[form.offer], form.offer !== 'cards' && joined(t.o.kindNames[form.kind], p.channel)].filter(Boolean).join(' · '),
       p.pending ? '…' : joined(p.benefit, p.per, p.cap),
       p.pending ? '…' : joined(p.who, p.dates, form.ends === 'never' && t.o.s.open),
       (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,

@@ -23,7 +23,7 @@ export function ValueStep(step: StepProps) {
 
 type TextField = { [K in keyof Form]: string extends Form[K] ? K : never }[keyof Form]
 
-function NumberField({ form, wrong, set, field, label, help, unit }: StepProps & { field: TextField; label: string; help?: string; unit?: string }) {
+export function NumberField({ form, wrong, set, field, label, help, unit }: StepProps & { field: TextField; label: string; help?: string; unit?: string }) {
   return <UnitInput label={label} description={help} unit={unit} inputMode={unit ? 'decimal' : 'numeric'} autoComplete="off"
     value={form[field]} error={wrong[field]} onChange={(e) => set({ [field]: e.currentTarget.value })} />
 }

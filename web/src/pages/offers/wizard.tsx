@@ -30,10 +30,14 @@ import { CodesStep, KindStep, LimitsStep, EligibilityStep } from './steps'
 import { Templates } from './templates'
 import { ValueStep } from './value-step'
 import { CampaignApprovals, useApprovalLabels } from '../approvals/campaign'
+import { programProblems } from '../programs/form'
+import { ProgramLimits } from '../programs/limits'
+import { ProgramReview } from '../programs/review'
 import './offers.css'
 
 const last = 6
 const forms = [KindStep, ValueStep, EligibilityStep, LimitsStep, CodesStep]
+const programForms = [KindStep, ValueStep, ProgramLimits, ProgramReview]
 const questions = forms.map((_, i) => i + 1)
 
 /** Loads the draft or source campaign in the URL, then renders the wizard. */
@@ -81,12 +85,12 @@ function Wizard({ first, stored, offered }: Props) {
   const [call, box] = useDisclosure(false)
   const body = useFocusInvalid(wrong)
   const common = useCommonRules()
-  const problems = (at: number) => problemsOf(at, form, t, f)
-  const isDone = (at: number) => Object.keys(problems(at)).length === 0
-  const open = questions.find((at) => !isDone(at) || (at === 3 && minimumOrderOf(form))) ?? last // the first incomplete step, counting an unsaved minimum
-  // A program consists of several objects, so it is created in one step and has no draft to review.
+  // A program consists of several objects, so it has no draft and is created after its review.
   const program = isProgram(form.offer)
-  const stepNames = program ? [...t.o.stepNames.slice(0, 1), t.wizard.rewards] : t.o.stepNames
+  const problems = (at: number) => (program ? programProblems : problemsOf)(at, form, t, f)
+  const isDone = (at: number) => Object.keys(problems(at)).length === 0
+  const open = questions.find((at) => !isDone(at) || (at === 3 && !program && minimumOrderOf(form))) ?? last // the first incomplete step, counting an unsaved minimum
+  const stepNames = program ? [...t.o.stepNames.slice(0, 1), t.wizard.rewards, t.limits, t.programs.review] : t.o.stepNames
   const at = useStep(Math.min(open, stepNames.length, saved ? last : last - 1), saved?.id) // only a draft can be checked
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
@@ -172,7 +176,7 @@ function Wizard({ first, stored, offered }: Props) {
     if (late) void go(late).then(() => setWrong(problems(late)))
     else if (saved) begin.mutate({ form, id: saved.id })
   }
-  const Fields = forms[at - 1]
+  const Fields = (program ? programForms : forms)[at - 1]
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
   return (
@@ -207,7 +211,7 @@ function Wizard({ first, stored, offered }: Props) {
               {at === 1 && <OfferPicker form={form} wrong={wrong} set={set} />}
               {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
               <Fields form={form} wrong={wrong} set={set} />
-              {program && at > 1 && asking && <Note>{t.wizard.programApproval}</Note>}
+              {program && at === stepNames.length && asking && <Note>{t.wizard.programApproval}</Note>}
             </div>
           )}
           {!Fields && <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}>{saved && <Backtest campaignId={saved.id} codes={codesOf(form)} />}<Review form={form} go={(step) => void go(step)} /></Preflight>}

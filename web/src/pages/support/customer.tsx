@@ -23,6 +23,7 @@ import { useEligibility } from './eligibility'
 import { CodeState } from './replaced'
 
 const some = 10 // rows per list
+const declinesShown = 5 // they come first, and must not push the codes off the screen
 
 export function Customer() {
   const { t } = useText()
@@ -51,11 +52,11 @@ export function Customer() {
       </dl>
       <div className="cols">
         <div>
+          {may('redemptions') && <Declines customer={c.id} />}
           {may('codes') && <OwnedCodes customer={c.id} />}
           {may('hand_out', 'change') && <EligibleOffers customer={c} />}
           {may('redemptions') && <Orders customer={c.id} />}
           {may('redemptions') && <Uses customer={c.id} />}
-          {may('redemptions') && <Declines customer={c.id} />}
         </div>
         <Profile c={c} />
       </div>
@@ -166,9 +167,11 @@ function Uses({ customer }: { customer: string }) {
 function Declines({ customer }: { customer: string }) {
   const { t } = useText()
   const f = useFormat()
-  const list = useQuery(refusals.list({ limit: some, customer }))
+  const list = useQuery(refusals.list({ limit: declinesShown, customer }))
+  const filters = { result: 'refused', campaign: '', customer, from: '', until: '', request: '', cursor: '' }
+  const all = list.data?.has_more && <Link to="/redemptions" search={filters}>{t.desk.showAll} ({list.data.total})</Link>
   return (
-    <Section title={t.desk.refusedLately} aside={list.data && t.desk.refusedSince(f.time(list.data.since))}>
+    <Section title={t.desk.refusedLately} aside={all || (list.data && t.desk.refusedSince(f.time(list.data.since)))}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 && <p className="dim pad">{t.desk.noRefusals}</p>}
       <table className="stack"><RefusalRows refusals={list.data?.data ?? []} /></table>

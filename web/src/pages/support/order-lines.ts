@@ -38,3 +38,23 @@ export function extraCharges({ amount, items = [] }: Order) {
 
 /** Returns the amount payable for the retained items. */
 export const toPay = (o: Order) => (o.status === 'CANCELED' ? 0 : o.total_amount - (o.returned_amount ?? 0))
+
+/** Reports whether the order has charges that no line's return refunds. A line's own tax comes back with it. */
+export function hasUnitemizedCharges(order: Order): boolean {
+  const lines = order.items ?? []
+  const lineTax = lines.reduce((sum, line) => sum + (line.exclusive_tax_amount ?? 0), 0)
+  return lines.length === 0 || extraCharges(order) > lineTax
+}
+
+/**
+ * Identifies a line in a return. The shop may have reordered the lines since the redemption, so the
+ * position is sent only where the IDs are missing or ambiguous.
+ */
+export function returnedLine(lines: Line[], position: number): components['schemas']['ReturnItem'] {
+  const line = lines[position]
+  const fields = (['source_id', 'product_id', 'sku_id'] as const).filter((field) => line?.[field])
+  const ids = Object.fromEntries(fields.map((field) => [field, line?.[field]]))
+
+  const matches = lines.filter((other) => fields.every((field) => other[field] === ids[field]))
+  return fields.length > 0 && matches.length === 1 ? ids : { ...ids, line: position }
+}

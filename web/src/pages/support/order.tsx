@@ -14,6 +14,7 @@ import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { OrderChanges } from './order-changes'
 import { extraCharges, nameOf, priceOf, toPay } from './order-lines'
+import { ReturnItems } from './order-return'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
@@ -37,11 +38,13 @@ export function Order() {
   const beside = extraCharges(o)
   const used = uses.flatMap((u) => (u.data?.object === 'redemption' ? [u.data] : []))
   const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
+  const isEditable = may('roll_back', 'change') && o.status !== 'CANCELED'
   return (
     <>
       <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
         lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={customerName(o.customer_id)} /></>}</>}>
-        {may('roll_back', 'change') && o.status !== 'CANCELED' && <ChangeOrder order={o} offered={standing.length > 0} />}
+        {isEditable && standing[0] && <ReturnItems order={o} redemptionId={standing[0].related_object_id} />}
+        {isEditable && <ChangeOrder order={o} offered={standing.length > 0} />}
       </PageHead>
       {o.status === 'CANCELED' && standing.length > 0 && (
         <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} several={Boolean(standing[0].stacked)} />}>{t.desk.stillUsed}</Note>

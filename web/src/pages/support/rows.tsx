@@ -7,6 +7,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useLocationName } from '../branches/limit-scope'
 import { useDeclineReason } from '../offers/decline-reason'
+import { DeclinedOffer } from './declined-offer'
 import { useCodeDescription, useOrderName, useReason } from './names'
 import { toPay } from './order-lines'
 import { CodeName, CustomerLink, OrderNumber } from './parts'
@@ -76,21 +77,19 @@ export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
   const why = useDeclineReason()
   const place = useLocationName()
   const f = useFormat()
-  const may = usePermission()
   return (
     <tbody>
-      {refusals.map((r, i) => {
-        const code = r.code_last_four ? `…${r.code_last_four}` : '…'
-        return (
-          <tr key={`${r.created_at} ${r.request_id} ${i}`}>
-            <td className="nowrap a3">{f.time(r.created_at)}</td>
-            <td className="a1">{r.voucher_id && may('code') ? <Link to="/codes/$id" params={{ id: r.voucher_id }}><CodeName id={r.voucher_id} code={code} /></Link> : <span className="mono">{code}</span>}
-              <span className="sub">{[why(r), place(r), r.operation === 'validation' && t.failedValidation].filter(Boolean).join(' · ')}</span></td>
-            <td className="a2"><OrderNumber of={r} /></td>
-            <td className="a5 mono small dim">{r.request_id}</td>
-          </tr>
-        )
-      })}
+      {refusals.map((r, i) => (
+        <tr key={`${r.created_at} ${r.request_id} ${i}`}>
+          <td className="nowrap a3">{f.time(r.created_at)}</td>
+          <td className="a1">
+            <DeclinedOffer decline={r} />
+            <span className="sub">{[why(r), place(r), r.operation === 'validation' && t.failedValidation].filter(Boolean).join(' · ')}</span>
+          </td>
+          <td className="a2"><OrderNumber of={r} /></td>
+          <td className="a5 mono small dim">{r.request_id}</td>
+        </tr>
+      ))}
     </tbody>
   )
 }

@@ -1,0 +1,210 @@
+import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
+import { useDisclosure } from '@mantine/hooks'
+import { useMutation } from '@tanstack/react-query'
+import { useState, type FormEvent } from 'react'
+import * as returns from '../../api/returns'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Failed, Note } from '../../parts'
+import { useText } from '../../text'
+import { Choice } from '../offers/fields'
+import '../offers/offers.css'
+import { hasUnitemizedCharges, nameOf, retainedQuantity, returnedLine, wholeNumber } from './order-lines'
+import { ReasonInput } from './reason-input'
+import { RefundBreakdown } from './refund-breakdown'
+
+type Order = components['schemas']['OrderCalculated']
+type Line = components['schemas']['OrderItemCalculated']
+type Selection = { quantities: string[]; rest: boolean; policy: 'KEEP' | 'RECOMPUTE'; reason: string }
+
+type Props = {
+  order: Order
+  /** Any active redemption on the order. A return covers them all. */
+  redemptionId: string
+}
+
+/** Returns items after previewing their refund. */
+export function ReturnItems({ order, redemptionId }: Props) {
+  const { t } = useText()
+  const [opened, dialog] = useDisclosure(false)
+  const hasItemsLeft = order.items?.some((line) => retainedQuantity(line) > 0)
+  const hasChargesLeft = (order.returned_amount ?? 0) < order.amount
+
+  return (
+    <>
+      {(hasItemsLeft || hasChargesLeft) && (
+        <Button variant="default" onClick={dialog.open}>
+          {t.returns.title}
+        </Button>
+      )}
+      <Modal
+        opened={opened}
+        onClose={dialog.close}
+        size="lg"
+        title={t.returns.title}
+        closeButtonProps={{ 'aria-label': t.close }}
+      >
+        <ReturnForm order={order} redemptionId={redemptionId} close={dialog.close} />
+      </Modal>
+    </>
+  )
+}
+
+/** Parses a quantity of at most the line's remaining units. An empty field is zero. */
+function readQuantity(typed: string | undefined, line: Line): number | undefined {
+  const quantity = wholeNumber(typed || '0')
+  return quantity !== undefined && quantity <= retainedQuantity(line) ? quantity : undefined
+}
+
+/** Builds the request, or returns undefined if a quantity is invalid. */
+function requestOf(lines: Line[], { quantities, ...options }: Selection) {
+  const items = []
+  for (const [position, line] of lines.entries()) {
+    const quantity = readQuantity(quantities[position], line)
+    if (quantity === undefined) return undefined
+    if (quantity > 0) items.push({ ...returnedLine(lines, position), quantity })
+  }
+
+  return { ...options, items }
+}
+
+function ReturnForm({ order: current, redemptionId, close }: Props & { close: () => void }) {
+  const { t } = useText()
+  const [order] = useState(current) // recording the return changes the quantities
+  const lines = order.items ?? []
+  const [selection, setSelection] = useState<Selection>({
+    quantities: lines.map(() => ''),
+    rest: false,
+    policy: 'KEEP',
+    reason: '',
+  })
+  const [submitted, setSubmitted] = useState(false)
+
+  // One key per dialog: if a response is lost, not even an edited retry can refund twice.
+  const [key] = useState(() => crypto.randomUUID())
+  const preview = useMutation(returns.preview(redemptionId))
+  const record = useMutation(returns.record(redemptionId))
+
+  const request = requestOf(lines, selection)
+  const isEmpty = request?.items.length === 0 && !request.rest
+  const isLocked = record.isPending || record.isSuccess
+  const refund = record.data ?? preview.data
+  const error = record.error ?? preview.error
+
+  const edit = (changes: Partial<Selection>) => {
+    setSelection({ ...selection, ...changes })
+    preview.reset()
+    record.reset()
+  }
+
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    setSubmitted(true)
+    if (!request || isEmpty || isLocked) return
+
+    if (preview.isSuccess) record.mutate({ ...request, key })
+    else preview.mutate(request)
+  }
+
+  const policies = [
+    { value: 'KEEP' as const, label: t.returns.keep, disabled: isLocked },
+    { value: 'RECOMPUTE' as const, label: t.returns.recompute, help: t.returns.recomputeHelp, disabled: isLocked },
+  ]
+
+  return (
+    <form className="form wide" onSubmit={submit}>
+      <p>{t.returns.lead}</p>
+      <Quantities
+        order={order}
+        values={selection.quantities}
+        disabled={isLocked}
+        onChange={(quantities) => edit({ quantities })}
+      />
+      {hasUnitemizedCharges(order) && (
+        <Checkbox
+          label={lines.length > 0 ? t.returns.otherCharges : t.returns.wholeOrder}
+          checked={selection.rest}
+          disabled={isLocked}
+          onChange={(e) => edit({ rest: e.currentTarget.checked })}
+        />
+      )}
+      {lines.length > 0 && (
+        <Choice
+          label={t.returns.policy}
+          value={selection.policy}
+          options={policies}
+          onChange={(policy) => edit({ policy })}
+        />
+      )}
+      <ReasonInput
+        value={selection.reason}
+        disabled={isLocked}
+        onChange={(e) => edit({ reason: e.currentTarget.value })}
+      />
+
+      {submitted && isEmpty && <Note tone="bad">{t.returns.nothingSelected}</Note>}
+      <div aria-live="polite">{refund && <RefundBreakdown refund={refund} />}</div>
+      {error && <Failed error={error} />}
+
+      <div className="acts end">
+        <Button variant="default" onClick={close}>
+          {record.isSuccess ? t.close : t.cancel}
+        </Button>
+        {!record.isSuccess && (
+          <Button type="submit" loading={preview.isPending || record.isPending}>
+            {preview.isSuccess ? t.returns.confirm : t.returns.preview}
+          </Button>
+        )}
+      </div>
+    </form>
+  )
+}
+
+type QuantitiesProps = { order: Order; values: string[]; disabled: boolean; onChange: (values: string[]) => void }
+
+function Quantities({ order: { items: lines = [], currency }, values, disabled, onChange }: QuantitiesProps) {
+  const { t } = useText()
+  const f = useFormat()
+  const returnable = [...lines.entries()].filter(([, line]) => retainedQuantity(line) > 0)
+  if (returnable.length === 0) return null
+
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th>{t.desk.item}</th>
+          <th className="num">{t.returns.returnable}</th>
+          <th className="num">{t.returns.quantity}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {returnable.map(([position, line]) => {
+          const name = nameOf(line, t.desk.shipping) ?? t.desk.item
+          const remaining = f.count(retainedQuantity(line))
+
+          return (
+            <tr key={position}>
+              <td>
+                {name}
+                {line.price !== undefined && <span className="sub">{f.money(line.price, currency)}</span>}
+              </td>
+              <td className="num">{remaining}</td>
+              <td className="num few">
+                <TextInput
+                  aria-label={t.returns.quantityOf(name)}
+                  value={values[position] ?? ''}
+                  placeholder="0"
+                  error={readQuantity(values[position], line) === undefined && t.returns.badQuantity(remaining)}
+                  disabled={disabled}
+                  inputMode="numeric"
+                  autoComplete="off"
+                  onChange={(e) => onChange(values.with(position, e.currentTarget.value))}
+                />
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}
