@@ -12,11 +12,16 @@ import (
 
 // markdown describes the run and lists its results, and Scrip's relative to the reference system.
 func (c *comparison) markdown(ctx context.Context, command, reference string) string {
+	return c.head(ctx, command, "median (min–max)") + resultsTable(c.results) + ratiosTable(c.results, reference)
+}
+
+// head describes the run and the statistic that its table shows.
+func (c *comparison) head(ctx context.Context, command, statistic string) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	writeHead(line, time.Now().UTC().Format("2006-01-02 15:04 MST"), new(bench.ThisMachine()), commit(ctx), command)
-	line("- median (min–max) of %d rounds of %v, after a warm-up%s\n", c.rounds, c.duration, quickText(c.quick))
-	return b.String() + resultsTable(c.results) + ratiosTable(c.results, reference)
+	line("- %s of %d rounds of %v, after a warm-up%s\n", statistic, c.rounds, c.duration, quickText(c.quick))
+	return b.String()
 }
 
 func resultsTable(results []series) string {

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"flag"
+	"fmt"
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
@@ -37,5 +38,25 @@ func featuresCommand(ctx context.Context, args []string) error {
 	if err := c.run(ctx, featureWorkloads, func(*workload) []system { return systems }); err != nil {
 		return err
 	}
-	return c.publish(c.results, partFeatures, c.markdown(ctx, commandLine("make bench-features", args), systemBaseline), nil, nil)
+
+	command := commandLine("make bench-features", args)
+	if *baseline != "" || len(c.results) < len(featureWorkloads) {
+		return c.publish(c.results, partFeatures, c.markdown(ctx, command, systemBaseline), nil, nil)
+	}
+	return c.publish(c.results, partFeatures, c.head(ctx, command, "median")+relativeTable(c.results), nil, nil)
+}
+
+// relativeTable divides each workload's medians by those of the first, so that the headline remains
+// the only published figure for a plain checkout.
+func relativeTable(results []series) string {
+	plain := spreads(results[0].Rounds)
+
+	text := "| workload | rate | CPU | p99 |\n| --- | ---: | ---: | ---: |\n"
+	for _, s := range results[1:] {
+		varied := spreads(s.Rounds)
+		ratio := func(column int) float64 { return varied[column].Median / plain[column].Median }
+		text += fmt.Sprintf("| %s | %.2f | %.2f | %.2f |\n", s.Workload, ratio(0), ratio(1), ratio(2))
+	}
+
+	return text
 }

@@ -14,7 +14,7 @@ import (
 // final only after a read index (P8).
 //
 // It is consulted only while nearly all lookups miss, because testing an existing code costs more
-// cache misses than several rejections save (docs/concepts/benchmarks.md).
+// cache misses than several rejections save (see BenchmarkBloomFilter).
 type bloomFilter struct {
 	Filter *bloom.Filter
 	// Guesses rises by one per miss and falls by guessesPerCode per hit, within [0, guessesMax]. It
