@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Captures docs/images/console.png from a temporary demo server. Requires Chromium and `make build`.
+# Captures the manual's screenshots from a temporary demo server. Run scripts/browser-deps.sh and
+# `make build` first.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 scripts/web-deps.sh
@@ -12,4 +13,4 @@ trap 'kill "$server" && wait "$server" || true; rm -rf "$data"' EXIT
 
 # The startup output contains the first owner's sign-in link.
 link=$(grep -m1 -o 'http[^"]*/console/welcome#[^"]*' <&3)
-node web/measure/screenshot.mjs "${link%%/console/*}" "$link" docs/images/console.png
+node web/measure/screenshot.mjs "${link%%/console/*}" "$link" docs/images
