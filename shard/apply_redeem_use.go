@@ -102,6 +102,9 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 		}
 	}
 	s.swapReservationLocked(o.own, s.uncaptured(o))
+	if o.replaces != nil {
+		s.trimMultiCaptures(o)
+	}
 }
 
 func (s *Shard) stripesOf(h *Header, o *redemption) {

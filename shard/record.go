@@ -312,6 +312,7 @@ const (
 	TagAutomatic     Tag = 97 // order: Scrip selected its promotions; the number that did not fit, a uvarint
 	TagUnits         Tag = 90 // redemption: units that limits count; partial rollback: those that remain
 	TagUncaptured    Tag = 91 // capture or order change: reserved amount that is still unpaid, as a uvarint
+	TagPayment       Tag = 92 // sale, order change or return: see orderstate.Payment
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

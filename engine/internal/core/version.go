@@ -30,6 +30,9 @@ func (co *Core) VersionFor(ctx context.Context, need uint32) error {
 	return nil
 }
 
+// AllowsVersion reports whether VersionFor would succeed, and changes nothing.
+func (co *Core) AllowsVersion(need uint32) bool { return co.checkVersion(need) == nil }
+
 // checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
 func (co *Core) checkVersion(need uint32) error {
 	if need > co.CatLog.ActiveVersion() && (len(co.Host.Nodes()) > 1 || need > co.MaxLogVersion) {

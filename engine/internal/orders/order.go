@@ -77,6 +77,9 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if err == nil {
 		err = svc.orderState.MarkImported(ctx, c, ch, was, sale)
 	}
+	if err == nil {
+		err = svc.orderState.RecordPayment(ctx, c, was, sale)
+	}
 	if err != nil {
 		return nil, err
 	}

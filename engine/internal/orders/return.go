@@ -138,7 +138,7 @@ type ItemReturn struct {
 	order *orderstate.ShopOrder // nil if named suffices
 	id    core.Identity
 
-	uncaptured int64 // see orderstate.Uncaptured
+	payment *orderstate.Payment // nil if the redemption has no order
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.
@@ -168,6 +168,9 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 
 // format returns the data format that the return needs, or 0 for any.
 func (r *ItemReturn) format() uint32 {
+	if r.hasRecordedPayment() {
+		return catalog.Format5
+	}
 	if r.Sold.IsPaidWithPoints() {
 		return catalog.Format4
 	}
@@ -232,6 +235,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	default:
 		return nil, domain.HistoryError(c, render.ErrSteps)
 	}
+	paymentDetails := r.refundCash(&back)
 	sum.Add(&back)
 	if err := s.RefundRemainder(&sum, back.Steps); err != nil {
 		return nil, domain.HistoryError(c, err)
@@ -251,6 +255,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
+	q.Details = append(q.Details, paymentDetails...)
 	if err := r.attachArchived(q, back.Steps); err != nil {
 		return nil, err
 	}

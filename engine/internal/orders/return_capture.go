@@ -12,7 +12,7 @@ func (r *ItemReturn) checkCaptured() error {
 	case r.Service.orderState.Reserved(r.Sold.Parent.Project, r.Sold.Parent.OrderName()) > 0:
 		return core.Field(r.Call, wire.KeyInvalidRollbackParams, "items",
 			"cannot be returned while a multi-capture reservation is open: capture the rest, release it with DELETE /v1/sessions/{key}, or refund with a rollback")
-	case r.uncaptured > 0:
+	case r.payment != nil && r.payment.Uncaptured > 0:
 		return core.Field(r.Call, wire.KeyInvalidRollbackParams, "items",
 			"cannot be returned while an uncaptured gift card amount is unpaid: settle it with POST /v1/orders/{id}/changes, or refund with a rollback")
 	}

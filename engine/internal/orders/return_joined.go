@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -24,21 +25,27 @@ import (
 func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 	r.Sold = r.named
 	o, err := r.orderOf(ctx)
-	if r.order = o; o == nil || err != nil {
+	if err != nil {
 		return err
+	}
+	r.order = o
+	if o == nil {
+		return r.loadSolePayment()
 	}
 	all, err := r.requestsOn(o)
 	if err != nil {
 		return domain.HistoryError(r.Call, err)
 	}
-	r.uncaptured, _ = orderstate.Uncaptured(all)
+	if err := r.loadPayment(o.Name, all); err != nil {
+		return err
+	}
 	if r.Service.redemption.PaysPerRequest(domain.ProjectOf(r.Call, r.Service.core.Catalog.View())) && areParcels(all) {
 		all = slices.DeleteFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder != r.named })
+		if err := r.loadParcelPayment(o.Name, all); err != nil {
+			return err
+		}
 	}
-	base, with, err := r.chooseSale(o, all)
-	if err != nil {
-		return domain.HistoryError(r.Call, err)
-	}
+	base, with := r.chooseSale(all), r.payment.Uses
 	if err := r.checkPaidAmount(all); err != nil || base == nil {
 		return err
 	}
@@ -133,31 +140,37 @@ func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.Orde
 	return all, nil
 }
 
-// chooseSale returns the common parent of the order's returns and the redemptions involved, or nil
-// if the named one suffices. An order rolled back and placed again is a new order.
-func (r *ItemReturn) chooseSale(o *orderstate.ShopOrder, all []*orderstate.OrderRequest) (base *render.StoredOrder, with []render.PaidUse, err error) {
-	at := slices.IndexFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder == r.named })
-	if at < 0 {
-		return nil, nil, nil
+// chooseSale returns the common parent of the order's returns, or nil if the named redemption
+// suffices. An order rolled back and placed again is a new order.
+func (r *ItemReturn) chooseSale(all []*orderstate.OrderRequest) *render.StoredOrder {
+	named, p := r.namedAmong(all), r.payment
+	if named == nil || len(p.Uses) == 0 {
+		return nil
 	}
-	last := orderstate.LastReturn(all, all[at])
-	p, err := r.Service.orderState.PaymentOf(r.named.Parent.Project, o.Name, all, last)
-	if err != nil || !all[at].IsActive() && !(p.Paid && all[at].Continues(all)) && len(r.named.Children) > 0 {
-		return nil, nil, err
+
+	isRolledBack := !named.IsActive() && len(named.Children) > 0
+	isStillPaid := p.Settled && named.Continues(all)
+	if isRolledBack && !isStillPaid {
+		return nil
 	}
-	if with, err = r.Service.orderState.PaidWith(p, all, last); err != nil || len(with) == 0 {
-		return nil, nil, err
+
+	base := cmp.Or(p.Returned, p.LargestSale(all), named).StoredOrder
+	if base == r.named && slices.Equal(p.Uses, base.Uses()) {
+		return nil
 	}
-	if last != nil {
-		base = last.StoredOrder
-	} else {
-		sold := slices.DeleteFunc(slices.Clone(all), func(s *orderstate.OrderRequest) bool { return !s.Has(with) })
-		base = slices.MaxFunc(sold, orderstate.CompareSales).StoredOrder
+
+	return base
+}
+
+// namedAmong returns the request that the return names, or nil.
+func (r *ItemReturn) namedAmong(all []*orderstate.OrderRequest) *orderstate.OrderRequest {
+	for _, s := range all {
+		if s.StoredOrder == r.named {
+			return s
+		}
 	}
-	if base == r.named && slices.Equal(with, base.Uses()) {
-		return nil, nil, nil
-	}
-	return base, with, nil
+
+	return nil
 }
 
 // areParcels reports whether the card payments of an order were for separate parts of it: they

@@ -41,10 +41,14 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	if err != nil {
 		return nil, err
 	}
+	refundable, err := refundableAfter(rec, res.TotalAmount-r.Sum.Total())
+	if err != nil {
+		return nil, err
+	}
 	out := &wire.Return{
 		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
 		Redemption: svc.domain.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.Head.Currency,
-		Amount: back.Total(), RefundableAmount: res.TotalAmount - r.Sum.Total(),
+		Amount: back.Total(), RefundableAmount: refundable,
 		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
 		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),

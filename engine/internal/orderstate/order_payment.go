@@ -13,15 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer's payment is the balance due at the time they paid. A return refunds at most that, and
-// an order change charges the difference. The time follows from the records:
-//
-//   - The shop marks the order as paid, by a write or a redemption. After that only an order change
-//     charges the customer; rollbacks and further codes do not.
-//   - Until then, each redemption response sets the balance due. A fully rolled back request is a
-//     failed payment and does not count. A single rolled back code of a stack does.
-//   - An order change states the amount due, and a return implies payment.
-
 // OrderRequest is one redemption request on an order, with its current status.
 type OrderRequest struct {
 	*render.StoredOrder
@@ -44,8 +35,8 @@ func (s *OrderRequest) wasActiveAt(at domain.Moment) bool {
 	})
 }
 
-// Has reports whether any of uses belongs to s.
-func (s *OrderRequest) Has(uses []render.PaidUse) bool {
+// has reports whether any of uses belongs to s.
+func (s *OrderRequest) has(uses []render.PaidUse) bool {
 	return slices.ContainsFunc(uses, func(u render.PaidUse) bool { return s.IndexOf(u.ID) >= 0 })
 }
 
@@ -85,7 +76,7 @@ func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
 func LastReturn(all []*OrderRequest, named *OrderRequest) (last *OrderRequest) {
 	for _, s := range all {
 		counts := func(request *OrderRequest) bool {
-			return (request == named || request.IsActive()) && request.Has(s.ReturnBasis)
+			return (request == named || request.IsActive()) && request.has(s.ReturnBasis)
 		}
 		if s.LastReturn != nil && (last == nil || s.LastReturn.Seq > last.LastReturn.Seq) && slices.ContainsFunc(all, counts) {
 			last = s
@@ -141,47 +132,11 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 	return s, err
 }
 
-// payment is the last time that a customer was charged.
-type payment struct {
-	at   domain.Moment
-	Paid bool // the charge was settled
-}
-
-// PaymentOf determines an order's payment time. last is the result of LastReturn.
-func (svc *Service) PaymentOf(project uint32, name []byte, all []*OrderRequest, last *OrderRequest) (p payment, err error) {
-	if last != nil {
-		return payment{last.At(), true}, nil
-	}
-	milestones, err := svc.MilestonesOf(project, name)
-	if err != nil {
-		return p, err
-	}
-	paid, cancelled, changed := milestones.Paid, milestones.cancelled, milestones.changed
-	before := slices.ContainsFunc(all, func(s *OrderRequest) bool { return s.wasActiveAt(paid) })
-	for _, s := range all {
-		switch {
-		case s.IsReplaced():
-		case IsChange(s.Parent):
-			changed = domain.Latest(changed, s.At())
-		case paid != domain.Moment{} && before: // later redemptions charge nothing
-		case s.IsActive(), paid != domain.Moment{}, s.hasPaidStatus() && s.At().Compare(cancelled) > 0:
-			p.at = domain.Latest(p.at, s.At())
-		}
-	}
-	if paid != (domain.Moment{}) && before {
-		p.at = paid
-	}
-	p.at = domain.Latest(p.at, changed)
-	p.Paid = paid != domain.Moment{} || slices.ContainsFunc(all, func(s *OrderRequest) bool {
-		return s.hasPaidStatus() && s.At().Compare(cancelled) > 0 && s.wasActiveAt(p.at)
-	})
-	return p, nil
-}
-
 // orderMilestones records when an order became paid, and its last cancellation and change.
 type orderMilestones struct {
 	Paid, cancelled, changed domain.Moment
 	As                       *shard.Record // the order when paid; nil if unpaid
+	lastPaid                 *shard.Record // like As, but kept after a cancellation
 }
 
 func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones, err error) {
@@ -196,7 +151,7 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 		case rec.IsCancelled():
 			m.Paid, m.cancelled, m.As = domain.Moment{}, at, nil
 		case rec.Uses > 0 && m.Paid == domain.Moment{}:
-			m.Paid, m.As = at, rec
+			m.Paid, m.As, m.lastPaid = at, rec, rec
 		}
 		if rec.IsChanged() {
 			m.changed = at
@@ -205,44 +160,15 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 	return m, err
 }
 
-// PaidWith returns the order's redemptions with their deductions at payment time, before later
-// rollbacks. It starts from those stored with the last return.
-func (svc *Service) PaidWith(p payment, all []*OrderRequest, last *OrderRequest) (with []render.PaidUse, err error) {
-	if last != nil {
-		with = slices.Clone(last.ReturnBasis)
-	}
-	var since int64                                // deducted after payment
-	for _, gifts := range [...]bool{false, true} { // discounts first, then cards
-		for _, s := range all {
-			if s.IsReplaced() || !s.IsActive() && (!p.Paid || last != nil) {
-				continue
-			}
-			for i := range s.Children {
-				red := &s.Children[i]
-				if red.Flags&shard.RecordIsGift != 0 != gifts || slices.ContainsFunc(with, func(u render.PaidUse) bool { return u.ID == red.ID }) {
-					continue
-				}
-				took := s.Remaining[i]
-				if last != nil || s.At().Compare(p.at) > 0 {
-					since += took
-				} else if took, err = svc.deductionAt(s, i, p.at); err != nil {
-					return nil, err
-				}
-				if took > 0 || s.RolledBackAt[i] == (domain.Moment{}) {
-					with = append(with, render.PaidUse{ID: red.ID, Amount: took})
-				}
-			}
-		}
-	}
-	return with, offsetLaterRedemptions(with, all, last, since)
-}
-
 // deductionAt returns a redemption's deduction as of a moment.
 func (svc *Service) deductionAt(s *OrderRequest, i int, at domain.Moment) (int64, error) {
 	red, back := &s.Children[i], shard.Record{}
 	took := render.DeductionOf(red)
 	if s.Remaining[i] == took {
 		return took, nil
+	}
+	if end := s.RolledBackAt[i]; end != (domain.Moment{}) && end.Compare(at) <= 0 {
+		return 0, nil
 	}
 	found, err := svc.domain.RollbackAsOf(red, at, &back)
 	switch {
@@ -254,20 +180,8 @@ func (svc *Service) deductionAt(s *OrderRequest, i int, at domain.Moment) (int64
 	return max(took-back.Applied, 0), nil
 }
 
-// offsetLaterRedemptions nets redemptions after payment against rollbacks after payment, so that a card
-// redeemed again counts once.
-func offsetLaterRedemptions(with []render.PaidUse, all []*OrderRequest, last *OrderRequest, since int64) error {
-	gone, err := RolledBackSince(with, all, last)
-	for i := len(with) - 1; i >= 0 && err == nil; i-- {
-		less := min(gone[i], since)
-		with[i].Amount -= less
-		since -= less
-	}
-	return err
-}
-
-// RolledBackSince returns each redemption's amount rolled back since payment, excluding returns.
-func RolledBackSince(with []render.PaidUse, all []*OrderRequest, last *OrderRequest) ([]int64, error) {
+// rolledBackSince returns each redemption's amount rolled back since payment, excluding returns.
+func rolledBackSince(with []render.PaidUse, all []*OrderRequest, last *OrderRequest) ([]int64, error) {
 	gone := make([]int64, len(with))
 	var done ReturnTotals
 	if last != nil {

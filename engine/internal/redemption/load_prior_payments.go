@@ -188,16 +188,16 @@ func (in *Input) codeFor(red *shard.Record) *Redeemable {
 	return nil
 }
 
-// orderCurrency returns the currency of the first gift card, which must match the order's, or else
-// the order's.
+// orderCurrency returns the order's currency. If it names none, that is the first gift card's or else
+// the project's.
 func (in *Input) orderCurrency() uint16 {
+	if own, err := coupon.ParseCurrency(in.orderCurrencyCode()); err == nil {
+		return own.Numeric()
+	}
 	for i := range in.Codes {
 		if v := &in.Codes[i].Look.View; v.IsGift && !v.InPoints() {
 			return v.Currency
 		}
-	}
-	if own, err := coupon.ParseCurrency(in.orderCurrencyCode()); err == nil {
-		return own.Numeric()
 	}
 	return domain.HomeCurrency(in.Project).Numeric()
 }

@@ -49,8 +49,9 @@ type replacement struct {
 	before   orderTotals
 	proposed bool // the shard decides the result
 
-	uncaptured int64 // reserved on gift cards but not charged; excluded from paid
-	reserved   int64 // held by open multi-capture reservations
+	uncaptured     int64 // reserved on gift cards but not charged; excluded from paid
+	reserved       int64 // held by open multi-capture reservations
+	recordsPayment bool  // see orderstate.Service.RecordsPayments
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
@@ -179,6 +180,9 @@ func (rep *replacement) attempt(ctx context.Context, e *Service, c *core.Call, o
 		return true, nil
 	}
 	if rep.guard, err = e.orderState.OrderGuard(ctx, c); err != nil {
+		return true, err
+	}
+	if err := rep.activateFormat(ctx, e, c); err != nil {
 		return true, err
 	}
 	rep.proposed = true

@@ -158,10 +158,6 @@ func (rep *replacement) compose(e *Service, c *core.Call) error {
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	rolledBack, err := rep.rolledBack(e, shown.Items)
-	if err != nil {
-		return domain.HistoryError(c, err)
-	}
 	_, gifts, err := rep.order.UnlistedReturns(shown.Items)
 	if err != nil {
 		return domain.HistoryError(c, err)
@@ -173,8 +169,9 @@ func (rep *replacement) compose(e *Service, c *core.Call) error {
 	if err != nil {
 		return err
 	}
-	rep.paid = max(shown.TotalAmount-unrecorded-shown.ReturnedAmount.Or(0)-rolledBack, 0)
-	rep.excludeUncaptured(e)
+	if err := rep.loadPayment(e, shown, unrecorded); err != nil {
+		return domain.HistoryError(c, err)
+	}
 	was, err := rep.base(recorded, shown.ReturnedAmount.Or(0)+orderstate.OrderAmount(&wire.Order{Items: gifts}))
 	if err != nil {
 		return domain.HistoryError(c, err)
@@ -220,31 +217,6 @@ func (rep *replacement) addChargedFreeItems(gifts []wire.OrderItem) {
 			o.Items = append(o.Items, gift)
 		}
 	}
-}
-
-// rolledBack returns the amount rolled back since payment, excluding returns and free items. A
-// rollback charges nothing, so the next change must, or the shop would refund money it never
-// received.
-func (rep *replacement) rolledBack(e *Service, lines []wire.OrderItemCalculated) (sum int64, err error) {
-	last := orderstate.LastReturn(rep.sales, nil)
-	p, err := e.orderState.PaymentOf(rep.project.Ordinal, rep.order.Name, rep.sales, last)
-	if err != nil {
-		return 0, err
-	}
-	with, err := e.orderState.PaidWith(p, rep.sales, last)
-	if err != nil {
-		return 0, err
-	}
-	gone, err := orderstate.RolledBackSince(with, rep.sales, last)
-	for i := range gone {
-		for _, s := range rep.sales {
-			if k := s.IndexOf(with[i].ID); k >= 0 {
-				sum += gone[i] - min(gone[i], s.CostOfAdded(k, lines, true))
-				rep.rolledBackAmount += gone[i] - min(gone[i], s.CostOfAdded(k, nil, false))
-			}
-		}
-	}
-	return sum, err
 }
 
 // base returns the current order in request form, net of returns. A non-nil first argument

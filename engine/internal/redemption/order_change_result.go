@@ -48,6 +48,9 @@ func (ev *Evaluation) withChange(details []byte) []byte {
 	if ev.replaces.reserved > 0 {
 		details = shard.AppendDetail(details, shard.TagUncaptured, binary.AppendUvarint(nil, uint64(due.Uncaptured)))
 	}
+	if ev.replaces.recordsPayment {
+		details = orderstate.PaymentAfterChange(ev.Stack.Result(), due.Uncaptured).Append(details)
+	}
 	ev.buf.details = ev.withOrderName(due.Append(details))
 	return ev.buf.details
 }

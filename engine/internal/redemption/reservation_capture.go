@@ -9,7 +9,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -64,15 +63,4 @@ func (co *Checkout) checkCapturable() error {
 		}
 	}
 	return nil
-}
-
-// excludeUncaptured removes uncaptured gift card amounts from what the customer has paid.
-func (rep *replacement) excludeUncaptured(svc *Service) {
-	rep.reserved = svc.orderState.Reserved(rep.project.Ordinal, rep.order.Name)
-	amount, recorded := orderstate.Uncaptured(rep.sales)
-	if !recorded {
-		amount = rep.reserved
-	}
-	rep.uncaptured = min(amount, rep.paid)
-	rep.paid -= rep.uncaptured
 }

@@ -1,0 +1,64 @@
+package orders
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+func (r *ItemReturn) hasRecordedPayment() bool { return r.payment != nil && !r.payment.Inferred }
+
+// loadSolePayment loads the payment of an order that consists of the named redemption alone.
+func (r *ItemReturn) loadSolePayment() error {
+	if !r.named.HasOrder {
+		return nil
+	}
+
+	request, err := orderstate.ReadOrderRequest(r.Group, r.named)
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+
+	return r.loadPayment(nil, []*orderstate.OrderRequest{request})
+}
+
+// loadParcelPayment narrows the payment to one parcel. What is uncaptured concerns the whole order.
+func (r *ItemReturn) loadParcelPayment(order []byte, parcel []*orderstate.OrderRequest) error {
+	uncaptured := r.payment.Uncaptured
+	if err := r.loadPayment(order, parcel); err != nil {
+		return err
+	}
+
+	r.payment.SetUncaptured(uncaptured)
+
+	return nil
+}
+
+func (r *ItemReturn) loadPayment(order []byte, requests []*orderstate.OrderRequest) (err error) {
+	r.payment, err = r.Service.orderState.PaymentOf(r.named.Parent.Project, order, requests, r.namedAmong(requests))
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+
+	return nil
+}
+
+// refundCash limits a refund to the cash paid, and returns the details that record the remainder.
+func (r *ItemReturn) refundCash(refund *promo.Refund) []byte {
+	if !r.hasRecordedPayment() {
+		return nil
+	}
+
+	return r.payment.Refund(refund).Append(nil)
+}
+
+// refundableAfter returns the cash that later returns can refund, given the price of the kept items.
+func refundableAfter(rec *shard.Record, price int64) (int64, error) {
+	payment, err := orderstate.DecodePayment(rec)
+	if payment == nil {
+		return price, err
+	}
+
+	return min(price, payment.Cash()), nil
+}

@@ -1,0 +1,157 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Payment states how an order was paid. Three records store it: the write that marks the order as
+// paid, an order change and a return. The newest of them holds, adjusted by any later redemptions.
+// A rollback credits its own card or budget, and leaves the payment as it is.
+//
+// For example, an order of 100.00 has 10% off and a gift card reserved for 70.00:
+//
+//	                         discount   card  Uncaptured   Cash
+//	marked as paid              10.00              70.00  20.00
+//	45.00 is captured           10.00  45.00       25.00  20.00
+//	the capture is rolled back  10.00  45.00       25.00  20.00
+type Payment struct {
+	// Uses lists what each discount, gift card and loyalty card covered, before refunds.
+	Uses []render.PaidUse
+	// Uncaptured is the amount that multi-capture reservations still have to pay. It outlives them,
+	// until a redemption pays it or an order change settles it.
+	Uncaptured int64
+	// Settled is set once the customer has paid. Until then, a redemption states a new balance.
+	Settled bool
+	// Returned is the request that the order's returns refer to, or nil if it has none.
+	Returned *OrderRequest
+	// Inferred marks a payment that no record states. Its cash is unknown until InferCash.
+	Inferred bool
+
+	amount int64 // of the order as redeemed, without added free items
+	cash   int64 // less refunds; negative if the codes and cards cover more than amount
+
+	ignoresReservations bool // an inferred Uncaptured already accounts for the open ones
+}
+
+// PaymentOf returns the payment of an order's requests, which are sorted oldest first. named is the
+// request that a return names, or nil. The name may be nil if the order's writes do not matter.
+func (svc *Service) PaymentOf(project uint32, name []byte, requests []*OrderRequest, named *OrderRequest) (*Payment, error) {
+	h, err := svc.readPaymentHistory(project, name, requests)
+	if err != nil {
+		return nil, err
+	}
+
+	return h.payment(named)
+}
+
+// Cash returns what the customer has paid outside Scrip and not been refunded.
+func (p *Payment) Cash() int64 { return max(p.cash, 0) }
+
+// Reserve leaves as much of the balance to open multi-capture reservations as they hold.
+func (p *Payment) Reserve(held int64) {
+	if !p.ignoresReservations {
+		p.SetUncaptured(max(p.Uncaptured, held))
+	}
+}
+
+// SetUncaptured divides the balance between reservations and cash. Reservations cannot pay more than
+// the balance, but that is unknown until the order has a redemption.
+func (p *Payment) SetUncaptured(amount int64) {
+	balance := p.cash + p.Uncaptured
+	if p.amount > 0 {
+		amount = min(amount, balance)
+	}
+
+	p.Uncaptured = max(amount, 0)
+	p.cash = balance - p.Uncaptured
+}
+
+// FollowOrder adjusts the cash to the amount that the shop has stored for the order. A shop that
+// alters it without an order change settles the difference itself.
+func (p *Payment) FollowOrder(o *ShopOrder, requests []*OrderRequest) error {
+	if o.Sale == nil {
+		return nil
+	}
+
+	lines, amount, err := o.StoredLines()
+	if err != nil {
+		return err
+	}
+
+	p.setAmount(amount - p.listedFreeItems(lines, requests))
+
+	return nil
+}
+
+func (p *Payment) setAmount(amount int64) {
+	p.cash += amount - p.amount
+	p.amount = amount
+}
+
+// listedFreeItems returns the cost of the items that the payment's codes added and lines include.
+func (p *Payment) listedFreeItems(lines []wire.OrderItem, requests []*OrderRequest) (cost int64) {
+	listed := make([]wire.OrderItemCalculated, len(lines))
+	for i := range lines {
+		listed[i].OrderItem = lines[i]
+	}
+
+	for _, s := range requests {
+		for i := range s.Children {
+			if added := s.CostOfAdded(i, nil, false); added > 0 && p.includes(s.Children[i].ID) {
+				cost += added - s.CostOfAdded(i, listed, true)
+			}
+		}
+	}
+
+	return cost
+}
+
+// Refund limits a return's cash refund to what is left of the payment, and returns the payment that
+// remains. The shard limits each card's and budget's refund to its own redemption.
+func (p *Payment) Refund(refund *promo.Refund) *Payment {
+	remaining := *p
+
+	for i := range refund.Lines {
+		refund.Lines[i] = min(refund.Lines[i], remaining.Cash())
+		remaining.cash -= refund.Lines[i]
+	}
+
+	return &remaining
+}
+
+// RolledBack returns the amount rolled back since payment, excluding returns and the free items that
+// lines lack. A rollback charges nothing, so the next order change must.
+func (p *Payment) RolledBack(requests []*OrderRequest, lines []wire.OrderItemCalculated) (sum int64, err error) {
+	amounts, err := rolledBackSince(p.Uses, requests, p.Returned)
+
+	for i, amount := range amounts {
+		for _, s := range requests {
+			if child := s.IndexOf(p.Uses[i].ID); child >= 0 {
+				sum += max(amount-s.CostOfAdded(child, lines, true), 0)
+			}
+		}
+	}
+
+	return sum, err
+}
+
+// LargestSale returns the paid request that describes most of the order, or nil.
+func (p *Payment) LargestSale(requests []*OrderRequest) (largest *OrderRequest) {
+	for _, s := range requests {
+		counts := s.has(p.Uses) && (p.Inferred || s.Continues(requests))
+		if counts && (largest == nil || CompareSales(s, largest) > 0) {
+			largest = s
+		}
+	}
+
+	return largest
+}
+
+func (p *Payment) includes(redemption coupon.ID) bool {
+	return slices.ContainsFunc(p.Uses, func(use render.PaidUse) bool { return use.ID == redemption })
+}

@@ -1,0 +1,151 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// paymentHistory holds the records that determine an order's payment.
+type paymentHistory struct {
+	orderMilestones
+	service  *Service
+	requests []*OrderRequest // oldest first
+}
+
+// settlement is an event that fixes the payment: the status PAID, an order change or a return.
+type settlement struct {
+	record  *shard.Record // nil if the order has had none
+	request *OrderRequest // that was changed to or returned from; nil for the status
+}
+
+func (s settlement) at() domain.Moment {
+	if s.record == nil {
+		return domain.Moment{}
+	}
+
+	return domain.MomentOf(s.record)
+}
+
+func (svc *Service) readPaymentHistory(project uint32, name []byte, requests []*OrderRequest) (h *paymentHistory, err error) {
+	h = &paymentHistory{service: svc, requests: requests}
+	if name != nil {
+		h.orderMilestones, err = svc.MilestonesOf(project, name)
+	}
+
+	return h, err
+}
+
+// payment is the only place that chooses between a recorded and an inferred payment.
+func (h *paymentHistory) payment(named *OrderRequest) (*Payment, error) {
+	latest := h.latestSettlement()
+
+	recorded, err := latest.payment()
+	if err != nil {
+		return nil, err
+	}
+
+	isImported := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.Parent.IsPast() && s.IsActive() })
+	predatesFormat := recorded == nil || !h.service.RecordsPayments()
+
+	if predatesFormat || isImported || !h.isCoveredBy(recorded, latest.at()) {
+		return h.inferPayment(named)
+	}
+
+	return h.adjust(recorded, latest)
+}
+
+func (h *paymentHistory) latestSettlement() settlement {
+	var latest settlement
+	consider := func(s settlement) {
+		if s.at().Compare(latest.at()) > 0 {
+			latest = s
+		}
+	}
+
+	for _, s := range h.requests {
+		if IsChange(s.Parent) {
+			consider(settlement{s.Parent, s})
+		}
+		consider(settlement{s.LastReturn, s})
+	}
+
+	// A return implies payment, so a status that follows it adds nothing.
+	isReturned := latest.record != nil && latest.record.Kind == shard.KindReturn && h.isCurrent(latest.request)
+	if h.lastPaid == nil || h.lastPaid.IsChanged() || isReturned {
+		return latest
+	}
+
+	status := settlement{record: h.lastPaid}
+	if shard.HasField(h.lastPaid.Details, shard.TagPayment) || h.wasRedeemedAt(status.at()) {
+		consider(status)
+	}
+
+	return latest
+}
+
+// isCoveredBy reports whether a payment that was recorded at a moment is that of exactly these
+// requests. It is not if they are returned separately, as parcels or on several shards.
+func (h *paymentHistory) isCoveredBy(p *Payment, at domain.Moment) bool {
+	isUnknown := func(use render.PaidUse) bool {
+		s, _ := h.find(use)
+		return s == nil
+	}
+	isOmitted := func(s *OrderRequest) bool { return s.wasActiveAt(at) && s.IsActive() && !s.has(p.Uses) }
+
+	return !slices.ContainsFunc(p.Uses, isUnknown) && !slices.ContainsFunc(h.requests, isOmitted)
+}
+
+// find returns the request of a redemption and its index there, or nil.
+func (h *paymentHistory) find(use render.PaidUse) (*OrderRequest, int) {
+	for _, s := range h.requests {
+		if i := s.IndexOf(use.ID); i >= 0 {
+			return s, i
+		}
+	}
+
+	return nil, 0
+}
+
+// isCurrent reports whether the order was neither changed nor placed again since s.
+func (h *paymentHistory) isCurrent(s *OrderRequest) bool {
+	return !s.IsReplaced() && s.Continues(h.requests)
+}
+
+func (h *paymentHistory) isPaid() bool { return h.Paid != domain.Moment{} }
+
+// reportsPayment reports whether s sent a paid status that no cancellation has followed.
+func (h *paymentHistory) reportsPayment(s *OrderRequest) bool {
+	return s.hasPaidStatus() && s.At().Compare(h.cancelled) > 0
+}
+
+func (h *paymentHistory) wasRedeemedAt(at domain.Moment) bool {
+	return slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(at) })
+}
+
+// sortUses puts discounts before cards, and drops rolled-back redemptions that cover nothing. Those
+// of an earlier return keep their positions, to which its totals refer.
+func (h *paymentHistory) sortUses(p *Payment) {
+	fixed := 0
+	if p.Returned != nil {
+		fixed = len(p.Returned.ReturnBasis)
+	}
+
+	var discounts, cards []render.PaidUse
+	for _, use := range p.Uses[fixed:] {
+		switch s, i := h.find(use); {
+		case use.Amount == 0 && s.RolledBackAt[i] != domain.Moment{}:
+		case isCardPayment(s.Children[i]):
+			cards = append(cards, use)
+		default:
+			discounts = append(discounts, use)
+		}
+	}
+
+	p.Uses = slices.Concat(p.Uses[:fixed], discounts, cards)
+}
+
+// isCardPayment reports whether a redemption spent a gift card's balance or points.
+func isCardPayment(red shard.Record) bool { return red.Flags&shard.RecordIsGift != 0 }

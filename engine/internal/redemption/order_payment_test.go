@@ -1,0 +1,172 @@
+package redemption_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// paidOrder is two items for 50.00 each with 10% off, and a gift card with 100.00.
+type paidOrder struct {
+	*world
+	cart   string
+	sale   string // the discount's redemption
+	charge string // the card's latest redemption
+}
+
+func newPaidOrder(w *world) *paidOrder {
+	w.Create("CARD", `{"gift":{"amount":10000}}`)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	cart := "," + cartOf("o", 5000, 5000)
+
+	return &paidOrder{world: w, cart: cart, sale: w.Redeem("TEN", cart).ID}
+}
+
+// play carries out events, which are order statuses or the names below.
+func (o *paidOrder) play(events string) {
+	o.Helper()
+
+	for event := range strings.FieldsSeq(events) {
+		var err error
+
+		switch event {
+		case "reserve":
+			o.reserves("CARD", o.cart+parcelSession, "")
+		case "release":
+			err = o.Redemption.EndSession(o.Context(), o.Call, "s")
+		case "capture":
+			o.charge = o.Redeem("CARD", o.cart+parcelSession+paidBy(4500)).ID
+		case "charge":
+			o.charge = o.Redeem("CARD", o.cart+paidBy(3000)).ID
+		case "undo":
+			_, err = o.Orders.Rollback(o.Context(), o.Call, o.charge, new(wire.RollbackRequest))
+		case "archive":
+			o.ArchiveEarly()
+		default:
+			_, err = o.Orders.UpdateOrder(o.Context(), o.Call, "o", &wire.OrderPut{Order: wire.Order{Status: event}})
+		}
+
+		o.OK(err)
+	}
+}
+
+// returnAll returns the cash refund for both items, or the error key.
+func (o *paidOrder) returnAll() string {
+	items := []wire.ReturnItem{{Line: wire.Some[int64](0)}, {Line: wire.Some[int64](1)}}
+
+	refund, err := o.Orders.Return(o.Context(), o.Call, o.sale, &wire.ReturnRequest{Items: items})
+	if err != nil {
+		return bootstraptest.KeyOf(err)
+	}
+
+	return fmt.Sprint(refund.Amount)
+}
+
+func (o *paidOrder) changeTo(due int64, prices ...int64) {
+	o.Helper()
+
+	req := bootstraptest.Decode[wire.OrderChange](o, fmt.Sprintf(`{"difference_due":%d,%s}`, due, cartOf("o", prices...)))
+	o.OK(o.Redemption.ChangeOrder(o.Context(), o.Call, "o", req, new(wire.RedeemResponse)))
+}
+
+func TestOnlyPaidCashIsRefunded(t *testing.T) {
+	t.Parallel()
+
+	for events, want := range map[string]string{
+		"reserve PAID release":                   wire.KeyInvalidRollbackParams,
+		"reserve PAID release FULFILLED archive": wire.KeyInvalidRollbackParams,
+		"reserve release PAID":                   "9000",
+		"reserve PAID capture capture undo":      "0",
+		"PAID reserve capture undo capture":      "0",
+		"reserve capture capture undo":           "0",
+		"charge PAID undo":                       "6000",
+		"PAID charge undo":                       "6000",
+		"PAID charge undo charge":                "6000",
+		"charge PAID undo CANCELED":              "6000",
+		"charge undo PAID":                       "9000",
+	} {
+		t.Run(events, func(t *testing.T) {
+			o := newPaidOrder(newWorld(t, 1))
+			o.play(events)
+
+			if got := o.returnAll(); got != want {
+				t.Errorf("refund = %s, want %s", got, want)
+			}
+			o.wantReserved(10000, 0)
+		})
+	}
+}
+
+func TestChangeCollectsReleasedAmount(t *testing.T) {
+	t.Parallel()
+	o := newPaidOrder(newWorld(t, 1))
+
+	o.play("reserve PAID release")
+	o.changeTo(9000, 5000, 5000)
+
+	if got := o.returnAll(); got != "9000" {
+		t.Errorf("refund = %s, want 9000", got)
+	}
+}
+
+func TestChangeReleasesWhatIsNoLongerOwed(t *testing.T) {
+	t.Parallel()
+	o := newPaidOrder(newWorld(t, 1))
+	o.play("reserve PAID capture")
+
+	o.changeTo(0, 5000, 2000)
+	o.reopen()
+	o.wantReserved(5500, 1800)
+
+	o.changeTo(0, 5000)
+	o.wantReserved(5500, 0)
+}
+
+func TestPaymentIsInferredBeforeFormat5(t *testing.T) {
+	t.Parallel()
+	older := func(t *testing.T) *paidOrder {
+		return newPaidOrder(&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format4))})
+	}
+
+	t.Run("refund", func(t *testing.T) {
+		o := older(t)
+		o.play("charge PAID undo")
+
+		if got := o.returnAll(); got != "6000" {
+			t.Errorf("refund = %s, want 6000", got)
+		}
+	})
+
+	t.Run("a change keeps the reservation, as on older nodes", func(t *testing.T) {
+		o := older(t)
+		o.play("reserve PAID capture")
+
+		o.changeTo(0, 5000)
+		o.wantReserved(5500, 4500)
+	})
+}
+
+func TestCardInAnotherCurrencyHidesNoEarlierDiscount(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":10000}}`)
+	w.Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+
+	const order = `,"order":{"source_id":"o","currency":"CHF","amount":10000},"options":{"application_mode":"PARTIAL"}`
+	w.Redeem("HALF", order)
+
+	req := bootstraptest.Request(t, "TEN", order)
+	req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: "CARD"})
+
+	var out wire.ValidationResponse
+	w.OK(w.Redemption.Validate(t.Context(), w.Call, req, &out))
+
+	if got := out.Order.TotalAmount; got != 4500 {
+		t.Errorf("total = %d, want 4500", got)
+	}
+}
