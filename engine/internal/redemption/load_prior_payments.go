@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,15 +26,15 @@ import (
 // priorPayments summarizes the active redemptions of earlier requests on the order.
 type priorPayments struct {
 	checked    bool  // the shard must verify that this is current
-	amount     int64 // largest order amount
+	amount     int64 // largest order amount, plus the free items that codes added
 	discount   int64 // by codes not in this request
 	otherCards int64 // paid by cards not in this request
 	taken      int64 // by all codes and cards
 	cards      []paidByCard
 	repeated   bool // the receipt is an earlier payment under another key
 
-	addedBy coupon.ID // the request read last
-	added   int64     // cost of its free units
+	freeItems []render.AddedUnits // added by codes; nil once the order has returns
+	repriced  int64               // cost of the free items that this request's codes added before
 
 	initial  int64 // largest order amount before any code
 	steps    []priorStep
@@ -95,6 +96,9 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 func (p *priorPayments) subtractReturned(o *orderstate.ShopOrder) error {
 	cost, err := orderstate.ReturnedCost(o)
 	p.amount, p.initial = max(p.amount-cost, 0), max(p.initial-cost, 0)
+	if cost > 0 {
+		p.freeItems = nil
+	}
 	return err
 }
 
@@ -134,11 +138,9 @@ func (ld *loader) addPriorRedemption(red *shard.Record, back int64, active bool)
 	if !active || ld.quote && own != nil { // a quote prices its own codes again
 		return nil
 	}
-	amount, err := ld.orderWithAdded(red)
-	if err != nil {
+	if err := ld.addPriorAmount(red); err != nil {
 		return err
 	}
-	ld.paid.amount = max(ld.paid.amount, amount)
 	if ld.isInOrderCurrency(red) {
 		ld.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
@@ -161,21 +163,53 @@ func (ld *loader) addPriorRedemption(red *shard.Record, back int64, active bool)
 	return nil
 }
 
-// orderWithAdded returns red's order amount including the free units that its request has added so
-// far. Only single-code records store it that way.
-func (ld *loader) orderWithAdded(red *shard.Record) (int64, error) {
-	if red.Flags&shard.RecordChild == 0 {
-		return red.Order, nil
+// addPriorAmount adds red's order amount, and the free items that its code added.
+func (ld *loader) addPriorAmount(red *shard.Record) error {
+	if discountsItems := red.Applied > red.Discount; !discountsItems {
+		ld.paid.amount = max(ld.paid.amount, red.Order)
+		return nil
 	}
+
 	s, err := orderstate.SaleOf(ld.Service.core.ShardOf(red.ID.Slot), red.ID, red.Project)
 	if err != nil || s == nil {
-		return red.Order, err
+		return err
 	}
-	if ld.paid.addedBy != red.Ref {
-		ld.paid.addedBy, ld.paid.added = red.Ref, 0
+
+	ld.paid.amount = max(ld.paid.amount, s.Order.Amount)
+	for _, added := range s.AddedBy(s.IndexOf(red.ID)) {
+		ld.paid.amount += added.Cost
+		ld.paid.freeItems = append(ld.paid.freeItems, added)
+
+		if ld.codeFor(red) != nil {
+			ld.paid.repriced += added.Cost
+		}
 	}
-	ld.paid.added += s.CostOfAdded(s.IndexOf(red.ID), nil, false)
-	return red.Order + ld.paid.added, nil
+
+	return nil
+}
+
+// omittedAmount returns the part of the order that the request's amount leaves out: free items of
+// earlier requests, or all their deductions if it is the balance due.
+func (ev *Evaluation) omittedAmount() int64 {
+	omitted := max(ev.paid.amount-ev.Stack.Result().InitialAmount, 0)
+	if len(ev.paid.freeItems) == 0 || len(ev.Order.Items) == 0 {
+		return omitted
+	}
+
+	// The amounts alone cannot tell a free item from one that the customer has since added.
+	lines := make([]wire.OrderItemCalculated, len(ev.Order.Items))
+	for i := range lines {
+		lines[i].OrderItem = ev.Order.Items[i]
+	}
+
+	var unlisted int64
+	for _, added := range ev.paid.freeItems {
+		if added.IsUnlisted(lines) {
+			unlisted += added.Cost
+		}
+	}
+
+	return max(omitted, unlisted)
 }
 
 // codeFor returns the request's code that red redeemed, or nil.
@@ -217,7 +251,7 @@ func (ev *Evaluation) withPriorDeduction(details []byte) []byte {
 }
 
 func (ev *Evaluation) priorDeduction() int64 {
-	return max(ev.paid.taken-max(ev.paid.amount-ev.Stack.Result().Amount, 0), 0)
+	return max(ev.paid.taken-ev.omittedAmount(), 0)
 }
 
 // balanceDue returns the most that the next card may pay.
@@ -227,7 +261,8 @@ func (ev *Evaluation) balanceDue() int64 {
 	}
 	now := ev.Stack.Result()
 	own := now.Amount - now.TotalAmount - ev.priorStepsTotal()
-	return max(max(now.Amount, ev.paid.amount)-ev.paid.discount-ev.paid.otherCards-own, 0)
+	whole := now.Amount + max(ev.omittedAmount()-ev.paid.repriced, 0)
+	return max(whole-ev.paid.discount-ev.paid.otherCards-own, 0)
 }
 
 // duplicatePayment returns the earlier payment that the request would duplicate, or nil.

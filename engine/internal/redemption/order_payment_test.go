@@ -170,3 +170,23 @@ func TestCardInAnotherCurrencyHidesNoEarlierDiscount(t *testing.T) {
 		t.Errorf("total = %d, want 4500", got)
 	}
 }
+
+func TestFreeItemsOfSeveralRequestsLowerNoTotal(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":20000}}`)
+
+	for _, gift := range []string{"MUG", "PEN"} {
+		product := bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"`+gift+`","name":"Gift","price":700}`)
+		_, err := w.Campaigns.PutProduct(t.Context(), w.Call, "", product)
+		w.OK(err)
+		w.Create(gift, `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"`+gift+`","effect":"ADD_NEW_ITEMS"}}`)
+
+		if got := w.Redeem(gift, ","+cartOf("o", 5000)).Order.TotalAmount; got != 5000 {
+			t.Errorf("total with %s = %d, want 5000", gift, got)
+		}
+	}
+
+	w.Redeem("CARD", ","+cartOf("o", 5000, 3000))
+	w.wantReserved(12000, 0)
+}
