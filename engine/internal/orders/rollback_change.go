@@ -52,13 +52,26 @@ func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coup
 // receiptBeforeChange finds a return's receipt from before an order change. It may be attached to any
 // request on the order.
 func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (*shard.Record, error) {
-	if r.Call.Key == "" || !orderstate.IsChange(r.named.Parent) {
+	if r.Call.Key == "" {
 		return nil, nil
 	}
+
 	rec, err := receiptBeforeChange(r.Group, named, r.id.Key, true)
-	if rec != nil || err != nil || named == r.named.Parent.ID {
+	if rec != nil || err != nil {
 		return rec, domain.WireError(r.Call, err)
 	}
+
+	request, err := orderstate.ReadOrderRequest(r.Group, r.named)
+	if err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
+
+	// A change replaces only active requests, so no link leads from a rolled-back one to it.
+	mayBeReplaced := orderstate.IsChange(r.named.Parent) && named != r.named.Parent.ID
+	if !mayBeReplaced && request.IsActive() {
+		return nil, nil
+	}
+
 	o, err := r.orderOf(ctx)
 	if o == nil || err != nil {
 		return nil, err

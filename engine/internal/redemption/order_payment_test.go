@@ -190,3 +190,23 @@ func TestFreeItemsOfSeveralRequestsLowerNoTotal(t *testing.T) {
 	w.Redeem("CARD", ","+cartOf("o", 5000, 3000))
 	w.wantReserved(12000, 0)
 }
+
+func TestReturnIsReplayedAfterRollbackAndChange(t *testing.T) {
+	t.Parallel()
+	o := newPaidOrder(newWorld(t, 1))
+	o.play("charge PAID")
+
+	req := &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}}
+	first, err := o.Orders.Return(t.Context(), o.Keyed("return"), o.charge, req)
+	o.OK(err)
+
+	o.play("undo")
+	o.changeTo(1500, 5000)
+
+	retry, err := o.Orders.Return(t.Context(), o.Keyed("return"), o.charge, req)
+	o.OK(err)
+
+	if retry.ID != first.ID {
+		t.Errorf("the retry refunded another %d", retry.Amount)
+	}
+}
