@@ -33,7 +33,7 @@ type Point struct {
 	Beyond int64
 	Secret []byte
 	Groups []raftstore.BackupGroup // the snapshots
-	Bytes  int64                   // their total size
+	Bytes  int64                   // the size of the snapshots, the archive and the input of jobs
 
 	store    blobstore.Store
 	explicit bool // At was requested, rather than Latest
@@ -194,7 +194,10 @@ func (p *Point) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.Line, p.Of, p.Secret, p.Groups, p.Bytes = info.Line, info.Of, info.Secret, info.Groups, 0
+	p.Line, p.Of, p.Secret, p.Groups = info.Line, info.Of, info.Secret, info.Groups
+	if p.Bytes, err = sizeOfFiles(ctx, p.store, info.Folders); err != nil {
+		return err
+	}
 	for _, g := range info.Groups {
 		p.Bytes += g.Bytes
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"maps"
+
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // selectArchives replaces the point's archive listings with the segments that its snapshots need.
@@ -87,4 +89,33 @@ func (p *Point) visitFile(ctx context.Context, object string, visit func(io.Read
 	<-done
 
 	return err
+}
+
+// sizeOfFiles returns the space that the listed files take once restored. If a listing has no sizes,
+// those of the compressed objects serve as a lower bound.
+func sizeOfFiles(ctx context.Context, store blobstore.Store, folders []Folder) (total int64, err error) {
+	unsized := map[string]bool{}
+
+	for _, folder := range folders {
+		for _, file := range folder.Files {
+			total += file.Bytes
+			if file.Bytes == 0 {
+				unsized[file.objectName()] = true
+			}
+		}
+	}
+
+	if len(unsized) == 0 {
+		return total, nil
+	}
+
+	err = store.Each(ctx, filesFolder, func(o blobstore.Object) error {
+		if unsized[o.Name] {
+			total += o.Bytes
+		}
+
+		return nil
+	})
+
+	return total, err
 }

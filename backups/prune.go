@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/blobstore"
@@ -57,24 +58,12 @@ func (k *Keeper) prune(ctx context.Context) error {
 	return k.pruneFiles(ctx, chains[first:], base)
 }
 
-// pruneFiles removes files that predate all retained bases and that none refers to. A segment may
-// refer to newer ones.
+// pruneFiles removes files that predate all retained bases and that nothing retained lists.
 func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef) error {
 	named := map[string]bool{}
-	for _, c := range chains {
-		for _, b := range c.completeBases() {
-			if b.at < oldest.at {
-				continue
-			}
-			info, err := readBase(ctx, k.cfg.Store, b.folder)
-			if err != nil {
-				return err
-			}
-			for _, f := range info.Folders {
-				for _, file := range f.Files {
-					named[filesFolder+file.Object+suffix] = true
-				}
-			}
+	for i := range chains {
+		if err := chains[i].addListedFiles(ctx, k.cfg.Store, oldest, named); err != nil {
+			return err
 		}
 	}
 	files, err := k.cfg.Store.List(ctx, filesFolder)
@@ -92,6 +81,72 @@ func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef)
 		}
 	}
 	return nil
+}
+
+// addListedFiles adds to named the files that the chain still lists, except some newer than oldest.
+func (c *chain) addListedFiles(ctx context.Context, store blobstore.Store, oldest baseRef, named map[string]bool) error {
+	add := func(folders []Folder) {
+		for _, f := range folders {
+			for _, file := range f.Files {
+				named[file.objectName()] = true
+			}
+		}
+	}
+
+	var first, next uint64 // the segments written during the upload of oldest, if it is in this chain
+
+	for _, b := range c.completeBases() {
+		if b.at < oldest.at {
+			continue
+		}
+
+		info, err := readBase(ctx, store, b.folder)
+		if err != nil {
+			return err
+		}
+
+		add(info.Folders)
+		if b.folder == oldest.folder {
+			first, next = b.number, info.Next
+		}
+	}
+
+	for _, ref := range c.segmentsWithOldFiles(first, next) {
+		s, err := readSegment(ctx, store, ref.name)
+		if isBroken(err) {
+			continue // no restore can use its listing
+		}
+		if err != nil {
+			return err
+		}
+
+		add(s.Folders)
+	}
+
+	return nil
+}
+
+// segmentsWithOldFiles returns the segments from first on that can introduce an old file which no
+// base lists, so that pruning need not read the whole log. These are the segments before next, when
+// the oldest base took its listing, and the first of each writer: a node that leads again lists its
+// own archive, and reuses the objects that it once uploaded.
+func (c *chain) segmentsWithOldFiles(first, next uint64) (refs []segmentRef) {
+	writers := map[string]bool{}
+
+	for _, ref := range c.segments {
+		if ref.number < first {
+			continue
+		}
+
+		writer := ref.name[strings.LastIndexByte(ref.name, '-'):]
+		if ref.number < next || !writers[writer] {
+			refs = append(refs, ref)
+		}
+
+		writers[writer] = true
+	}
+
+	return refs
 }
 
 func readBase(ctx context.Context, store blobstore.Store, folder string) (*baseManifest, error) {

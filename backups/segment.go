@@ -49,6 +49,8 @@ type Folder struct {
 type File struct {
 	Name   string `json:"name"`
 	Object string `json:"object"` // below files/
+	// Bytes is the uncompressed size. Versions up to 1.3 did not record it.
+	Bytes int64 `json:"bytes,omitempty"`
 	// Stamp is the time of a history file's newest record in Unix ms, or 0 for other files.
 	// Only versions up to 1.3 read it.
 	Stamp int64 `json:"stamp,omitempty"`

@@ -5,6 +5,7 @@ type Info struct {
 	Name      string // of its file
 	LastStamp int64  // of its newest record
 	Digest    uint64 // of the journal up to its end
+	Bytes     int64  // of its file
 }
 
 // Segments lists the segments that are durable, in order.
@@ -12,7 +13,7 @@ func (s *Store) Segments() []Info {
 	all := *s.segments.Load()
 	out := make([]Info, len(all))
 	for i, g := range all {
-		out[i] = Info{Name: g.name, LastStamp: g.lastStamp, Digest: g.chain}
+		out[i] = Info{Name: g.name, LastStamp: g.lastStamp, Digest: g.chain, Bytes: g.size}
 	}
 	return out
 }

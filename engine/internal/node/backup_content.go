@@ -53,7 +53,7 @@ func (n *Node) backupFolders() (all []backups.Folder, release func() error, err 
 		f := backups.Folder{Name: HistoryDir + "/" + HistoryName(g)}
 		for _, s := range g.History.Segments() {
 			f.Files = append(f.Files, backups.File{
-				Name: s.Name, Object: fmt.Sprintf("%s/%s-%016x", f.Name, s.Name, s.Digest), Stamp: s.LastStamp,
+				Name: s.Name, Object: fmt.Sprintf("%s/%s-%016x", f.Name, s.Name, s.Digest), Stamp: s.LastStamp, Bytes: s.Bytes,
 				Open: func() (io.ReadCloser, error) { return n.openForBackup(archiveSegment{g, s.Name}) },
 			})
 		}
@@ -65,7 +65,7 @@ func (n *Node) backupFolders() (all []backups.Folder, release func() error, err 
 	}
 	f := backups.Folder{Name: SpoolDir}
 	held.Each(func(name string, size int64, open func() (io.ReadCloser, error)) {
-		f.Files = append(f.Files, backups.File{Name: name, Object: fmt.Sprintf("%s/%s-%s-%d", SpoolDir, n.Host.ClusterID(), name, size), Open: open})
+		f.Files = append(f.Files, backups.File{Name: name, Object: fmt.Sprintf("%s/%s-%s-%d", SpoolDir, n.Host.ClusterID(), name, size), Bytes: size, Open: open})
 	})
 	return append(all, f), held.Close, nil
 }
