@@ -208,7 +208,14 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 		if codes := shard.Children(nil, &other); len(codes) == 0 || codes[0] != rec.ID {
 			return false, nil
 		}
-	case rec.Kind == shard.KindSale && rec.Ref != (coupon.ID{}) && src.Event(rec.Ref, &other):
+	case rec.Kind == shard.KindSale:
+		found, err := readOrigin(src, rec, &other)
+		if err != nil {
+			return false, errors.Join(ErrNotReady, err)
+		}
+		if !found {
+			break
+		}
 		if codes := shard.Children(nil, &other); len(codes) > 0 && !src.Event(codes[0], &other) {
 			return false, ErrNotReady
 		}

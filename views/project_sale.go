@@ -85,7 +85,11 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 	var rec shard.Record
 	started := []coupon.ID{}
-	if sale.Ref != (coupon.ID{}) && p.src.Event(sale.Ref, &rec) && rec.Kind != shard.KindSale {
+	found, err := readOrigin(p.src, sale, &rec)
+	if err != nil {
+		return fmt.Errorf("views: read the first record of an order: %w", err)
+	}
+	if found && rec.Kind != shard.KindSale {
 		started = append(started, sale.Ref)
 	}
 	for _, c := range classesOf[Redemptions] {
@@ -134,8 +138,11 @@ func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
 	}
 	parts := []coupon.ID{id}
 	if first.Kind == shard.KindOrder {
-		if parts = shard.Children(nil, &first); len(parts) == 0 || !p.src.Event(parts[0], &first) {
+		if parts = shard.Children(nil, &first); len(parts) == 0 {
 			return customer, nil
+		}
+		if !p.src.Event(parts[0], &first) {
+			return customer, errors.New("views: an order names a redemption that the journal does not have")
 		}
 	}
 	if first.Customer == (coupon.ID{}) || !hasOrder(&first) {

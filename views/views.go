@@ -207,6 +207,9 @@ func (v *Views) Watermark(shard int) (seq uint64, stamp int64) {
 	return f.published.seq, f.published.stamp
 }
 
+// Paused reports whether indexing has stopped for lack of disk space.
+func (v *Views) Paused() bool { return v.cfg.Scarce() }
+
 // WaitFor blocks until the views are ready and cover a shard's record. It fails with the context's
 // error, ErrClosed or ErrNoRoom.
 func (v *Views) WaitFor(ctx context.Context, shard int, seq uint64) error {

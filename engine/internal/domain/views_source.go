@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -28,6 +29,11 @@ func (w *WholeJournal) ScanArchive(seq uint64, visit func(encoded []byte) bool) 
 	if err != nil && !errors.Is(err, errScanStopped) {
 		w.Log.Error("cannot read the archive for the views", "shard", w.Group.Index, "seq", seq, "error", err)
 	}
+}
+
+// ReadEvent is Event for views that must distinguish an absent record from an unreadable one.
+func (w *WholeJournal) ReadEvent(id coupon.ID, rec *shard.Record) (bool, error) {
+	return storedEvent(w.Group, id, rec)
 }
 
 var OriginNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,

@@ -155,6 +155,10 @@ func (ld *loader) checkUnindexedOrder() error {
 		return nil
 	}
 
+	if ld.Service.domain.Views.Paused() {
+		return core.Fail(ld.Call, wire.KeyUnavailable, "The disk is almost full, so this node cannot index the order: free disk space, or try another node")
+	}
+
 	return core.Fail(ld.Call, wire.KeyUnavailable, "The order's redemption index is being built; try again")
 }
 

@@ -1,6 +1,7 @@
 package redemption_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -131,5 +132,18 @@ func TestCommittedOrderWriteIsNotReportedAsNotDone(t *testing.T) {
 
 	if order.Amount != 6500 {
 		t.Errorf("amount = %d, want 6500", order.Amount)
+	}
+}
+
+func TestUnindexedOrderNamesALowDisk(t *testing.T) {
+	const order = `,"order":{"source_id":"a","amount":10000}`
+
+	w := newSplitPaymentWorld(t)
+	defer w.FreezeViews()()
+
+	w.Redeem("SIXTY", order)
+
+	if got := w.Declined("CARD", order, wire.KeyUnavailable).Details; !strings.Contains(got, "disk") {
+		t.Errorf("details = %q, want the disk as the cause", got)
 	}
 }
