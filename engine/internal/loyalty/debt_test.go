@@ -259,3 +259,52 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		}
 	}
 }
+
+// indebtedCard returns the card of a member who has spent the 1,000 points of a canceled order.
+func (w *world) indebtedCard() string {
+	w.Helper()
+
+	card := w.club(pointForEuro)
+	w.sell("one", `,"status":"PAID","amount":100000`)
+	w.points(1000)
+	w.Redeem(card, spends(1000))
+	w.cancel("one")
+	w.settleAll()
+
+	return card
+}
+
+func TestDebtMustBeWrittenOffBeforeItsCardIsRemoved(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	card := w.indebtedCard()
+	assign := func(holder wire.Opt[string]) error {
+		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, card, &wire.VoucherUpdate{HolderID: holder})
+
+		return err
+	}
+
+	w.Wants(w.Vouchers.DeleteVoucher(t.Context(), w.Call, card), wire.KeyVoucherInUse)
+	w.Wants(assign(wire.Cleared[string]()), wire.KeyVoucherInUse)
+	w.Wants(assign(wire.Some(w.Customer(`{"source_id":"bob"}`).ID)), wire.KeyVoucherInUse)
+	w.OK(assign(wire.Some(w.Voucher(card).HolderID)))
+	w.wantCard(card, 0, 1000)
+
+	_, err := w.Vouchers.ChangeBalance(t.Context(), w.Call, card, &wire.BalanceChange{Amount: wire.Some[int64](1000)})
+	w.OK(err)
+	w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Call, card))
+}
+
+func TestDebtDoesNotPreventErasure(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	card := w.indebtedCard()
+
+	_, err := w.Customers.DeleteCustomerPermanently(t.Context(), w.Call, "ann")
+	w.OK(err)
+
+	_, err = w.Vouchers.UpdateVoucher(t.Context(), w.Call, card, &wire.VoucherUpdate{HolderID: wire.Cleared[string]()})
+	w.OK(err)
+}

@@ -13,7 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -210,20 +209,7 @@ func returnedValue(g *core.ShardGroup, red *shard.Record, until domain.Moment) (
 	if err != nil {
 		return 0, err
 	}
-	rest := res.Amount
-	for i := range res.Lines {
-		units := new(promo.Refund).Left(res, i)
-		cost, added := res.Lines[i].Amount, res.Lines[i].Quantity-res.Lines[i].InitialQuantity
-		if added > 0 { // free units earned nothing and are returned first
-			cost = res.Lines[i].InitialAmount
-		}
-		value += shareOf(cost, units-done.Sum.Left(res, i)-added, units-added)
-		rest -= res.Lines[i].Amount
-	}
-	if done.Sum.Rest {
-		value += max(rest, 0)
-	}
-	return value, nil
+	return undiscountedValue(res, orderstate.LineTaxes(sold.Items), &done.Sum), nil
 }
 
 // shareOf returns n × part ÷ whole, rounded down, with part capped at whole.

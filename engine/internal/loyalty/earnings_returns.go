@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -100,6 +101,9 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 	shown.Amount, shown.InitialAmount = retained.amount, wire.Some(retained.amount)
 	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
 	shown.Items = orderstate.UnreturnedLines(shown.Items, sold.shown.Items)
+	for i := range shown.Items {
+		shown.Items[i].ExclusiveTaxAmount = wire.Opt[int64]{} // that of the whole line would exceed the amount
+	}
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
 	return &retained
 }
@@ -108,4 +112,36 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
 	isGoods := func(line wire.OrderItemCalculated) bool { return ly.redemption.IsMerchandise(project, &line.OrderItem) }
 	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(orderstate.UnreturnedLines(lines, nil), isGoods)
+}
+
+// undiscountedValue returns the part of a sale's amount, before discounts, that was returned. As in a
+// refund, exclusive tax follows its line: one of two units for 100.00 plus 20.00 of tax is worth
+// 60.00, and returning the shipping leaves the tax on the order.
+func undiscountedValue(sold *promo.Result, taxes []int64, returned *promo.Refund) (value int64) {
+	unitemized := sold.Amount
+
+	for i := range sold.Lines {
+		line := &sold.Lines[i]
+		units := new(promo.Refund).Left(sold, i)
+		returnedUnits := units - returned.Left(sold, i)
+
+		cost, added := line.Amount, line.Quantity-line.InitialQuantity
+		if added > 0 { // free units earned nothing and are returned first
+			cost = line.InitialAmount
+		}
+
+		value += shareOf(cost, returnedUnits-added, units-added)
+		unitemized -= line.Amount
+
+		if i < len(taxes) { // a line that a code added has no tax
+			value += shareOf(taxes[i], returnedUnits, units)
+			unitemized -= taxes[i]
+		}
+	}
+
+	if returned.Rest {
+		value += max(unitemized, 0)
+	}
+
+	return value
 }

@@ -2,6 +2,7 @@ package loyalty
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
@@ -108,5 +109,43 @@ func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
 		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
 		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)
 		w.points(tc.want)
+	}
+}
+
+func TestReturnedTaxLosesItsPoints(t *testing.T) {
+	t.Parallel()
+
+	const (
+		ofAmount = `"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}`
+		ofTotal  = `"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_TOTAL_AMOUNT","order":{"total_amount":{"every":100,"points":1}}}`
+		twoPots  = `,"customer":"ann","order":{"source_id":"o","amount":12000,
+			"items":[{"product_id":"pot","price":5000,"quantity":2,"exclusive_tax_amount":2000}]}`
+	)
+
+	for name, tc := range map[string]struct {
+		earning string
+		earned  int64
+	}{
+		"amount":           {ofAmount, 120},
+		"total":            {ofTotal, 110},
+		"amount with rule": {ofAmount + `,"validation_rule_id":"RULE"`, 120},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, 1)
+			rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t,
+				`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[1000]}}}}`))
+			w.OK(err)
+
+			w.club("[{" + strings.Replace(tc.earning, "RULE", rule.ID, 1) + "}]")
+			w.Create("TEN", tenPercent)
+			sale := w.Redeem("TEN", twoPots)
+			w.points(tc.earned)
+
+			w.returnOne(sale.ID, "pot")
+			w.points(tc.earned / 2)
+
+			w.returnOne(sale.ID, "pot")
+			w.points(0)
+		})
 	}
 }

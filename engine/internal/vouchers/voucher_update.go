@@ -132,6 +132,9 @@ func (svc *Service) checkVoucherUpdate(ctx context.Context, c *core.Call, v *sha
 	if err := authorizeCardUpdate(c, v, q); err != nil {
 		return err
 	}
+	if err := svc.checkDebtKeepsOwner(c, v, q); err != nil {
+		return err
+	}
 	return svc.AuthorizePINWrite(ctx, c, changesPIN(q))
 }
 
@@ -271,6 +274,9 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 	}
 	r, l, err := svc.domain.FindToChange(ctx, &c, ref, shard.KindDelete, svc.callersKey(&c, core.OpDelete))
 	if err != nil {
+		return err
+	}
+	if err := checkNoDebt(&c, &l.View); err != nil && !l.HasReceipt {
 		return err
 	}
 	q := shard.Delete{Ordinal: l.View.Ordinal, Project: l.View.Project}

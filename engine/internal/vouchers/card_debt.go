@@ -1,0 +1,42 @@
+package vouchers
+
+import (
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Debt is stored on a card, so separating the card from its owner would forgive the debt without a
+// ledger entry, and let the owner join again.
+
+// checkNoDebt rejects deleting or reassigning a card that has a debt.
+func checkNoDebt(c *core.Call, card *shard.CodeView) error {
+	if card.Debt == 0 {
+		return nil
+	}
+
+	return core.Fail(c, wire.KeyVoucherInUse, fmt.Sprintf("The card has a debt of %d. To write it off, add that amount to its balance first", card.Debt))
+}
+
+// checkDebtKeepsOwner rejects an update that takes a card with a debt from its owner.
+func (svc *Service) checkDebtKeepsOwner(c *core.Call, card *shard.CodeView, q *shard.Update) error {
+	if card.Debt == 0 || card.Holder == (coupon.ID{}) {
+		return nil
+	}
+
+	unassigns := q.Clear&shard.SpecHolder != 0
+	reassigns := q.Set.Mask&shard.SpecHolder != 0 && q.Set.Holder != svc.domain.CanonicalCustomerID(card.Holder)
+	if !unassigns && !reassigns {
+		return nil
+	}
+
+	project := svc.core.Catalog.View().Project(card.Project)
+	if !svc.domain.FindCustomer(project, svc.domain.CustomerID(card.Holder), new(shard.CustomerView)) {
+		return nil // an erasure unassigns the customer's cards
+	}
+
+	return checkNoDebt(c, card)
+}
