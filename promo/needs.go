@@ -67,6 +67,8 @@ func (r *Rules) needs(l *logic, q *RuleRequest, want verdict) (needs []wire.Need
 	switch {
 	case l.join == isCondition && r.conditions[l.leaf].subject == limitUsage:
 		return nil
+	case l.join == isCondition && r.conditions[l.leaf].waived != isUnknown:
+		return nil
 	case l.join == isCondition:
 		return []wire.Need{r.conditions[l.leaf].need(q, want)}
 	case l.join == joinNot:

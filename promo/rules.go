@@ -177,6 +177,9 @@ type condition struct {
 	message  Message // decline message
 
 	byCurrency map[coupon.Currency][]test // replaces tests; see testsIn
+
+	// waived replaces the result of the tests, unless it is isUnknown; see ForRenewal.
+	waived verdict
 }
 
 // subject is the value that a condition tests.
@@ -304,6 +307,8 @@ func (c *condition) missingInput(q *RuleRequest) coupon.Outcome {
 
 func (c *condition) verdict(q *RuleRequest) verdict {
 	switch {
+	case c.waived != isUnknown:
+		return c.waived
 	case q.assumes(c):
 		return c.evalCustomer(q)
 	case q.skips(c.subject) || c.missingInput(q) != coupon.OK:

@@ -136,7 +136,7 @@ func (r *Rules) AsksMore(q *RuleRequest) (more bool) {
 // satisfied.
 func (c *condition) isDisclosedOrStable(q *RuleRequest, want verdict) bool {
 	switch {
-	case c.subject == limitUsage, c.subject == customerIsHolder, c.message.For(q.Languages) != "":
+	case c.waived != isUnknown, c.subject == limitUsage, c.subject == customerIsHolder, c.message.For(q.Languages) != "":
 		return true
 	// listed as a need, or already ordered
 	case c.subject == customerHistory && c.property == historyFirstOrder:

@@ -3,8 +3,12 @@ package redemption
 import (
 	"cmp"
 	"math"
+	"slices"
+	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -26,16 +30,16 @@ func (ld *loader) resolveDurations(p *Redeemable, zone *time.Location) {
 			limit.Term = endlessTerm // it was valid when it was first accepted
 		} else {
 			first := cmp.Or(p.counters[i].Used, ld.Now)
-			limit.Term = time.Duration(monthsAfter(first, limit.Most, zone)-first) * time.Millisecond
+			limit.Term = time.Duration(MonthsAfter(first, limit.Most, zone)-first) * time.Millisecond
 		}
 
 		p.usages[i].Limit = limit.Ceiling()
 	}
 }
 
-// monthsAfter returns the start of the same day n months later, or of that month's last day. Ending
+// MonthsAfter returns the start of the same day n months later, or of that month's last day. Ending
 // at midnight keeps a renewal that is billed a little early from getting an extra discount.
-func monthsAfter(at, n int64, zone *time.Location) int64 {
+func MonthsAfter(at, n int64, zone *time.Location) int64 {
 	year, month, day := time.UnixMilli(at).In(zone).Date()
 	month += time.Month(n)
 	last := time.Date(year, month+1, 0, 0, 0, 0, 0, time.UTC).Day()
@@ -50,4 +54,80 @@ func (p *Part) durationEnded() bool {
 		}
 	}
 	return false
+}
+
+// loadSubscription distinguishes sign-ups from renewals. It follows loadRules and loadLimits.
+func (ld *loader) loadSubscription(p *Redeemable) {
+	switch {
+	case p.Campaign == nil:
+	case p.isRenewal():
+		ld.waiveSignUpTerms(p)
+	case p.Campaign.JoinBy != 0:
+		ld.applyJoinBy(p)
+	}
+}
+
+func isDurationLimit(t shard.Take) bool { return t.Measure == shard.MeasureDuration }
+
+// isRenewal reports whether the customer's months have begun.
+func (p *Redeemable) isRenewal() bool {
+	for i := range p.usages {
+		if isDurationLimit(p.usages[i]) && p.counters[i].Used != 0 {
+			return true
+		}
+	}
+
+	return false
+}
+
+// applyJoinBy makes the offer expire at the sign-up deadline.
+func (ld *loader) applyJoinBy(p *Redeemable) {
+	// The limit declines an unidentified customer, who may be a subscriber, as missing.
+	unidentified := p.facts.Customer == (coupon.ID{}) && slices.ContainsFunc(p.usages, isDurationLimit)
+	if unidentified || ld.reconciled() != nil {
+		return
+	}
+
+	p.facts.CampaignUntil = min(p.facts.CampaignUntil, p.Campaign.JoinBy)
+	p.until = min(p.until, p.Campaign.JoinBy)
+}
+
+// waiveSignUpTerms exempts a renewal from the deadline and the conditions for joining.
+func (ld *loader) waiveSignUpTerms(p *Redeemable) {
+	exempted := p.Campaign.JoinBy != 0
+
+	for i := range p.Rules {
+		if rules := p.Rules[i].Rules; rules != nil {
+			p.Rules[i].Rules = rules.ForRenewal(ld.isSignUpSegment)
+			exempted = exempted || p.Rules[i].Rules != rules
+		}
+	}
+
+	// A concurrent rollback can end the subscription, and this request would then start a new one.
+	// Depending on the customer's history makes the shard reject it in that case.
+	if exempted {
+		ld.orderHistory.needed = true
+	}
+}
+
+// isSignUpSegment reports whether a segment depends only on order history, account age and birthday.
+func (in *Input) isSignUpSegment(segment string) bool {
+	d, ok := in.View.DocumentByRef(in.Project.Ordinal, catalog.DocumentSegment, segment)
+	if !ok {
+		return false
+	}
+
+	set, ok := in.Service.domain.Sets.Of(in.View, d)
+	if !ok || set.Filter == nil {
+		return false
+	}
+
+	fields := set.Filter.Fields()
+	for _, field := range fields {
+		if !strings.HasPrefix(field, "summary.") && !slices.Contains([]string{"created_at", "birthdate", "birthday"}, field) {
+			return false
+		}
+	}
+
+	return len(fields) > 0
 }

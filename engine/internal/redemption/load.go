@@ -271,6 +271,7 @@ func (ld *loader) loadCodes() {
 		ld.loadRules(p)
 		ld.loadDiscount(p)
 		ld.loadLimits(p)
+		ld.loadSubscription(p)
 	}
 	ld.loadReceipt()
 	if ld.session.reserves() && ld.Group != nil {

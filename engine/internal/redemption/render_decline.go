@@ -50,6 +50,10 @@ func (ev *Evaluation) renderCodeDecline(p *Part, c *shard.Check) *wire.Error {
 		if ev.req.Sold && ev.priced == coupon.OK {
 			field, details = ev.excessAmountDetails(p)
 		}
+	case coupon.VoucherExpired:
+		if p.Campaign != nil && p.Campaign.JoinBy != 0 && c.Wanted == p.Campaign.JoinBy && !p.isRenewal() {
+			details = "The sign-up deadline passed at " + coupon.FormatInstant(c.Wanted)
+		}
 	case coupon.NotTheHolder:
 		details = holderDetails(&p.Look.View)
 	case coupon.VoucherNotActiveNow:
