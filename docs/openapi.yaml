@@ -9045,7 +9045,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
-        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
+        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
@@ -9125,7 +9125,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
-        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
+        join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
@@ -9159,7 +9159,7 @@ components:
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
-        join_by: {type: [string, 'null'], format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` or `customers` limit can renew after it. *Scrip extension.*'}
+        join_by: {type: [string, 'null'], format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
         end_now: {type: boolean, description: 'Sets `expiration_date` to the current time, unless it has passed. The campaign must have started. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
@@ -9636,6 +9636,7 @@ components:
         related_object_type: {type: string, enum: [campaign, voucher, promotion_tier]}
         created_at: {type: string, format: date-time}
         object: {type: string, const: validation_rules_assignment}
+        notice: {type: string, description: 'A warning that the new assignment keeps the offer from working. *Scrip extension.*'}
     ValidationRuleList:
       description: A page of results.
       type: object
@@ -10508,6 +10509,7 @@ components:
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}
         as_of: {type: string, format: date-time}
+        notices: {type: array, items: {type: string}, description: 'Warnings about terms that keep the campaign from working as written.'}
     PreflightCost:
       description: The maximum cost of a campaign, in minor units. Omitted values are unlimited.
       type: object
@@ -10515,10 +10517,12 @@ components:
       properties:
         currency: {type: string}
         most_amount: {type: integer}
-        bound: {type: string, enum: [budget, uses], description: 'The constraint that determines the maximum.'}
+        bound: {type: string, enum: [budget, uses, units], description: 'The constraint that determines the maximum.'}
         uses_count: {type: integer}
         each_amount: {type: integer, description: 'The maximum discount per use, or the value of one card.'}
         spent_amount: {type: integer, description: 'The amount spent so far.'}
+        units_count: {type: integer, description: 'The units on sale, if `bound` is `units`.'}
+        unit_amount: {type: integer, description: 'The largest discount on one unit at catalog prices, if `bound` is `units`.'}
     PreflightCodes:
       description: 'Statistics for a campaign''s codes.'
       type: object
@@ -10556,6 +10560,7 @@ components:
         name: {type: string}
         discount_amount: {type: integer, description: 'The other offer''s discount on its own.'}
         together_amount: {type: integer, description: 'The combined discount. Omitted if the offers cannot be combined.'}
+        total_amount: {type: integer, description: 'The order''s total when a checkout names both offers, whichever of them applies. Omitted if that checkout would be declined.'}
     CampaignVoucherCounts:
       description: Code counts for a campaign.
       type: object

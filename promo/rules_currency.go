@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // ruleAmount is the JSON form of a rule's conditions in an additional currency.
@@ -56,4 +57,48 @@ func (c *condition) testsIn(currency coupon.Currency) []test {
 		return c.byCurrency[currency]
 	}
 	return c.tests
+}
+
+// AcceptsCurrency reports whether an order in a currency other than the project's can meet the rules.
+// It cannot if they depend on a budget, or on an amount that is not given in that currency.
+func (r *Rules) AcceptsCurrency(foreign coupon.Currency) bool {
+	return r.isDecidableIn(&r.logic, isMet, foreign)
+}
+
+// isDecidableIn reports whether the conditions that work in a foreign currency can give l the wanted
+// value.
+func (r *Rules) isDecidableIn(l *logic, want verdict, foreign coupon.Currency) bool {
+	switch l.join {
+	case always:
+		return true
+	case isCondition:
+		c := &r.conditions[l.leaf]
+
+		return !r.comparesMoney(c) || c.byCurrency[foreign] != nil
+	case joinNot:
+		return r.isDecidableIn(&l.parts[0], -want, foreign)
+	}
+
+	decidable := 0
+	for i := range l.parts {
+		if r.isDecidableIn(&l.parts[i], want, foreign) {
+			decidable++
+		}
+	}
+
+	if needsAll := (l.join == joinAnd) == (want == isMet); needsAll {
+		return decidable == len(l.parts)
+	}
+
+	return decidable > 0
+}
+
+func (r *Rules) comparesMoney(c *condition) bool {
+	if c.subject == limitUsage {
+		measure := r.limits[c.limit].Measure
+
+		return measure == wire.MeasureDiscountAmount || measure == wire.MeasureOrderAmount
+	}
+
+	return c.subject <= orderTotalAmount || c.subject == lineAmount || c.subject == linePrice
 }

@@ -29,24 +29,31 @@ type Preflight struct {
 	// Uses and Budget project a running campaign's lifetime limits.
 	Uses   *Allowance `json:"uses,omitempty"`
 	Budget *Allowance `json:"budget,omitempty"`
+	// Notices describe terms that keep the campaign from working as written.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // Values of PreflightCost.Bound.
 const (
 	BoundBudget = "budget"
 	BoundUses   = "uses"
+	BoundUnits  = "units"
 )
 
 // PreflightCost is a campaign's maximum cost in minor units. Absent values are unbounded.
 type PreflightCost struct {
 	Currency string     `json:"currency"`
 	Most     Opt[int64] `json:"most_amount,omitzero"`
-	// Bound is the limiting factor: budget or uses.
-	Bound string     `json:"bound,omitempty" enum:"budget,uses"`
+	// Bound is the limiting factor: budget, uses or units.
+	Bound string     `json:"bound,omitempty" enum:"budget,uses,units"`
 	Uses  Opt[int64] `json:"uses_count,omitzero"`
 	Each  Opt[int64] `json:"each_amount,omitzero"` // maximum discount per use
 	// Spent is the cost so far.
 	Spent int64 `json:"spent_amount"`
+	// Units and UnitAmount are the units on sale and the largest discount on one of them at catalog
+	// prices. They are set with BoundUnits.
+	Units      Opt[int64] `json:"units_count,omitzero"`
+	UnitAmount Opt[int64] `json:"unit_amount,omitzero"`
 }
 
 // PreflightCodes are the codes of a campaign.
@@ -85,4 +92,7 @@ type PreflightMeeting struct {
 	DiscountAmount int64  `json:"discount_amount"` // alone
 	// Together is the combined discount. It is absent if the stacking rules allow only one.
 	Together Opt[int64] `json:"together_amount,omitzero"`
+	// TotalAmount is the order's total when a checkout names both offers, whichever of them the
+	// stacking rules apply. It is absent if that checkout would be declined.
+	TotalAmount Opt[int64] `json:"total_amount,omitzero"`
 }

@@ -116,6 +116,8 @@ type RuleAssignment struct {
 	RelatedObjectType string `json:"related_object_type"`
 	CreatedAt         Time   `json:"created_at"`
 	Object            string `json:"object"` // validation_rules_assignment
+	// Notice warns that a new assignment keeps the offer from working. It is not stored.
+	Notice string `json:"notice,omitempty"`
 }
 
 // RuleSamplesMax limits the orders in one rule test.

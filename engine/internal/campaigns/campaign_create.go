@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -74,7 +75,7 @@ func (svc *Service) CreateCampaign(ctx context.Context, c core.Call, req *wire.C
 	if endedNotice := vouchers.CampaignEndedNotice(campaign, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" {
 		out.Notices = []string{endedNotice}
 	}
-	out.Notices = append(out.Notices, review.Notices...)
+	out.Notices = slices.Concat(out.Notices, review.Notices, svc.vouchers.CampaignConflicts(campaign))
 	return out, nil
 }
 

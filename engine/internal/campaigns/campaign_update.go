@@ -139,6 +139,7 @@ func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, previous 
 	if endedNotice := vouchers.CampaignEndedNotice(now, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" && !body.End.IsZero() {
 		out = append(out, endedNotice)
 	}
+	out = append(out, svc.vouchers.CampaignConflicts(now)...)
 	used := int64(0)
 	for _, g := range svc.core.Shards {
 		info, _ := g.State.Campaign(ordinal)

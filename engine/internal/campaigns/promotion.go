@@ -51,7 +51,7 @@ func (svc *Service) CreatePromotionTier(ctx context.Context, c core.Call, campai
 		return nil, err
 	}
 	out := svc.render.Tier(svc.core.Catalog.View(), d)
-	out.Notices = review.Notices
+	out.Notices = append(review.Notices, svc.vouchers.TierConflicts(c.Caller.Project, d.ID)...)
 	return out, nil
 }
 
@@ -276,7 +276,7 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 	plain.Copied = wire.Copied{}
 	out, err := svc.editTier(ctx, &c, id, &plain, req.Copied, edit)
 	if err == nil {
-		out.Notices = notices
+		out.Notices = append(notices, svc.vouchers.TierConflicts(c.Caller.Project, out.ID)...)
 	}
 	return out, err
 }

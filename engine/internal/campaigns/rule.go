@@ -139,7 +139,7 @@ func (svc *Service) UpdateValidationRule(ctx context.Context, c core.Call, id st
 			return nil, err
 		}
 		out := svc.ruleResponse(reply.Ordinal)
-		out.Notices = review.Notices
+		out.Notices = append(review.Notices, svc.vouchers.RuleConflicts(reply.Ordinal)...)
 		svc.domain.RecentEdits.Record(&c, saved, out.UpdatedAt)
 		return out, nil
 	}

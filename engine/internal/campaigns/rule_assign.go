@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -46,7 +47,9 @@ func (svc *Service) AssignValidationRule(ctx context.Context, c core.Call, id st
 	campaign := v.Campaign(reply.Ordinal)
 	for i := range campaign.Rules {
 		if campaign.Rules[i].ID == reply.ID {
-			return render.Assignment(v, &campaign.Rules[i]), nil
+			out := render.Assignment(v, &campaign.Rules[i])
+			out.Notice = strings.Join(svc.vouchers.CampaignConflicts(campaign), " ")
+			return out, nil
 		}
 	}
 	out := render.Assignment(v, &catalog.RuleAssignment{ID: reply.ID, Campaign: reply.Ordinal, Created: reply.Stamp})
@@ -110,6 +113,7 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 	object, related := wire.ObjectVoucher, req.RelatedObjectID
 	var issued string
 	var campaign uint32
+	var code *wire.Voucher // nil for a tier
 	if req.RelatedObjectType == wire.ObjectPromotionTier {
 		tier, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
 		if !ok {
@@ -121,6 +125,7 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 		if err != nil {
 			return nil, err
 		}
+		code = svc.render.FullVoucher(svc.core.Catalog.View(), &l.View)
 		issued, campaign, related = string(l.View.Code), l.View.Campaign, svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
 	}
 	d, err := svc.vouchers.ChangeTerms(ctx, c, issued, campaign, func(t *domain.CodeTerms) error {
@@ -136,7 +141,15 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 	if !ok {
 		return nil, core.Fail(c, wire.KeyInternalError, "the stored terms cannot be read")
 	}
-	return domain.AssignmentOfCode(d, terms, object, related), nil
+
+	out := domain.AssignmentOfCode(d, terms, object, related)
+	if code != nil {
+		out.Notice = strings.Join(svc.vouchers.CodeConflicts(c.Caller.Project, code), " ")
+	} else {
+		out.Notice = strings.Join(svc.vouchers.TierConflicts(c.Caller.Project, issued), " ")
+	}
+
+	return out, nil
 }
 
 // UnassignValidationRule removes an assignment. The rule no longer applies once it returns.

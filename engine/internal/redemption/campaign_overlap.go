@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,31 +42,51 @@ func (q Qualifier) FindOverlaps(ctx context.Context, own *Offer, out *wire.Prefl
 		if c := q.View.Campaign(other.of.Campaign); c != nil {
 			m.CampaignID, m.Name = c.ID, c.Name
 		}
-		both, fit, err := q.tryBoth(ctx, own, other.of)
-		if err != nil {
+		if err := q.tryBoth(ctx, own, other.of, &m); err != nil {
 			return err
-		}
-		if fit {
-			m.Together = wire.Some(both)
 		}
 		out.Meets = append(out.Meets, m)
 	}
 	return nil
 }
 
-// tryBoth evaluates two offers on one order, and reports whether the stacking rules allow both.
-func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit bool, err error) {
+// tryBoth evaluates two offers on one order, and adds the result to m.
+func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer, m *wire.PreflightMeeting) error {
 	if q.setOffers([]wire.Redeemable{a.requested[0], b.requested[0]}, a, b) != nil {
-		return 0, false, nil //nolint:nilerr // codes on different shards cannot be redeemed together
+		return nil //nolint:nilerr // codes on different shards cannot be redeemed together
 	}
+
 	ev, err := q.evaluateOffers(ctx)
-	if err != nil {
-		return 0, false, err
+	if err != nil || !ev.Applies() {
+		return err
 	}
-	return ev.TotalDiscount(), ev.Applies() && len(ev.chosen) == 2, nil
+
+	m.TotalAmount = wire.Some(ev.Stack.Result().TotalAmount)
+	if len(ev.chosen) == 2 {
+		m.Together = wire.Some(ev.TotalDiscount())
+	}
+
+	return nil
 }
 
-func (ev *Evaluation) RenderPreflightLines() (lines []wire.PreflightLine) {
+// RenderPreflightCart returns the result of the evaluation of one offer, without overlaps.
+func (ev *Evaluation) RenderPreflightCart() *wire.PreflightCart {
+	result := ev.Stack.Result()
+	cart := &wire.PreflightCart{Amount: result.InitialAmount, Lines: ev.renderPreflightLines(), Meets: []wire.PreflightMeeting{}}
+
+	switch check, p := ev.Declined(); {
+	case check != nil:
+		cart.Key, cart.Lacks = check.Outcome.Key(), ev.UnmetRequirements(p, check.Outcome)
+	case ev.lacksShipping(&ev.Parts[0], ev.lastStep()): // valid in a quote, since shipping may follow
+		cart.Key, cart.Lacks = wire.KeyNoEffect, ev.UnmetRequirements(&ev.Parts[0], coupon.NoEffect)
+	default:
+		cart.Amount, cart.DiscountAmount = result.Amount, ev.TotalDiscount()
+	}
+
+	return cart
+}
+
+func (ev *Evaluation) renderPreflightLines() (lines []wire.PreflightLine) {
 	for i := range ev.Order.Items {
 		it := &ev.Order.Items[i]
 		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})

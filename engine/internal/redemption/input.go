@@ -47,6 +47,7 @@ type Input struct {
 type Assumptions struct {
 	AnyOrder    bool              // conditions on the order are met
 	AnyCustomer bool              // conditions on the customer are met
+	NewCustomer bool              // with AnyCustomer: the limits of the request's customer still apply
 	AnyChannel  bool              // conditions on the store, device and API key are met
 	Simulation  bool              // draft campaigns are active, and declines are not logged
 	Campaign    *catalog.Campaign // replaces the stored campaign with the same ordinal

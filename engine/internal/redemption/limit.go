@@ -26,9 +26,10 @@ func (ld *loader) loadLimits(p *Redeemable) {
 		return
 	}
 	zone := ld.ZoneOf(p.Campaign)
+	skipsCustomer := ld.assume.AnyCustomer && !ld.assume.NewCustomer
 	for i := range own {
 		l, subject := &own[i], ""
-		if ld.assume.AnyCustomer && (byCustomer(l) || l.Measure == wire.MeasureCustomers) || ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier {
+		if skipsCustomer && (byCustomer(l) || l.Measure == wire.MeasureCustomers) || ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier {
 			continue
 		}
 		if l.Scope == wire.ScopePerBranch {
@@ -132,7 +133,8 @@ func (ev *Evaluation) renderDecline(p *Part, c *shard.Check) *wire.Error {
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + describeUsage(l)
 		}
 	}
-	e.ShopperMessage, e.Lacks = ev.shopperMessage(p, c, e), ev.UnmetRequirements(p, c.Outcome)
+	e.Lacks = ev.UnmetRequirements(p, c.Outcome)
+	e.ShopperMessage = ev.shopperMessage(p, c, e)
 	return e
 }
 

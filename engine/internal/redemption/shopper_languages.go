@@ -40,6 +40,8 @@ var builtinLanguages = map[string]*shopperLanguage{
 		msgPINWait:       "Too many incorrect PIN attempts. Please try again later.",
 		msgNotTogether:   "This code cannot be combined with your other codes.",
 		msgOtherFirst:    "Please remove the invalid code first.",
+		msgAddItems:      "Add {items} to your cart to use this code.",
+		msgAddQuantity:   "Add {quantity} more of the eligible items to use this code.",
 	}},
 	"de": {forms: mails.FormsOf("de"), messages: [messageCount]string{
 		msgInvalid:       "Dieser Code ist nicht gültig.",
@@ -68,5 +70,7 @@ var builtinLanguages = map[string]*shopperLanguage{
 		msgPINWait:       "Die PIN wurde zu oft falsch eingegeben. Bitte versuchen Sie es später erneut.",
 		msgNotTogether:   "Dieser Code lässt sich nicht mit Ihren anderen Codes kombinieren.",
 		msgOtherFirst:    "Bitte entfernen Sie zuerst den ungültigen Code.",
+		msgAddItems:      "Legen Sie noch {items} in den Warenkorb, um diesen Code einzulösen.",
+		msgAddQuantity:   "Legen Sie noch {quantity} Aktionsartikel in den Warenkorb, um diesen Code einzulösen.",
 	}},
 }

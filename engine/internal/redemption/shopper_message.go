@@ -49,6 +49,8 @@ const (
 	msgPINWait
 	msgNotTogether
 	msgOtherFirst
+	msgAddItems    // with a list of items
+	msgAddQuantity // with a quantity
 	messageCount
 )
 
@@ -88,6 +90,8 @@ func (ev *Evaluation) shopperMessage(p *Part, c *shard.Check, e *wire.Error) str
 		return in.withAmount(msgFromAmount, p.violation.demand.Least, ev.Cart.Currency)
 	case byRule && c.Outcome == coupon.CustomerRules:
 		return in.messages[msgNotForYou]
+	case c.Outcome == coupon.OrderRules && lacksOnlyItems(e.Lacks):
+		return in.askForItems(e.Lacks.Needs)
 	case c.Outcome == coupon.GiftAmountExceeded && c.Actual > 0:
 		return in.withAmount(msgCardHas, c.Actual, coupon.Currency(v.Currency))
 	}
@@ -150,6 +154,9 @@ func mergeLanguages(added languages.Set) map[string]*shopperLanguage {
 		tag := strings.ToLower(l.Tag)
 		base, _, _ := strings.Cut(tag, "-")
 		lang := &shopperLanguage{added.Forms(l.Tag), cmp.Or(builtinLanguages[base], english).messages}
+		if general := l.Shoppers[english.messages[msgNotThisOrder]]; general != "" { // for files that predate these
+			lang.messages[msgAddItems], lang.messages[msgAddQuantity] = general, general
+		}
 		for id, text := range english.messages {
 			lang.messages[id] = cmp.Or(l.Shoppers[text], lang.messages[id])
 		}

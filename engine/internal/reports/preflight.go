@@ -44,7 +44,7 @@ func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req 
 	out := &wire.Preflight{Object: "campaign_preflight", CampaignID: campaign.ID, Cost: svc.vouchers.CostOf(v, p, campaign, codes),
 		Codes:     wire.PreflightCodes{Count: svc.domain.CountCodes(campaign), Held: counts.Held},
 		StartDate: wire.Time(campaign.Start), ExpirationDate: wire.Time(campaign.End), TimeZone: svc.domain.ZoneOf(p, new(catalog.Campaign)).String(),
-		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf)}
+		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf), Notices: svc.vouchers.CampaignConflicts(campaign)}
 	if !domain.IsPromotion(campaign) && codes > 0 {
 		svc.guessesOf(p, campaign, codes, &out.Codes)
 	}
@@ -66,6 +66,10 @@ func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req 
 	for i := range orders {
 		cart, err := svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
 		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && svc.addRequiredItems(p, &orders[i], cart.Lacks, i) {
+			cart, err = svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
+		}
+		if err == nil && len(req.Orders) == 0 && lacksOnlyShipping(cart) {
+			addShipping(p, &orders[i], orders)
 			cart, err = svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
 		}
 		if err != nil {
@@ -147,39 +151,62 @@ func minorOf(p *catalog.Project) int64 {
 	return 100
 }
 
-// tryCart evaluates the campaign on an order for an unknown customer and finds overlapping offers.
-// It returns nil if the campaign has no discount.
-func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
-	req := &wire.RedeemRequest{Order: order}
-	if now := svc.core.Clock.UnixMilli(); campaign.Start > now {
+// sampleShopper is the source ID and every identifier of a shopper who has used no limit.
+const sampleShopper = "scrip:preflight"
+
+// sampleRequest returns a checkout by sampleShopper at the campaign's start.
+func (svc *Service) sampleRequest(campaign *catalog.Campaign, order *wire.Order) *wire.RedeemRequest {
+	req := &wire.RedeemRequest{Order: order, Customer: &wire.Customer{SourceID: sampleShopper}, Identifiers: map[string]string{}}
+
+	for _, l := range campaign.Limits {
+		if l.Scope == wire.ScopePerIdentifier {
+			req.Identifiers[l.Identifier] = sampleShopper
+		}
+	}
+
+	if campaign.Start > svc.core.Clock.UnixMilli() {
 		req.Now = wire.Time(campaign.Start)
 	}
-	q, err := svc.redemption.NewQualifier(ctx, c, req, redemption.Assumptions{AnyCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first})
+
+	return req
+}
+
+// tryCart evaluates the campaign's best offer on an order and finds overlapping offers. It returns
+// nil if the campaign has no discount.
+func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
+	assume := redemption.Assumptions{AnyCustomer: true, NewCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first}
+
+	q, err := svc.redemption.NewQualifier(ctx, c, svc.sampleRequest(campaign, order), assume)
 	if err != nil {
 		return nil, err
 	}
 	defer q.Release()
+
 	own := slices.DeleteFunc(svc.redemption.AppendOffers(nil, q.View, q.Project, campaign), func(o redemption.Offer) bool { return o.Stack != nil })
 	if len(own) == 0 {
 		return nil, nil
 	}
-	out := &wire.PreflightCart{Items: int64(len(order.Items)), Meets: []wire.PreflightMeeting{}}
-	best := -1
+
+	var (
+		best  *wire.PreflightCart
+		offer *redemption.Offer
+	)
+
 	for i := range own {
 		ev, err := q.Try(ctx, &own[i])
 		if err != nil {
 			return nil, err
 		}
-		if check, p := ev.Declined(); check != nil && best < 0 {
-			out.Key, out.Lacks = check.Outcome.Key(), ev.UnmetRequirements(p, check.Outcome)
-		}
-		if gain := ev.TotalDiscount(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
-			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
+
+		if cart := ev.RenderPreflightCart(); best == nil || best.Key != "" || cart.DiscountAmount > best.DiscountAmount {
+			best, offer = cart, &own[i]
 		}
 	}
-	out.Amount, out.Lines = q.Evaluation.Stack.Result().Amount, q.Evaluation.RenderPreflightLines()
-	if best < 0 {
-		return out, nil
+
+	best.Items = int64(len(order.Items))
+	if best.Key != "" {
+		return best, nil
 	}
-	return out, q.FindOverlaps(ctx, &own[best], out)
+
+	return best, q.FindOverlaps(ctx, offer, best)
 }

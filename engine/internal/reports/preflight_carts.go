@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +64,7 @@ func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfal
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}
-		lines := svc.pricedProducts(p, func(g *domain.CatalogItem) bool { return svc.isOneOf(p, g, need.Of) })
+		lines := svc.pricedProducts(p, func(g *domain.CatalogItem) bool { return svc.vouchers.IsOneOf(p, g, need.Of) })
 		if len(lines) == 0 {
 			continue
 		}
@@ -78,17 +78,29 @@ func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfal
 	return added
 }
 
-func (svc *Service) isOneOf(p *catalog.Project, g *domain.CatalogItem, named []wire.NamedGoods) bool {
-	v := svc.core.Catalog.View()
-	return slices.ContainsFunc(named, func(goods wire.NamedGoods) bool {
-		if goods.Object != redemption.ObjectCollection {
-			return g.Product != nil && g.Product.ID == goods.ID || g.Sku != nil && g.Sku.ID == goods.ID
+// exampleShipping is the shipping cost, in major units, if no sample order has one.
+const exampleShipping = 5
+
+func lacksOnlyShipping(cart *wire.PreflightCart) bool {
+	return cart != nil && cart.Lacks != nil && len(cart.Lacks.Needs) == 1 && cart.Lacks.Needs[0].Kind == wire.NeedShipping
+}
+
+// addShipping adds a shipping line to a sample order, at the price that another sample paid.
+func addShipping(p *catalog.Project, o *wire.Order, samples []wire.Order) {
+	price := exampleShipping * minorOf(p)
+
+	for i := range samples {
+		for _, line := range samples[i].Items {
+			isShipping := line.ProductID == promo.ShippingUnit || line.SourceID == promo.ShippingSource
+			if isShipping && line.Price.Value > 0 {
+				price = line.Price.Value
+			}
 		}
-		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, goods.ID)
-		if !ok {
-			return false
-		}
-		set, ok := svc.domain.Sets.Of(v, d)
-		return ok && svc.redemption.InSet(p, set, g, svc.core.Clock.UnixMilli())
-	})
+	}
+
+	o.Items = append(o.Items, wire.OrderItem{ProductID: promo.ShippingUnit, Product: wire.ItemProduct{Name: promo.ShippingName},
+		Quantity: wire.Some[int64](1), Price: wire.Some(price)})
+	if o.Amount.Set {
+		o.Amount.Value += price
+	}
 }

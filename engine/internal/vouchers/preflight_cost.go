@@ -37,7 +37,7 @@ func (svc *Service) CostOf(v catalog.View, p *catalog.Project, campaign *catalog
 	if campaign.Voucher.Type != wire.VoucherGift && (domain.IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
 		w.add(bound{}, svc.maxPerUse(v, p, campaign))
 	}
-	return svc.withinLimits(p, campaign, w)
+	return svc.withinUnitLimit(v, campaign, svc.withinLimits(p, campaign, w))
 }
 
 // withinLimits caps w by the campaign's limits.

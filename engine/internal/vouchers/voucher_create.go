@@ -90,6 +90,7 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 			out.Notices = append(out.Notices, pinIgnoredNotice)
 		}
 		out.Notices = append(out.Notices, review.Notices...)
+		out.Notices = append(out.Notices, svc.CodeConflicts(n.p.Ordinal, out)...)
 		if parts := giftMinorUnitNotice(out.Gift); parts != "" {
 			out.Notices = append(out.Notices, parts)
 		}

@@ -1,0 +1,199 @@
+package vouchers
+
+import (
+	"cmp"
+	"math/big"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// withinUnitLimit lowers a campaign's maximum cost to that of its units on sale. For example, 100
+// units reduced from a catalog price of 79.00 to 49.00 cost at most 3,000.00.
+func (svc *Service) withinUnitLimit(v catalog.View, m *catalog.Campaign, cost wire.PreflightCost) wire.PreflightCost {
+	p := v.Project(m.Project)
+
+	var units bound
+	for _, l := range m.Limits {
+		if l.Scope != wire.ScopePerCampaign || l.Measure != wire.MeasureUnits {
+			continue
+		}
+
+		if periods, ok := svc.periodsOf(l.Period, m, svc.domain.ZoneOf(p, m)); ok {
+			units.lower(saturatingMul(l.Most, periods))
+		}
+	}
+
+	if !units.set {
+		return cost
+	}
+
+	each := svc.maxPerUnit(v, m)
+	total := saturatingMul(units.value, each.value)
+
+	if each.set && (!cost.Most.Set || total < cost.Most.Value) {
+		cost.Most, cost.Bound = wire.Some(total), wire.BoundUnits
+		cost.Units, cost.UnitAmount = units.opt(), each.opt()
+	}
+
+	return cost
+}
+
+// unitDiscountsMax bounds the distinct discounts that are compared with the product catalog.
+const unitDiscountsMax = 50
+
+// maxPerUnit returns the largest discount that any code or tier of a campaign gives on one unit.
+func (svc *Service) maxPerUnit(v catalog.View, m *catalog.Campaign) bound {
+	offers := svc.offersOf(v, m)
+
+	seen := map[string]bool{}
+	svc.eachCustomCode(m, nil, func(code *shard.CodeView) {
+		if code.Mask&shard.SpecDiscount == 0 || seen[string(code.Discount)] || len(offers) > unitDiscountsMax {
+			return
+		}
+
+		seen[string(code.Discount)] = true
+		offer := svc.sharedTerms(v, m)
+		if d, _, err := promo.DecodeDiscount(code.Discount); err == nil {
+			offer.discount = &d
+		}
+
+		offers = append(offers, offer)
+	})
+
+	if len(offers) == 0 || len(offers) > unitDiscountsMax {
+		return bound{}
+	}
+
+	largest := bound{set: true}
+	for _, offer := range offers {
+		each := svc.maxOnUnit(v, v.Project(m.Project), offer)
+		largest = bound{max(largest.value, each.value), largest.set && each.set}
+	}
+
+	return largest
+}
+
+// maxOnUnit bounds an offer's average discount per discounted unit, over all carts.
+func (svc *Service) maxOnUnit(v catalog.View, p *catalog.Project, offer *offerTerms) bound {
+	if offer.discount == nil {
+		return bound{}
+	}
+
+	d, ok := offer.homeDiscount()
+	if !ok {
+		return bound{}
+	}
+
+	each := svc.highestPrice(v, p, offer.discountedProducts())
+	units := discountedPerBundle(d)
+
+	switch {
+	case d.Kind == promo.Amount:
+		each.lower((d.AmountOff + units - 1) / units)
+	case d.Kind == promo.Percent: // rounded up, because a line's discount may be
+		remaining := new(big.Int).Mul(big.NewInt(each.value), big.NewInt(int64(coupon.PercentMax-d.PercentOff)))
+		each.value -= remaining.Div(remaining, big.NewInt(int64(coupon.PercentMax))).Int64()
+	case d.Kind == promo.Fixed && d.Effect != promo.ApplyToOrder:
+		each.value = max(each.value-d.FixedAmount/units, 0)
+	}
+
+	return each
+}
+
+// discountedPerBundle returns the units that share a bundle's discount, or 1 for other discounts.
+func discountedPerBundle(d *promo.Discount) (units int64) {
+	for _, item := range d.Wire().Bundle {
+		if !item.FullPrice {
+			units += item.Quantity
+		}
+	}
+
+	return max(units, 1)
+}
+
+// discountedProducts returns the products that an offer discounts or gives away. None means any.
+func (o *offerTerms) discountedProducts() []wire.NamedGoods {
+	products, _ := o.scopedDiscount().For()
+
+	for _, units := range o.discount.Counted() {
+		if units.Kind == wire.UnitsFree {
+			products = append(products, units.Of...)
+		}
+	}
+
+	return products
+}
+
+// highestPrice returns the highest catalog price of the named products and their SKUs. It is
+// unbounded if one of them has no price.
+func (svc *Service) highestPrice(v catalog.View, p *catalog.Project, named []wire.NamedGoods) bound {
+	if len(named) == 0 || !svc.resolveProducts(v, p, named) {
+		return bound{}
+	}
+
+	var highest int64
+	allPriced, withSKUs := true, map[uint32]bool{}
+
+	consider := func(item domain.CatalogItem, needsPrice bool) {
+		item = svc.domain.DecodeProduct(item)
+		if !svc.IsOneOf(p, &item, named) {
+			return
+		}
+
+		price, priced := item.Price(p, p.Currency)
+		highest = max(highest, price)
+		allPriced = allPriced && (priced || !needsPrice)
+	}
+
+	v.EachDocument(p.Ordinal, catalog.DocumentSKU, func(d *catalog.Document) {
+		withSKUs[d.Parent] = true
+		consider(domain.CatalogItem{Product: v.Document(d.Parent), Sku: d}, true)
+	})
+	v.EachDocument(p.Ordinal, catalog.DocumentProduct, func(d *catalog.Document) {
+		consider(domain.CatalogItem{Product: d}, !withSKUs[d.Ordinal])
+	})
+
+	return bound{highest, allPriced && highest > 0}
+}
+
+// resolveProducts replaces source IDs with catalog IDs, and reports whether all products exist.
+func (svc *Service) resolveProducts(v catalog.View, p *catalog.Project, named []wire.NamedGoods) bool {
+	for i, goods := range named {
+		if goods.Object == redemption.ObjectCollection {
+			continue
+		}
+
+		item := svc.domain.FindProduct(v, p.Ordinal, "", "", goods.ID, goods.Object)
+		d := cmp.Or(item.Sku, item.Product)
+		if d == nil {
+			return false
+		}
+
+		named[i].ID = d.ID
+	}
+
+	return true
+}
+
+// IsOneOf reports whether an item is among products, SKUs and collections, named by catalog ID.
+func (svc *Service) IsOneOf(p *catalog.Project, g *domain.CatalogItem, named []wire.NamedGoods) bool {
+	v := svc.core.Catalog.View()
+	return slices.ContainsFunc(named, func(goods wire.NamedGoods) bool {
+		if goods.Object != redemption.ObjectCollection {
+			return g.Product != nil && g.Product.ID == goods.ID || g.Sku != nil && g.Sku.ID == goods.ID
+		}
+		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, goods.ID)
+		if !ok {
+			return false
+		}
+		set, ok := svc.domain.Sets.Of(v, d)
+		return ok && svc.redemption.InSet(p, set, g, svc.core.Clock.UnixMilli())
+	})
+}
