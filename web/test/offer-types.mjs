@@ -41,7 +41,7 @@ async function launch() {
 }
 
 /** Creates a discount whose shared code is its name, or an automatic one. */
-async function create(type, name, { value, eligibility, automatic = false }) {
+async function create(type, name, { value, eligibility, review, automatic = false }) {
   await begin(type, name)
   await choose(automatic ? 'Automatic discount' : 'Shared code')
   await next(2)
@@ -54,6 +54,7 @@ async function create(type, name, { value, eligibility, automatic = false }) {
   await next(5)
   if (!automatic) await fill('Discount code', name)
   await next(6)
+  await review?.()
   const summary = await page.locator('.head h1 + p').innerText()
   await launch()
   // The form must read the stored campaign back as the same offer.
@@ -118,7 +119,7 @@ async function discounts() {
     await pick('lens')
     await fill('Units on sale', '3')
     await fill('Units per customer', '2')
-  } })
+  }, review: () => page.getByText('3 units at up to $40.00 off each').waitFor() })
   assert.equal(await total('FLASH', cart({ lens: 3 })), 22000)
   assert.equal(await total('FLASH', cart({ lens: 2 }), 'bob'), 16000)
 
@@ -126,8 +127,14 @@ async function discounts() {
     await fill('Discount value', '$3')
     await fill('Duration in months', '3')
     await fill('Subscriber limit', '1')
+  }, eligibility: async () => {
+    await choose('Close on a date')
+    await page.getByLabel('Sign-up deadline').first().fill('2027-01-05')
   } })
+  const nextMonth = { dry: true, now: new Date(serverNow() + 31 * 86_400_000).toISOString() }
+  assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), ...nextMonth }), 'voucher_expired')
   assert.deepEqual([await total('MONTHLY', { amount: 1000 }), await total('MONTHLY', { amount: 1000 })], [700, 700])
+  assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), ...nextMonth }), undefined)
   assert.equal(await declineOf(request('MONTHLY', { amount: 1000 }, 'bob')), 'quantity_exceeded')
   assert.equal(await declineOf({ ...request('MONTHLY', { amount: 1000 }), dry: true, now: new Date(serverNow() + 100 * 86_400_000).toISOString() }), 'voucher_expired')
 }

@@ -32,6 +32,22 @@ export type Per = (typeof pers)[keyof typeof pers]
 export const perOf = (d: Discount | null | undefined) =>
   (d?.type === 'AMOUNT' && !d.bundle?.length ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
+/** The paid and discounted units of a "buy X, get Y" discount. Other discounts have none. */
+function buyGetOf(d: Discount): [buy: number, get: number] | undefined {
+  const inBundle = (fullPrice: boolean) => (d.bundle ?? []).reduce((sum, item) => sum + (Boolean(item.full_price) === fullPrice ? item.quantity : 0), 0)
+  if (inBundle(true) > 0) return [inBundle(true), inBundle(false)]
+
+  const [required, get] = [d.buy?.quantity ?? 0, d.aggregated_quantity_limit ?? 0]
+  if (!required || !get) return undefined
+
+  // Discounted units count toward the purchase, unless they are other products.
+  const [bought, discounted] = [d.buy?.of ?? [], d.applicable_to ?? []]
+  const overlap = !bought.length || !discounted.length || bought.some((a) => discounted.some((b) => (a.id ?? a.source_id) === (b.id ?? b.source_id)))
+  const buy = overlap ? required - get : required
+
+  return buy > 0 ? [buy, get] : undefined
+}
+
 /**
  * Builds labels in t's language. currency defaults to the project's. Long product lists are
  * truncated with a count.
@@ -49,6 +65,15 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, productsS
     const perBundle = (benefit: string) => (d?.bundle?.length ? t.perBundle(benefit) : benefit)
     const capped = d?.bundle?.length ? t.offPerBundleAtMost : t.offAtMost
     const off = (what: string) => (most ? capped(what, f.money(most, d?.currency)) : perBundle(t.off(what)))
+
+    const deal = d?.type === 'PERCENT' && buyGetOf(d)
+    if (deal) {
+      const percent = f.percent(d.percent_off ?? 0)
+      if (most) return t.buyGetOff(...deal, t.offAtMost(percent, f.money(most, d.currency)))
+
+      return d.percent_off === 100 ? t.buyGetFree(...deal) : t.buyGetOff(...deal, t.off(percent))
+    }
+
     switch (d?.type) {
       case undefined: return ''
       case 'PERCENT': return off(f.percent(d.percent_off ?? 0))

@@ -75,6 +75,11 @@ test('a discount is told with its cap', () => {
   const bundle = [{ quantity: 3 }]
   assert.equal(gives({ type: 'FIXED', fixed_amount: 1000, bundle }), 'Only €10.00 per bundle')
   assert.equal(gives({ type: 'AMOUNT', amount_off: 500, bundle, aggregated_amount_limit: 1500 }), '€5.00 off per bundle, up to €15.00 in total')
+
+  const free = { type: 'PERCENT', percent_off: 100, aggregated_quantity_limit: 1 }
+  assert.equal(gives({ ...free, effect: 'APPLY_TO_CHEAPEST', buy: { quantity: 3 } }), 'Buy 2, get 1 free')
+  assert.equal(gives({ ...free, applicable_to: [{ id: 'lens' }], buy: { quantity: 3, of: [{ id: 'film' }] } }), 'Buy 3, get 1 free')
+  assert.equal(gives({ type: 'PERCENT', percent_off: 50, bundle: [{ quantity: 2, full_price: true }, { quantity: 1 }] }), 'Buy 2, get 1 at 50% off')
 })
 
 test('days are counted by the clocks of the shop', () => {

@@ -39,6 +39,8 @@ export type Form = OfferFields & {
   start: Wall
   ends: '' | 'never' | 'at'
   end: Wall
+  signUps: 'open' | 'until'
+  joinBy: Wall
   uses: '' | 'once' | 'many' | 'ever'
   usesMany: string
   inAll: string // total uses across codes
@@ -48,6 +50,7 @@ export type Form = OfferFields & {
   budget: string
   exclusive: boolean
   inStore: boolean
+  automatic: boolean
   count: string // the number of codes
   text: string // the shared code
   prefix: string
@@ -55,7 +58,7 @@ export type Form = OfferFields & {
 }
 
 export const blank: Form = {
-  ...blankOffer, values: [], currency: '', minimums: [], inStore: false,
+  ...blankOffer, values: [], currency: '', minimums: [], inStore: false, automatic: false, signUps: 'open', joinBy: { date: '', time: '24:00' },
   name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', per: 'order', who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', inAll: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
@@ -175,6 +178,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
   const discount = discountOf(form, amount)
   const start = form.begins === 'at' ? instantOf(form.start, zone) : undefined
   const end = form.ends === 'at' ? instantOf(form.end, zone) : undefined
+  const joinBy = form.signUps === 'until' ? instantOf(form.joinBy, zone) : undefined
   const limits = limitsOf(form, amount)
   const quantity = form.uses === 'ever' || form.uses === '' ? null : form.uses === 'once' ? 1 : (readCount(form.usesMany) ?? 1)
   const prefix = readPrefix(form.prefix)
@@ -187,6 +191,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
     ...namesOf(form),
     draft: true,
     ...(form.kind === 'promotion' && form.inStore && { in_store: true }),
+    ...(form.kind === 'promotion' && form.automatic && { automatic: true }),
     ...(form.kind === 'promotion' && discount
       ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), banner: form.name.trim(), action: { discount } }] } }
       : form.kind === 'cards'
@@ -195,6 +200,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
     ...(form.exclusive && form.kind !== 'cards' && { exclusive: true }),
     ...(start && { start_date: start }),
     ...(end && { expiration_date: end }),
+    ...(joinBy && { join_by: joinBy }),
     ...(limits.length > 0 && { limits }),
     ...(form.who === 'some' && form.rules.length > 0 && { validation_rules: form.rules.slice(0, 1) }),
   }
@@ -221,6 +227,8 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
   if (differ(was.limits, now.limits)) out.limits = now.limits ?? null
   if (differ(was.exclusive, now.exclusive)) out.exclusive = now.exclusive ?? null
   if (differ(was.in_store, now.in_store)) out.in_store = now.in_store ?? null
+  if (differ(was.automatic, now.automatic)) out.automatic = now.automatic ?? null
+  if (differ(was.join_by, now.join_by)) out.join_by = now.join_by ?? null
   if (rules) out.validation_rules = rules.length ? rules : null
   if (now.voucher && differ(was.voucher, now.voucher)) {
     const d = now.voucher.discount
@@ -295,6 +303,9 @@ export function formOf(c: Campaign, formats: Formats): Form {
     budget: bare(budget),
     exclusive: c.exclusive ?? false,
     inStore: c.in_store ?? false,
+    automatic: c.automatic ?? false,
+    signUps: c.join_by ? 'until' : 'open',
+    joinBy: c.join_by ? endOf(c.join_by, zone) : blank.joinBy,
     prefix: /^(.+)-#+$/.exec(pattern)?.[1] ?? '',
     rest: restOf(c),
   }
@@ -303,7 +314,7 @@ export function formOf(c: Campaign, formats: Formats): Form {
 /** The form after selecting another offer type. */
 export function withOffer(form: Form, offer: OfferType): Form {
   const kind = offer === 'cards' ? 'cards' : form.kind === 'cards' ? 'each' : form.kind
-  return withKind({ ...form, offer, values: [], products: offer === 'products' ? 'some' : 'all' }, kind)
+  return withKind({ ...form, offer, values: [], signUps: 'open', products: offer === 'products' ? 'some' : 'all' }, kind)
 }
 
 /** A subscription's code defaults to unlimited uses, because each renewal redeems it. */

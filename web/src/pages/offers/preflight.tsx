@@ -9,6 +9,7 @@ import { orderOf, type Line } from '../../cart/lines'
 import { cartLabels } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { asideButton } from '../../theme'
 import { endOf, wallAt } from '../../zone'
@@ -31,10 +32,12 @@ export function usePreflight(campaignId: string | undefined, asked: PreflightReq
  */
 export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** Rendered below the results. */ children?: ReactNode }) {
   const { t } = useText()
+  const translate = useServerMessage()
   const [alone, setAlone] = useState<PreflightResult>() // the result at the time of onAlone, whose warning is stale
   if (found.error) return <><Failed error={found.error} again={() => void found.refetch()} />{children}</>
   return (
     <>
+      {found.data?.notices?.map((notice) => <Note key={notice} tone="warn">{translate(notice)}</Note>)}
       {found.data ? <Verdicts found={found.data} shared={shared} gone={gone} /> : <div className="verdicts waiting" aria-busy="true" />}
       {found.data && <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />}
       <p className={alone ? 'pad' : 'hidden'} aria-live="polite">{alone && t.plan.aloneNow}</p>
@@ -52,7 +55,12 @@ function Verdicts({ found, shared, gone }: { found: PreflightResult; shared: boo
   const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3, useGrouping: 'always' })
   const { uses_count: uses, each_amount: each } = cost
   const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(uses, money(each), money(uses * each)) : ''
-  const reason = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(uses ?? 0, money(each ?? 0))
+  const reason = {
+    none: each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach,
+    budget: `${t.o.boundBudget} ${without}`,
+    uses: t.o.boundUses(uses ?? 0, money(each ?? 0)),
+    units: t.o.boundUnits(cost.units_count ?? 0, money(cost.unit_amount ?? 0)),
+  }[cost.bound ?? 'none']
   return (
     <div className="verdicts">
       <div>
@@ -132,7 +140,7 @@ const namedMax = 2
 export function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone?: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
-  const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: c.amount - m.together_amount }])))
+  const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: m.total_amount ?? c.amount - m.together_amount }])))
   const [worst] = pairs.toSorted((a, b) => a.pays / a.worth - b.pays / b.worth)
   if (!worst) return null
   const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // those in the table first
@@ -154,7 +162,9 @@ function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?:
       <tbody>
         {carts.map(({ lines = [], ...c }, i) => {
           const best = c.meets[0]
-          const pays = c.amount - (best?.together_amount ?? c.discount_amount)
+          const alone = c.amount - c.discount_amount
+          const pays = best?.total_amount ?? alone
+          const conflict = pays === alone ? t.o.onlyOne : t.o.appliesInstead
           const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
           return (
             <tr key={i}>
@@ -162,7 +172,7 @@ function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?:
               <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
               <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
               <td className="wide" data-l={t.o.alsoShort}>
-                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : <><span className="hide-s">{t.o.both} </span>−{f.money(Math.max(0, best.together_amount - c.discount_amount))}</>}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
+                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? conflict : <><span className="hide-s">{t.o.both} </span>−{f.money(Math.max(0, best.together_amount - c.discount_amount))}</>}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
               </td>
               <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>

@@ -76,6 +76,12 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     say(form.ends === 'at' && !end, 'end', o.badDay)
     say(!begun && Date.parse(end ?? '') <= Date.now(), 'end', o.endPast)
     say(Boolean(start && end && end <= start), 'end', o.endFirst)
+
+    if (form.signUps === 'until') {
+      const deadline = Date.parse(instantOf(form.joinBy, zone) ?? '')
+      say(Number.isNaN(deadline), 'joinBy', o.badDay)
+      say(!begun && deadline <= Math.max(Date.now(), Date.parse(start ?? '')), 'joinBy', t.wizard.joinByEarly)
+    }
   }
   if (step === 4 && !cards) {
     say(!form.uses, 'uses', o.unanswered(form.kind === 'each' ? o.usesEach : o.usesAll))

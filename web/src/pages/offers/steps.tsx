@@ -1,6 +1,7 @@
-import { Checkbox, SegmentedControl, TextInput } from '@mantine/core'
+import { Checkbox, SegmentedControl, Stack, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useFormat } from '../../format'
+import { useProject } from '../../session'
 import { useText } from '../../text'
 import { languages } from '../../text/i18n'
 import { UnitInput } from '../../unit-input'
@@ -12,17 +13,25 @@ import { isProgram } from './offer-types'
 import { BudgetCoverage, OtherLimits, TotalUses } from './limit-fields'
 import { hasBlank, type StepProps } from './problems'
 import { SharedCodeInput } from './shared-code'
+import { SignUpDeadline } from './sign-up-deadline'
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const inStore = <Checkbox label={t.wizard.inStore} description={t.wizard.inStoreHelp} checked={form.inStore} onChange={(e) => set({ inStore: e.currentTarget.checked })} />
+  const selectable = (useProject()?.evaluation ?? 1) >= 3
+  const channels = (
+    <Stack gap="sm">
+      {(selectable || form.automatic) && <Checkbox label={t.wizard.automatic} description={t.wizard.automaticHelp} checked={form.automatic} onChange={(e) => set({ automatic: e.currentTarget.checked })} />}
+      {inStore}
+    </Stack>
+  )
   return (
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />
       <NameForCustomers form={form} wrong={wrong} set={set} />
       {form.offer !== 'cards' && !isProgram(form.offer) && (
-        <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set(withKind(form, kind))}
-          options={kinds.filter((kind) => kind !== 'cards').map((value) => ({ value, label: t.o.kindNames[value], help: t.o.kindHelp[value], more: value === 'promotion' && inStore }))} />
+        <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ ...withKind(form, kind), automatic: selectable })}
+          options={kinds.filter((kind) => kind !== 'cards').map((value) => ({ value, label: t.o.kindNames[value], help: t.o.kindHelp[value], more: value === 'promotion' && channels }))} />
       )}
     </>
   )
@@ -54,6 +63,7 @@ export function EligibilityStep({ form, wrong, set, begun = false }: StepProps &
       <Choice label={t.o.whoGets} value={form.who} error={wrong.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
       <Choice label={t.o.begins} value={form.begins} error={wrong.begins} onChange={(begins) => set({ begins })}
         options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><DateTimeField day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <FieldWarning>{warnings.start}</FieldWarning>}</> }]} />
+      <SignUpDeadline form={form} wrong={wrong} set={set} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
         options={[{ value: 'at', label: t.o.endsAt, more: <DateTimeField day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>

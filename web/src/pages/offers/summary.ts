@@ -22,6 +22,7 @@ function useParts() {
   const names = useProductNames()
   const conditions = useConditions()
   const dates = useDates()
+  const dateTime = useDateTimeLabel()
   const offer = useOffer()
   const limits = useLimitLabels(false)
   const s = t.o.s
@@ -50,6 +51,7 @@ function useParts() {
       who: form.who === 'some' ? joined(least && t.going.fromOrder(f.money(least)), conditions.of(form.rules)) : s.everybody,
       person: person && s.person(person),
       dates: dates(form.begins === 'at' ? instantOf(form.start, f.zone) : undefined, form.ends === 'at' ? instantOf(form.end, f.zone) : undefined),
+      joinBy: form.signUps === 'until' && dateTime(form.joinBy) && t.wizard.joinBy(dateTime(form.joinBy)),
       alone: form.exclusive && form.kind !== 'cards' && s.alone,
       budget: readBudget(form, f.amount),
     }
@@ -75,7 +77,7 @@ export function useSummary() {
     if (!p.benefit) return ''
     if (p.pending) return '…'
     const isCards = form.kind === 'cards'
-    return `${joined(p.benefit, p.per, p.cap, p.who, p.channel, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+    return `${joined(p.benefit, p.per, p.cap, p.who, p.joinBy, p.channel, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
       p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
   }
 }
@@ -95,7 +97,7 @@ export function useAnswers() {
     return [
       [t.wizard.types[form.offer], form.offer !== 'cards' && joined(t.o.kindNames[form.kind], p.channel)].filter(Boolean).join(' · '),
       p.pending ? '…' : joined(p.benefit, p.per, p.cap),
-      p.pending ? '…' : joined(p.who, p.dates, form.ends === 'never' && t.o.s.open),
+      p.pending ? '…' : joined(p.who, p.joinBy, p.dates, form.ends === 'never' && t.o.s.open),
       (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,
       form.kind === 'shared' ? form.text.trim() : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
     ]
