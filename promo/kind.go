@@ -3,6 +3,7 @@ package promo
 import (
 	"fmt"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -68,6 +69,31 @@ type traits struct {
 	productCap  int64 // maximum discount per product with an item effect; 0 if unbounded
 	anyCurrency bool  // the discount has no amounts
 	waives      bool  // it can reduce a unit's price to zero
+}
+
+// MostPerUnit bounds the average discount per discounted unit, in any order whose units cost at most
+// price. A bundle of two for 100.00 takes at most 29.00 off each unit that costs 79.00.
+func (d *Discount) MostPerUnit(price int64) int64 {
+	var sharing int64 // the units that share one discount
+	for _, item := range d.bundle {
+		if !item.fullPrice {
+			sharing = sumUnits(sharing, item.quantity)
+		}
+	}
+	sharing = max(sharing, 1)
+
+	switch {
+	case d.Kind == Amount:
+		return min(price, (d.AmountOff+sharing-1)/sharing)
+	case d.Kind == Percent: // rounded up, and split to avoid an overflow
+		whole, rate := int64(coupon.PercentMax), int64(d.PercentOff)
+
+		return price/whole*rate + (price%whole*rate+whole-1)/whole
+	case d.Kind == Fixed && d.Effect.onItems():
+		return max(price-d.FixedAmount/sharing, 0)
+	}
+
+	return price
 }
 
 func (d *Discount) traits() traits {

@@ -119,7 +119,7 @@ async function discounts() {
     await pick('lens')
     await fill('Units on sale', '3')
     await fill('Units per customer', '2')
-  }, review: () => page.getByText('3 units at up to $40.00 off each').waitFor() })
+  }, review: () => page.getByText(/3 units at up to \S*40\.00 off each/).waitFor() })
   assert.equal(await total('FLASH', cart({ lens: 3 })), 22000)
   assert.equal(await total('FLASH', cart({ lens: 2 }), 'bob'), 16000)
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,24 +69,15 @@ func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer, m *wire.PreflightMe
 	return nil
 }
 
-// RenderPreflightCart returns the result of the evaluation of one offer, without overlaps.
-func (ev *Evaluation) RenderPreflightCart() *wire.PreflightCart {
-	result := ev.Stack.Result()
-	cart := &wire.PreflightCart{Amount: result.InitialAmount, Lines: ev.renderPreflightLines(), Meets: []wire.PreflightMeeting{}}
+// FreesUnpricedShipping reports whether the evaluated offer gives free shipping on an order that has
+// no shipping cost.
+func (ev *Evaluation) FreesUnpricedShipping() bool {
+	d, ok := ev.discountOf(&ev.Parts[0])
 
-	switch check, p := ev.Declined(); {
-	case check != nil:
-		cart.Key, cart.Lacks = check.Outcome.Key(), ev.UnmetRequirements(p, check.Outcome)
-	case ev.lacksShipping(&ev.Parts[0], ev.lastStep()): // valid in a quote, since shipping may follow
-		cart.Key, cart.Lacks = wire.KeyNoEffect, ev.UnmetRequirements(&ev.Parts[0], coupon.NoEffect)
-	default:
-		cart.Amount, cart.DiscountAmount = result.Amount, ev.TotalDiscount()
-	}
-
-	return cart
+	return ok && ev.TotalDiscount() == 0 && d.Gives(&promo.Item{ProductID: promo.ShippingUnit})
 }
 
-func (ev *Evaluation) renderPreflightLines() (lines []wire.PreflightLine) {
+func (ev *Evaluation) RenderPreflightLines() (lines []wire.PreflightLine) {
 	for i := range ev.Order.Items {
 		it := &ev.Order.Items[i]
 		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})

@@ -143,7 +143,10 @@ func TestUnindexedOrderNamesALowDisk(t *testing.T) {
 
 	w.Redeem("SIXTY", order)
 
-	if got := w.Declined("CARD", order, wire.KeyUnavailable).Details; !strings.Contains(got, "disk") {
-		t.Errorf("details = %q, want the disk as the cause", got)
+	_, err := w.Try("", "CARD", order)
+	w.Wants(err, wire.KeyUnavailable)
+
+	if !strings.Contains(err.Error(), "disk") {
+		t.Errorf("error = %q, want the disk as the cause", err)
 	}
 }

@@ -198,7 +198,7 @@ func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog
 			return nil, err
 		}
 
-		if cart := ev.RenderPreflightCart(); best == nil || best.Key != "" || cart.DiscountAmount > best.DiscountAmount {
+		if cart := renderCart(ev); best == nil || best.Key != "" || cart.DiscountAmount > best.DiscountAmount {
 			best, offer = cart, &own[i]
 		}
 	}
@@ -209,4 +209,22 @@ func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog
 	}
 
 	return best, q.FindOverlaps(ctx, offer, best)
+}
+
+// renderCart returns the result of evaluating one offer, without overlaps.
+func renderCart(ev *redemption.Evaluation) *wire.PreflightCart {
+	result := ev.Stack.Result()
+	cart := &wire.PreflightCart{Amount: result.InitialAmount, Lines: ev.RenderPreflightLines(), Meets: []wire.PreflightMeeting{}}
+
+	switch {
+	case !ev.Applies():
+		check, p := ev.Declined()
+		cart.Key, cart.Lacks = check.Outcome.Key(), ev.UnmetRequirements(p, check.Outcome)
+	case ev.FreesUnpricedShipping():
+		cart.Key, cart.Lacks = wire.KeyNoEffect, &wire.Lacks{NotYet: true, Needs: []wire.Need{{Kind: wire.NeedShipping}}}
+	default:
+		cart.Amount, cart.DiscountAmount = result.Amount, ev.TotalDiscount()
+	}
+
+	return cart
 }

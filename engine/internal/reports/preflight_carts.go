@@ -98,6 +98,10 @@ func addShipping(p *catalog.Project, o *wire.Order, samples []wire.Order) {
 		}
 	}
 
+	if len(o.Items) == 0 { // once an order has lines, only they count as goods
+		o.Items = []wire.OrderItem{{Quantity: wire.Some[int64](1), Price: o.Amount}}
+	}
+
 	o.Items = append(o.Items, wire.OrderItem{ProductID: promo.ShippingUnit, Product: wire.ItemProduct{Name: promo.ShippingName},
 		Quantity: wire.Some[int64](1), Price: wire.Some(price)})
 	if o.Amount.Set {

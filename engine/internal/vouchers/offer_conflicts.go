@@ -150,7 +150,7 @@ func (o *offerTerms) orderBudgetConflict(needs []wire.Need) string {
 // priceConflict finds a fixed price that is not below the most that an order may cost.
 func (o *offerTerms) priceConflict(needs []wire.Need) string {
 	d, ok := o.homeDiscount()
-	if !ok || d.Kind != promo.Fixed {
+	if !ok || d.FixedAmount == 0 {
 		return ""
 	}
 

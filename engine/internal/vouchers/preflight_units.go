@@ -2,7 +2,6 @@ package vouchers
 
 import (
 	"cmp"
-	"math/big"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -91,31 +90,13 @@ func (svc *Service) maxOnUnit(v catalog.View, p *catalog.Project, offer *offerTe
 		return bound{}
 	}
 
-	each := svc.highestPrice(v, p, offer.discountedProducts())
-	units := discountedPerBundle(d)
-
-	switch {
-	case d.Kind == promo.Amount:
-		each.lower((d.AmountOff + units - 1) / units)
-	case d.Kind == promo.Percent: // rounded up, because a line's discount may be
-		remaining := new(big.Int).Mul(big.NewInt(each.value), big.NewInt(int64(coupon.PercentMax-d.PercentOff)))
-		each.value -= remaining.Div(remaining, big.NewInt(int64(coupon.PercentMax))).Int64()
-	case d.Kind == promo.Fixed && d.Effect != promo.ApplyToOrder:
-		each.value = max(each.value-d.FixedAmount/units, 0)
+	price := svc.highestPrice(v, p, offer.discountedProducts())
+	if !price.set {
+		price.value = coupon.AmountMax
 	}
 
-	return each
-}
-
-// discountedPerBundle returns the units that share a bundle's discount, or 1 for other discounts.
-func discountedPerBundle(d *promo.Discount) (units int64) {
-	for _, item := range d.Wire().Bundle {
-		if !item.FullPrice {
-			units += item.Quantity
-		}
-	}
-
-	return max(units, 1)
+	// Only an amount off is bounded at any price.
+	return bound{d.MostPerUnit(price.value), price.set || d.AmountOff > 0}
 }
 
 // discountedProducts returns the products that an offer discounts or gives away. None means any.

@@ -165,7 +165,7 @@ function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?:
           const alone = c.amount - c.discount_amount
           const pays = best?.total_amount ?? alone
           const conflict = pays === alone ? t.o.onlyOne : t.o.appliesInstead
-          const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
+          const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name || t.cart.other)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
           return (
             <tr key={i}>
               <td className="wide">{named.join(' · ') || t.o.onlySum}</td>
