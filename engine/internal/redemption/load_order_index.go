@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -156,7 +157,7 @@ func (ld *loader) checkUnindexedOrder() error {
 	}
 
 	if ld.Service.domain.Views.Paused() {
-		return core.Fail(ld.Call, wire.KeyUnavailable, "The disk is almost full, so this node cannot index the order: free disk space, or try another node")
+		return core.FailWith(ld.Call, wire.KeyUnavailable, messages.DiskTooFullToIndex)
 	}
 
 	return core.Fail(ld.Call, wire.KeyUnavailable, "The order's redemption index is being built; try again")

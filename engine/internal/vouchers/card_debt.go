@@ -1,10 +1,11 @@
 package vouchers
 
 import (
-	"fmt"
+	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +19,7 @@ func checkNoDebt(c *core.Call, card *shard.CodeView) error {
 		return nil
 	}
 
-	return core.Fail(c, wire.KeyVoucherInUse, fmt.Sprintf("The card has a debt of %d. To write it off, add that amount to its balance first", card.Debt))
+	return core.FailWith(c, wire.KeyVoucherInUse, messages.CardHasDebt, strconv.FormatInt(card.Debt, 10))
 }
 
 // checkDebtKeepsOwner rejects an update that takes a card with a debt from its owner.

@@ -47,7 +47,6 @@ export const counter: Record<string, string> = {
   'An order change cannot spend more points. To keep a payment with points, name its card without reward': 'Eine Bestelländerung kann keine weiteren Punkte einlösen. Um eine Zahlung mit Punkten beizubehalten, geben Sie die Karte ohne Prämie an',
   'A payment with points is rolled back in full. Omit amount, or return items for a partial refund': 'Eine Zahlung mit Punkten wird vollständig zurückgenommen. Lassen Sie den Betrag weg, oder erfassen Sie für eine Teilerstattung eine Rückgabe',
   'The card has already paid for this order, and the index needed to find the amount is being built': 'Die Karte hat für diese Bestellung schon gezahlt, und die Listen, die sagen wie viel, werden gerade aufgebaut',
-  'The disk is almost full, so this node cannot index the order: free disk space, or try another node': 'Die Festplatte ist fast voll, daher kann dieser Knoten die Bestellung nicht indizieren: Geben Sie Speicherplatz frei oder nutzen Sie einen anderen Knoten',
   'The order\'s redemption index is being built; try again': 'Die Listen, die sagen, was auf der Bestellung noch eingelöst ist, werden gerade aufgebaut; versuchen Sie es erneut',
   'The card already paid for this order when its total was different. Roll back that redemption, then redeem again': 'Die Karte hat für diese Bestellung gezahlt, als sie einen anderen Betrag hatte. Nehmen Sie das zurück, und lösen Sie neu ein',
   '{}. {}. To roll back: POST /v1/redemptions/{}{}': '{1}. {2}. Zurücknehmen: POST /v1/redemptions/{3}{4}',

@@ -37,8 +37,6 @@ export const limits: Record<string, string> = {
     'Das Enddatum beendet auch die Verlängerungen bestehender Abos: Legen Sie stattdessen einen Anmeldeschluss fest, um nur Anmeldungen zu beenden.',
   'The sign-up deadline passed at {}':
     'Anmeldeschluss war {1}',
-  'The card has a debt of {}. To write it off, add that amount to its balance first':
-    'Die Karte hat einen Fehlbetrag von {1}. Um ihn zu erlassen, buchen Sie zuerst diesen Betrag auf',
   'The bundle can never apply: it discounts {} units, but the unit limit is {}. Raise the limit or reduce the bundle':
     'Das Bundle kann nie gelten: Es rabattiert {1} Stück, aber das Stücklimit ist {2}. Erhöhen Sie das Limit oder verkleinern Sie das Bundle',
   'The campaign has a per-customer limit. Send customer with an id, source_id, email or phone':
