@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -97,12 +98,13 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 }
 
 func formatReversal(kind Kind, details []byte) *command {
+	dropped := slices.Clip(AppendDetail(nil, TagMetadata, []byte("{}"))) // by AppendArchived
 	children := []coupon.ID{{Slot: 0x123, Seq: 10}, {Slot: 1, Seq: 2}}
-	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: appendChildren(details, children)}
+	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: appendChildren(dropped, children)}
 	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: appendUsageDetail(details, []meterUsage{{meter: coupon.Hash{Hi: 7, Lo: 8}, measure: MeasureUses}})}
+			Details: appendUsageDetail(dropped, []meterUsage{{meter: coupon.Hash{Hi: 7, Lo: 8}, measure: MeasureUses}})}
 		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
 		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
 		if kind == KindReturn {

@@ -14,9 +14,21 @@ const archivedBytesMax = 256 + TakesMax*usageBytes + coupon.RedeemablesMax*child
 func AppendArchived(dst []byte, rec *Record) []byte {
 	short := *rec
 	short.Lines, short.Details = nil, nil
-	for _, tag := range [...]Tag{TagTakes, TagChildren, TagLots, TagPast, TagUnits} {
+
+	// Apply must decide as it would with the record in memory, so this lists every tag that it reads.
+	needed := [...]Tag{
+		TagOrderSource, // guards a return that spans several requests
+		TagTakes,
+		TagChildren,
+		TagLots,
+		TagPast,
+		TagAdded, // excluded from the order amount that limits get back
+		TagUnits,
+	}
+	for _, tag := range needed {
 		short.Details = AppendDetail(short.Details, tag, DetailOf(rec.Details, tag))
 	}
+
 	return appendRecord(dst, &short)
 }
 

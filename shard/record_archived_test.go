@@ -1,0 +1,99 @@
+package shard
+
+import (
+	"bytes"
+	"encoding/binary"
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// guardedHeader returns the header of a command whose proposer has read the journal up to seen.
+func (w *world) guardedHeader(kind Kind, slot, flags uint16, seen uint64) []byte {
+	return AppendHeader(nil, &Header{Kind: kind, Flags: flags | FlagOrderGuard, Slot: slot, Seen: seen, Epoch: 1,
+		NotAfter: w.now + 10_000, CatalogIndex: 100, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil})
+}
+
+// commits applies a command that must succeed, and returns its record.
+func (w *world) commits(cmd []byte) *Record {
+	w.t.Helper()
+
+	rec := new(Record)
+	if r := w.apply(cmd); r.Outcome != coupon.OK || !w.s.Record(r.Seq, rec) {
+		w.t.Fatalf("outcome = %v, want a record", r.Outcome)
+	}
+
+	return rec
+}
+
+func rollbackOf(rec *Record) Rollback {
+	return Rollback{Redemption: rec.ID, Project: 1, Amount: RollbackAll, Archived: AppendArchived(nil, rec)}
+}
+
+func TestArchivedRollbackRefundsOrderAmountWithoutFreeItems(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: Unlimited})
+	code := w.create("GIFT", 1, Spec{})
+
+	// Each order is 50.00 and a free item for 20.00.
+	budget := []Take{{Meter: w.hash("budget"), Measure: MeasureOrder, Scope: ScopeCampaign, Limit: 100_000, Until: AlwaysUntil}}
+	part := Part{Slot: code.Slot, Ordinal: code.Ordinal, Campaign: 1, Applied: 2000, Takes: budget,
+		Details: AppendDetail(nil, TagAdded, binary.AppendUvarint(nil, 2000))}
+	order := AppendOrder(w.header(KindOrder, code.Slot, ""), &Order{Project: 1, Amount: 7000, Anchor: code.Ordinal, Parts: []Part{part}})
+
+	w.commits(order)
+	rollback := rollbackOf(w.commits(order))
+	w.archiveEarly()
+	w.commits(AppendRollback(w.guardedHeader(KindRollback, code.Slot, 0, w.s.LastSeq()), &rollback))
+
+	if used := w.s.LookTakes(nil, 1, budget, coupon.ID{}, coupon.Hash{})[0].Used; used != 5000 {
+		t.Errorf("used = %d, want 5000", used)
+	}
+}
+
+func TestArchivedReturnConflictsWithNewRedemption(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	code := w.create("TEN", 0, Spec{Mask: SpecLimit, Limit: 5})
+	redeem := AppendRedeem(w.header(KindRedeem, code.Slot, ""), &Redeem{Project: 1, Ordinal: code.Ordinal, Order: 100, Discount: 10, Applied: 10,
+		Details: AppendDetail(nil, TagOrderSource, []byte("o"))})
+
+	share := rollbackOf(w.commits(redeem))
+	share.Amount = 5
+	w.archiveEarly()
+
+	header := w.guardedHeader(KindReturn, code.Slot, FlagWhole, w.s.LastSeq())
+	w.commits(redeem)
+
+	r := w.apply(AppendReversal(header, &Reversal{Parent: share.Redemption, Project: 1, Goods: true, Children: []Rollback{share}}))
+	if r.Outcome != coupon.LookAgain {
+		t.Errorf("outcome = %v, want %v", r.Outcome, coupon.LookAgain)
+	}
+}
+
+// Older nodes stop at a command that exceeds archivedBytesMax.
+func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
+	t.Parallel()
+
+	var spent lots
+	for day := range int64(LotsMax) {
+		spent = spent.with(1<<45+day, coupon.AmountMax/LotsMax)
+	}
+
+	details := appendLots(nil, spent)
+	for tag, size := range map[Tag]int{
+		TagOrderSource: coupon.SourceIDBytesMax,
+		TagTakes:       TakesMax * (usageBytes + usageCustomerBytes),
+		TagPast:        binary.MaxVarintLen64,
+		TagAdded:       binary.MaxVarintLen64,
+		TagUnits:       binary.MaxVarintLen64,
+	} {
+		details = AppendDetail(details, tag, bytes.Repeat([]byte{1}, size))
+	}
+
+	const numbers = 14 * binary.MaxVarintLen64
+	if size := len(AppendArchived(nil, &Record{Details: details})) + numbers; size > archivedBytesMax {
+		t.Errorf("size = %d, want at most %d", size, archivedBytesMax)
+	}
+}
