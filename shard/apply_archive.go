@@ -110,7 +110,7 @@ func (s *Shard) unindexRecord(f encodedRecord) {
 	t.archived++
 	s.unindexReceipt(f)
 	s.unindexOrder(f)
-	if f.kind() == KindRollback || f.kind() == KindReturn {
+	if kind := f.reversalKind(); kind == KindRollback || kind == KindReturn {
 		t.rollbacks.remove(t.a, seqHash(unpackID(f.anchor()).Seq), f.seq())
 	}
 }

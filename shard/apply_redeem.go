@@ -113,7 +113,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	if s.examineAll(o, r); r.Outcome != coupon.OK {
 		return nil
 	}
-	if !s.hasCapacity(o, size) {
+	if !s.hasCapacity(o, size+o.extraOverhead()) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -200,4 +200,15 @@ func (s *Shard) periodsCurrent(o *redemption) bool {
 		}
 	}
 	return true
+}
+
+// extraOverhead extends recordOverheadMax in proportion to the records beyond those that commands
+// before format 5 could write.
+func (o *redemption) extraOverhead() int {
+	bytes := max(len(o.Parts)-coupon.RedeemablesMax, 0) * recordOverheadMax / coupon.RedeemablesMax
+	if o.replaces != nil {
+		bytes += max(len(o.replaces.Was)-ReplacedMaxOfFormat4, 0) * recordOverheadMax / ReplacedMaxOfFormat4
+	}
+
+	return bytes
 }

@@ -115,6 +115,9 @@ func (s *Shard) stripesOf(h *Header, o *redemption) {
 	}
 	if o.replaces != nil {
 		o.stripes.add(o.replaces.SaleSlot)
+		for i := range o.replaces.Empty {
+			o.stripes.add(o.replaces.Empty[i].Redemption.Slot)
+		}
 		for i := range s.refunds {
 			s.refunds[i].stripesOf(&o.stripes)
 		}

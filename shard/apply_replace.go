@@ -17,8 +17,9 @@ import (
 
 type replacement struct {
 	*Replace
-	sale    Record
-	carried []carriedTake
+	sale       Record
+	carried    []carriedTake
+	selections []Record // of Replace.Empty
 }
 
 // carriedTake is the usage that a retained code keeps in its original period.
@@ -40,11 +41,28 @@ func (s *Shard) applyReplace(h *Header, body []byte, r *Reply) error {
 }
 
 func (x *replacement) owned(s *Shard) bool {
-	owned := x.Sale == nil || s.owns(x.SaleSlot)
-	for i := range x.Was {
-		owned = owned && s.owns(x.Was[i].Redemption.Slot)
+	return (x.Sale == nil || s.owns(x.SaleSlot)) && s.ownsAll(x.Was) && s.ownsAll(x.Empty)
+}
+
+// findReplacedSelections loads the order's empty selections, which must be as the proposer saw them.
+func (s *Shard) findReplacedSelections(x *replacement, seen uint64) (outcome coupon.Outcome) {
+	x.selections, outcome = s.loadEmptySelections(x.Empty, seen)
+	if outcome != coupon.OK {
+		return outcome
 	}
-	return owned
+
+	isReturned := slices.ContainsFunc(x.Empty, func(q Rollback) bool { return s.returnedSince(q.Redemption, seen) })
+	if isReturned || len(x.selections) < len(x.Empty) {
+		return coupon.LookAgain
+	}
+
+	return coupon.OK
+}
+
+func (s *Shard) returnedSince(parent coupon.ID, seen uint64) bool {
+	f := s.newestReversal(KindReturn, parent)
+
+	return f != nil && f.seq() > seen
 }
 
 // findReplaced loads the order's redemptions into s.refunds and checks that they match the
@@ -71,6 +89,9 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 			return coupon.LookAgain
 		}
 	}
+	if outcome := s.findReplacedSelections(x, h.Seen); outcome != coupon.OK {
+		return outcome
+	}
 	if s.now >= x.BackUntil {
 		return coupon.InvalidRollback
 	}
@@ -95,7 +116,7 @@ func (s *Shard) updatedOrReturned(seen uint64, o *redemption) bool {
 		if red.Flags&RecordChild != 0 {
 			parent = red.Ref
 		}
-		if f := s.newestReversal(KindReturn, parent); f != nil && f.seq() > seen {
+		if s.returnedSince(parent, seen) {
 			return true
 		}
 	}
@@ -242,6 +263,10 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 	s.carry(o)
 	s.retainHistoricalPayments(o)
 	ids := make([]coupon.ID, 0, len(s.refunds)+1+len(o.Parts))
+	selections := o.replaces.selections
+	for i := range selections {
+		ids = append(ids, coupon.ID{Slot: selections[i].ID.Slot})
+	}
 	for i := range s.refunds {
 		s.recordDuePointsFor(h, &s.refunds[i])
 		ids = append(ids, coupon.ID{Slot: s.refunds[i].red.ID.Slot})
@@ -251,7 +276,12 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 		ids = append(ids, coupon.ID{Slot: o.Parts[i].Slot})
 	}
 	s.planIDs(coupon.Slots, ids) // no record precedes them
+	ids = ids[len(selections):]
 	next := ids[len(s.refunds):]
+	for i := range selections {
+		details := appendReplaced(slices.Clip(o.replaces.Empty[i].Details), Replaced{By: next[0]})
+		s.endEmptySelection(&selections[i], s.newReplacedRecord(h), details)
+	}
 	for i := range s.refunds {
 		b, q, by := &s.refunds[i], &o.replaces.Was[i], Replaced{By: next[0]}
 		for k := range o.Parts {
@@ -260,9 +290,7 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 			}
 		}
 		q.Details = appendReplaced(q.Details[:len(q.Details):len(q.Details)], by)
-		rec := s.newRecord(h)
-		rec.Kind, rec.Key = KindRollback, coupon.Hash{}
-		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived|RecordOrder) | RecordChild | RecordShown
+		rec := s.newReplacedRecord(h)
 		s.writeRollback(b, q, rec)
 		invariant.Check(rec.ID == ids[i], "S6: a rollback got another id than was planned")
 	}
@@ -276,6 +304,15 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 			v.Balance, v.Ended, v.ReservedBalance = v.Balance+v.Ended, 0, 0
 		}
 	}
+}
+
+// newReplacedRecord starts a rollback that is part of a Replace.
+func (s *Shard) newReplacedRecord(h *Header) *Record {
+	rec := s.newRecord(h)
+	rec.Kind, rec.Key = KindRollback, coupon.Hash{}
+	rec.Flags = rec.Flags&^(RecordMinted|RecordDerived|RecordOrder) | RecordChild | RecordShown
+
+	return rec
 }
 
 // spendLots takes points from a card's lots. A retained payment takes those that it was just

@@ -14,7 +14,7 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	if err := decodeReversal(h.Kind, body, q); err != nil {
 		return err
 	}
-	if q.Parent.Slot != h.Slot || slices.ContainsFunc(q.Children, func(c Rollback) bool { return !s.owns(c.Redemption.Slot) }) {
+	if q.Parent.Slot != h.Slot || !s.ownsAll(q.Children) || !s.ownsAll(q.Empty) {
 		r.Outcome = coupon.Moved
 		return nil
 	}
@@ -40,8 +40,16 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- no declines below this line ----
-	s.reverseAll(h, q, &order, r)
+	if !q.Goods && order.IsEmptySelection() {
+		s.rollBackEmptySelection(h, q, &order, r)
+	} else {
+		s.reverseAll(h, q, &order, r)
+	}
 	return nil
+}
+
+func (s *Shard) ownsAll(rollbacks []Rollback) bool {
+	return !slices.ContainsFunc(rollbacks, func(q Rollback) bool { return !s.owns(q.Redemption.Slot) })
 }
 
 // loadOrder is Shard.loadRedemption for a parent record.
@@ -50,11 +58,9 @@ func (s *Shard) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bo
 		known, missed = s.loadRedemption(child, h.Seen, rec)
 		return known && rec.Flags&RecordChild == 0 && rec.Project == q.Project, missed
 	}
-	f := s.event(q.Parent)
-	if s.isArchived(q.Parent) {
-		if f = encodedRecord(q.Archived); len(f) == 0 || h.Seen < s.journal.archived {
-			return false, true
-		}
+	f, missed := s.recordOrAttached(q.Parent, q.Archived, h.Seen)
+	if missed {
+		return false, true
 	}
 	return f != nil && f.kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
 }
@@ -86,7 +92,18 @@ func (s *Shard) planRefunds(h *Header, q *Reversal, order *Record, r *Reply) {
 		return
 	}
 	s.refunds = slices.Grow(s.refunds[:0], len(q.Children))[:len(q.Children)]
-	left := len(children)+len(q.Children) == 0 // all codes were removed from the order
+
+	selections, outcome := s.loadEmptySelections(q.Empty, h.Seen)
+	if len(selections) > 0 && s.now >= h.ValidUntil {
+		outcome = coupon.InvalidRollback
+	}
+	if outcome != coupon.OK {
+		r.Outcome = outcome
+		return
+	}
+
+	codesRemoved := len(children)+len(q.Children)+len(q.Empty) == 0
+	left := codesRemoved || len(selections) > 0
 	for i := range q.Children {
 		c, b := &q.Children[i], &s.refunds[i]
 		b.isReturn = q.Goods

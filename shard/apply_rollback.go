@@ -161,14 +161,21 @@ func (rf *refund) setAmount(amount int64) bool {
 // loadRedemption reads a redemption from the journal or, if archived, from the command. missed is set
 // if the proposer may not have seen all archived records.
 func (s *Shard) loadRedemption(q *Rollback, seen uint64, rec *Record) (known, missed bool) {
-	f := s.event(q.Redemption)
-	if s.isArchived(q.Redemption) {
-		if f = encodedRecord(q.Archived); len(f) == 0 || seen < s.journal.archived {
-			return false, true
-		}
+	f, missed := s.recordOrAttached(q.Redemption, q.Archived, seen)
+	if missed {
+		return false, true
 	}
 	known = f != nil && f.kind() == KindRedeem && DecodeRecord(f, rec) == nil && rec.Project == q.Project
 	return known && s.codeRow(q.Redemption.Slot, rec.Ordinal) != nil, false
+}
+
+// recordOrAttached returns a record from the journal or, if it is archived, the command's copy.
+func (s *Shard) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f encodedRecord, missed bool) {
+	if !s.isArchived(id) {
+		return s.event(id), false
+	}
+
+	return attached, len(attached) == 0 || seen < s.journal.archived
 }
 
 // event returns the in-memory record with the ID, or nil. The stripe must be held.

@@ -90,7 +90,11 @@ func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, fr
 	}
 	slices.SortFunc(from, compareReservations)
 	created = &reservation{name: q.Session, customer: from[0].customer}
+	partsMax := coupon.RedeemablesMax
 	if own := s.reservations.byName[q.Session]; own != nil {
+		if impliesFormat5 := len(own.parts) > partsMax || len(own.quote) > 0; impliesFormat5 {
+			partsMax = coupon.OrderRedemptionsMax
+		}
 		created.until, created.paying, created.multiCapture, created.order = own.until, own.paying, own.multiCapture, own.order
 		for _, p := range own.parts {
 			// the cart may have had another customer
@@ -106,7 +110,7 @@ func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, fr
 			}
 		}
 	}
-	if len(created.parts) > coupon.RedeemablesMax {
+	if len(created.parts) > partsMax {
 		return nil, nil
 	}
 	return created, from

@@ -28,19 +28,54 @@ type Replace struct {
 	// Sale is the updated order, or nil if the shop has not stored one.
 	Sale     *Sale
 	SaleSlot uint16
+	// Empty names the order's active empty selections, which end too. It needs format 5.
+	Empty []Rollback
 }
 
-// replacedMax bounds the redemptions of an order that are replaced together.
-const replacedMax = 3 * coupon.RedeemablesMax
+// replacedMax bounds the redemptions of an order that are replaced together. More than
+// ReplacedMaxOfFormat4 need format 5.
+const replacedMax = 3 * coupon.OrderRedemptionsMax
+
+// ReplacedMaxOfFormat4 is the largest Replace.Was that nodes before format 5 can read.
+const ReplacedMaxOfFormat4 = 3 * coupon.RedeemablesMax
+
+// keepsPerWord is the number of Part.Keeps flags in one uvarint. There is always at least one.
+const keepsPerWord = 64
+
+func appendKeeps(dst []byte, parts []Part) []byte {
+	word := uint64(0)
+
+	for i := range parts {
+		if i > 0 && i%keepsPerWord == 0 {
+			dst = binary.AppendUvarint(dst, word)
+			word = 0
+		}
+		word |= uint64(boolByte(parts[i].Keeps)) << (i % keepsPerWord)
+	}
+
+	return binary.AppendUvarint(dst, word)
+}
+
+func (c *cursor) keeps(parts []Part) {
+	word := c.Uvarint()
+
+	for i := range parts {
+		if i > 0 && i%keepsPerWord == 0 {
+			word = c.Uvarint()
+		}
+		parts[i].Keeps = word&1 != 0
+		word >>= 1
+	}
+
+	if word != 0 {
+		c.Fail("retained codes")
+	}
+}
 
 // AppendReplace appends the body to dst.
 func AppendReplace(dst []byte, r *Replace) []byte {
 	dst = appendBytes(dst, AppendOrder(nil, &r.Order))
-	keeps := uint64(0)
-	for i := range r.Order.Parts {
-		keeps |= uint64(boolByte(r.Order.Parts[i].Keeps)) << i
-	}
-	dst = binary.AppendUvarint(dst, keeps)
+	dst = appendKeeps(dst, r.Order.Parts)
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(r.BackUntil))
 	dst = binary.AppendUvarint(dst, uint64(len(r.Was)))
 	for i := range r.Was {
@@ -50,7 +85,8 @@ func AppendReplace(dst []byte, r *Replace) []byte {
 	if r.Sale != nil {
 		sale = AppendSale(nil, r.Sale)
 	}
-	return appendBytes(binary.LittleEndian.AppendUint16(dst, r.SaleSlot), sale)
+	dst = appendBytes(binary.LittleEndian.AppendUint16(dst, r.SaleSlot), sale)
+	return appendEmptySelections(dst, r.Empty)
 }
 
 // decodeReplace decodes a Replace into r and the reusable order and customer.
@@ -59,7 +95,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	if err := decodeOrderOf(c.Bytes(replaceBytesMax), order, customer, 0); err != nil {
 		return err
 	}
-	keeps := c.Uvarint()
+	c.keeps(order.Parts)
 	r.BackUntil, r.Sale = c.i64(), nil // do not reset r.Order, which order may point to
 	for range c.Count(replacedMax) {
 		previous = append(previous, Rollback{})
@@ -67,8 +103,9 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	}
 	r.Was, r.SaleSlot = previous, c.U16()
 	sale := c.Bytes(longDetailsMax + recordOverheadMax)
+	r.Empty = c.emptySelections()
 	switch {
-	case keeps>>len(order.Parts) != 0, order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(previous) == 0:
+	case order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(previous)+len(r.Empty) == 0:
 		c.Fail("replacement order")
 	}
 	if err := c.end(); err != nil {
@@ -76,7 +113,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	}
 	for i := range order.Parts {
 		p := &order.Parts[i]
-		if p.Keeps = keeps>>i&1 != 0; p.isHistorical() && (!p.Keeps || len(p.Takes) > 0) {
+		if p.isHistorical() && (!p.Keeps || len(p.Takes) > 0) {
 			return fmt.Errorf("a historical redemption consumes new value: %w", ErrFormat)
 		}
 	}
@@ -111,7 +148,7 @@ type Replaced struct {
 // Replaced returns the TagReplaced field, if present.
 func (r *Record) Replaced() (by Replaced, ok bool) {
 	b := DetailOf(r.Details, TagReplaced)
-	if r.Kind != KindRollback || len(b) != 16 {
+	if r.ReversalKind() != KindRollback || len(b) != 16 {
 		return by, false
 	}
 	return Replaced{unpackID(binary.LittleEndian.Uint64(b)), unpackID(binary.LittleEndian.Uint64(b[8:]))}, true

@@ -40,11 +40,23 @@ type Reversal struct {
 	Details []byte // for the parent record
 	// Archived is the parent's record, encoded by AppendArchived, if it came from the history.
 	Archived []byte
-	Children []Rollback // up to coupon.RedeemablesMax; empty only for a return after Replace removed all codes
+	Children []Rollback // up to coupon.OrderRedemptionsMax; more than coupon.RedeemablesMax need format 5
 	Goods    bool       // a KindReturn
 	// Before is the sequence of the last return reflected in the amounts, or 0. If there is a newer
 	// one, the reply is LookAgain.
 	Before uint64
+	// Empty names the empty selection to roll back, which is the parent, or those that a return
+	// covers. It needs format 5.
+	Empty []Rollback
+}
+
+// hasRollbackTarget reports whether r names either children or, as an empty selection, its parent.
+func (r *Reversal) hasRollbackTarget() bool {
+	if len(r.Children) > 0 {
+		return len(r.Empty) == 0
+	}
+
+	return len(r.Empty) == 1 && r.Empty[0].Redemption == r.Parent
 }
 
 // parentAsChild returns the child that is also the parent, or nil.
@@ -74,7 +86,7 @@ func AppendReversal(dst []byte, r *Reversal) []byte {
 	for i := range r.Children {
 		dst = AppendRollback(dst, &r.Children[i])
 	}
-	return dst
+	return appendEmptySelections(dst, r.Empty)
 }
 
 func decodeReversal(kind Kind, b []byte, r *Reversal) error {
@@ -84,13 +96,14 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 		before = c.U64()
 	}
 	*r = Reversal{Parent: c.id(), Project: c.U32(), Details: c.requestDetails(), Archived: c.Bytes(archivedBytesMax), Goods: isReturn, Before: before}
-	n := c.Count(coupon.RedeemablesMax)
+	n := c.Count(coupon.OrderRedemptionsMax)
 	for range n {
 		children = append(children, Rollback{})
 		c.rollback(&children[len(children)-1], isReturn)
 	}
 	r.Children = children
-	if n == 0 && !isReturn {
+	r.Empty = c.emptySelections()
+	if !isReturn && !r.hasRollbackTarget() {
 		c.Fail("empty reversal")
 	}
 	if err := c.end(); err != nil {

@@ -101,7 +101,7 @@ func formatReversal(kind Kind, details []byte) *command {
 	dropped := slices.Clip(AppendDetail(nil, TagMetadata, []byte("{}"))) // by AppendArchived
 	children := []coupon.ID{{Slot: 0x123, Seq: 10}, {Slot: 1, Seq: 2}}
 	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: appendChildren(dropped, children)}
-	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0}
+	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0, nil}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
 			Details: appendUsageDetail(dropped, []meterUsage{{meter: coupon.Hash{Hi: 7, Lo: 8}, measure: MeasureUses}})}

@@ -6,7 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// archivedBytesMax bounds the output of AppendArchived.
+// archivedBytesMax bounds the output of AppendArchived. A parent has no lots, which leaves room for
+// coupon.OrderRedemptionsMax children.
 const archivedBytesMax = 256 + TakesMax*usageBytes + coupon.RedeemablesMax*childBytes + lotsBytesMax
 
 // AppendArchived appends rec for inclusion in a command, without lines and with only the details
@@ -24,6 +25,7 @@ func AppendArchived(dst []byte, rec *Record) []byte {
 		TagPast,
 		TagAdded, // excluded from the order amount that limits get back
 		TagUnits,
+		TagAutomatic,
 	}
 	for _, tag := range needed {
 		short.Details = AppendDetail(short.Details, tag, DetailOf(rec.Details, tag))
@@ -33,13 +35,15 @@ func AppendArchived(dst []byte, rec *Record) []byte {
 }
 
 // verifyArchived checks that the attached records belong to the redemption.
-func (r *Rollback) verifyArchived() error {
+func (r *Rollback) verifyArchived() error { return r.verifyAttached(KindRedeem, KindRollback) }
+
+func (r *Rollback) verifyAttached(redemption, rollback Kind) error {
 	var rec Record
 	if len(r.Archived) > 0 {
 		if err := DecodeRecord(r.Archived, &rec); err != nil {
 			return err
 		}
-		if rec.Kind != KindRedeem || rec.ID != r.Redemption {
+		if rec.Kind != redemption || rec.ID != r.Redemption {
 			return fmt.Errorf("archived record of a redemption: %w", ErrFormat)
 		}
 	}
@@ -47,7 +51,7 @@ func (r *Rollback) verifyArchived() error {
 		if err := DecodeRecord(r.Back, &rec); err != nil {
 			return err
 		}
-		if rec.Kind != KindRollback || rec.Ref != r.Redemption || len(r.Archived) == 0 {
+		if rec.Kind != rollback || rec.Ref != r.Redemption || len(r.Archived) == 0 {
 			return fmt.Errorf("archived record of a rollback: %w", ErrFormat)
 		}
 	}
@@ -81,7 +85,7 @@ func TracesOf(encoded []byte) Traces {
 			t.Named = ReceiptTrace(KindOrder, t.ID.Slot, name, key)
 		}
 	}
-	if f.kind() == KindRollback || f.kind() == KindReturn {
+	if kind := f.reversalKind(); kind == KindRollback || kind == KindReturn {
 		t.Back = ReversalTrace(f.kind(), unpackID(f.anchor()))
 	}
 	return t

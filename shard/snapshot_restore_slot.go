@@ -235,7 +235,7 @@ func (s *Shard) validReferences(rec *Record) bool {
 
 func (s *Shard) reindex(rec *Record) {
 	slot := rec.ID.Slot
-	switch rec.Kind {
+	switch rec.ReversalKind() {
 	case KindRollback:
 		s.indexRollback(rec)
 	case KindReturn:

@@ -68,6 +68,8 @@ func (r *Record) changesOrderHistory() bool {
 	switch r.Kind {
 	case KindRedeem, KindRollback, KindSale:
 		return true
+	case KindOrder, KindOrderRollback:
+		return r.IsEmptySelection() || r.EndsEmptySelection()
 	case KindCustomer:
 		return HasField(r.Details, TagMerged) // a merge adds order history
 	}

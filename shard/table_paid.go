@@ -35,7 +35,7 @@ func paidPlace(project uint32, number []byte) (bucket, mark uint64) {
 }
 
 func (s *Shard) notePaid(rec *Record) {
-	if rec.Kind != KindRedeem {
+	if rec.Kind != KindRedeem && !rec.IsEmptySelection() {
 		return
 	}
 	number := DetailOf(rec.Details, TagOrderSource)

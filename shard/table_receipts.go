@@ -184,7 +184,7 @@ func (s *Shard) newestReversal(kind Kind, redemptionID coupon.ID) encodedRecord 
 	var found encodedRecord
 	s.slots[redemptionID.Slot].rollbacks.find(s.arenaOf(redemptionID.Slot), seqHash(redemptionID.Seq), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if f.kind() != kind || f.anchor() != packID(redemptionID) {
+		if f.reversalKind() != kind || f.anchor() != packID(redemptionID) {
 			return false
 		}
 		found = f

@@ -100,13 +100,13 @@ func (sn *snapshot) redeemedOnOthersOrder(order scope, ids []coupon.ID) (bool, e
 	if rec.IsCancelled() || slices.Contains(ids, rec.Customer) {
 		return false, nil
 	}
-	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
+	plan := listPlan{classes: requestClasses(), sel: selectUnmarked}
 	streams, _, err := plan.openScope(sn, order)
 	if err != nil {
 		return false, err
 	}
 	m := newMerge(streams, false)
-	for range orderRecordsMax {
+	for range orderEntriesMax {
 		it, ok, err := m.peek()
 		if err != nil || !ok {
 			return false, err
@@ -140,7 +140,7 @@ func (c *Counts) excludeOrder(sn *snapshot, order scope, ids []coupon.ID) error 
 			return nil
 		}
 	}
-	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
+	plan := listPlan{classes: requestClasses(), sel: selectUnmarked}
 	streams, _, err := plan.openScope(sn, order)
 	if err != nil {
 		return err
@@ -217,7 +217,7 @@ func (c *CustomerSums) findLastOrder(sn *snapshot, m *merge) error {
 		if err := sn.record(it.shard, it.seq, &rec); err != nil {
 			return err
 		}
-		on := rec.Kind == shard.KindRedeem && hasOrder(&rec)
+		on := rec.Kind != shard.KindSale && hasOrder(&rec)
 		if err := sn.loadCurrentOrder(it.shard, &rec); err != nil {
 			return err
 		}

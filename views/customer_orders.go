@@ -23,13 +23,13 @@ type orderRequest struct {
 	foreign int64 // 1 for a foreign currency
 }
 
-// dedupeOrders deduplicates orders among the newest orderExactMax redemptions, skipping the named
+// dedupeOrders deduplicates orders among the newest orderExactMax requests, skipping the named
 // order, which the caller excludes.
 func (c *Counts) dedupeOrders(sn *snapshot, project uint32, except []byte, ids []coupon.ID) error {
 	if c.Orders-c.OrdersBack < 2 {
 		return nil
 	}
-	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
+	plan := listPlan{classes: requestClasses(), sel: selectUnmarked}
 	var streams []*stream
 	for _, id := range ids {
 		of, _, err := plan.openScope(sn, customerScope(project, id))
@@ -41,17 +41,13 @@ func (c *Counts) dedupeOrders(sn *snapshot, project uint32, except []byte, ids [
 	var rec shard.Record
 	orders, m := map[shardOrder][]orderRequest{}, newMerge(streams, true)
 	for range orderExactMax {
-		it, ok, err := m.peek()
+		it, ok, err := sn.previousRequest(m, &rec)
 		if err != nil {
 			return err
 		}
 		if !ok {
 			break
 		}
-		if err := sn.record(it.shard, it.seq, &rec); err != nil {
-			return err
-		}
-		m.advance()
 		on, id := shardOrder{it.shard, string(shard.DetailOf(rec.Details, shard.TagOrderSource))}, rec.OrderID()
 		if on.name == "" || on.name == string(except) || slices.ContainsFunc(orders[on], func(r orderRequest) bool { return r.id == id }) {
 			continue

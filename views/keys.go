@@ -79,6 +79,7 @@ const (
 	classSales        class = 8  // each order once; in an order scope, every sale record
 	classReferred     class = 10 // events of referred customers
 	classElsewhere    class = 11 // a customer's redemptions on other customers' orders
+	classEmpty        class = 12 // empty selections, which are orders but not redemptions
 )
 
 // keyBytesMax is the length of the longest keys: parts of an order's list.

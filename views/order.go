@@ -3,6 +3,7 @@ package views
 import (
 	"bytes"
 	"errors"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -13,14 +14,16 @@ import (
 const (
 	// orderExactMax bounds exact counting in order lists, which takes a lookup per entry.
 	orderExactMax = 1000
-	// orderRecordsMax bounds the redemptions of one order that are read.
+	// orderRecordsMax bounds the requests, writes or earnings of one order that are read.
 	orderRecordsMax = 100
+	// orderEntriesMax bounds a scan of one order's redemptions, and reaches past the largest request.
+	orderEntriesMax = orderRecordsMax + coupon.OrderRedemptionsMax
 )
 
 // OrderRecords references the journal records of one order.
 type OrderRecords struct {
-	Sale        Ref // latest sale record; zero for none
-	Redemptions []Ref
+	Sale        Ref   // latest sale record; zero for none
+	Redemptions []Ref // including empty selections; a long list has only one child of each parent
 	Earned      []Ref // loyalty card changes, in order
 }
 
@@ -32,8 +35,8 @@ func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
 		if o.Sale, err = sn.newestSale(s); err != nil {
 			return err
 		}
-		if o.Redemptions, err = sn.recordsOfOrder(s, classesOf[Redemptions]); err == nil && len(o.Redemptions) == orderRecordsMax {
-			err = sn.newestOfOrder(s, o.Redemptions)
+		if o.Redemptions, err = sn.recordsOfOrder(s, requestClasses()); err == nil && len(o.Redemptions) == orderRecordsMax {
+			o.Redemptions, err = sn.newestOfOrder(s, o.Redemptions[0])
 		}
 		if err != nil {
 			return err
@@ -47,7 +50,7 @@ func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
 // HasRedemptions reports whether an order has redemptions as of the watermark. The common negative
 // result comes from memory.
 func (v *Views) HasRedemptions(project uint32, name []byte) (bool, error) {
-	return v.hasOnOrder(project, name, classesOf[Redemptions])
+	return v.hasOnOrder(project, name, requestClasses())
 }
 
 // HasOrder is like HasRedemptions but also considers sale records.
@@ -118,24 +121,59 @@ func (sn *snapshot) recordsOfOrder(s scope, classes []class) (refs []Ref, err er
 	return refs, nil
 }
 
-// newestOfOrder replaces all but the first of refs with the order's newest redemptions. Each order
-// update redeems again, so those are the active ones.
-func (sn *snapshot) newestOfOrder(s scope, refs []Ref) error {
-	plan := listPlan{classes: classesOf[Redemptions]}
+// newestOfOrder returns first, followed by one record of each of the order's newest requests. Each
+// order change redeems again, so those are the active ones.
+func (sn *snapshot) newestOfOrder(s scope, first Ref) ([]Ref, error) {
+	plan := listPlan{classes: requestClasses()}
 	streams, _, err := plan.openScope(sn, s)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	m := newMerge(streams, true)
-	for i := len(refs) - 1; i > 0; i-- {
-		it, ok, err := m.peek()
-		if err != nil || !ok {
-			return err
+
+	var refs []Ref
+	var rec shard.Record
+
+	for m := newMerge(streams, true); len(refs) < orderRecordsMax-1; {
+		it, ok, err := sn.previousRequest(m, &rec)
+		if err != nil {
+			return nil, err
 		}
-		refs[i] = Ref{it.shard, it.seq}
-		m.advance()
+
+		ref := Ref{it.shard, it.seq}
+		if !ok || ref == first {
+			break
+		}
+		refs = append(refs, ref)
 	}
-	return nil
+
+	refs = append(refs, first)
+	slices.Reverse(refs)
+
+	return refs, nil
+}
+
+// previousRequest reads the next redemption of a descending merge into rec, skips its adjacent siblings
+// and returns the oldest of these entries. Children directly follow their parent, which is not listed.
+func (sn *snapshot) previousRequest(m *merge, rec *shard.Record) (oldest item, ok bool, err error) {
+	newest, ok, err := m.peek()
+	if err != nil || !ok {
+		return oldest, false, err
+	}
+
+	oldest = *newest
+	if err := sn.record(oldest.shard, oldest.seq, rec); err != nil {
+		return oldest, false, err
+	}
+
+	for m.advance(); rec.Flags&shard.RecordChild != 0; m.advance() {
+		next, ok, err := m.peek()
+		if err != nil || !ok || next.shard != oldest.shard || next.seq != oldest.seq-1 {
+			return oldest, true, err
+		}
+		oldest = *next
+	}
+
+	return oldest, true, nil
 }
 
 // newestSale returns an order's latest sale record.
@@ -202,10 +240,10 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 	var other shard.Record
 	switch {
 	case rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0:
-		if !src.Event(rec.Ref, &other) {
+		if !p.family.load(src, rec.Ref) {
 			return false, ErrNotReady
 		}
-		if codes := shard.Children(nil, &other); len(codes) == 0 || codes[0] != rec.ID {
+		if codes := p.family.children; len(codes) == 0 || codes[0] != rec.ID {
 			return false, nil
 		}
 	case rec.Kind == shard.KindSale:
@@ -219,7 +257,7 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 		if codes := shard.Children(nil, &other); len(codes) > 0 && !src.Event(codes[0], &other) {
 			return false, ErrNotReady
 		}
-		if other.Kind == shard.KindRedeem && isOnOrder(&other) && inList(&other) {
+		if (other.Kind == shard.KindRedeem || other.IsEmptySelection()) && isOnOrder(&other) && inList(&other) {
 			return false, nil // it began with a redemption
 		}
 	}
@@ -228,7 +266,7 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 		return false, err
 	}
 	m := newMerge(streams, false)
-	for range orderRecordsMax {
+	for range orderEntriesMax {
 		first, ok, err := m.peek()
 		if err != nil || !ok {
 			return true, err // an order without a source ID has no other records
@@ -240,7 +278,7 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 			return false, err
 		}
 		if isOnOrder(&other) && inList(&other) {
-			return rec.Kind == shard.KindRedeem && other.Kind == shard.KindSale && other.OrderID() == rec.OrderID(), nil
+			return rec.Kind != shard.KindSale && other.Kind == shard.KindSale && other.OrderID() == rec.OrderID(), nil
 		}
 		m.advance()
 	}

@@ -13,6 +13,7 @@ type listPlan struct {
 	classes []class
 	sel     selection
 	scopes  []scope // each contains every match
+	family  family
 }
 
 // classesOf maps each list kind to its classes.
@@ -24,9 +25,14 @@ var classesOf = [...][]class{
 	Timeline:                {classSpend, classGiftSpend, classRollback, classGiftRollback, classLedger, classOther, classPublications},
 	Customers:               {classCustomers},
 	Publications:            {classPublications},
-	Orders:                  {classSpend, classGiftSpend, classSales},
+	Orders:                  {classSpend, classGiftSpend, classEmpty, classSales},
 	Referred:                {classReferred},
 	Referrals:               {classSpend, classGiftSpend, classRollback, classGiftRollback, classReferred},
+}
+
+// requestClasses returns the classes that list every redemption request on an order.
+func requestClasses() []class {
+	return classesOf[Orders][:len(classesOf[Orders])-1] // without classSales
 }
 
 func planList(q *ListQuery) (*listPlan, error) {

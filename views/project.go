@@ -15,6 +15,10 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 		return true, p.redeem(rec)
 	case shard.KindRollback:
 		return true, p.rollback(rec)
+	case shard.KindOrder:
+		return true, p.emptySelection(rec)
+	case shard.KindOrderRollback:
+		return true, p.endOfEmptySelection(rec)
 	case shard.KindCreate:
 		return true, p.create(rec)
 	case shard.KindImport:
@@ -89,6 +93,9 @@ func countScopes(scopes []scope, rec *shard.Record) []scope {
 }
 
 func spendClass(rec *shard.Record) class {
+	if rec.Kind == shard.KindOrder {
+		return classEmpty
+	}
 	if rec.Flags&shard.RecordIsGift != 0 && !rec.IsPast() { // a card was debited
 		return classGiftSpend
 	}

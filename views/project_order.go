@@ -4,7 +4,9 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/indexset"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -24,20 +26,55 @@ func withoutOrder(rec *shard.Record) *shard.Record {
 	return &short
 }
 
+// family caches the children of the parent that was read last. Each child looks at its siblings, which
+// would otherwise take a quadratic number of reads.
+type family struct {
+	parent    coupon.ID
+	children  []coupon.ID
+	campaigns []uint32 // of the children read so far
+}
+
+// load reports whether the journal has the parent.
+func (f *family) load(src Source, parent coupon.ID) bool {
+	if f.parent == parent {
+		return true
+	}
+
+	var rec shard.Record
+	if !src.Event(parent, &rec) {
+		return false
+	}
+	*f = family{parent: parent, children: shard.Children(f.children[:0], &rec), campaigns: f.campaigns[:0]}
+
+	return true
+}
+
+type sibling struct {
+	ID       coupon.ID
+	Campaign uint32
+}
+
 // siblings visits the redemptions of red's stack in order, until visit returns false.
-func (p *projector) siblings(red *shard.Record, visit func(i int, other *shard.Record) bool) error {
-	var order, other shard.Record
-	if !p.src.Event(red.Ref, &order) {
+func (p *projector) siblings(red *shard.Record, visit func(i int, other sibling) bool) error {
+	f := &p.family
+	if !f.load(p.src, red.Ref) {
 		return fmt.Errorf("views: redemption %d of an order that the journal does not have", red.Seq)
 	}
-	for i, id := range shard.Children(nil, &order) {
-		if !p.src.Event(id, &other) {
-			return fmt.Errorf("views: an order names a redemption that the journal does not have: %d", order.Seq)
+
+	for i, id := range f.children {
+		if i == len(f.campaigns) {
+			var child shard.Record
+			if !p.src.Event(id, &child) {
+				return fmt.Errorf("views: the order of redemption %d names one that the journal does not have", red.Seq)
+			}
+			f.campaigns = append(f.campaigns, child.Campaign)
 		}
-		if !visit(i, &other) {
+
+		if !visit(i, sibling{id, f.campaigns[i]}) {
 			break
 		}
 	}
+
 	return nil
 }
 
@@ -47,7 +84,7 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 	if rec.Flags&shard.RecordChild == 0 {
 		return false, false, nil
 	}
-	err = p.siblings(rec, func(_ int, other *shard.Record) bool {
+	err = p.siblings(rec, func(_ int, other sibling) bool {
 		if other.ID == rec.ID {
 			return false
 		}
@@ -59,18 +96,27 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 
 // rollbackMask has a bit per fully rolled back redemption, in shard.Children order. It is stored only
 // while others remain active.
-type rollbackMask uint64
+type rollbackMask struct{ indexset.Set }
 
 func (r *rollbackMask) appendTo(dst []byte) []byte {
-	if *r == 0 {
-		return dst
+	words := r.Set[:]
+	for len(words) > 0 && words[len(words)-1] == 0 {
+		words = words[:len(words)-1]
 	}
-	return binary.AppendUvarint(dst, uint64(*r))
+
+	for _, word := range words {
+		dst = binary.AppendUvarint(dst, word)
+	}
+
+	return dst
 }
 
 func (r *rollbackMask) decode(b []byte) error {
 	in := binread.New(b)
-	*r = rollbackMask(in.Uvarint())
+	*r = rollbackMask{}
+	for i := 0; i < len(r.Set) && in.Len() > 0; i++ {
+		r.Set[i] = in.Uvarint()
+	}
 	return finishDecode(&in)
 }
 
@@ -86,17 +132,17 @@ func (p *projector) markRolledBack(red *shard.Record) (all, campaign bool, err e
 		return false, false, err
 	}
 	all, campaign = true, true
-	err = p.siblings(red, func(i int, other *shard.Record) bool {
+	err = p.siblings(red, func(i int, other sibling) bool {
 		switch {
 		case other.ID == red.ID:
-			*back |= 1 << i
-		case *back&(1<<i) == 0:
+			back.Add(i)
+		case !back.Has(i):
 			all, campaign = false, campaign && other.Campaign != red.Campaign
 		}
 		return true
 	})
 	if all {
-		*back = 0
+		*back = rollbackMask{}
 	}
 	return all, campaign, err
 }

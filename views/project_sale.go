@@ -92,7 +92,7 @@ func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 	if found && rec.Kind != shard.KindSale {
 		started = append(started, sale.Ref)
 	}
-	for _, c := range classesOf[Redemptions] {
+	for _, c := range requestClasses() {
 		l, err := p.open(order, c)
 		if err != nil {
 			return err
@@ -136,14 +136,12 @@ func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
 	if !p.src.Event(id, &first) {
 		return customer, fmt.Errorf("views: an order began with a record that the journal does not have")
 	}
-	parts := []coupon.ID{id}
-	if first.Kind == shard.KindOrder {
-		if parts = shard.Children(nil, &first); len(parts) == 0 {
-			return customer, nil
-		}
-		if !p.src.Event(parts[0], &first) {
-			return customer, errors.New("views: an order names a redemption that the journal does not have")
-		}
+	parts := first.Members()
+	if len(parts) == 0 {
+		return customer, nil
+	}
+	if parts[0] != id && !p.src.Event(parts[0], &first) {
+		return customer, errors.New("views: an order names a redemption that the journal does not have")
 	}
 	if first.Customer == (coupon.ID{}) || !hasOrder(&first) {
 		return customer, nil

@@ -64,6 +64,7 @@ type projector struct {
 	key    []byte // scratch
 	scopes []scope
 	card   shard.Look
+	family family
 }
 
 // newProjector divides the cache budgets evenly among followers.

@@ -78,11 +78,7 @@ func (g *ShardGroup) isReleased(receipt *shard.Record) (bool, error) {
 	if receipt.Flags&shard.RecordDerived == 0 {
 		return false, nil
 	}
-	ids := []coupon.ID{receipt.ID}
-	if receipt.Kind == shard.KindOrder {
-		ids = shard.Children(nil, receipt)
-	}
-	for _, id := range ids {
+	for _, id := range receipt.Members() {
 		var reversal shard.Record
 		if found, err := g.NewestReversal(shard.KindRollback, id, receipt.Seq, &reversal); !found || reversal.Flags&shard.RecordEnd == 0 {
 			return false, err
@@ -101,7 +97,7 @@ func (g *ShardGroup) NewestReversal(kind shard.Kind, redemptionID coupon.ID, fro
 	}
 	return g.newestArchived(shard.ReversalTrace(kind, redemptionID), from, rec, func(b []byte) bool {
 		var reversal shard.Record
-		return shard.DecodeRecord(b, &reversal) == nil && reversal.Kind == kind && reversal.Ref == redemptionID
+		return shard.DecodeRecord(b, &reversal) == nil && reversal.ReversalKind() == kind && reversal.Ref == redemptionID
 	})
 }
 

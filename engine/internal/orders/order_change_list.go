@@ -164,9 +164,9 @@ func replacementOf(on *orderstate.RedeemedOn) (*shard.Record, error) {
 	if err != nil || was == nil {
 		return nil, err
 	}
-	for i := range was.Children {
+	for _, member := range was.Members() {
 		var back, change shard.Record
-		if _, err := domain.NewestRollback(g, &was.Children[i], &back); err != nil {
+		if _, err := domain.NewestRollback(g, &member, &back); err != nil {
 			return nil, err
 		}
 		if replaced, ok := back.Replaced(); ok {

@@ -134,9 +134,10 @@ type ItemReturn struct {
 	Sold    *render.StoredOrder // all redemptions on the order; see loadJoinedSale
 	Req     *wire.ReturnRequest
 	// named is the redemption that the request names.
-	named *render.StoredOrder
-	order *orderstate.ShopOrder // nil if named suffices
-	id    core.Identity
+	named  *render.StoredOrder
+	order  *orderstate.ShopOrder // nil if named suffices
+	id     core.Identity
+	joined []*orderstate.OrderRequest // the requests on the order, if Sold is joined
 
 	payment *orderstate.Payment // nil if the redemption has no order
 }
@@ -168,7 +169,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 
 // format returns the data format that the return needs, or 0 for any.
 func (r *ItemReturn) format() uint32 {
-	if r.hasRecordedPayment() {
+	if r.hasRecordedPayment() || len(r.Sold.Children) > coupon.RedeemablesMax {
 		return catalog.Format5
 	}
 	if r.Sold.IsPaidWithPoints() {
@@ -274,6 +275,13 @@ func (r *ItemReturn) attachArchived(q *shard.Reversal, amounts []int64) error {
 			return domain.HistoryError(r.Call, err)
 		}
 		q.Children = append(q.Children, one)
+	}
+	for _, selection := range r.emptySelections() {
+		named, err := orderstate.NameEmptySelection(r.Group, selection)
+		if err != nil {
+			return domain.HistoryError(r.Call, err)
+		}
+		q.Empty = append(q.Empty, named)
 	}
 	return nil
 }

@@ -91,8 +91,17 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 	}
 	out.ID, out.Dry = "", true
 	decline := coupon.AlreadyRolledBack
-	if len(q.Children) == 0 { // a change removed all codes
+	if len(q.Children)+len(q.Empty) == 0 { // a change removed all codes
 		decline = coupon.OK
+	}
+	for _, selection := range r.emptySelections() {
+		_, rolledBack, err := orderstate.Refundable(r.Group, selection, 0)
+		if err != nil {
+			return nil, 0, err
+		}
+		if !rolledBack {
+			decline = coupon.OK
+		}
 	}
 	for i := range q.Children {
 		left, rolledBack, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], coupon.AmountMax)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -49,15 +50,41 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 	if err := r.checkPaidAmount(all); err != nil || base == nil {
 		return err
 	}
-	if len(with) > coupon.RedeemablesMax {
+	if limit := r.joinedMax(); len(with) > limit {
 		return core.Field(r.Call, wire.KeyInvalidRollbackParams, "items",
-			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", coupon.RedeemablesMax))
+			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", limit))
 	}
+	r.joined = all
 	r.Sold, err = orderstate.JoinSales(r.Group, base, with)
 	if err != nil {
 		return domain.HistoryError(r.Call, err)
 	}
 	return nil
+}
+
+// joinedMax returns the most redemptions that every node accepts in one return.
+func (r *ItemReturn) joinedMax() int {
+	if r.Service.core.CanWrite(catalog.Format5) {
+		return coupon.OrderRedemptionsMax
+	}
+
+	return coupon.RedeemablesMax
+}
+
+// emptySelections returns the empty selections that the return covers. While one is active, items can
+// be returned even if every code is rolled back.
+func (r *ItemReturn) emptySelections() (selections []*shard.Record) {
+	if !r.Sold.IsJoined && r.Sold.Parent.IsEmptySelection() {
+		return []*shard.Record{r.Sold.Parent}
+	}
+
+	for _, s := range r.joined {
+		if s.IsActiveEmptySelection() {
+			selections = append(selections, s.Parent)
+		}
+	}
+
+	return selections
 }
 
 // checkPaidAmount rejects an order whose amount dropped between redemption and payment. Its codes were
@@ -115,7 +142,7 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 // are returned separately.
 func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.OrderRequest, err error) {
 	redemptions := o.Redemptions
-	if len(r.named.Children) == 0 { // a change removed all codes
+	if len(r.named.Members()) == 0 { // a change removed all codes
 		redemptions = append(redemptions[:len(redemptions):len(redemptions)], orderstate.RedeemedOn{Group: r.Group, Rec: *r.named.Parent})
 	}
 	for i := range redemptions {
@@ -148,7 +175,7 @@ func (r *ItemReturn) chooseSale(all []*orderstate.OrderRequest) *render.StoredOr
 		return nil
 	}
 
-	isRolledBack := !named.IsActive() && len(named.Children) > 0
+	isRolledBack := !named.IsActive() && len(named.Members()) > 0
 	isStillPaid := p.Settled && named.Continues(all)
 	if isRolledBack && !isStillPaid {
 		return nil

@@ -17,12 +17,19 @@ func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *c
 	if requested.Amount != shard.RollbackAll {
 		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
 	}
-	if len(shard.Children(nil, order)) == 0 { // a change removed all codes
+	if len(order.Members()) == 0 { // a change removed all codes
 		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil
 	}
 	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: requested.Details}
 	if g.State.IsArchived(order.ID) {
 		q.Archived = shard.AppendArchived(nil, order)
+	}
+	if order.IsEmptySelection() {
+		named, err := orderstate.NameEmptySelection(g, order)
+		if err != nil {
+			return shard.Reply{}, domain.HistoryError(c, err)
+		}
+		q.Empty = []shard.Rollback{named}
 	}
 	for _, child := range shard.Children(nil, order) {
 		childRollback := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}

@@ -68,7 +68,7 @@ func NextReplacement(g *core.ShardGroup, id coupon.ID, followOrder bool) (next c
 	}
 	whole := red.Kind == shard.KindOrder
 	if whole {
-		codes := shard.Children(nil, &red)
+		codes := red.Members()
 		if len(codes) == 0 {
 			return next, nil
 		}

@@ -48,6 +48,10 @@ func (o *ShopOrder) SettleCurrency(p *catalog.Project) error {
 
 // IsRedeemed reports whether the order has an active redemption.
 func (o *ShopOrder) IsRedeemed() (is bool, err error) {
+	if selection, err := o.Selection(); selection != nil || err != nil {
+		return selection != nil, err
+	}
+
 	err = o.EachCode(func(_ *shard.Record, _ int64, active bool) error {
 		is = is || active
 		return nil

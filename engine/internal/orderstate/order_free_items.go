@@ -3,6 +3,7 @@ package orderstate
 import (
 	"errors"
 	"slices"
+	"sync"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -26,11 +27,15 @@ func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedO
 		if err != nil || s == nil {
 			return errors.Join(node.ErrHistory, err)
 		}
+		renderFinal := sync.OnceValues(func() (*wire.OrderCalculated, error) {
+			order, _, err := render.OrderFor(nil, on.Group, &on.Rec)
+			return order, err
+		})
 		for k := range s.Steps {
 			if d := s.Steps[k].Discount; d == nil || !d.OfGoods || s.CostOfAdded(k, own, true) == 0 {
 				continue
 			}
-			then, _, err := render.OrderFor(nil, on.Group, &on.Rec)
+			then, err := renderFinal()
 			if err != nil || then == nil {
 				return errors.Join(node.ErrHistory, err)
 			}

@@ -16,8 +16,8 @@ import (
 // OrderRequest is one redemption request on an order, with its current status.
 type OrderRequest struct {
 	*render.StoredOrder
-	RolledBackAt []domain.Moment // per code; zero while active
-	Remaining    []int64         // per code, net of rollbacks
+	RolledBackAt []domain.Moment // per member; zero while active
+	Remaining    []int64         // per member, net of rollbacks
 	replacedBy   coupon.ID       // an order change, or zero
 
 	LastReturn  *shard.Record    // with this request as its parent, or nil
@@ -56,7 +56,7 @@ func (s *OrderRequest) Continues(all []*OrderRequest) bool {
 	reached := []*OrderRequest{s}
 	for i := 0; i < len(reached); i++ {
 		from := reached[i]
-		if from.IsActive() || len(from.Children) == 0 {
+		if from.IsActive() || len(from.Members()) == 0 {
 			return true
 		}
 		end := slices.MaxFunc(from.RolledBackAt, domain.Moment.Compare)
@@ -76,7 +76,7 @@ func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
 func LastReturn(all []*OrderRequest, named *OrderRequest) (last *OrderRequest) {
 	for _, s := range all {
 		counts := func(request *OrderRequest) bool {
-			return (request == named || request.IsActive()) && request.has(s.ReturnBasis)
+			return (request == named || request.IsActive()) && request.isCoveredBy(s.ReturnBasis, domain.MomentOf(s.LastReturn))
 		}
 		if s.LastReturn != nil && (last == nil || s.LastReturn.Seq > last.LastReturn.Seq) && slices.ContainsFunc(all, counts) {
 			last = s
@@ -93,9 +93,10 @@ func isPaid(status string) bool { return status == wire.OrderPaid || status == w
 func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
 	s := &OrderRequest{StoredOrder: stored}
 	var replacedAt domain.Moment
-	for k := range stored.Children {
+	members := stored.Members()
+	for k := range members {
 		var back shard.Record
-		red, rolledBackAt := &stored.Children[k], domain.Moment{}
+		red, rolledBackAt := &members[k], domain.Moment{}
 		left := render.DeductionOf(red)
 		found, err := domain.NewestRollback(g, red, &back)
 		if err != nil {

@@ -2,6 +2,7 @@ package orderstate
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -54,7 +55,8 @@ func (svc *Service) ReadPlacedOrder(c *core.Call, p *catalog.Project, ref views.
 		}
 		return nil
 	})
-	if o.Sale == nil && out.Redemptions == 0 {
+	isActive := slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.EndedAt == domain.Moment{} })
+	if o.Sale == nil && out.Redemptions == 0 && !isActive {
 		out.Status = wire.OrderCanceled
 	}
 	return out, err

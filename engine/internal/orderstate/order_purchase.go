@@ -43,7 +43,7 @@ func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
 		if err != nil {
 			return b, err
 		}
-		if on.EndedAt != (domain.Moment{}) || !s.HasOrder || len(s.Children) == 0 {
+		if on.EndedAt != (domain.Moment{}) || !s.HasOrder || len(s.Members()) == 0 {
 			continue
 		}
 		taken, discounts = taken+off, discounts+off-ofCards
@@ -71,9 +71,10 @@ func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
 // paid by cards.
 func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err error) {
 	ended, endedAt := 0, domain.Moment{}
-	for k := range s.Children {
+	members := s.Members()
+	for k := range members {
 		var rec shard.Record
-		red := &s.Children[k]
+		red := &members[k]
 		if _, err := domain.NewestRollback(r.Group, red, &rec); err != nil {
 			return 0, 0, err
 		}
@@ -81,6 +82,9 @@ func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err e
 			_, replaced := rec.Replaced()
 			r.Replaced = r.Replaced || replaced
 			ended, endedAt = ended+1, domain.Latest(endedAt, domain.MomentOf(&rec))
+			continue
+		}
+		if red.IsEmptySelection() {
 			continue
 		}
 		amount := red.Applied + red.Money() - rec.Applied
@@ -91,7 +95,7 @@ func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err e
 			ofCards += max(amount, 0)
 		}
 	}
-	if r.read = true; ended == len(s.Children) && ended > 0 || r.Replaced {
+	if r.read = true; ended == len(members) && ended > 0 || r.Replaced {
 		r.EndedAt = endedAt
 	}
 	return off, ofCards, nil

@@ -310,10 +310,7 @@ func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated)
 // RedeemedOnOrder updates r's status and returns its list entry and net deduction.
 func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
 	out = wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(&r.Rec)}
-	codes := []coupon.ID{r.Rec.ID}
-	if r.Rec.Kind == shard.KindOrder {
-		codes = shard.Children(nil, &r.Rec)
-	}
+	codes := r.Rec.Members()
 	r.read, r.paid = true, 0
 	back, ended, endedAt := shard.Record{}, 0, domain.Moment{}
 	for _, id := range codes {
@@ -324,7 +321,10 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 		took := record.Applied + record.Money()
 		returned, err := domain.NewestRollback(r.Group, &record, &back)
 		if returned && r.Until.IsBefore(&back) {
-			returned, err = svc.domain.RollbackAsOf(&record, r.Until, &back)
+			returned = false // an empty selection has no earlier, partial rollback
+			if !record.IsEmptySelection() {
+				returned, err = svc.domain.RollbackAsOf(&record, r.Until, &back)
+			}
 		}
 		if err != nil {
 			return out, 0, err
@@ -343,7 +343,7 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 		if left += took; record.Flags&shard.RecordIsGift != 0 {
 			r.paid += took
 		}
-		if r.Rec.Kind != shard.KindOrder {
+		if id == r.Rec.ID {
 			if out.RollbackDate != 0 {
 				out.RollbackID = svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
 			}

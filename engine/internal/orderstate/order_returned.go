@@ -78,7 +78,7 @@ func (r *RedeemedOn) currentSale() (*shard.Record, error) {
 	if ok, err := domain.Event(r.Group, next, rec); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
-	if rec.Kind != shard.KindOrder || len(shard.Children(nil, rec)) > 0 {
+	if rec.Kind != shard.KindOrder || len(rec.Members()) > 0 {
 		return nil, nil
 	}
 	return rec, nil

@@ -42,7 +42,7 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 			}
 		}
 	}
-	if len(with)+len(cards) > coupon.RedeemablesMax {
+	if len(with)+len(cards) > coupon.OrderRedemptionsMax {
 		return nil, nil
 	}
 	whole, err := JoinSales(active[0].Group, base.StoredOrder, with)

@@ -143,7 +143,7 @@ func (p *Payment) RolledBack(requests []*OrderRequest, lines []wire.OrderItemCal
 // LargestSale returns the paid request that describes most of the order, or nil.
 func (p *Payment) LargestSale(requests []*OrderRequest) (largest *OrderRequest) {
 	for _, s := range requests {
-		counts := s.has(p.Uses) && (p.Inferred || s.Continues(requests))
+		counts := s.IsActiveEmptySelection() || s.has(p.Uses) && (p.Inferred || s.Continues(requests))
 		if counts && (largest == nil || CompareSales(s, largest) > 0) {
 			largest = s
 		}

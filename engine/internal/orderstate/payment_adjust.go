@@ -22,7 +22,8 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 	}
 
 	// A shop that marks the order as paid first has charged for all the codes that it reports next.
-	paidInAdvance := h.isPaid() && len(p.Uses) == 0
+	pricedBefore := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.isCoveredBy(nil, h.Paid) })
+	paidInAdvance := h.isPaid() && len(p.Uses) == 0 && !pricedBefore
 
 	for i, s := range later {
 		isPaid := paidInAdvance || h.reportsPayment(s)
@@ -53,7 +54,7 @@ func (h *paymentHistory) stillApplies(p *Payment, from settlement, later []*Orde
 		return false
 	}
 
-	continues := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.has(p.Uses) && h.isCurrent(s) })
+	continues := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.isCoveredBy(p.Uses, from.at()) && h.isCurrent(s) })
 	otherAmount := slices.ContainsFunc(later, func(s *OrderRequest) bool { return p.amount > 0 && s.Order.Amount != p.amount })
 
 	return continues || h.Paid == from.at() && !otherAmount

@@ -93,7 +93,7 @@ func (h *paymentHistory) isCoveredBy(p *Payment, at domain.Moment) bool {
 		s, _ := h.find(use)
 		return s == nil
 	}
-	isOmitted := func(s *OrderRequest) bool { return s.wasActiveAt(at) && s.IsActive() && !s.has(p.Uses) }
+	isOmitted := func(s *OrderRequest) bool { return s.wasActiveAt(at) && s.IsActive() && !s.isCoveredBy(p.Uses, at) }
 
 	return !slices.ContainsFunc(p.Uses, isUnknown) && !slices.ContainsFunc(h.requests, isOmitted)
 }

@@ -14,7 +14,7 @@ func AttachArchived(g *core.ShardGroup, q *shard.Rollback) error {
 	if !g.State.IsArchived(q.Redemption) {
 		return nil
 	}
-	var red, back shard.Record
+	var red shard.Record
 	ok, err := domain.ArchivedEvent(g, q.Redemption, &red)
 	if err != nil {
 		return err
@@ -23,8 +23,15 @@ func AttachArchived(g *core.ShardGroup, q *shard.Rollback) error {
 		q.Archived = shard.AppendArchived(nil, &shard.Record{Kind: shard.KindRedeem, ID: q.Redemption})
 		return nil
 	}
-	q.Archived = shard.AppendArchived(nil, &red)
-	if ok, err = domain.NewestRollback(g, &red, &back); ok {
+	return attach(g, q, &red)
+}
+
+func attach(g *core.ShardGroup, q *shard.Rollback, red *shard.Record) error {
+	q.Archived = shard.AppendArchived(nil, red)
+
+	var back shard.Record
+	found, err := domain.NewestRollback(g, red, &back)
+	if found {
 		q.Back = shard.AppendArchived(nil, &back)
 	}
 	return err

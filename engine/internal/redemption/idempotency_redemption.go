@@ -91,10 +91,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 	if _, isChange := orderstate.DuesOf(rec); several != (ld.isStacked() || isChange) {
 		return true, ld.errKeyConflict(rec, "")
 	}
-	ids := []coupon.ID{rec.ID}
-	if several {
-		ids = shard.Children(nil, rec)
-	}
+	ids := rec.Members()
 	back, err := countRolledBack(ld.Group, ids)
 	// A concurrent command may roll back all of them between these reads.
 	for again := -1; err == nil && back != 0 && back != len(ids) && back != again; {
@@ -121,7 +118,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 // countRolledBack counts the fully rolled back redemptions, following order changes. A code removed by a
 // change does not count.
 func countRolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err error) {
-	var red, back shard.Record
+	var red shard.Record
 	for _, id := range redemptions {
 		id, err := CurrentRedemption(g, id)
 		if err != nil {
@@ -130,13 +127,30 @@ func countRolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err er
 		if ok, err := domain.Event(g, id, &red); !ok {
 			return 0, errors.Join(node.ErrHistory, err)
 		}
-		ok, err := domain.NewestRollback(g, &red, &back)
+		rolledBack, err := isRolledBack(g, &red)
 		if err != nil {
 			return 0, err
 		}
-		if _, replaced := back.Replaced(); ok && back.Flags&shard.RecordEnd != 0 && !replaced {
+		if rolledBack {
 			n++
 		}
 	}
 	return n, nil
+}
+
+// isRolledBack reports whether all of a redemption was rolled back, and not by an order change. rec is
+// a parent if it is an empty selection, or has replaced one.
+func isRolledBack(g *core.ShardGroup, rec *shard.Record) (bool, error) {
+	members := rec.Members()
+
+	for _, id := range members {
+		var rollback shard.Record
+
+		found, err := g.NewestReversal(shard.KindRollback, id, rec.Seq, &rollback)
+		if _, replaced := rollback.Replaced(); !found || replaced || rollback.Flags&shard.RecordEnd == 0 {
+			return false, err
+		}
+	}
+
+	return len(members) > 0, nil
 }

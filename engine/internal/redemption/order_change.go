@@ -32,7 +32,8 @@ type replacement struct {
 	id               core.Identity
 	guard            uint16 // see OrderGuard
 	previous         []activeRedemption
-	target           *wire.Order // the order after the change
+	empty            []*orderstate.OrderRequest // the active empty selections
+	target           *wire.Order                // the order after the change
 	sales            []*orderstate.OrderRequest
 	paid             int64 // by the customer, before the change
 	rolledBackAmount int64 // since payment
@@ -237,7 +238,7 @@ func (rep *replacement) changedSince(on *orderstate.RedeemedOn) (bool, error) {
 	if returned, err := domain.NewestReversal(on.Group, shard.KindReturn, &on.Rec, &back); returned || err != nil {
 		return returned, err
 	}
-	for _, id := range shard.Children(nil, &on.Rec) {
+	for _, id := range on.Rec.Members() {
 		var red shard.Record
 		if ok, err := domain.Event(on.Group, id, &red); !ok {
 			return false, errors.Join(node.ErrHistory, err)
@@ -255,15 +256,15 @@ func (rep *replacement) mayChange(e *Service, c *core.Call) error {
 	if rep.order.Sale != nil && rep.order.Sale.IsCancelled() {
 		return core.Declined(c, coupon.OrderRules, "The order was cancelled. If it has since been paid, update its status first")
 	}
-	if len(rep.previous) == 0 {
+	if len(rep.previous)+len(rep.empty) == 0 {
 		return core.Declined(c, coupon.OrderRules, noActiveRedemptions)
 	}
 	if rep.req.Sold && rep.isPaidWithPoints() {
 		return core.Field(c, wire.KeyNotSupported, "sold", "is not supported for an order paid with points: send the change without it")
 	}
 	rep.until = shard.AlwaysUntil
-	for i := range rep.previous {
-		until, err := e.orderState.RollbackUntil(c, rep.group, rep.previous[i].first)
+	for _, id := range rep.originals() {
+		until, err := e.orderState.RollbackUntil(c, rep.group, id)
 		if err != nil {
 			return domain.HistoryError(c, err)
 		}
@@ -273,4 +274,17 @@ func (rep *replacement) mayChange(e *Service, c *core.Call) error {
 		return core.Declined(c, coupon.InvalidRollback, "The project's rollback window (rollback_window_seconds) has passed")
 	}
 	return nil
+}
+
+// originals returns the redemptions with which the rollback windows of the order began.
+func (rep *replacement) originals() (ids []coupon.ID) {
+	for i := range rep.previous {
+		ids = append(ids, rep.previous[i].first)
+	}
+
+	for _, s := range rep.empty {
+		ids = append(ids, s.Origin(rep.sales).Parent.ID)
+	}
+
+	return ids
 }

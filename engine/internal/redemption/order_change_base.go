@@ -76,6 +76,9 @@ func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 			return domain.HistoryError(c, err)
 		}
 		rep.sales = append(rep.sales, sold)
+		if sold.IsActiveEmptySelection() {
+			rep.empty = append(rep.empty, sold)
+		}
 		if len(rep.previous) == 0 {
 			rep.group = on.Group
 		}
@@ -117,6 +120,9 @@ func (rep *replacement) customer(e *Service) (who coupon.ID) {
 		if who == (coupon.ID{}) {
 			who = rep.previous[i].rec.Customer
 		}
+	}
+	for _, s := range rep.empty {
+		who = cmp.Or(who, s.Parent.Customer)
 	}
 	if who == (coupon.ID{}) {
 		return who

@@ -122,5 +122,12 @@ func (rep *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, e
 		}
 		out.Was = append(out.Was, rollback)
 	}
+	for _, s := range rep.empty {
+		named, err := orderstate.NameEmptySelection(rep.group, s.Parent)
+		if err != nil {
+			return nil, domain.HistoryError(c, err)
+		}
+		out.Empty = append(out.Empty, named)
+	}
 	return out, nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +41,7 @@ func (rep *replacement) loadPayment(svc *Service, shown *wire.OrderCalculated, u
 
 // activateFormat raises the data format to the one that the change's record needs.
 func (rep *replacement) activateFormat(ctx context.Context, svc *Service, c *core.Call) error {
-	if !rep.recordsPayment {
+	if !rep.recordsPayment && len(rep.previous) <= shard.ReplacedMaxOfFormat4 {
 		return nil
 	}
 

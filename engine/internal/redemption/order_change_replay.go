@@ -44,10 +44,7 @@ func allActive(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
 		if ok, err := domain.Event(g, id, &rec); !ok {
 			return false, err
 		}
-		codes := []coupon.ID{id}
-		if rec.Kind == shard.KindOrder {
-			codes = shard.Children(nil, &rec)
-		}
+		codes := rec.Members()
 		if back, err := countRolledBack(g, codes); err != nil || back > 0 && back == len(codes) {
 			return false, err
 		}
@@ -65,9 +62,9 @@ func (rep *replacement) isStale(ctx context.Context, e *Service, c *core.Call) (
 		return false, nil
 	}
 	for _, s := range rep.sales {
-		for k := range s.Children {
+		for _, member := range s.Members() {
 			var back shard.Record
-			if found, err := domain.NewestRollback(rep.group, &s.Children[k], &back); err != nil {
+			if found, err := domain.NewestRollback(rep.group, &member, &back); err != nil {
 				return false, domain.HistoryError(c, err)
 			} else if found && back.Seq > rep.journalPos {
 				return true, nil

@@ -46,7 +46,7 @@ func (svc *Service) ReconciledRecords(ctx context.Context, c *core.Call, id coup
 	}
 	var found []shard.Record
 	for _, kind := range [...]views.ListKind{views.Redemptions, views.Transactions} {
-		page, err := svc.domain.Views.List(views.ListQuery{Kind: kind, Project: c.Caller.Project, Former: id, Limit: coupon.RedeemablesMax})
+		page, err := svc.domain.Views.List(views.ListQuery{Kind: kind, Project: c.Caller.Project, Former: id, Limit: coupon.OrderRedemptionsMax})
 		if err != nil {
 			return nil, domain.ViewError(c, err)
 		}

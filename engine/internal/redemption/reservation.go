@@ -29,8 +29,8 @@ type session struct {
 	quote  []byte
 	// multiCapture is set if the request creates or captures a multi-capture reservation.
 	multiCapture bool
-	// tookOver has a bit for each code whose takeover was attempted.
-	tookOver uint32
+	// tookOver lists the indexes of the codes whose takeover was attempted.
+	tookOver []int
 }
 
 // reserves reports whether the request creates the session instead of consuming it.

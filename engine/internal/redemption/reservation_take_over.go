@@ -3,6 +3,7 @@ package redemption
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -25,7 +26,7 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 	}
 	for i := range co.Evaluation.Parts {
 		p := &co.Evaluation.Parts[i]
-		if co.session.tookOver&(1<<i) != 0 || !co.Evaluation.isBlockedByReservation(p) {
+		if slices.Contains(co.session.tookOver, i) || !co.Evaluation.isBlockedByReservation(p) {
 			continue
 		}
 		v := &p.Look.View
@@ -36,7 +37,7 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 		if !co.Group.State.CanTakeOver(v.Slot, &q) {
 			continue
 		}
-		co.session.tookOver |= 1 << i // try once; the reload shows the result
+		co.session.tookOver = append(co.session.tookOver, i) // try once; the reload shows the result
 		_, err := co.Service.domain.ProposeChange(ctx, core.WithoutMessage(co.Call), co.Group, nil, func(index uint64) []byte {
 			return shard.AppendTakeOver(co.Service.core.Command(co.Call, shard.KindTakeOver, v.Slot, core.Identity{}, index), &q)
 		})

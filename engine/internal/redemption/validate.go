@@ -255,7 +255,7 @@ func (ev *Evaluation) steps() *render.OrderSteps {
 	s := &render.OrderSteps{HasOrder: ev.Cart.HasOrder && ev.priced == coupon.OK, Order: ev.Cart.Order, Steps: ev.ownSteps(), Before: ev.priorDeduction()}
 	for i, p := range ev.chosen {
 		if p.Look.View.IsGift {
-			s.Pays |= 1 << i
+			s.Pays.Add(i)
 		}
 	}
 	if requested := ev.Order; requested != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/indexset"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,20 +18,16 @@ type OrderSteps struct {
 	Order    promo.Order
 	Items    []wire.OrderItem
 	Steps    []promo.Step
-	Before   int64 // deducted by earlier requests
-	Pays     payments
+	Before   int64        // deducted by earlier requests
+	Pays     indexset.Set // the steps paid by gift card or points
 	buffer   *Buffer
 	Head     wire.OrderCalculated // fields that do not depend on the codes
 }
 
-// payments has a bit for each step paid by gift card or points. There are at most
-// coupon.RedeemablesMax steps.
-type payments uint64
-
-func PaymentsOf(redemptions []shard.Record) (pays payments) {
+func PaymentsOf(redemptions []shard.Record) (pays indexset.Set) {
 	for i := range redemptions {
 		if redemptions[i].Flags&shard.RecordIsGift != 0 {
-			pays |= 1 << i
+			pays.Add(i)
 		}
 	}
 	return pays
@@ -38,12 +35,12 @@ func PaymentsOf(redemptions []shard.Record) (pays payments) {
 
 // renderPayments sets the order's and each line's payments for the steps [first, end).
 func (s *OrderSteps) renderPayments(out *wire.OrderCalculated, first, end int) {
-	if s.Pays == 0 {
+	if s.Pays.IsEmpty() {
 		return
 	}
 	sum := func(of func(*promo.Step) int64) (paid int64) {
 		for i := first; i < end; i++ {
-			if s.Pays&(1<<i) != 0 {
+			if s.Pays.Has(i) {
 				paid += of(&s.Steps[i])
 			}
 		}
@@ -155,7 +152,7 @@ func (s *OrderSteps) PayLast(cards []PaidUse) bool {
 		again.Repeat(&s.Steps[i], true)
 	}
 	for _, card := range cards {
-		s.Pays |= 1 << len(again.Steps())
+		s.Pays.Add(len(again.Steps()))
 		if again.Gift(promo.Gift{Balance: card.Amount, Credits: card.Amount, HasCredits: true}) != coupon.OK {
 			return false
 		}

@@ -41,6 +41,15 @@ func (s *StoredOrder) ResponseOrder() []int {
 	return order
 }
 
+// Members returns the records of shard.Record.Members.
+func (s *StoredOrder) Members() []shard.Record {
+	if len(s.Children) == 0 && s.Parent.IsEmptySelection() {
+		return []shard.Record{*s.Parent}
+	}
+
+	return s.Children
+}
+
 const typicalStackSize = 5
 
 // ReadStoredOrder loads the children and steps of a parent record.

@@ -109,6 +109,9 @@ func (svc *Service) firstMatch(c *core.Call, among []shard.Record, code string, 
 		if rec.Kind != shard.KindRedeem {
 			continue
 		}
+		if _, redeemed := svc.render.VoucherOf(svc.core.ShardOf(rec.ID.Slot), rec); redeemed != code {
+			continue // rendering reads the whole order
+		}
 		r, err := svc.render.Redemption(c, svc.core.ShardOf(rec.ID.Slot), rec)
 		if err != nil {
 			return nil, err

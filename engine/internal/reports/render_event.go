@@ -181,7 +181,7 @@ func eventType(rec *shard.Record) (string, bool) {
 	case shard.KindReturn:
 		return wire.EventGoodsReturned, true
 	case shard.KindRollback, shard.KindOrderRollback:
-		if by, replaced := rec.Replaced(); replaced && by.Next != (coupon.ID{}) {
+		if by, replaced := rec.Replaced(); replaced && (by.Next != (coupon.ID{}) || rec.EndsEmptySelection()) {
 			return "", false // retained by an order change
 		}
 		if rec.Flags&(shard.RecordChild|shard.RecordEnd) == shard.RecordChild {

@@ -1,0 +1,80 @@
+package orderstate
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Selection returns the order's current request for which Scrip selected the promotions, or nil if
+// there is none or it is completely rolled back. After an order change, that is the change.
+func (o *ShopOrder) Selection() (*RedeemedOn, error) {
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		if !shard.HasField(on.Rec.Details, shard.TagAutomatic) {
+			continue
+		}
+
+		current, err := on.isCurrent()
+		if err != nil {
+			return nil, err
+		}
+		if current {
+			return on, nil
+		}
+	}
+
+	return nil, nil
+}
+
+// isCurrent reports whether the request is neither replaced nor completely rolled back. It looks at
+// every member, because points spent on a reward outlive a change.
+func (r *RedeemedOn) isCurrent() (active bool, err error) {
+	for _, id := range r.Rec.Members() {
+		var rollback shard.Record
+
+		found, err := r.Group.NewestReversal(shard.KindRollback, id, r.Rec.Seq, &rollback)
+		if _, replaced := rollback.Replaced(); replaced || err != nil {
+			return false, err
+		}
+
+		active = active || !found || rollback.Flags&shard.RecordEnd == 0
+	}
+
+	return active, nil
+}
+
+// isCoveredBy reports whether a payment or return, made with uses at a moment, included s. An empty
+// selection has no use to list.
+func (s *OrderRequest) isCoveredBy(uses []render.PaidUse, at domain.Moment) bool {
+	return s.has(uses) || s.Parent.IsEmptySelection() && s.wasActiveAt(at)
+}
+
+// IsActiveEmptySelection reports whether s is an empty selection that is still in effect.
+func (s *OrderRequest) IsActiveEmptySelection() bool {
+	return s.IsActive() && s.Parent.IsEmptySelection()
+}
+
+// Origin returns the oldest request from which order changes led to s, or else s.
+func (s *OrderRequest) Origin(all []*OrderRequest) *OrderRequest {
+	for _, earlier := range all {
+		if earlier.replacedBy == s.Parent.ID {
+			return earlier.Origin(all)
+		}
+	}
+
+	return s
+}
+
+// NameEmptySelection returns the entry by which a command refers to an empty selection.
+func NameEmptySelection(g *core.ShardGroup, selection *shard.Record) (shard.Rollback, error) {
+	q := shard.Rollback{Redemption: selection.ID, Project: selection.Project, Amount: shard.RollbackAll}
+	if !g.State.IsArchived(selection.ID) {
+		return q, nil
+	}
+
+	err := attach(g, &q, selection)
+
+	return q, err
+}

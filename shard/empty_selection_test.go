@@ -1,0 +1,109 @@
+package shard
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+const selectionSlot = 7
+
+func emptyOrder() *Order {
+	details := AppendDetail(nil, TagOrderSource, []byte("o"))
+
+	return &Order{Project: 1, Amount: 100, Anchor: NoCode, Name: NameOf(coupon.Hash{Lo: 1}), Details: AppendDetail(details, TagAutomatic, []byte{0})}
+}
+
+// afterSale returns a rollback, return or replacement of an empty selection.
+func (w *world) afterSale(kind Kind, selection Rollback, seen uint64) []byte {
+	header, named := w.guardedHeader(kind, selectionSlot, 0, seen), []Rollback{selection}
+	if kind == KindReplace {
+		return AppendReplace(header, &Replace{Order: *emptyOrder(), Empty: named, BackUntil: AlwaysUntil})
+	}
+
+	return AppendReversal(header, &Reversal{Parent: selection.Redemption, Project: 1, Archived: selection.Archived, Goods: kind == KindReturn, Empty: named})
+}
+
+func (w *world) wantOutcome(name string, cmd []byte, want coupon.Outcome) {
+	w.t.Helper()
+
+	if got := w.apply(cmd).Outcome; got != want {
+		w.t.Errorf("%s: outcome = %v, want %v", name, got, want)
+	}
+}
+
+func TestEmptySelectionGuardsItsOrder(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+
+	selection := AppendOrder(w.guardedHeader(KindOrder, selectionSlot, FlagPaid, 0), emptyOrder())
+	rec := w.commits(selection)
+	w.commits(w.afterSale(KindReturn, rollbackOf(rec), rec.Seq))
+
+	for _, w := range []*world{w, w.restored()} {
+		w.wantOutcome("concurrent selection", selection, coupon.Reevaluate)
+		w.wantOutcome("change that missed the return", w.afterSale(KindReplace, rollbackOf(rec), rec.Seq), coupon.LookAgain)
+	}
+}
+
+func TestEmptySelectionEndsOnce(t *testing.T) {
+	t.Parallel()
+
+	for _, ending := range []Kind{KindOrderRollback, KindReplace} {
+		t.Run(ending.String(), func(t *testing.T) {
+			w := newWorld(t)
+			rec := w.commits(AppendOrder(w.header(KindOrder, selectionSlot, ""), emptyOrder()))
+			named := rollbackOf(rec)
+			result := w.commits(w.afterSale(ending, named, rec.Seq))
+
+			var end Record
+			if !w.s.NewestReversal(KindRollback, rec.ID, &end) {
+				t.Fatal("the selection has no rollback")
+			}
+			if by, _ := end.Replaced(); (by.By == result.ID) != (ending == KindReplace) {
+				t.Errorf("replaced by %v, after a command that wrote %v", by.By, result.ID)
+			}
+
+			check := func(w *world, state string) {
+				for kind, want := range map[Kind]coupon.Outcome{
+					KindOrderRollback: coupon.AlreadyRolledBack,
+					KindReturn:        coupon.AlreadyRolledBack,
+					KindReplace:       coupon.LookAgain,
+				} {
+					w.wantOutcome(fmt.Sprint(state, ", later ", kind), w.afterSale(kind, named, w.s.LastSeq()), want)
+					w.wantOutcome(fmt.Sprint(state, ", concurrent ", kind), w.afterSale(kind, named, rec.Seq), coupon.LookAgain)
+				}
+			}
+
+			check(w, "in memory")
+			check(w.restored(), "restored")
+
+			w.archiveEarly()
+			named.Back = AppendArchived(nil, &end)
+			check(w, "archived")
+		})
+	}
+}
+
+func TestReplaceEncodesEveryRetainedPart(t *testing.T) {
+	t.Parallel()
+
+	for n := range coupon.OrderRedemptionsMax + 1 {
+		sent := Replace{Order: *emptyOrder(), Was: []Rollback{{Amount: RollbackAll}}}
+		for i := range n {
+			sent.Order.Parts = append(sent.Order.Parts, Part{Ordinal: uint32(i), Keeps: (i+n)%3 == 0})
+		}
+
+		var got Replace
+		if err := decodeReplace(AppendReplace(nil, &sent), &got, &got.Order, new(Customer)); err != nil {
+			t.Fatalf("%d parts: %v", n, err)
+		}
+
+		for i, want := range sent.Order.Parts {
+			if got.Order.Parts[i].Keeps != want.Keeps {
+				t.Fatalf("part %d of %d: keeps = %t, want %t", i, n, !want.Keeps, want.Keeps)
+			}
+		}
+	}
+}
