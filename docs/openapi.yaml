@@ -7867,7 +7867,7 @@ components:
       type: object
       required: [redeemables]
       properties:
-        redeemables: {type: array, minItems: 1, maxItems: 30, items: {$ref: '#/components/schemas/Redeemable'}}
+        redeemables: {type: array, minItems: 1, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 128 promotion tiers and 30 codes.'}
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         tracking_id: {type: string}
@@ -8053,7 +8053,7 @@ components:
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order', description: 'The new items, amount and metadata.'}
-        redeemables: {type: array, maxItems: 30, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes. Omit it to keep the current codes, or send an empty list to remove them.'}
+        redeemables: {type: array, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 128 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
         difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
         session: {$ref: '#/components/schemas/Session'}
         reason: {type: string}
@@ -10986,6 +10986,14 @@ components:
       properties:
         amount: {type: integer, minimum: 0}
         items: {type: array, maxItems: 500, items: {type: integer, minimum: 0}, description: 'The share of `amount` for each line item, in order. Any remainder applies outside the line items. If omitted, `amount` is allocated like a regular discount.'}
+        lines: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/GivenLine'}, description: 'The sparse form of `items`. Line items that it omits have no share. Send at most one of the two.'}
+    GivenLine:
+      description: One line item's share of a granted discount.
+      type: object
+      required: [amount, line]
+      properties:
+        line: {type: integer, minimum: 0, description: 'The index in `order.items`, from 0.'}
+        amount: {type: integer, minimum: 0}
     BeyondLimit:
       description: 'An over-limit sale: an amount that a shop granted for a code and that could not be redeemed afterward.'
       type: object

@@ -1998,6 +1998,16 @@ func (v *Given) append(w *writer) {
 	if len(v.Items) > 0 {
 		b = appendInts(append(b, `,"items":`...), v.Items)
 	}
+	if len(v.Lines) > 0 {
+		w.buf = append(b, `,"lines":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Lines {
+			w.comma()
+			v.Lines[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -2051,5 +2061,12 @@ func (v *NamedGoods) append(w *writer) {
 	b = appendString(append(b, `,"object":`...), v.Object)
 	b = appendString(append(b, `,"id":`...), v.ID)
 	b = appendString(append(b, `,"name":`...), v.Name)
+	w.buf = closeObject(b, start)
+}
+
+func (v *GivenLine) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"line":`...), v.Line)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	w.buf = closeObject(b, start)
 }

@@ -6,18 +6,32 @@ type Given struct {
 	// Items holds each order item's share of Amount; the remainder applies to the unitemized part.
 	// If absent, Amount is allocated like a discount.
 	Items []int64 `json:"items,omitempty" most:"500"`
+	// Lines is the sparse form of Items: order items that it omits have no share.
+	Lines []GivenLine `json:"lines,omitempty" most:"500"`
 }
 
-var givenFields = fieldNames{"amount", "items"}
+// GivenLine is one order item's share of a discount.
+type GivenLine struct {
+	Line   int64 `json:"line"` // index in the order's items
+	Amount int64 `json:"amount"`
+}
+
+var (
+	givenFields     = fieldNames{"amount", "items", "lines"}
+	givenLineFields = fieldNames{"line", "amount"}
+)
 
 func (g *Given) decode(r *reader) *FieldError {
 	f, amount := r.object(givenFields), Opt[int64]{}
 	f.object = "Given"
 	for f.next() {
-		if f.index == 0 {
+		switch f.index {
+		case 0:
 			f.done(r.amount(&amount))
-		} else {
+		case 1:
 			f.done(g.decodeItems(r))
+		case 2:
+			f.done(g.decodeLines(r))
 		}
 	}
 	if g.Amount = amount.Value; f.err == nil && !amount.Set {
@@ -34,6 +48,39 @@ func (g *Given) decodeItems(r *reader) *FieldError {
 		g.Items = append(g.Items, off.Value)
 	}
 	return list.err
+}
+
+func (g *Given) decodeLines(r *reader) *FieldError {
+	list := r.array(OrderItemsMax)
+	for list.next() {
+		var line GivenLine
+		list.done(line.decode(r))
+		g.Lines = append(g.Lines, line)
+	}
+
+	return list.err
+}
+
+func (l *GivenLine) decode(r *reader) *FieldError {
+	var values [2]Opt[int64] // as in givenLineFields
+
+	f := r.object(givenLineFields)
+	f.object = "GivenLine"
+	for f.next() {
+		f.done(r.amount(&values[f.index]))
+	}
+	if f.err != nil {
+		return f.err
+	}
+
+	for i, value := range values {
+		if !value.Set {
+			return fieldErr(KeyInvalidPayload, givenLineFields[i], "is missing")
+		}
+	}
+	*l = GivenLine{Line: values[0].Value, Amount: values[1].Value}
+
+	return nil
 }
 
 // Values of BeyondLimit.Status.

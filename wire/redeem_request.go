@@ -3,6 +3,7 @@ package wire
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
@@ -239,6 +240,9 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 	if r.CreatedAt = placed.Value; (r.Past || r.Sold) && dated && !placed.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}
+	if len(r.Redeemables) > RedeemablesMax && !r.Sold && f.err == nil {
+		return fieldErr(KeyInvalidPayload, "redeemables", "has more than %d elements", RedeemablesMax)
+	}
 	if r.customer.adoptID(customerID) {
 		r.Customer = &r.customer
 	}
@@ -329,7 +333,7 @@ func (v *GiftUse) decode(r *reader) *FieldError {
 }
 
 func (r *reader) redeemables(dst *[]Redeemable) *FieldError {
-	list := r.array(RedeemablesMax)
+	list := r.array(coupon.OrderRedemptionsMax) // for an offline sale
 	for list.next() {
 		*dst = append(*dst, Redeemable{})
 		list.done((*dst)[list.index].decode(r))

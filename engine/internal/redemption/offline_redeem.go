@@ -71,7 +71,7 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	if err := r.Begin(ctx); err != nil {
 		return reply, err
 	}
-	if err := r.Service.core.VersionFor(ctx, offlineSalesVersion); err != nil {
+	if err := r.Service.core.VersionFor(ctx, offlineFormat(r.req.Redeemables)); err != nil {
 		return reply, core.Replication(r.Call, err)
 	}
 	if err := r.confirmLeadership(ctx); err != nil { // makes the over-limit list current
@@ -89,6 +89,8 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 // checkOfflineChange authorizes an offline order change. It must precede replay.
 func (svc *Service) checkOfflineChange(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
 	switch {
+	case !req.Sold && len(req.Redeemables.Value) > wire.RedeemablesMax:
+		return core.Field(c, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d elements", wire.RedeemablesMax))
 	case !req.Sold:
 		return nil
 	case !req.Redeemables.Set:
@@ -99,7 +101,7 @@ func (svc *Service) checkOfflineChange(ctx context.Context, c *core.Call, req *w
 	if err := authorizeOfflineSale(c); err != nil {
 		return err
 	}
-	if err := svc.core.VersionFor(ctx, offlineSalesVersion); err != nil {
+	if err := svc.core.VersionFor(ctx, offlineFormat(req.Redeemables.Value)); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil
@@ -136,6 +138,9 @@ func (ld *loader) checkOfflineSale() error {
 	if err := authorizeOfflineSale(c); err != nil {
 		return err
 	}
+	if err := checkOfflineCount(c, req.Redeemables); err != nil {
+		return err
+	}
 	for i := range req.Redeemables {
 		if err := checkReportedAmount(c, fmt.Sprintf("redeemables[%d].", i), &req.Redeemables[i], len(req.Order.Items)); err != nil {
 			return err
@@ -169,7 +174,7 @@ func checkReportedAmount(c *core.Call, field string, redeemable *wire.Redeemable
 			return core.Field(c, wire.KeyInvalidPayload, field+"given.items", "must be parts of given.amount")
 		}
 	}
-	return nil
+	return checkSparseShares(c, field, given, lines)
 }
 
 // reportedAmount returns the reported discount or card payment.
@@ -182,10 +187,7 @@ func reportedAmount(redeemable *wire.Redeemable) int64 {
 
 // applyReportedAmount replaces the computed discount with the reported one.
 func (ev *Evaluation) applyReportedAmount(p *Part) coupon.Outcome {
-	var lines []int64
-	if p.requested.Given != nil {
-		lines = p.requested.Given.Items
-	}
+	lines := reportedShares(p.requested.Given, len(ev.req.Order.Items))
 	if !ev.Stack.AsGiven(reportedAmount(p.requested), lines) {
 		return coupon.InvalidAmount
 	}
