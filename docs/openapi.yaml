@@ -7842,6 +7842,8 @@ components:
       properties:
         expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}}
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
+        automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
+        near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
     Session:
       description: 'A reservation. A validation creates it, and a redemption with the same `key` consumes it. Validating again with that key replaces the reservation.'
       type: object
@@ -7865,7 +7867,6 @@ components:
     RedeemRequest:
       description: 'Request body of `POST /v1/redemptions`, `POST /v1/validations` and `POST /v1/explain`, and of the legacy endpoints that take the code in the path.'
       type: object
-      required: [redeemables]
       properties:
         redeemables: {type: array, minItems: 1, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 128 promotion tiers and 30 codes.'}
         order: {$ref: '#/components/schemas/Order'}
@@ -8023,6 +8024,7 @@ components:
         notice: {type: string, description: 'A warning that a card remains charged for a canceled order, or that saving the order did not change its codes. *Scrip extension.*'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
         debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
+        offers: {type: array, items: {$ref: '#/components/schemas/AppliedOffer'}, description: 'With `automatic_promotions`: the promotions, codes and cards of this request, in order of application. *Scrip extension.*'}
     EarlierOrders:
       description: 'A customer''s pre-migration order totals.'
       type: object
@@ -8061,6 +8063,7 @@ components:
         metadata: {type: object}
         dry: {type: boolean, description: 'Returns the result without applying it.'}
         sold: {type: boolean, description: 'Reports a change that the shop has already made. As in a redemption, each redeemable states the amount it now grants.'}
+        options: {$ref: '#/components/schemas/ChangeOptions'}
     OrderList:
       description: A page of results.
       type: object
@@ -8203,6 +8206,7 @@ components:
         subtotal_amount: {type: integer}
         object: {type: string, const: order_item}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
+        adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line. *Scrip extension.*'}
     Rollback:
       description: A full or partial reversal of a redemption. Also appears in redemption lists.
       type: object
@@ -8331,6 +8335,7 @@ components:
         session: {$ref: '#/components/schemas/SessionGranted'}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
+        near_redeemables: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/NearRedeemable'}, description: 'With `near_misses`: promotions that a higher order amount would unlock, closest first. *Scrip extension.*'}
     DiscountTargets:
       description: A list of products, SKUs and collections.
       type: object
@@ -9420,6 +9425,45 @@ components:
         result: {$ref: '#/components/schemas/ResultDetails'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         validation_rules_assignments: {$ref: '#/components/schemas/Assignments'}
+    ChangeOptions:
+      description: Options that control how a change is priced.
+      type: object
+      properties:
+        automatic_promotions: {type: boolean, description: 'Lets new promotions apply to the added units. Promotions on the order stay either way.'}
+    AppliedOffer:
+      description: A promotion, code or card that a request applied to its order.
+      type: object
+      required: [id, object, level, amount]
+      properties:
+        id: {type: string, description: 'The ID of a promotion tier, or a code.'}
+        object: {type: string, enum: [promotion_tier, voucher], description: 'The type of the offer.'}
+        name: {type: string, description: 'The name of a promotion tier.'}
+        automatic: {type: boolean, description: 'Whether Scrip selected it.'}
+        level: {type: string, enum: [ITEM, ORDER, PAYMENT], description: 'What it applies to. Only `ITEM` offers appear in the `adjustments` of lines.'}
+        amount: {type: integer, description: 'The amount in minor units, including the value of added free units.'}
+    Adjustment:
+      description: The discount of one offer on a line.
+      type: object
+      required: [offer, quantity, amount]
+      properties:
+        offer: {type: string, description: 'The `id` of an entry in the order''s `offers`.'}
+        quantity: {type: integer, description: 'The number of discounted units.'}
+        amount: {type: integer, description: 'The discount on those units together, in minor units.'}
+    ExplainedPromotion:
+      description: The result of one automatic promotion.
+      type: object
+      required: [id, name, campaign_id, applied, amount]
+      properties:
+        id: {type: string, description: 'The ID of the promotion tier.'}
+        name: {type: string, description: 'The name of the tier.'}
+        campaign_id: {type: string, description: 'The ID of its campaign.'}
+        applied: {type: boolean, description: 'Whether it was selected.'}
+        amount: {type: integer, description: 'Its discount in minor units, or 0.'}
+        reason: {type: string, enum: [ineligible, exhausted, better_tier, outbid, excluded, limit, no_effect], description: 'Why it was not selected.'}
+        key: {type: string, description: 'The error key of an ineligible promotion.'}
+        details: {type: string, description: 'The details of that error.'}
+        lines: {type: array, items: {type: integer}, description: 'The indexes of the lines that an item promotion matches.'}
+        lost_to: {type: array, items: {type: string}, description: 'The IDs of the tiers that applied in its place.'}
     NearRedeemable:
       description: An offer for which the order does not qualify yet.
       type: object
@@ -12425,6 +12469,7 @@ components:
           items: {$ref: '#/components/schemas/ExplainedRedeemable'}
         lacks: {$ref: '#/components/schemas/Lacks'}
         terms: {$ref: '#/components/schemas/Terms'}
+        promotions: {type: array, items: {$ref: '#/components/schemas/ExplainedPromotion'}, description: 'With `automatic_promotions`: the result of each promotion that matches the cart.'}
     ExplainedRedeemable:
       description: 'The result for one of several codes. If `key` indicates that it was skipped, there are no checks.'
       type: object

@@ -8,8 +8,8 @@ import (
 )
 
 // Bid is a discount matched against the lines of an order that is priced by unit. It computes what
-// the discount would take from a list of runs, and changes nothing. A bid is valid until its stack
-// changes.
+// the discount would take from a list of runs, and changes nothing. A bid is valid whenever its
+// stack has the steps that it had at first.
 type Bid struct {
 	discount *Discount
 	stack    *Stack
@@ -55,7 +55,10 @@ func (s *Stack) Bid(d *Discount) *Bid {
 	b := &Bid{discount: d, stack: s, use: d.Use(), coin: s.coin()}
 
 	b.matchLines()
-	b.promised = s.promised(func(line int) int64 { return s.order.Items[line].Given }).Set()
+
+	if !b.use.Competes { // selection excludes the units of gifts itself
+		b.promised = s.promised(func(line int) int64 { return s.order.Items[line].Given }).Set()
+	}
 
 	for i := 0; b.use.Benefit != (Benefit{}) && i < len(s.steps); i++ {
 		if b.use.Benefit.Is(s.steps[i].Discount.Use().Benefit) {
@@ -171,10 +174,6 @@ func (b *Bid) available(pool units.Runs) units.Runs {
 
 		return !lost && !used
 	})
-
-	if b.use.Competes {
-		pool = pool.NotIn(b.promised)
-	}
 
 	return pool.NotIn(b.use.Excluded)
 }

@@ -58,6 +58,11 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 	return appendSet(appendSet(dst, a.required), a.withheld)
 }
 
+// IsAutomatic reports whether an encoded allocation belongs to an automatic promotion.
+func IsAutomatic(allocation []byte) bool {
+	return len(allocation) > 0 && allocation[0]&allocationAutomatic != 0
+}
+
 func appendSet(dst []byte, set units.Set) []byte {
 	dst = appendNumber(dst, int64(len(set)))
 	for _, span := range set {

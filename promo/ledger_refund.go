@@ -179,8 +179,8 @@ func divide(amount int64, weights []int64) []int64 {
 	return r.shares()
 }
 
-// discountForRecompute returns a step's discount. A competing promotion leaves the later ones the
-// units that they won, so that a return does not reopen the competition.
+// discountForRecompute returns a step's discount. A competing promotion leaves later ones and
+// gifts the units that they won, so that a return does not reopen the competition.
 func (s *Sale) discountForRecompute(step int) *Discount {
 	d := s.Steps[step].Discount
 
@@ -191,7 +191,10 @@ func (s *Sale) discountForRecompute(step int) *Discount {
 
 	var won []units.Span
 	for i := step + 1; i < len(s.Steps); i++ {
-		if later := &s.Steps[i]; later.Discount.Use().Competes {
+		later := &s.Steps[i]
+		isGift := len(later.Units) > 0 && len(later.allocation.required) == 0
+
+		if isGift || later.Discount.Use().Competes {
 			won = append(won, later.Involved()...)
 		}
 	}

@@ -75,9 +75,17 @@ func (s *Stack) discountLines(d *Discount, g *grant) bool {
 	return true
 }
 
-// discountWholeOrder books a discount on all merchandise, and returns each run's share. If the order
-// amount is below the sum of its lines, the difference reduces the base.
+// discountWholeOrder books a discount on all merchandise, and returns each run's share.
 func (s *Stack) discountWholeOrder(d *Discount) units.Runs {
+	goods, unitemized, base := s.merchandise()
+	coin := s.coin()
+
+	return s.deductFromOrder(d.amountOff(&Result{coin: coin}, base), goods, unitemized, coin)
+}
+
+// merchandise returns what an order-level discount applies to, in scratch memory. If the order amount
+// is below the sum of its lines, the difference reduces the base.
+func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 	o, r := s.order, &s.result
 
 	runs, goods := s.Runs(), s.runs.scratch[:0]
@@ -87,7 +95,7 @@ func (s *Stack) discountWholeOrder(d *Discount) units.Runs {
 		}
 	}
 
-	var itemized, unitemized int64
+	var itemized int64
 	for i := range r.Lines {
 		itemized += r.Lines[i].Amount
 	}
@@ -96,11 +104,9 @@ func (s *Stack) discountWholeOrder(d *Discount) units.Runs {
 		unitemized = r.unitemized()
 	}
 
-	base := goods.Cost() + unitemized - max(itemized-r.Amount, 0) - o.priorDiscount(r)
-	base = min(max(base, 0), r.TotalAmount)
-	coin := s.coin()
+	base = goods.Cost() + unitemized - max(itemized-r.Amount, 0) - o.priorDiscount(r)
 
-	return s.deductFromOrder(d.amountOff(&Result{coin: coin}, base), goods, unitemized, coin)
+	return goods, unitemized, min(max(base, 0), r.TotalAmount)
 }
 
 // giftByUnit is Gift for a stack that prices by unit.

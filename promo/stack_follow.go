@@ -34,8 +34,12 @@ func (s *Stack) follow(step *Step, planned allocation) {
 
 	for line := range before.Groups(units.SameLine) {
 		index := line[0].Line
-		own := step.discountedOf(line, planned.onLine(index), amounts[index]).Scale(amounts[index], coin)
+		own := step.discountedOf(line, planned.onLine(index), amounts[index])
+		if amounts[index] == 0 && own.Off() > 0 && len(step.Units) == 0 {
+			continue // the line did not get its planned discount
+		}
 
+		own = own.Scale(amounts[index], coin)
 		amounts[index] -= own.Off()
 		discounted = append(discounted, own...)
 	}

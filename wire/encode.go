@@ -352,6 +352,16 @@ func (v *ValidationResponse) append(w *writer) {
 	w.buf = append(b, `,"stacking_rules":`...)
 	v.StackingRules.append(w)
 	b = w.buf
+	if len(v.Near) > 0 {
+		w.buf = append(b, `,"near_redeemables":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Near {
+			w.comma()
+			v.Near[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1044,6 +1054,16 @@ func (v *OrderCalculated) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
+	if len(v.Offers) > 0 {
+		w.buf = append(b, `,"offers":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Offers {
+			w.comma()
+			v.Offers[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1229,6 +1249,29 @@ func (v *StackingRules) append(w *writer) {
 	w.buf = closeObject(b, start)
 }
 
+func (v *NearRedeemable) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.Banner != "" {
+		b = appendString(append(b, `,"banner":`...), v.Banner)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
+	if v.Discount != nil {
+		w.buf = append(b, `,"discount":`...)
+		v.Discount.append(w)
+		b = w.buf
+	}
+	b = appendInt(append(b, `,"missing_amount":`...), v.MissingAmount)
+	b = appendString(append(b, `,"message":`...), v.Message)
+	w.buf = closeObject(b, start)
+}
+
 func (v *Gift) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	if v.Amount.Set {
@@ -1271,29 +1314,6 @@ func (v *DiscountTargets) append(w *writer) {
 	b = appendInt(append(b, `,"total":`...), v.Total)
 	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
 	b = appendString(append(b, `,"object":`...), v.Object)
-	w.buf = closeObject(b, start)
-}
-
-func (v *NearRedeemable) append(w *writer) {
-	b, start := w.buf, len(w.buf)
-	b = appendString(append(b, `,"id":`...), v.ID)
-	b = appendString(append(b, `,"object":`...), v.Object)
-	if v.Name != "" {
-		b = appendString(append(b, `,"name":`...), v.Name)
-	}
-	if v.Banner != "" {
-		b = appendString(append(b, `,"banner":`...), v.Banner)
-	}
-	if v.CampaignID != "" {
-		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
-	}
-	if v.Discount != nil {
-		w.buf = append(b, `,"discount":`...)
-		v.Discount.append(w)
-		b = w.buf
-	}
-	b = appendInt(append(b, `,"missing_amount":`...), v.MissingAmount)
-	b = appendString(append(b, `,"message":`...), v.Message)
 	w.buf = closeObject(b, start)
 }
 
@@ -1659,6 +1679,12 @@ func (v *Options) append(w *writer) {
 	if v.ApplicationMode != "" {
 		b = appendString(append(b, `,"application_mode":`...), v.ApplicationMode)
 	}
+	if v.AutomaticPromotions {
+		b = appendBool(append(b, `,"automatic_promotions":`...), v.AutomaticPromotions)
+	}
+	if v.NearMisses {
+		b = appendBool(append(b, `,"near_misses":`...), v.NearMisses)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1831,6 +1857,16 @@ func (v *OrderItemCalculated) append(w *writer) {
 	if v.AppliedPaymentAmount.Set {
 		b = appendOptInt(append(b, `,"applied_payment_amount":`...), v.AppliedPaymentAmount)
 	}
+	if len(v.Adjustments) > 0 {
+		w.buf = append(b, `,"adjustments":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Adjustments {
+			w.comma()
+			v.Adjustments[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1858,6 +1894,21 @@ func (v *OrderRedemption) append(w *writer) {
 	if len(v.RollbackStacked) > 0 {
 		b = appendStrings(append(b, `,"rollback_stacked":`...), v.RollbackStacked)
 	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *AppliedOffer) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.Automatic {
+		b = appendBool(append(b, `,"automatic":`...), v.Automatic)
+	}
+	b = appendString(append(b, `,"level":`...), v.Level)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	w.buf = closeObject(b, start)
 }
 
@@ -2031,6 +2082,14 @@ func (v *Address) append(w *writer) {
 	if v.State != "" {
 		b = appendString(append(b, `,"state":`...), v.State)
 	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *Adjustment) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"offer":`...), v.Offer)
+	b = appendInt(append(b, `,"quantity":`...), v.Quantity)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	w.buf = closeObject(b, start)
 }
 

@@ -19,6 +19,8 @@ type ExplainResponse struct {
 	// Lacks and Terms are set only for a single code.
 	Lacks *Lacks `json:"lacks,omitempty"`
 	Terms *Terms `json:"terms,omitempty"`
+	// Promotions is set with Options.AutomaticPromotions.
+	Promotions []ExplainedPromotion `json:"promotions,omitempty"`
 }
 
 // ExplainedRedeemable explains one code of a stack. If Key is a Skip key, there are no checks.

@@ -17,13 +17,20 @@ type Options struct {
 	Expand []string `json:"expand,omitempty"`
 	// ApplicationMode overrides the project's stacking mode. Scrip extension.
 	ApplicationMode string `json:"application_mode,omitempty" enum:"ALL,PARTIAL"`
+	// AutomaticPromotions makes Scrip select the best promotions for the order, and Redeemables
+	// optional. With NearMisses, a validation also lists those that a larger order would get. Scrip
+	// extensions.
+	AutomaticPromotions bool `json:"automatic_promotions,omitempty"`
+	NearMisses          bool `json:"near_misses,omitempty"`
 }
 
 // IsZero reports whether no option is set.
-func (o Options) IsZero() bool { return len(o.Expand) == 0 && o.ApplicationMode == "" }
+func (o Options) IsZero() bool {
+	return len(o.Expand) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses
+}
 
 var (
-	optionsFields    = fieldNames{"expand", "application_mode"}
+	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses"}
 	expandOptions    = []string{"order", "redeemable", "redemption", "category", "validation_rules"}
 	applicationModes = []string{ModeAll, ModePartial}
 )
@@ -31,16 +38,21 @@ var (
 func (o *Options) decode(r *reader) *FieldError {
 	f := r.object(optionsFields)
 	for f.next() {
-		if f.index == 1 {
+		switch f.index {
+		case 0:
+			list := r.array(len(expandOptions))
+			for list.next() {
+				o.Expand = append(o.Expand, "")
+				list.done(r.enum(&o.Expand[list.index], expandOptions))
+			}
+			f.done(list.err)
+		case 1:
 			f.done(r.enum(&o.ApplicationMode, applicationModes))
-			continue
+		case 2:
+			f.done(r.bool(&o.AutomaticPromotions))
+		case 3:
+			f.done(r.bool(&o.NearMisses))
 		}
-		list := r.array(len(expandOptions))
-		for list.next() {
-			o.Expand = append(o.Expand, "")
-			list.done(r.enum(&o.Expand[list.index], expandOptions))
-		}
-		f.done(list.err)
 	}
 	return f.err
 }

@@ -39,6 +39,8 @@ type OrderCalculated struct {
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
 	// Debts is as in Return. Only the response to an update or a change of the order has it.
 	Debts []Debt `json:"debts,omitempty"`
+	// Offers is set with Options.AutomaticPromotions, in order of application. Scrip extension.
+	Offers []AppliedOffer `json:"offers,omitempty"`
 }
 
 // OrderCustomer names the customer of an order.
@@ -69,6 +71,8 @@ type OrderItemCalculated struct {
 	Object                     string     `json:"object"` // order_item
 	// AppliedPaymentAmount is as in OrderCalculated. Scrip extension.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
+	// Adjustments lists the item discounts of OrderCalculated.Offers. Scrip extension.
+	Adjustments []Adjustment `json:"adjustments,omitempty"`
 }
 
 func (o *OrderCalculated) appendMinimal(w *writer) {

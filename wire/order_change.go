@@ -15,6 +15,8 @@ type OrderChange struct {
 	Metadata      Raw        `json:"metadata,omitempty"`
 	Dry           bool       `json:"dry,omitempty"`  // as in RedeemRequest
 	Sold          bool       `json:"sold,omitempty"` // as in RedeemRequest
+
+	Options ChangeOptions `json:"options,omitzero"`
 }
 
 // OrderChanged is an entry of GET /v1/orders/{id}/changes, with the amounts of the original

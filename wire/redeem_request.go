@@ -84,6 +84,9 @@ func (r *RedeemRequest) Decode(body []byte) error {
 		return err
 	}
 	if len(r.Redeemables) == 0 {
+		if r.Options.AutomaticPromotions {
+			return nil
+		}
 		return fieldErr(KeyInvalidPayload, "redeemables", "must specify a voucher")
 	}
 	if err := r.placeUse(); err != nil {
@@ -153,6 +156,9 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	}
 	if r.Sold {
 		return fieldErr(KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
+	}
+	if r.Options.AutomaticPromotions {
+		return fieldErr(KeyNotSupported, "options.automatic_promotions", "is only supported by POST /v1/redemptions and /v1/validations")
 	}
 	r.Redeemables = append(r.Redeemables, Redeemable{Object: object, ID: id, Gift: r.Gift, Reward: r.Reward, PIN: r.PIN, Scanned: r.Scanned})
 	r.Gift, r.Reward, r.PIN, r.Scanned = GiftUse{}, RewardUse{}, "", false

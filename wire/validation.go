@@ -19,6 +19,8 @@ type ValidationResponse struct {
 	// AsOf is the evaluation time. Scrip extension.
 	AsOf          Time          `json:"as_of,omitzero"`
 	StackingRules StackingRules `json:"stacking_rules"`
+	// Near is set with Options.NearMisses, nearest first. Scrip extension.
+	Near []NearRedeemable `json:"near_redeemables,omitempty"`
 }
 
 // VoucherValidation is the response to the older POST /v1/vouchers/{code}/validate.

@@ -23,7 +23,7 @@ var layers = [][]string{
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages"},
-	{"engine/internal/core", "web"},
+	{"engine/internal/core", "engine/internal/selection", "web"},
 	{"engine/internal/node"},
 	{"engine/internal/domain"},
 	{"engine/internal/render"},

@@ -110,6 +110,8 @@ func (rs *Runs) MoveTo(dst Runs, n int64) Runs {
 
 // In returns the units that are in the set.
 func (rs Runs) In(set Set) (inside Runs) {
+	inside = make(Runs, 0, min(len(rs), len(set)))
+
 	for i := range rs {
 		run := &rs[i]
 		for _, span := range set.overlapping(run.Span) {

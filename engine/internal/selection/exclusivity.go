@@ -1,0 +1,129 @@
+package selection
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Class holds the properties of a discount that the stacking rules test.
+type Class struct {
+	Category  string
+	Exclusive bool // it combines with no other discount
+}
+
+// Rules holds the stacking rules, and the state of the order that they apply to.
+type Rules struct {
+	*wire.StackingRules
+
+	// LimitsTotal and LimitsCategories are set if promotions count toward ApplicableLimit and
+	// ApplicablePerCategory.
+	LimitsTotal, LimitsCategories bool
+
+	OnOrder  []Class // the order's discounts that are not among the offers
+	Payments int     // its cards, which count toward ApplicableLimit
+	Lapsed   int     // its promotions that no longer apply, which count toward coupon.PromotionsMax
+}
+
+func (r *Rules) hasExclusiveCategory(c Class) bool {
+	return slices.Contains(r.ExclusiveCategories, c.Category)
+}
+
+// IsExclusive reports whether a discount excludes ordinary ones.
+func (r *Rules) IsExclusive(c Class) bool { return c.Exclusive || r.hasExclusiveCategory(c) }
+
+// IsJoint reports whether a discount combines with the exclusive categories.
+func (r *Rules) IsJoint(c Class) bool {
+	return !c.Exclusive && slices.Contains(r.JointCategories, c.Category)
+}
+
+func (r *Rules) excludes(a, b Class) bool {
+	return a.Exclusive || r.hasExclusiveCategory(a) && !r.hasExclusiveCategory(b) && !r.IsJoint(b)
+}
+
+// fixed returns the discounts that every combination has.
+func (s *selector) fixed() []Class {
+	fixed := slices.Clone(s.rules.OnOrder)
+	for i := range s.offers {
+		if s.offers[i].Role != Candidate {
+			fixed = append(fixed, s.offers[i].Class)
+		}
+	}
+
+	return fixed
+}
+
+// candidates returns the candidates that have not lost and that keep accepts.
+func (s *selector) candidates(lost []string, keep func(Class) bool) (found []int) {
+	for i := range s.offers {
+		if s.offers[i].Role == Candidate && lost[i] == "" && keep(s.offers[i].Class) {
+			found = append(found, i)
+		}
+	}
+
+	return found
+}
+
+// leadersMax bounds the promotions of exclusive categories that are each priced with the joint ones.
+const leadersMax = 4
+
+// combinations returns the alternative sets of compatible promotions, each as the reasons of those
+// that it leaves out. The first has the ordinary promotions.
+func (s *selector) combinations(lost []string) [][]string {
+	rules, fixed := s.rules, s.fixed()
+
+	conflicts := func(c Class) bool {
+		return slices.ContainsFunc(fixed, func(other Class) bool { return rules.excludes(c, other) || rules.excludes(other, c) })
+	}
+	for _, i := range s.candidates(lost, conflicts) {
+		lost[i] = wire.LostExcluded
+	}
+
+	only := func(lists ...[]int) []string {
+		removed := slices.Clone(lost)
+		for _, i := range s.candidates(lost, func(Class) bool { return true }) {
+			removed[i] = wire.LostExcluded
+		}
+
+		for _, i := range slices.Concat(lists...) {
+			removed[i] = ""
+		}
+
+		return removed
+	}
+
+	all := [][]string{only(s.candidates(lost, func(c Class) bool { return !rules.IsExclusive(c) }))}
+
+	if alone := s.candidates(lost, func(c Class) bool { return c.Exclusive }); len(alone) > 0 {
+		all = append(all, only([]int{slices.MinFunc(alone, s.bestFirst)}))
+	}
+
+	joint := s.candidates(lost, rules.IsJoint)
+	categorized := s.candidates(lost, func(c Class) bool { return !c.Exclusive && rules.hasExclusiveCategory(c) })
+	slices.SortFunc(categorized, s.bestFirst)
+
+	for i := range min(len(categorized), leadersMax) {
+		all = append(all, only(categorized[i:i+1], joint))
+	}
+
+	if len(categorized) > 1 && rules.ApplicableExclusive > 1 {
+		all = append(all, only(categorized, joint))
+	}
+
+	return all
+}
+
+// bestFirst orders promotions by what they save on their own. Those that exceed their budget come
+// last, and the oldest wins a tie.
+func (s *selector) bestFirst(a, b int) int {
+	saving := func(i int) int64 {
+		if s.alone[i].Saving > s.offers[i].Budget {
+			return -1
+		}
+
+		return s.alone[i].Saving
+	}
+
+	return cmp.Or(cmp.Compare(saving(b), saving(a)), cmp.Compare(a, b))
+}

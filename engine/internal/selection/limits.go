@@ -1,0 +1,114 @@
+package selection
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// giftProductsMax bounds the free products of an order's promotions. Each may add a line, and a record
+// has room for 500 added lines, of which codes can take 300.
+const giftProductsMax = 200
+
+// tally counts the discounts of an order against its limits.
+type tally struct {
+	rules *Rules
+
+	total, exclusive int64
+	byCategory       map[string]int64
+
+	promotions, giftProducts int
+}
+
+func (t *tally) add(c Class) {
+	t.total++
+	t.byCategory[c.Category]++
+
+	if t.rules.hasExclusiveCategory(c) {
+		t.exclusive++
+	}
+}
+
+func (t *tally) addPromotion(offer *Offer) {
+	t.promotions++
+	t.giftProducts += giftProducts(offer.Discount)
+}
+
+func giftProducts(d *promo.Discount) int { return max(len(d.Units), min(len(d.UnitType), 1)) }
+
+// hasRoomFor reports whether an order can store another promotion.
+func (t *tally) hasRoomFor(offer *Offer) bool {
+	return t.promotions < coupon.PromotionsMax && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
+}
+
+// allows reports whether the stacking rules admit another promotion.
+func (t *tally) allows(c Class) bool {
+	rules, same := t.rules, t.byCategory[c.Category]
+
+	switch {
+	case rules.LimitsTotal && t.total >= rules.ApplicableLimit:
+		return false
+	case rules.hasExclusiveCategory(c):
+		return t.exclusive < rules.ApplicableExclusive && same < rules.ApplicableExclusivePerCategory
+	}
+
+	return !rules.LimitsCategories || c.Category == "" || same < rules.ApplicablePerCategory
+}
+
+// tallyFixed counts what the order has without any candidate.
+func (s *selector) tallyFixed() *tally {
+	t := &tally{rules: s.rules, total: int64(s.rules.Payments), promotions: s.rules.Lapsed, byCategory: map[string]int64{}}
+
+	for _, class := range s.fixed() {
+		t.add(class)
+	}
+
+	for i := range s.offers {
+		if s.offers[i].Role == Retained {
+			t.addPromotion(&s.offers[i])
+		}
+	}
+
+	return t
+}
+
+// enforceLimits keeps the picks that save the most, as far as the count limits allow. If that is not
+// all of them, it removes the rest and every candidate that could take their place. beyondSize counts
+// the picks that only the size of an order excludes.
+func (s *selector) enforceLimits(result *Result, removed []string) (exceeded bool, beyondSize int) {
+	picks := slices.Clone(result.Picks)
+	slices.SortStableFunc(picks, func(a, b Pick) int { return cmp.Compare(b.Saving, a.Saving) })
+
+	counted, kept := s.tallyFixed(), make([]bool, len(s.offers))
+
+	for _, pick := range picks {
+		switch offer := &s.offers[pick.Offer]; {
+		case offer.Role != Candidate:
+		case !counted.allows(offer.Class):
+			exceeded = true
+		case !counted.hasRoomFor(offer):
+			exceeded = true
+			beyondSize++
+		default:
+			kept[pick.Offer] = true
+			counted.add(offer.Class)
+			counted.addPromotion(offer)
+		}
+	}
+
+	if !exceeded {
+		return false, 0
+	}
+
+	for _, i := range s.candidates(removed, func(Class) bool { return true }) {
+		fits := counted.allows(s.offers[i].Class) && counted.hasRoomFor(&s.offers[i])
+		if !kept[i] && !fits {
+			removed[i] = cmp.Or(result.Lost[i], wire.LostLimit)
+		}
+	}
+
+	return true, beyondSize
+}

@@ -1,0 +1,177 @@
+package selection
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// price applies the codes and the promotions that are not removed, stage by stage.
+func (s *selector) price(removed []string) Result {
+	result := Result{Lost: slices.Clone(removed)}
+	campaigns := s.tiersByStage(&result)
+
+	defer s.cart.Rewind(len(s.cart.Steps()))
+
+	for _, pick := range s.compete(slices.Concat(campaigns[promo.StageItems]...), s.unitsOfGifts(result.Lost), result.Lost) {
+		s.apply(&result, pick)
+	}
+
+	for stage := promo.StageGifts; stage <= promo.StageShipping; stage++ {
+		for _, tiers := range s.largest(campaigns[stage], &result) {
+			s.applyBestTier(&result, tiers)
+		}
+
+		s.applyCodes(&result, stage)
+
+		if stage == promo.StageGifts {
+			s.applyCodes(&result, promo.StageItems)
+		}
+	}
+
+	return result
+}
+
+// tiersByStage assigns each campaign to the stage of its best tier, and returns its tiers of that
+// stage, best first. Later stages choose among them once the earlier discounts are known. Item
+// promotions and gifts enter with their best tier alone.
+func (s *selector) tiersByStage(result *Result) (stages [promo.StageShipping + 1][][]int) {
+	for _, tiers := range s.campaigns(result.Lost) {
+		slices.SortFunc(tiers, func(a, b int) int {
+			return cmp.Or(cmp.Compare(s.offers[b].Role, s.offers[a].Role), s.bestFirst(a, b)) // a retained tier stays
+		})
+
+		best, stage := tiers[0], s.stage(tiers[0])
+		alternatives := []int{best}
+
+		for _, i := range tiers[1:] {
+			switch {
+			case stage >= promo.StageOrder && s.stage(i) == stage && s.offers[i].Role == s.offers[best].Role:
+				alternatives = append(alternatives, i)
+			case s.alone[i].Saving > s.offers[i].Budget:
+				result.Lost[i] = wire.LostExhausted
+			default:
+				result.Lost[i] = wire.LostBetterTier
+			}
+		}
+
+		stages[stage] = append(stages[stage], alternatives)
+	}
+
+	return stages
+}
+
+// campaigns groups the remaining promotions by campaign, oldest first.
+func (s *selector) campaigns(lost []string) (campaigns [][]int) {
+	for i := range s.offers {
+		last := len(campaigns) - 1
+
+		switch {
+		case s.offers[i].Role == Code || lost[i] != "":
+		case last >= 0 && s.offers[campaigns[last][0]].Campaign == s.offers[i].Campaign:
+			campaigns[last] = append(campaigns[last], i)
+		default:
+			campaigns = append(campaigns, []int{i})
+		}
+	}
+
+	return campaigns
+}
+
+// largest leaves out the smallest campaigns of a stage that has more than an order can hold.
+func (s *selector) largest(campaigns [][]int, result *Result) [][]int {
+	if len(campaigns) <= coupon.PromotionsMax {
+		return campaigns
+	}
+
+	ranked := slices.SortedFunc(slices.Values(campaigns), func(a, b []int) int { return s.bestFirst(a[0], b[0]) })
+
+	for _, tiers := range ranked[coupon.PromotionsMax:] {
+		if s.offers[tiers[0]].Role == Retained {
+			continue
+		}
+
+		result.Omitted++
+		for _, i := range tiers {
+			result.Lost[i] = wire.LostLimit
+		}
+	}
+
+	return slices.DeleteFunc(campaigns, func(tiers []int) bool { return result.Lost[tiers[0]] != "" })
+}
+
+// unitsOfGifts returns the units in the cart that gifts will make free. They are not purchased, so
+// they take no part in item promotions.
+func (s *selector) unitsOfGifts(lost []string) (free units.Set) {
+	for i := range s.offers {
+		if lost[i] == "" && s.stage(i) == promo.StageGifts && len(s.alone[i].Units) > 0 {
+			claim, _ := s.claim(i, s.cart.Runs().NotIn(free)) // a gift has no condition
+			free = units.Union(free, claim.Units)
+		}
+	}
+
+	return free
+}
+
+// applyBestTier applies the tier that saves the most on the cart as it is now.
+func (s *selector) applyBestTier(result *Result, tiers []int) {
+	best, most := -1, int64(-1)
+
+	for _, i := range tiers {
+		claim, _ := s.cart.Bid(s.offers[i].Discount).Claim(s.cart.Runs()) // a decline has no effect
+
+		switch {
+		case !claim.HasEffect():
+			result.Lost[i] = wire.LostNoEffect
+		case claim.Saving > s.offers[i].Budget:
+			result.Lost[i] = wire.LostExhausted
+		default:
+			result.Lost[i] = wire.LostBetterTier
+
+			if claim.Saving > most {
+				best, most = i, claim.Saving
+			}
+		}
+	}
+
+	if best >= 0 {
+		s.apply(result, Pick{Offer: best, Use: s.use(best)})
+	}
+}
+
+func (s *selector) applyCodes(result *Result, stage promo.Stage) {
+	for i := range s.offers {
+		if s.offers[i].Role == Code && s.stage(i) == stage {
+			s.apply(result, Pick{Offer: i, Use: s.use(i)})
+		}
+	}
+}
+
+// apply adds an offer to the cart and to the result.
+func (s *selector) apply(result *Result, pick Pick) {
+	offer, trial := &s.offers[pick.Offer], pick.Use
+	trial.Trial = true
+
+	s.work.spend(len(s.cart.Runs()) / runsScannedPerStep)
+
+	hasEffect := false
+
+	if s.cart.Discount(offer.Discount.WithUse(trial)) == coupon.OK {
+		step := &s.cart.Steps()[len(s.cart.Steps())-1]
+		pick.Saving = step.Taken()
+		hasEffect = pick.Saving > 0 || len(step.Units) > 0
+	}
+
+	if !hasEffect && offer.Role != Code {
+		result.Lost[pick.Offer] = wire.LostNoEffect
+		return
+	}
+
+	result.Lost[pick.Offer] = ""
+	result.Picks = append(result.Picks, pick)
+	result.Saving += pick.Saving
+}

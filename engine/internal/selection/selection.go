@@ -1,0 +1,159 @@
+package selection
+
+import (
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Offer is a promotion that the customer is eligible for, or a code of the request.
+type Offer struct {
+	// Discount is in the order's currency, and limited to the units that remain.
+	Discount *promo.Discount
+	Class
+	Role     Role
+	Campaign uint32
+	Budget   int64 // the most that it may discount
+}
+
+// Role determines whether Select may leave an offer out.
+type Role uint8
+
+const (
+	Candidate Role = iota // a promotion that may be selected
+	Retained              // a promotion of a changed order: it competes, but no rule removes it
+	Code                  // always applied
+)
+
+// Result is the best combination that Select found.
+type Result struct {
+	Picks  []Pick // the selected promotions and all codes, in order of application
+	Saving int64
+
+	// Lost has a wire.Lost reason for each promotion that is not picked.
+	Lost []string
+
+	// Omitted counts the promotions that would apply, but exceed the size of an order.
+	Omitted int
+}
+
+// Pick is an offer of the result.
+type Pick struct {
+	Offer  int       // index of the offer
+	Use    promo.Use // restricts a promotion to the units that it won
+	Saving int64
+}
+
+// selector holds the state of one call to Select. Offers are identified by their index.
+type selector struct {
+	cart   *promo.Stack
+	offers []Offer
+	rules  *Rules
+	work   *Work
+
+	bids  []*promo.Bid
+	alone []promo.Claim // the effect of each promotion or gift on its own
+}
+
+// Select returns the combination of offers that saves the most. offers lists the promotions from the
+// oldest campaign to the newest, and the codes in order of application.
+//
+// cart must price by unit. Select uses it for trials and leaves it as it was.
+func Select(cart *promo.Stack, offers []Offer, rules *Rules, work *Work) Result {
+	s := &selector{cart: cart, offers: offers, rules: rules, work: work}
+	lost := s.bid()
+
+	var best Result
+
+	for i, combination := range s.combinations(lost) {
+		if result := s.settle(combination); i == 0 || result.Saving > best.Saving {
+			best = result
+		}
+	}
+
+	return best
+}
+
+// bid evaluates each offer on its own. It returns the reasons of the promotions that cannot apply.
+func (s *selector) bid() (lost []string) {
+	lost = make([]string, len(s.offers))
+	s.bids, s.alone = make([]*promo.Bid, len(s.offers)), make([]promo.Claim, len(s.offers))
+
+	for i := range s.offers {
+		offer := &s.offers[i]
+
+		switch {
+		case offer.Role == Code && s.stage(i) != promo.StageGifts:
+			continue
+		case offer.Role == Candidate && s.work.isCancelled():
+			lost[i] = wire.LostLimit
+			continue
+		}
+
+		s.bids[i] = s.cart.Bid(offer.Discount.WithUse(s.use(i)))
+
+		var applies bool
+		s.alone[i], applies = s.claim(i, s.cart.Runs())
+
+		// An item promotion may still have an effect once others have taken their units.
+		mayHaveEffect := s.alone[i].HasEffect() || applies && s.stage(i) == promo.StageItems
+		if offer.Role != Code && !mayHaveEffect {
+			lost[i] = wire.LostNoEffect
+		}
+	}
+
+	return lost
+}
+
+func (s *selector) stage(offer int) promo.Stage { return s.offers[offer].Discount.Stage() }
+
+// use returns how an offer takes part in the sale, before any competition.
+func (s *selector) use(offer int) promo.Use {
+	use := s.offers[offer].Discount.Use()
+
+	if s.offers[offer].Role != Code {
+		use.Automatic, use.Competes = true, s.stage(offer) == promo.StageItems
+	}
+
+	return use
+}
+
+// claim applies an offer to some units of the undiscounted cart.
+func (s *selector) claim(offer int, pool units.Runs) (promo.Claim, bool) {
+	claim, applies := s.bids[offer].Claim(pool)
+	s.work.spend(len(pool)/runsScannedPerStep + len(claim.Units))
+
+	return claim, applies
+}
+
+// roundsMax bounds how often a combination is priced again so that other tiers can replace exhausted
+// ones.
+const roundsMax = 4
+
+// settle prices the promotions that have no reason in removed, until they fit their budgets and the
+// count limits.
+func (s *selector) settle(removed []string) Result {
+	omitted := 0
+
+	for round := 1; ; round++ {
+		result := s.price(removed)
+
+		// Each repetition for a limit removes a promotion for good, so the loop ends.
+		if exceeded, beyondSize := s.enforceLimits(&result, removed); exceeded {
+			omitted += beyondSize
+			continue
+		}
+
+		exhausted := false
+		for i, reason := range result.Lost {
+			if reason == wire.LostExhausted && removed[i] == "" {
+				removed[i], exhausted = reason, true
+			}
+		}
+
+		if !exhausted || round >= roundsMax || s.work.isSpent() {
+			result.Omitted += omitted
+			return result
+		}
+	}
+}
