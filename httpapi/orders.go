@@ -39,7 +39,8 @@ func changeOrder(x *exchange) error {
 		return err
 	}
 	// an empty list only rolls back
-	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) {
+	redeems := len(req.Redeemables.Value) > 0 || req.Options.AutomaticPromotions
+	if redeems && !x.call.Caller.May(staff.Redeem, staff.Change) {
 		return reject(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}
 	q := x.query()

@@ -26,7 +26,7 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 	}
 	partial := domain.IsPartial(req, &results[0].Rules)
 	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: results[0].Rules}
-	if partial && len(rest) > 0 {
+	if partial && (len(rest) > 0 || req.Options.AutomaticPromotions) {
 		some := *req
 		some.Redeemables = rest
 		if err := p.redemption.ValidatePublic(ctx, call, &some, out); err != nil {
@@ -83,7 +83,8 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 	}
 	some := *req
 	if len(rest) < len(req.Redeemables) {
-		if len(rest) == 0 || !domain.IsPartial(req, &results[0].Rules) {
+		nothingLeft := len(rest) == 0 && !req.Options.AutomaticPromotions
+		if nothingLeft || !domain.IsPartial(req, &results[0].Rules) {
 			return redemption.FirstDecline(results)
 		}
 		some.Redeemables = rest

@@ -41,9 +41,6 @@ func (co *Core) checkVersion(need uint32) error {
 	return nil
 }
 
-// CanWrite reports whether VersionFor would allow the version. It changes nothing.
-func (co *Core) CanWrite(version uint32) bool { return co.checkVersion(version) == nil }
-
 // HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
 // older nodes remain.
 func (co *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, error) {

@@ -64,7 +64,7 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 
 // joinedMax returns the most redemptions that every node accepts in one return.
 func (r *ItemReturn) joinedMax() int {
-	if r.Service.core.CanWrite(catalog.Format5) {
+	if r.Service.core.AllowsVersion(catalog.Format5) {
 		return coupon.OrderRedemptionsMax
 	}
 

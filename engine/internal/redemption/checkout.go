@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -79,7 +78,11 @@ func (co *Checkout) setEvaluation(ev *Evaluation) {
 
 // run repeats op until it has a result. A decline is a reply with an outcome other than OK.
 func (co *Checkout) run(ctx context.Context, op operation) (shard.Reply, error) {
-	for range domain.AttemptsMax {
+	attempts := domain.AttemptsMax
+	if co.automatic.enabled {
+		attempts += coupon.PromotionsMax // each of them can run out during one attempt
+	}
+	for range attempts {
 		if reply, done, err := co.decide(ctx, op); done {
 			return reply, err
 		}
@@ -127,7 +130,11 @@ func (co *Checkout) evaluateInput(ctx context.Context) error {
 	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}
-	co.setEvaluation(evaluate(&co.Input))
+	if !co.automatic.enabled {
+		co.setEvaluation(evaluate(&co.Input))
+	} else if err := co.evaluateCart(ctx); err != nil {
+		return err
+	}
 	if o := co.req.Order; o != nil && orderstate.HasTax(o.Items) {
 		if err := orderstate.CheckTax(co.Call, "order.amount", co.Evaluation.Order); err != nil {
 			return err
@@ -149,9 +156,9 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 	switch check, _ := co.Evaluation.Declined(); {
 	case check != nil:
 		action = actionDecline
-	case co.readOnly, co.quote && !slices.ContainsFunc(co.Evaluation.chosen, (*Part).needsCommit):
+	case co.readOnly, co.quote && !co.changesSession():
 		action = actionReport
-	case !co.Evaluation.anyOmitted():
+	case !co.Evaluation.anyOmitted() && !co.automatic.enabled:
 		return ActionCommit, nil
 	}
 	if co.needsClockTick() {
@@ -177,7 +184,7 @@ func (co *Checkout) declineError(reply *shard.Reply, err error) error {
 
 // blamedPart returns the code that an error refers to, or nil if no code was resolved.
 func (co *Checkout) blamedPart() *Part {
-	if co.blamed != nil || len(co.Codes) == 0 {
+	if co.blamed != nil || len(co.named()) == 0 {
 		return co.blamed
 	}
 	return &Part{Redeemable: co.Codes[0]}

@@ -139,8 +139,10 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 		return core.Declined(ev.Call, decline, "")
 	}
 	q.Details = ev.withChange(ev.withResponseOrder(ev.withPriorDeduction(ev.appendOmitted(ev.encodeDetails(&ev.Cart.Undiscounted)))))
+	q.Details = ev.withSelection(q.Details)
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
+		p.markReportedPromotion(&steps[i])
 		p.use.Details = nil
 		if ev.req.Order != nil { // for lookup by order
 			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))

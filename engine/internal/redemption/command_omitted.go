@@ -31,7 +31,7 @@ type omittedCode struct {
 // appendOmitted appends the omitted codes to details in request order.
 func (ev *Evaluation) appendOmitted(details []byte) []byte {
 	var list []omittedCode
-	for i := range ev.Parts {
+	for i := range ev.named() {
 		p := &ev.Parts[i]
 		switch {
 		case p.skip != "":

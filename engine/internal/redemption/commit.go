@@ -93,6 +93,9 @@ func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 
 // settleDecline records in the evaluation why the shard declined the command.
 func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
+	if co.automatic.enabled {
+		return co.settleCartDecline(reply)
+	}
 	if co.Evaluation == nil {
 		co.setEvaluation(evaluate(&co.Input)) // it was released for the duration of the commit
 	}
@@ -121,4 +124,17 @@ func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 // isRequestOutcome reports whether o concerns the request instead of one of its codes.
 func isRequestOutcome(o coupon.Outcome) bool {
 	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
+}
+
+// settleCartDecline is settleDecline for a request with automatic promotions. After a lost race the
+// next attempt sees the cause, and applies the next best promotion or declines a named code.
+func (co *Checkout) settleCartDecline(reply *shard.Reply) (done bool, err error) {
+	switch {
+	case reply.Outcome == coupon.CapacityExceeded:
+		return true, core.Declined(co.Call, reply.Outcome, co.Service.core.CapacityDetails())
+	case isRequestOutcome(reply.Outcome):
+		return true, core.Declined(co.Call, reply.Outcome, "")
+	}
+
+	return false, nil
 }

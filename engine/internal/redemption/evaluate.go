@@ -17,6 +17,9 @@ func evaluate(in *Input) *Evaluation {
 	if ev := evaluateQuoted(in); ev != nil {
 		return ev
 	}
+	if in.automatic.enabled {
+		return evaluateAutomatic(in)
+	}
 	return evaluateNamed(in)
 }
 
@@ -89,7 +92,7 @@ func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
 			continue // by an earlier pass
 		}
 		p.skip = ""
-		if !ev.isOnOrder(p) && p.quoted == nil {
+		if isAdmitted := p.automatic || p.quoted != nil || ev.isOnOrder(p); !isAdmitted {
 			p.skip = rules.skip(p)
 		}
 		if failed && p.skip == "" && p.previous == nil {
@@ -102,10 +105,14 @@ func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
 			}
 			continue
 		}
+		steps := len(ev.Stack.Steps())
 		ev.evaluateCode(p)
 		switch {
 		case !p.check.Refuses:
 			ev.chosen = append(ev.chosen, p)
+		case p.isOptional():
+			ev.Stack.Rewind(steps)
+			ev.disqualify(p)
 		case p.check.Outcome == coupon.NoEffect:
 			p.skip = wire.SkipNoEffect
 			return false
@@ -209,7 +216,8 @@ func (ev *Evaluation) checkEligibility(p *Part) {
 // skipsNoEffect reports whether the project omits a code that deducted nothing from a priced order. A free
 // item has an effect at any price.
 func (ev *Evaluation) skipsNoEffect(p *Part) bool {
-	if ev.rules.NoEffectRule != wire.NoEffectSkip || ev.assume.AnyOrder || !ev.Cart.HasOrder || ev.priced != coupon.OK || p.Look.View.InPoints() {
+	skips := ev.rules.NoEffectRule == wire.NoEffectSkip || p.automatic
+	if !skips || ev.assume.AnyOrder || !ev.Cart.HasOrder || ev.priced != coupon.OK || p.Look.View.InPoints() {
 		return false
 	}
 	if ev.req.Sold && !p.Look.View.IsGift {
@@ -242,6 +250,9 @@ func (ev *Evaluation) applyDiscount(p *Part) coupon.Outcome {
 		if d, ok = ev.discountInOrderCurrency(p, d); !ok {
 			return coupon.CurrencyMismatch
 		}
+	}
+	if ev.screening {
+		return ev.offerDiscount(p, d)
 	}
 	decline := ev.Stack.Discount(ev.limitUnits(p, ev.withUse(p, d)))
 	if decline == coupon.OK && ev.req.Sold {
@@ -348,7 +359,7 @@ func (ev *Evaluation) Declined() (*shard.Check, *Part) {
 	var worst, idle *Part
 	for _, p := range ev.sorted {
 		switch {
-		case !p.check.Refuses:
+		case !p.check.Refuses, p.isOptional():
 		case p.check.Outcome == coupon.NoEffect:
 			if idle == nil {
 				idle = p
@@ -357,14 +368,15 @@ func (ev *Evaluation) Declined() (*shard.Check, *Part) {
 			worst = p
 		}
 	}
+	isEmpty := len(ev.chosen) == 0 && !ev.acceptsNoOffer()
 	switch {
-	case worst != nil && (!ev.partial || len(ev.chosen) == 0):
+	case worst != nil && (!ev.partial || isEmpty):
 		return &worst.check, worst
-	case idle != nil && len(ev.chosen) == 0:
+	case idle != nil && isEmpty:
 		return &idle.check, idle
 	case ev.sessionLimit != nil:
 		return ev.sessionLimit, ev.sorted[0]
-	case len(ev.chosen) == 0: // the stacking rules exclude every code
+	case isEmpty: // the stacking rules exclude every code
 		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, ev.sorted[0]
 	}
 	return nil, nil

@@ -17,7 +17,7 @@ import (
 // has evaluation 3, no stored sale of the order has the older arithmetic, and all nodes can read the
 // allocation. Every later operation follows what the records show (promo.PricedByUnit).
 func (in *Input) pricesByUnit() bool {
-	if in.req.Order == nil || in.req.Past || !in.Service.core.CanWrite(catalog.Format5) {
+	if in.req.Order == nil || in.req.Past || !in.Service.core.AllowsVersion(catalog.Format5) {
 		return false
 	}
 
@@ -27,7 +27,7 @@ func (in *Input) pricesByUnit() bool {
 	}
 
 	// These features have no older results, so older discounts do not turn them off.
-	if in.rules.ProductsMode == wire.ProductsOnce {
+	if in.rules.ProductsMode == wire.ProductsOnce || in.automatic.enabled {
 		return true
 	}
 
@@ -82,9 +82,8 @@ func (ev *Evaluation) withUse(p *Part, d *promo.Discount) *promo.Discount {
 		return d
 	}
 
-	isRecorded := p.previous != nil && p.previous.discount != nil
-	if isRecorded {
-		return d // it keeps its terms, which include its use
+	if p.selection != nil {
+		return d.WithUse(p.selection.use)
 	}
 
 	use := promo.Use{Benefit: p.benefit(), Once: ev.rules.ProductsMode == wire.ProductsOnce}

@@ -86,7 +86,7 @@ func hasQuantities(items []wire.OrderItem) bool {
 // on purchased items.
 func (ev *Evaluation) isFreeItemLine(line int, ofGoods bool) bool {
 	for i := range ev.Parts {
-		if p := &ev.Parts[i]; p.exists {
+		if p := &ev.Parts[i]; p.exists && (ofGoods || !p.automatic) { // a candidate may not be selected
 			if d, ok := ev.discountOf(p); ok && (d.OfGoods || !ofGoods) && d.Gives(&ev.Cart.Order.Items[line]) {
 				return true
 			}

@@ -38,7 +38,7 @@ func (ev *Evaluation) countFreeUnits() {
 			continue
 		}
 		d, ok := ev.discountOf(p)
-		if !ok || d.Kind != promo.Unit {
+		if competes := p.automatic && p.stage() == promo.StageItems; !ok || d.Kind != promo.Unit || competes {
 			continue
 		}
 		if ev.scratch == nil {

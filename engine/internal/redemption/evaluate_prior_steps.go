@@ -29,7 +29,7 @@ func (ld *loader) dependsOnPriorSteps() bool {
 			return true
 		}
 	}
-	return false
+	return ld.automatic.enabled
 }
 
 // loadPriorSteps loads the steps of earlier requests. Cards that pay last are excluded, since they do

@@ -28,6 +28,9 @@ type evaluationState struct {
 	PurchasedOnly bool             // the current code applies to purchased items only
 	sessionLimit  *shard.Check     // set if the customer has too many reservations
 	brokenQuote   *Part            // a code of the session's quote that is now declined
+
+	screening         bool // codes are checked without being applied
+	omittedPromotions int  // see selection.Result.Omitted
 }
 
 // evaluationBuffers holds the fields of an Evaluation whose memory is reused.
@@ -69,6 +72,8 @@ type Part struct {
 	violation   ruleViolation // the first validation rule that is not met
 	skip        string        // a wire.Skip key if the code was not evaluated
 	displaced   bool          // skipped in favor of a better deal
+
+	selection *tierSelection // set for an automatic tier, unless it comes from a quote
 }
 
 // NewEvaluation returns an evaluation of the input's order to which no code has been applied.

@@ -41,11 +41,15 @@ func (svc *Service) explain(ctx context.Context, c *core.Call, req *wire.Explain
 			return nil, core.AsWire(c, err)
 		}
 		out.Order = order
+		ev.renderOffers(ev.steps(), order)
 	}
 	for _, p := range inResponseOrder(ev.sorted, ev.sorted) {
-		out.Redeemables = append(out.Redeemables, ev.explainCode(p))
+		if !p.automatic {
+			out.Redeemables = append(out.Redeemables, ev.explainCode(p))
+		}
 	}
-	if len(ev.sorted) == 1 {
+	out.Promotions = ev.explainPromotions()
+	if len(ev.sorted) == 1 && !ev.automatic.enabled {
 		one := &out.Redeemables[0]
 		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, append(out.Checks, one.Checks...), one.Gift, one.LoyaltyCard, nil
 		out.Lacks, out.Terms = one.Lacks, one.Terms

@@ -35,7 +35,7 @@ func (ld *loader) orderFingerprint() uint64 {
 	f.AddString(ld.req.Order.SourceID)
 	for i := range ld.req.Redeemables {
 		q := &ld.req.Redeemables[i]
-		if len(ld.req.Redeemables) > 1 { // a single code is already the lookup key
+		if len(ld.req.Redeemables) > 1 || ld.automatic.enabled { // a single code is already the lookup key
 			f.AddString(foldedCode(ld.Project, q.ID))
 		}
 		f.AddInt(q.Gift.Credits.Or(0))
@@ -209,6 +209,8 @@ func (svc *Service) identifyRedemption(c *core.Call, p *catalog.Project, req *wi
 	named := req.Order != nil && !wire.Unnamed(req.Order.SourceID)
 	byOrder := named && (p.IdempotencySource == core.SourceOrderSource || p.IdempotencySource == core.SourceOrder)
 	switch {
+	case req.Options.AutomaticPromotions && !req.Sold:
+		return svc.automaticIdentity(c)
 	case req.Past && named: // imports are deduplicated by code and order
 		id := svc.core.Identify(c, core.OpRedeem, 0)
 		id.Flags |= shard.FlagOrder | shard.FlagOnce

@@ -31,6 +31,10 @@ func (ld *loader) resolveAnchor() {
 		ld.anchor = ld.replaces.anchor
 		return
 	}
+	if ld.automatic.enabled {
+		ld.anchor = ld.orderAnchor()
+		return
+	}
 	if !ld.stackID.IsZero() && ld.Group != nil {
 		ld.anchor = ld.stackAnchor()
 		return
@@ -117,6 +121,9 @@ func (ld *loader) findReceipt() {
 
 // loadOlderReceipts extends the receipt search to archived and replaced redemptions, and to spent points.
 func (ld *loader) loadOlderReceipts(ctx context.Context) error {
+	if ld.automatic.enabled {
+		return ld.loadOrderReceipt(ctx)
+	}
 	if err := ld.readArchivedReceipt(); err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}

@@ -28,6 +28,7 @@ import (
 // replay returns the stored outcome or a conflict. If known is false, the key is free again.
 func (co *Checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
+	case co.automatic.replays: // findRepeated has compared them
 	case co.paid.repeated && co.Evaluation.comparableAmount(rec) != rec.Order && !lacksOrderAmount(rec):
 		return reply, true, co.errKeyConflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
 	case !co.paid.repeated && !co.sameRequest(rec):

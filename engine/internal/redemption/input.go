@@ -40,6 +40,8 @@ type Input struct {
 	paid       priorPayments    // earlier redemptions on the order
 	cancelled  bool             // the stored order is cancelled
 	replaces   *replacement     // the redemptions that an order change replaces, or nil
+
+	automatic automaticMode
 }
 
 // Assumptions replace facts that a hypothetical request does not have. Real redemptions use the

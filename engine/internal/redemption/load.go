@@ -19,7 +19,8 @@ type loader struct {
 	call     core.Call
 	readOnly bool // nothing will be committed
 
-	requested []wire.Redeemable // the request's redeemables, with promotion stacks expanded
+	expanded  []wire.Redeemable // the request's redeemables, with promotion stacks expanded
+	requested []wire.Redeemable // what each of Codes was resolved from
 	Group     *core.ShardGroup  // owns all codes; nil if none of them can exist
 	location  shard.Spot        // the caller's store and register
 
@@ -65,7 +66,11 @@ func (ld *loader) resolve(ctx context.Context, role string) error {
 	if err := ld.Service.core.MayEvaluate(ctx, ld.Call, role); err != nil {
 		return err
 	}
-	if len(ld.req.Redeemables) == 0 {
+	if ld.req.Options.AutomaticPromotions && !ld.req.Sold {
+		if err := ld.enableAutomatic(ctx); err != nil {
+			return err
+		}
+	} else if len(ld.req.Redeemables) == 0 {
 		return core.NoRedeemablesError(ld.Call)
 	}
 	ld.View = ld.Service.core.Catalog.View()
@@ -76,7 +81,9 @@ func (ld *loader) resolve(ctx context.Context, role string) error {
 	if err := ld.resolveCodes(); err != nil {
 		return err
 	}
-	ld.Codes[0].Ref.Prefetch()
+	if len(ld.Codes) > 0 {
+		ld.Codes[0].Ref.Prefetch()
+	}
 	return nil
 }
 
@@ -133,6 +140,9 @@ func (ld *loader) load(ctx context.Context) error {
 	if err := ld.loadQuote(); err != nil {
 		return err
 	}
+	if err := ld.loadCandidates(); err != nil {
+		return err
+	}
 	ld.consistent = ld.loadConsistent()
 	return reloadIf(ld.ensureTierCodes(ctx))
 }
@@ -152,6 +162,11 @@ func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
 	}
 	if err := ld.loadPriorPayments(ctx); err != nil {
 		return err
+	}
+	if ld.automatic.enabled {
+		if err := ld.loadSelection(ctx); err != nil {
+			return err
+		}
 	}
 	if err := ld.loadOrderStack(ctx); err != nil {
 		return err
@@ -256,6 +271,9 @@ func (ld *loader) isAtomicRead() bool {
 func (ld *loader) loadCodes() {
 	ld.Now, ld.profile = ld.Service.core.Clock.UnixMilli(), nil
 	clock := cmp.Or(ld.SimulatedTime(), ld.Now)
+	if len(ld.Codes) == 0 && ld.Group != nil {
+		ld.Now = max(ld.Now, ld.Group.State.Now())
+	}
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		p.Ref.Query.Clock = clock // for point expiration

@@ -78,11 +78,14 @@ func (b *loadBuffers) reset() {
 }
 
 // newCodes returns n empty redeemables in place of the previous ones.
-func (b *loadBuffers) newCodes(n int) []Redeemable {
-	for i := range b.codes {
+func (b *loadBuffers) newCodes(n int) []Redeemable { return b.resizeCodes(0, n) }
+
+// resizeCodes is newCodes, except that the first keep redeemables are unchanged.
+func (b *loadBuffers) resizeCodes(keep, n int) []Redeemable {
+	for i := keep; i < len(b.codes); i++ {
 		b.codes[i] = Redeemable{redeemableBuffers: b.codes[i].redeemableBuffers}
 	}
-	b.codes = slices.Grow(b.codes[:0], n)[:n]
+	b.codes = slices.Grow(b.codes[:keep], n-keep)[:n]
 	for i := range b.codes {
 		if b.codes[i].Look == nil {
 			b.codes[i].Look = new(shard.Look)

@@ -165,6 +165,10 @@ func (ld *loader) checkUnindexedOrder() error {
 
 // isSelfContainedDiscount reports whether the request spends no balance and states its own amounts.
 func (ld *loader) isSelfContainedDiscount() bool {
+	if ld.automatic.enabled && !ld.quote {
+		return false // a resent order must not get its promotions twice
+	}
+
 	for i := range ld.Codes {
 		if view := &ld.Codes[i].Look.View; view.Found && view.IsGift {
 			return false // a gift card or a loyalty card

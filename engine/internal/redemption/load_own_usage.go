@@ -62,7 +62,9 @@ type ownUse struct {
 }
 
 // needsCommit is false if the order's existing usage covers the request, so nothing is reserved.
-func (p *Part) needsCommit() bool { return !p.own.active || p.use.Gift > p.own.credits }
+func (p *Part) needsCommit() bool {
+	return !p.isUnreserved() && (!p.own.active || p.use.Gift > p.own.credits)
+}
 
 // proposed returns the code's part of the command. For a card that has paid, that is only the
 // increase.

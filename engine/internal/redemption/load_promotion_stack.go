@@ -56,7 +56,7 @@ func (ld *loader) stackAnchor() anchor {
 
 // isStacked reports whether the response has a parent redemption.
 func (in *Input) isStacked() bool {
-	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil
+	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil || in.automatic.enabled
 }
 
 // fieldPath returns the request field of the i-th code.

@@ -40,6 +40,11 @@ type Redeemable struct {
 	previous *activeRedemption    // in an order change: the order's current use of the code
 	own      ownUse               // in a quote: the order's current use of the code
 	pooled   *domain.PooledPoints // points needed from the customer's other cards
+
+	// automatic marks a tier that selection decides on, whether or not the request names it.
+	automatic bool
+	// reported marks a tier of an automatic campaign in an offline sale.
+	reported bool
 }
 
 // redeemableBuffers is the memory that a redeemable reuses. Each load overwrites it.
@@ -92,6 +97,7 @@ func (p *Redeemable) loadFacts(ld *loader) bool {
 
 func (p *Redeemable) loadCampaignFacts(ld *loader) {
 	c := p.Campaign
+	p.reported = ld.req.Sold && c.Automatic
 	p.facts.CampaignOff = !c.Active && !(c.Draft && ld.assume.Simulation) // drafts can be simulated
 	if c.Start != 0 {
 		p.facts.CampaignFrom, p.from = c.Start, c.Start
@@ -149,7 +155,12 @@ func (ld *loader) resolveCodes() error {
 	if err := ld.expandRedeemables(); err != nil {
 		return err
 	}
-	ld.Group, ld.Codes = nil, ld.buf.newCodes(len(ld.requested))
+	ld.expanded, ld.Group = ld.requested, nil
+	if ld.automatic.enabled {
+		ld.requested, ld.automatic.candidates = ld.automatic.withoutRedeemed(ld.expanded), 0
+		ld.Group = ld.Service.core.Shards[0]
+	}
+	ld.Codes = ld.buf.newCodes(len(ld.requested))
 	folded := ld.buf.folded
 	for i := range ld.Codes {
 		ref := ld.Service.refOf(ld.Project, &ld.requested[i], folded)
@@ -188,6 +199,8 @@ func (ld *loader) rejectMissingCustomer(ctx context.Context) error {
 			return err
 		}
 	}
-	ld.Codes[0].Look.View = shard.CodeView{} // do not attribute the error to the code
+	if len(ld.Codes) > 0 {
+		ld.Codes[0].Look.View = shard.CodeView{} // do not attribute the error to the code
+	}
 	return ld.Customer.Missing
 }

@@ -53,6 +53,8 @@ type replacement struct {
 	uncaptured     int64 // reserved on gift cards but not charged; excluded from paid
 	reserved       int64 // held by open multi-capture reservations
 	recordsPayment bool  // see orderstate.Service.RecordsPayments
+
+	wasPaid bool // before the change
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to

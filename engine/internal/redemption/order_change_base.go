@@ -145,6 +145,9 @@ func (rep *replacement) redeemables(e *Service) (all []wire.Redeemable) {
 		if slices.ContainsFunc(rep.previous[:i], func(w activeRedemption) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
 			continue // redeemed by several requests
 		}
+		if rep.previous[i].isAutomatic() && !rep.req.Sold {
+			continue // see loadCandidates
+		}
 		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}
 		if domain.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
 			one = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: e.domain.TierID(rep.group, rec)}
@@ -187,6 +190,7 @@ func (rep *replacement) compose(e *Service, c *core.Call) error {
 		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, rep.order.ID)
 	}
 	rep.target = was
+	rep.wasPaid = was.Status == wire.OrderPaid || was.Status == wire.OrderFulfilled
 	if requested := rep.req.Order; requested != nil {
 		if err := rep.edit(e, c, withoutEchoedAmount(requested, shown)); err != nil {
 			return err

@@ -42,6 +42,9 @@ func (ch changeCheckout) begin() error {
 	if err := ch.checkOfflineSale(); err != nil {
 		return err
 	}
+	if err := ch.enableAutomatic(); err != nil {
+		return err
+	}
 	if err := ch.resolveCodes(); err != nil {
 		return err
 	}
@@ -59,7 +62,7 @@ func (ch changeCheckout) begin() error {
 
 // evaluateOrder prices the changed order. A decline is returned as an error.
 func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
-	if len(ch.Codes) == 0 {
+	if len(ch.Codes) == 0 && !ch.automatic.enabled {
 		ch.Now = max(ch.Service.core.Clock.UnixMilli(), ch.Group.State.Now())
 		ch.setEvaluation(NewEvaluation(&ch.Input))
 		if outcome := ch.Evaluation.Price(); outcome != coupon.OK {

@@ -113,6 +113,10 @@ func (ev *Evaluation) reapplyDiscount(p *Part) {
 }
 
 func (ev *Evaluation) discountByTerms(p *Part) {
+	if !p.followSelection() {
+		ev.Stack.Nothing(p.discount)
+		return
+	}
 	ev.followExchanges(p)
 	ev.excludeAddedLines(p)
 	d, ok := ev.discountOf(p)

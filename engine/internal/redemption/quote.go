@@ -21,11 +21,25 @@ type priceQuote struct {
 	binding uint64      // see Evaluation.binding
 	inputs  []ruleInput // the values that rules read
 	codes   []quotedCode
+
+	omittedPromotions int
+}
+
+// tiers returns the IDs of the quote's automatic promotions. q may be nil.
+func (q *priceQuote) tiers() (ids []string) {
+	for i := 0; q != nil && i < len(q.codes); i++ {
+		if id := q.codes[i].tier; id != "" {
+			ids = append(ids, id)
+		}
+	}
+
+	return ids
 }
 
 // quotedCode is the result for one code, in order of application.
 type quotedCode struct {
-	index         int // in Input.Codes
+	index         int    // in Input.Codes, if the request names it
+	tier          string // otherwise the ID of an automatic tier
 	responseIndex int
 
 	// skip or decline is set if the code was left out.
@@ -74,11 +88,14 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 }
 
 func (ev *Evaluation) newQuote() *priceQuote {
-	quote := &priceQuote{at: ev.Now, inputs: ev.ruleInputs()}
+	quote := &priceQuote{at: ev.Now, inputs: ev.ruleInputs(), omittedPromotions: ev.omittedPromotions}
 	quote.binding = ev.binding(quote.inputs)
 
 	for _, p := range ev.sorted {
 		code := quotedCode{index: p.index, responseIndex: p.responseIndex, skip: p.skip}
+		if p.index >= len(ev.named()) {
+			code.index, code.tier = 0, p.requested.ID
+		}
 
 		switch position := slices.Index(ev.chosen, p); {
 		case position >= 0 && ev.ownSteps()[position].Discount != nil:
@@ -111,10 +128,10 @@ func evaluateQuoted(in *Input) *Evaluation {
 		return nil
 	}
 
-	ev.Cart.Order.ByUnit = true
+	ev.Cart.Order.ByUnit, ev.omittedPromotions = true, quote.omittedPromotions
 
 	for i := range quote.codes {
-		p := &ev.Parts[quote.codes[i].index]
+		p := ev.quotedPart(&quote.codes[i])
 		ev.followQuote(p, &quote.codes[i])
 		ev.sorted = append(ev.sorted, p)
 	}
@@ -129,6 +146,16 @@ func evaluateQuoted(in *Input) *Evaluation {
 	}
 
 	return ev
+}
+
+// quotedPart returns the part of a quoted code. loadCandidates has loaded all of the quote's tiers.
+func (ev *Evaluation) quotedPart(code *quotedCode) *Part {
+	index := code.index
+	for code.tier != "" && ev.Parts[index].requested.ID != code.tier {
+		index++
+	}
+
+	return &ev.Parts[index]
 }
 
 // followQuote prepares a code to get its quoted result.
@@ -152,6 +179,10 @@ func (ev *Evaluation) followQuote(p *Part, code *quotedCode) {
 // historyRules returns the code's rules that read the order history, as they were at the quote. The
 // results of the others are fixed, and the reservation holds their limits.
 func (ev *Evaluation) historyRules(p *Part) (rules []PartRule) {
+	if p.isRenewal() {
+		return nil // they governed only the sign-up
+	}
+
 	for _, rule := range p.Rules {
 		quoted := p.ruleAsOf(ev.Service, &rule, ev.fixedPrice.at)
 		if quoted == nil || !quoted.ReadsHistory() {

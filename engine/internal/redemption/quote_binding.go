@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
@@ -57,7 +58,9 @@ func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
 		addInts(item.Quantity, orderstate.CostOf(item))
 	}
 
-	for i := range ev.Codes {
+	f.AddString(strconv.FormatBool(ev.automatic.selects))
+
+	for i := range ev.named() {
 		code := ev.Codes[i].requested
 
 		f.AddString(foldedCode(ev.Project, code.ID))

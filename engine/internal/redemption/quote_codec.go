@@ -11,15 +11,15 @@ import (
 
 // Quote encoding, which needs data format 5. Numbers are uvarints, and texts are length-prefixed:
 //
-//	version u8 = 1, time, binding
+//	version u8 = 1, time, binding, omitted promotions
 //	inputs: count, then object, key
-//	codes:  count, then index, response index, skip key, outcome, units, points, step, allocation
+//	codes:  count, then index, response index, tier, skip key, outcome, units, points, step, allocation
 //
 // The step and its allocation are empty for a code without a discount.
 const quoteVersion = 1
 
 func (q *priceQuote) append(dst []byte) []byte {
-	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(len(q.inputs)))
+	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(q.omittedPromotions), uint64(len(q.inputs)))
 
 	for _, input := range q.inputs {
 		dst = appendText(appendText(dst, input.object), input.key)
@@ -36,7 +36,7 @@ func (q *priceQuote) append(dst []byte) []byte {
 		}
 
 		dst = appendNumbers(dst, uint64(code.index), uint64(code.responseIndex))
-		dst = appendText(dst, code.skip)
+		dst = appendText(appendText(dst, code.tier), code.skip)
 		dst = appendNumbers(dst, uint64(code.decline), uint64(code.units), uint64(code.points))
 		dst = appendText(appendText(dst, step), allocation)
 	}
@@ -64,14 +64,14 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 		r.Fail("unknown version")
 	}
 
-	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint()}
+	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint(), omittedPromotions: int(r.Uvarint())}
 
 	for range r.Count(len(src)) {
 		q.inputs = append(q.inputs, ruleInput{object: string(text()), key: string(text())})
 	}
 
 	for range r.Count(coupon.OrderRedemptionsMax) {
-		code := quotedCode{index: int(r.Uvarint()), responseIndex: int(r.Uvarint()), skip: string(text())}
+		code := quotedCode{index: int(r.Uvarint()), responseIndex: int(r.Uvarint()), tier: string(text()), skip: string(text())}
 		code.decline, code.units, code.points = coupon.Outcome(r.Uvarint()), int64(r.Uvarint()), int64(r.Uvarint())
 
 		if err := code.decodeStep(text(), text()); err != nil {

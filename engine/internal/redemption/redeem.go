@@ -114,6 +114,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.loadEarlierRedemptions(ctx); err != nil {
 		return 0, err
 	}
+	if r.automatic.replays {
+		return actionReplay, nil
+	}
 	if err := r.checkLoaded(ctx); err != nil {
 		return 0, err
 	}

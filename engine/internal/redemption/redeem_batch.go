@@ -80,6 +80,8 @@ func (b *batch) resolve(c core.Call, v catalog.View, item *wire.BatchItem) (*Red
 		return nil, core.AsWire(&c, item.Invalid)
 	case item.Dry || item.Now != 0:
 		return nil, core.Field(&c, wire.KeyNotSupported, "dry", "Batches do not support dry runs; use POST /v1/redemptions")
+	case item.Options.AutomaticPromotions:
+		return nil, core.Field(&c, wire.KeyNotSupported, automaticOption, "is only supported by POST /v1/redemptions")
 	case item.Sold:
 		return nil, core.Field(&c, wire.KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
 	case len(item.Redeemables) > 0 && item.Redeemables[0].Object == wire.ObjectPromotionStack:

@@ -59,7 +59,7 @@ func (co *Checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 		err = co.Service.render.RedemptionInto(&out.Redemptions[0], co.Call, co.Group, rec, new(shard.Look))
 		out.Order = out.Redemptions[0].Order
 	} else {
-		s := &render.StoredOrder{Parent: &whole, Children: children}
+		s := &render.StoredOrder{Parent: &whole, Children: children, ShowsLinesOnce: co.req.Options.AutomaticPromotions}
 		if s.OrderSteps, err = render.ReadSteps(nil, &whole, children); err == nil {
 			err = co.Service.renderStackedRedemption(nil, out, co.Call, co.Group, s, false)
 		}

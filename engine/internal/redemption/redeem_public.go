@@ -65,6 +65,7 @@ func ValidateEach(c *core.Call, ctx context.Context, e *Service, req *wire.Redee
 	for i := range req.Redeemables {
 		single := *req
 		single.Redeemables, single.Session = req.Redeemables[i:i+1], nil
+		single.Options.AutomaticPromotions = false
 		var out wire.ValidationResponse
 		if err := e.ValidatePublic(ctx, c, &single, &out); err != nil {
 			return nil, nil, err

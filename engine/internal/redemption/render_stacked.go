@@ -3,6 +3,7 @@ package redemption
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -28,6 +29,7 @@ func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replaye
 	g := r.Group
 	s, err := render.ReadStoredOrder(b, g, rec)
 	if err == nil {
+		s.ShowsLinesOnce = r.req.Options.AutomaticPromotions
 		err = r.Service.renderStackedRedemption(b, out, r.Call, g, s, replayed)
 	}
 	if err != nil {
@@ -41,9 +43,14 @@ func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replaye
 func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *render.StoredOrder, replayed bool) error {
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.Children))[:len(s.Children)]
 	look := new(shard.Look)
+	linesOnce := s.ShowsLinesOnce || shard.HasField(s.Parent.Details, shard.TagAutomatic) || len(s.Children) > coupon.RedeemablesMax
+	renderAfter := s.RenderAfter
+	if linesOnce {
+		renderAfter = s.RenderAmountsAfter
+	}
 	for at, i := range s.ResponseOrder() {
 		rendered := &out.Redemptions[at]
-		order, err := s.RenderAfter(i + 1)
+		order, err := renderAfter(i + 1)
 		switch {
 		case err != nil:
 		case c.Minimal:
@@ -64,5 +71,8 @@ func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemRe
 	}
 	parent.Replayed = replayed
 	out.Parent, out.Order = parent, parent.Order
+	if linesOnce && out.Order != nil {
+		renderRedeemedOffers(out, s)
+	}
 	return nil
 }

@@ -63,6 +63,13 @@ func (svc *Service) NewReplayer(v catalog.View, project uint32, state *shard.Sha
 	return r, nil
 }
 
+// SelectAutomatically makes Evaluate choose among the tiers of automatic campaigns, as a checkout with
+// automatic promotions does.
+func (r *Replayer) SelectAutomatically(on bool) {
+	on = on && r.co.Service.core.AllowsVersion(catalog.Format5)
+	r.co.automatic = automaticMode{enabled: on, selects: on}
+}
+
 // SetOrder selects the order to evaluate. id is zero for a guest, and need not exist in any shard.
 func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer *wire.Customer, past promo.Past) {
 	r.request.Order, r.request.Now, r.request.Customer = order, wire.Time(at), nil
@@ -91,6 +98,7 @@ func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 	co.assume.AnyChannel = false
 	for i := range co.Codes {
 		co.Codes[i].assumeRunning(&co.Input)
+		co.Codes[i].automatic = co.automatic.enabled && co.Codes[i].isAutomaticTier()
 	}
 	co.setEvaluation(evaluate(&co.Input))
 

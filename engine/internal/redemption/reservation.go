@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/base32"
 	"encoding/binary"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -71,7 +72,7 @@ func (ld *loader) reserve() error {
 func (ev *Evaluation) sessionTTL() int64 {
 	millis := ev.sessionTTLMax()
 	for _, p := range ev.chosen {
-		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - ev.Now; left > 0 {
+		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - ev.Now; left > 0 && !p.isUnreserved() {
 			millis = min(millis, left)
 		}
 	}
@@ -84,7 +85,7 @@ func (ev *Evaluation) sessionTTLMax() int64 {
 		return cmp.Or(ev.session.requested.Millis(), multiCaptureTTLDefault.Milliseconds())
 	}
 	maximum := int64(coupon.SessionSecondsDefault)
-	for i, p := range ev.chosen {
+	for i, p := range slices.DeleteFunc(slices.Clone(ev.chosen), (*Part).isUnreserved) {
 		own := int64(coupon.SessionSecondsDefault)
 		if c := p.Campaign; c != nil {
 			own = cmp.Or(c.SessionSeconds, own)

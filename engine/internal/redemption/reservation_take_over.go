@@ -24,7 +24,7 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 	if check, _ := co.Evaluation.Declined(); check != nil && check.Outcome != coupon.LockedBySession && !co.partial {
 		return nil // declined regardless
 	}
-	for i := range co.Evaluation.Parts {
+	for i := range co.named() {
 		p := &co.Evaluation.Parts[i]
 		if slices.Contains(co.session.tookOver, i) || !co.Evaluation.isBlockedByReservation(p) {
 			continue

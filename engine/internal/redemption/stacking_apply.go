@@ -28,7 +28,9 @@ func (ev *Evaluation) sortParts() {
 	rules := ev.rules
 	ev.sorted = ev.sorted[:0]
 	for i := range ev.Parts {
-		ev.sorted = append(ev.sorted, &ev.Parts[i])
+		if p := &ev.Parts[i]; !p.automatic { // see arrange
+			ev.sorted = append(ev.sorted, p)
+		}
 	}
 	if len(ev.Parts) == 1 {
 		return
@@ -39,7 +41,7 @@ func (ev *Evaluation) sortParts() {
 	for i, p := range ev.sorted {
 		p.responseIndex = i
 	}
-	if rules.SortingRule == wire.SortItemsFirst {
+	if rules.SortingRule == wire.SortItemsFirst || ev.automatic.enabled {
 		slices.SortStableFunc(ev.sorted, compareStages)
 	}
 	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
@@ -87,10 +89,16 @@ func compareResponseIndex(a, b *Part) int { return cmp.Compare(a.responseIndex, 
 
 // checkCount rejects too many codes and duplicates.
 func (in *Input) checkCount() error {
-	if maximum := in.rules.RedeemablesLimit; int64(len(in.Codes)) > maximum {
+	counted := int64(0)
+	for i := range in.named() {
+		if code := &in.Codes[i]; !in.req.Sold || !code.isTier() { // checkOfflineSale bounds those
+			counted++
+		}
+	}
+	if maximum := in.rules.RedeemablesLimit; counted > maximum {
 		return core.Field(in.Call, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", maximum))
 	}
-	for i := range in.Codes {
+	for i := range in.named() {
 		v := &in.Codes[i].Look.View
 		for k := range i {
 			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
@@ -113,6 +121,9 @@ type stackingFilter struct {
 	exclusive           int64
 	byCategory          map[string]int64
 	onOrder             []stackedCode // codes that the order already has
+
+	// These are set if automatic promotions count toward the limits; see promotionLimits.
+	limitsPromotions, limitsPromotionsPerCategory bool
 }
 
 // newFilter begins a pass by counting the codes that the order already has. A code that conflicts
@@ -124,7 +135,8 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 	}
 	f = ev.orderFilter()
 	competes := func(p *Part) bool {
-		return !ev.isOmitted(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
+		isNew := !p.automatic && !ev.isOmitted(p) && !ev.isOnOrder(p)
+		return isNew && !f.conflictsWithOrder(p.stackedCode())
 	}
 	if i := slices.IndexFunc(ev.sorted, func(p *Part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
 		f.alone = ev.sorted[i]
@@ -138,13 +150,14 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 // orderFilter returns a filter that has counted the codes on the order.
 func (ev *Evaluation) orderFilter() stackingFilter {
 	f := stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
-	for _, p := range ev.sorted {
-		if p.previous != nil && !ev.isOmitted(p) {
+	f.limitsPromotions, f.limitsPromotionsPerCategory = promotionLimits(ev.Project)
+	for i := range ev.Parts {
+		if p := &ev.Parts[i]; p.previous != nil && !ev.isOmitted(p) {
 			f.onOrder = append(f.onOrder, p.stackedCode())
 		}
 	}
 	for _, code := range f.onOrder {
-		f.count(code.category)
+		f.count(code)
 	}
 	return f
 }
@@ -157,6 +170,9 @@ func (f *stackingFilter) isDisplacedByExclusive(p *Part) bool {
 // conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.
 func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
 	excludes := func(a, b stackedCode) bool {
+		if a.automatic && !b.discount {
+			return false // the customer did not choose the promotion, and must be able to pay
+		}
 		return a.alone && b.discount || slices.Contains(f.ExclusiveCategories, a.category) &&
 			!slices.Contains(f.ExclusiveCategories, b.category) && !slices.Contains(f.JointCategories, b.category)
 	}
@@ -181,20 +197,35 @@ func (f *stackingFilter) skip(p *Part) string {
 		return wire.SkipExclusiveLimit
 	case exclusive && same >= f.ApplicableExclusivePerCategory:
 		return wire.SkipExclusiveCategoryLimit
-	case f.applied >= f.ApplicableLimit:
+	case f.countsInTotal(code) && f.applied >= f.ApplicableLimit:
 		return wire.SkipLimit
-	case category != "" && same >= f.ApplicablePerCategory:
+	case f.countsInCategory(code) && category != "" && same >= f.ApplicablePerCategory:
 		return wire.SkipCategoryLimit
 	}
-	f.count(category)
+	f.count(code)
 	return ""
 }
 
-func (f *stackingFilter) count(category string) {
-	f.applied++
-	f.byCategory[category]++
-	if slices.Contains(f.ExclusiveCategories, category) {
+func (f *stackingFilter) countsInTotal(code stackedCode) bool {
+	return !code.automatic || f.limitsPromotions
+}
+
+func (f *stackingFilter) countsInCategory(code stackedCode) bool {
+	return !code.automatic || f.limitsPromotionsPerCategory
+}
+
+func (f *stackingFilter) count(code stackedCode) {
+	exclusive := slices.Contains(f.ExclusiveCategories, code.category)
+	if exclusive {
 		f.exclusive++
+	}
+
+	if f.countsInTotal(code) {
+		f.applied++
+	}
+
+	if exclusive || f.countsInCategory(code) {
+		f.byCategory[code.category]++
 	}
 }
 

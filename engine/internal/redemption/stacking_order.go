@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,14 +25,15 @@ type orderStack struct {
 
 // stackedCode holds the properties of a code that stacking rules test.
 type stackedCode struct {
-	category string
-	discount bool // not a gift card, nor points that pay
-	alone    bool // a discount of an exclusive campaign
+	category  string
+	discount  bool // not a gift card, nor points that pay
+	alone     bool // a discount of an exclusive campaign
+	automatic bool // a promotion that Scrip selected, or that an offline sale reports
 }
 
 func (p *Redeemable) stackedCode() stackedCode {
 	discount := p.paymentRank() == 0
-	return stackedCode{p.category(), discount, discount && p.Campaign != nil && p.Campaign.Exclusive}
+	return stackedCode{p.category(), discount, discount && p.Campaign != nil && p.Campaign.Exclusive, p.automatic || p.reported}
 }
 
 // loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.
@@ -75,6 +77,7 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 // stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
 func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
 	p := Redeemable{Campaign: ld.View.Campaign(red.Campaign)}
+	p.automatic = promo.IsAutomatic(shard.DetailOf(red.Details, shard.TagAllocation))
 	p.Look = new(shard.Look)
 	ld.Service.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, p.Look)
 	if code := p.Look.View.Code; ld.Service.domain.IsTierCode(code) {

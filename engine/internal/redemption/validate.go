@@ -170,7 +170,7 @@ func (val validation) render(out *wire.ValidationResponse) error {
 			out.Redeemables = append(out.Redeemables, val.Service.Skipped(val.Call, p.requested.ID, wire.SkipAfterRefusal, p.object()))
 		default:
 			applied++
-			order, err := s.RenderAfter(applied)
+			order, err := val.Evaluation.renderStep(s, applied)
 			if err != nil {
 				return core.AsWire(val.Call, err)
 			}
@@ -184,7 +184,9 @@ func (val validation) render(out *wire.ValidationResponse) error {
 			} else if val.Evaluation.leavesParcel(p) {
 				verdict.Notice = parcelCharged
 			}
-			verdict.ApplicableTo, verdict.InapplicableTo = val.Evaluation.renderTargets(p, &s.Steps[applied-1])
+			if !p.automatic { // the adjustments show its lines
+				verdict.ApplicableTo, verdict.InapplicableTo = val.Evaluation.renderTargets(p, &s.Steps[applied-1])
+			}
 			out.Redeemables = append(out.Redeemables, verdict)
 		}
 	}
@@ -201,6 +203,10 @@ func (val validation) render(out *wire.ValidationResponse) error {
 		return core.AsWire(val.Call, err)
 	}
 	val.renderOrderCustomer(out.Order)
+	if val.automatic.enabled {
+		val.Evaluation.renderOffers(s, out.Order)
+		out.Redeemables, out.Near = orEmptyResults(out.Redeemables), val.Evaluation.nearPromotions()
+	}
 	return nil
 }
 

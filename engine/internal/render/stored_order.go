@@ -25,6 +25,8 @@ type StoredOrder struct {
 	OrderSteps
 	IsJoined bool      // covers all requests for the order; see JoinSales
 	Paid     []PaidUse // if joined: each redemption with its amount at payment time
+
+	ShowsLinesOnce bool // the request asked for the response of automatic promotions
 }
 
 // ResponseOrder returns the indexes of the children in response order.

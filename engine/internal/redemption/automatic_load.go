@@ -1,0 +1,232 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const automaticOption = "options.automatic_promotions"
+
+// automaticMode is the state of a request that is priced with automatic promotions. Its candidate
+// tiers follow the named codes in Input.Codes.
+type automaticMode struct {
+	enabled    bool
+	selects    bool // new promotions may join the order
+	candidates int  // trailing entries of Input.Codes
+
+	onOrder redeemedOffers
+	replays bool // the receipt is an earlier request on the order, under any key
+
+	cancelled func() error // the request's context.Context.Err
+}
+
+// named returns the codes and tiers that the request names.
+func (in *Input) named() []Redeemable { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
+
+// enableAutomatic validates the option. A promotion that is missing from stale state changes the price
+// without any check in the shard, so the request must read current state (P1).
+func (ld *loader) enableAutomatic(ctx context.Context) error {
+	switch order := ld.req.Order; {
+	case ld.req.Past:
+		return core.Field(ld.Call, wire.KeyNotSupported, automaticOption, "is not allowed with past: name the promotions that the order got")
+	case order == nil:
+		return core.Field(ld.Call, wire.KeyInvalidPayload, "order", "is required for automatic promotions")
+	case !ld.quote && !ld.req.Dry && wire.Unnamed(order.SourceID):
+		return core.Field(ld.Call, wire.KeyInvalidPayload, "order.source_id", "is required for automatic promotions")
+	}
+
+	ld.automatic = automaticMode{enabled: true, selects: true}
+	ld.Group = ld.Service.core.Shards[0]
+
+	if err := ld.confirmLeadership(ctx); err != nil {
+		return err
+	}
+
+	return ld.checkAutomaticAvailable()
+}
+
+func (ld *loader) checkAutomaticAvailable() error {
+	if len(ld.Service.core.Shards) > 1 {
+		return core.Field(ld.Call, wire.KeyNotSupported, automaticOption, "needs a data directory with one log: take a backup, and restore it into a new directory")
+	}
+
+	if !ld.Service.core.AllowsVersion(catalog.Format5) {
+		return core.Replication(ld.Call, core.ErrOlderNodes)
+	}
+
+	return nil
+}
+
+// isSelectable reports whether a tier of the campaign may join the order. A store sale gets only
+// promotions that are meant for stores.
+func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
+	if campaign == nil || !campaign.Automatic || !ld.automatic.selects {
+		return false
+	}
+
+	atStore := ld.location != shard.Spot{}
+
+	return (campaign.InStore || !atStore) && !slices.Contains(ld.automatic.onOrder.campaigns, campaign.Ordinal)
+}
+
+// loadCandidates appends the tiers that selection considers: those that match the cart, and those of
+// the session's quote or of the changed order, which may have ended since.
+func (ld *loader) loadCandidates() error {
+	if !ld.automatic.enabled {
+		return nil
+	}
+
+	named := len(ld.named())
+	required := slices.Concat(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service))
+	listed := ld.markNamedTiers(required)
+
+	ld.requested = slices.Clip(ld.requested[:named])
+
+	var refs []domain.CodeRef
+
+	add := func(id string, ref domain.CodeRef) {
+		if !listed[id] {
+			listed[id] = true
+			refs = append(refs, ref)
+			ld.requested = append(ld.requested, wire.Redeemable{Object: wire.ObjectPromotionTier, ID: id})
+		}
+	}
+
+	for _, id := range required {
+		add(id, ld.Service.domain.RefByText(ld.Project, []byte(id)))
+	}
+
+	if ld.automatic.selects {
+		for _, offer := range ld.matchingTiers() {
+			if ld.isSelectable(ld.View.Campaign(offer.Campaign)) {
+				add(offer.requested[0].ID, offer.Ref)
+			}
+		}
+	}
+
+	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(refs)), len(refs)
+
+	for i, ref := range refs {
+		ref.Query.Session = ld.session.name
+		ld.Codes[named+i].automatic = true
+
+		if err := ld.addCode(named+i, ref); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
+// markNamedTiers leaves a named tier to selection if that could pick it anyway, so that it applies
+// once and at the same price. It returns the IDs of all named tiers.
+func (ld *loader) markNamedTiers(required []string) map[string]bool {
+	ids := map[string]bool{}
+
+	for i := range ld.named() {
+		code := &ld.Codes[i]
+		if !code.isTier() {
+			continue
+		}
+
+		id := code.requested.ID
+		tier, exists := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, id)
+
+		ids[id] = true
+		code.automatic = slices.Contains(required, id) || exists && ld.isSelectable(ld.View.Campaign(tier.Campaign))
+	}
+
+	return ids
+}
+
+// evaluateCart is evaluateInput for a request with automatic promotions.
+func (co *Checkout) evaluateCart(ctx context.Context) error {
+	if !co.pricesByUnit() {
+		return cmp.Or[error](co.confirm(ctx), core.Field(co.Call, wire.KeyNotSupported, automaticOption,
+			"is not available for an order that already has a discount of an older release or evaluation: name the promotions instead"))
+	}
+
+	co.automatic.cancelled = ctx.Err
+	co.setEvaluation(evaluate(&co.Input))
+
+	if ctx.Err() != nil {
+		return core.Fail(co.Call, wire.KeyUnavailable, "The cart was not priced before the deadline; try again")
+	}
+
+	return co.checkCart()
+}
+
+// checkCart declines a cart that no offer could apply to. Without the option, a code carries such a
+// decline.
+func (co *Checkout) checkCart() error {
+	ev := co.Evaluation
+
+	switch {
+	case ev.priced == coupon.MissingAmount:
+		field, details := ev.missingAmountDetails()
+		return core.Field(co.Call, ev.priced.Key(), field, details)
+	case ev.priced != coupon.OK:
+		return core.Declined(co.Call, ev.priced, "")
+	case ev.isCancelled():
+		field, details := ev.cancelledOrderDetails()
+		return core.Field(co.Call, coupon.OrderRules.Key(), field, details)
+	case ev.paid.isLess:
+		return core.Field(co.Call, coupon.OrderRules.Key(), "order.amount", orderstate.OrderTotalDropped)
+	case ev.sessionLimit != nil && len(ev.sorted) == 0:
+		return ev.renderDecline(cartPart(), ev.sessionLimit)
+	}
+
+	return nil
+}
+
+// cartPart returns the subject of a decline that concerns no code.
+func cartPart() *Part {
+	p := new(Part)
+	p.requested, p.Look = &wire.Redeemable{Object: "order"}, new(shard.Look)
+
+	return p
+}
+
+// reservesPromotions reports whether the request's session holds budgets of automatic promotions.
+// Other sessions do not, so that abandoned carts use up nothing.
+func (in *Input) reservesPromotions() bool {
+	return in.session.reserves() && in.session.requested.Paying && !IsAnonymous(in.Call)
+}
+
+// changesSession reports whether a validation has anything to commit.
+func (co *Checkout) changesSession() bool {
+	fixesOrEnds := co.automatic.enabled && (co.reservesPromotions() || co.session.exists)
+
+	return fixesOrEnds || slices.ContainsFunc(co.Evaluation.chosen, (*Part).needsCommit)
+}
+
+// withSelection marks the parent record of the request that decided the order's promotions.
+func (ev *Evaluation) withSelection(details []byte) []byte {
+	reported := ev.req.Sold && ev.req.Options.AutomaticPromotions && ev.Cart.Order.ByUnit
+	addsCodes := !ev.automatic.selects && ev.replaces == nil && !ev.session.reserves()
+
+	if !reported && (!ev.automatic.enabled || addsCodes) {
+		return details
+	}
+
+	return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(ev.omittedPromotions)))
+}
+
+// markReportedPromotion records a tier of an offline sale as selected, so that returns and changes
+// treat it like one.
+func (p *Part) markReportedPromotion(step *promo.Step) {
+	if p.reported && step.Discount != nil {
+		step.Discount = step.Discount.WithUse(promo.Use{Automatic: true, Competes: p.stage() == promo.StageItems})
+	}
+}
