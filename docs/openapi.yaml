@@ -21,6 +21,11 @@ info:
     `docs/reference/api.md`. `null` means absent unless the field is nullable. Unsupported Voucherify fields that would
     restrict, reserve or discount are rejected with `not_supported`.
 
+    ## Examples
+
+    The examples are tested against `scrip serve --demo`, and those for validating and redeeming work there as they are.
+    Others refer to objects that you create first. `…` shortens an ID or secret, and responses omit most optional fields.
+
     ## Errors
 
     Every error has a stable `key`, documented in `docs/errors`, and an `outcome`: `not_done` if the request had no
@@ -37,6 +42,11 @@ security:
   - {appId: [], appToken: []}
   - {bearer: []}
 tags:
+  - {name: Validations, description: 'Check and reserve codes, and find eligible offers.'}
+  - {name: Redemptions, description: 'Redeem codes and review over-limit sales.'}
+  - {name: Refunds, description: 'Roll back redemptions and return items.'}
+  - {name: Orders, description: 'Orders, changes after redemption and order history.'}
+  - {name: Stores and registers, description: 'Stores (`branches`), registers (`tills`) and daily totals.'}
   - {name: Vouchers, description: 'Discount codes, gift cards and loyalty cards, each identified by a code.'}
   - {name: Gift cards, description: 'Balances, transactions, sales and replacement.'}
   - {name: Campaigns, description: 'Sets of codes with shared terms, limits and budgets.'}
@@ -44,11 +54,6 @@ tags:
   - {name: Validation rules, description: 'Conditions on orders and customers.'}
   - {name: Publications, description: 'Assignment of codes to customers.'}
   - {name: Categories, description: 'Groups of offers, used by stacking rules.'}
-  - {name: Validations, description: 'Check and reserve codes, and find eligible offers.'}
-  - {name: Redemptions, description: 'Redeem codes and review over-limit sales.'}
-  - {name: Refunds, description: 'Roll back redemptions and return items.'}
-  - {name: Orders, description: 'Orders, changes after redemption and order history.'}
-  - {name: Stores and registers, description: 'Stores (`branches`), registers (`tills`) and daily totals.'}
   - {name: Customers, description: 'Profiles, consents and activity.'}
   - {name: Segments, description: 'Static and filter-based groups of customers.'}
   - {name: Automations, description: 'Scheduled codes and reminders.'}
@@ -79,8 +84,8 @@ tags:
   - {name: Emails, description: 'Templates and the outgoing queue.'}
   - {name: Health, description: 'Readiness and cluster status.'}
 x-tagGroups:
-  - {name: Offers, tags: [Vouchers, Gift cards, Campaigns, Promotions, Validation rules, Publications, Categories]}
   - {name: Checkout, tags: [Validations, Redemptions, Refunds, Orders, Stores and registers]}
+  - {name: Offers, tags: [Vouchers, Gift cards, Campaigns, Promotions, Validation rules, Publications, Categories]}
   - {name: Customers and products, tags: [Customers, Segments, Automations, Products]}
   - {name: Loyalty, tags: [Loyalty programs, Loyalty members, Earning rules, Rewards, Referrals]}
   - {name: Data and integrations, tags: [Code imports, Exports, Jobs, Reports, Search, Events, Webhooks, Queues]}
@@ -132,12 +137,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/VoucherCreate'}
+            example: {type: GIFT_VOUCHER, gift: {amount: 2500}, code_config: {pattern: 'GIFT-####-####-####'}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: GIFT-…, type: GIFT_VOUCHER, gift: {amount: 2500, balance: 2500}, active: true, metadata: {}, is_referral_code: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/import:
     post:
@@ -160,6 +168,7 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}}
+            example: [{code: FLYER-1, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}}]
       responses:
         '200':
           description: 'The result of a dry run (`dry=true`). Nothing was created.'
@@ -171,6 +180,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/importCSV:
     post:
@@ -233,12 +243,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/VoucherCreate'}
+            example: {type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, redemption: {quantity: 1000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: SPRING-10, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {},
+                is_referral_code: false, redemption: {object: list, quantity: 1000, redeemed_quantity: 0, url: '/v1/vouchers/v_…'},
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateVoucher
@@ -252,12 +266,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/VoucherUpdate'}
+            example: {redemption: {quantity: 2000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: SPRING-10, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {},
+                is_referral_code: false, redemption: {object: list, quantity: 2000, redeemed_quantity: 0, url: '/v1/vouchers/v_…'},
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteVoucher
@@ -284,12 +302,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CardActivation'}
+            example: {amount: 2500, source_id: 'register-7/120'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SoldCard'}
+              example: {number: 1, order_id: ord_…, status: DELIVERED, campaign_id: camp_…, amount: 2500, currency: USD, channel: page, code: PLASTIC-0001,
+                object: sold_gift_card}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/replacement:
     post:
@@ -305,12 +326,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CardReplacement'}
+            example: {reason: 'Card lost'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: '…', type: GIFT_VOUCHER, gift: {amount: 3500, balance: 3500}, active: true, metadata: {}, is_referral_code: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/enable:
     post:
@@ -326,12 +350,15 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: SPRING-10, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {},
+                is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/disable:
     post:
@@ -347,12 +374,15 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: SPRING-10, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: false, metadata: {},
+                is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/pin-wait:
     delete:
@@ -383,12 +413,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BalanceChange'}
+            example: {amount: 1000, source_id: top-up-17}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BalanceResponse'}
+              example: {amount: 1000, total: 3500, balance: 3500, type: gift_voucher, object: balance, operation_type: MANUAL, related_object: {type: voucher,
+                id: v_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/sessions/{sessionKey}:
     delete:
@@ -451,12 +484,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
+            example: {campaign: autumn, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
+              example: {id: pub_…, object: publication, created_at: '2026-12-29T09:00:00.000Z', customer_id: cust_…, source_id: null, channel: API,
+                metadata: {}, result: SUCCESS, customer: {id: cust_…, source_id: customer-42, object: customer, summary: null, loyalty: null, referrals: null},
+                vouchers_id: [v_…], voucher: {id: v_…, code: '…', campaign: autumn, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10},
+                active: true, metadata: {}, is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/publications:
     get:
@@ -493,12 +531,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [id, type, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API,
+                exported_object: voucher_transactions, parameters: {fields: [id, type, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/transactions/export:
     post:
@@ -513,12 +554,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [id, type, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API,
+                exported_object: voucher_transactions, parameters: {fields: [id, type, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/exports:
     post:
@@ -532,12 +576,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {exported_object: voucher, parameters: {fields: [code, campaign]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API, exported_object: voucher,
+                parameters: {fields: [code, campaign]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listExports
@@ -622,12 +669,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/FileRequest'}
+            example: {campaign_id: summer-sale, reason: 'For the print shop'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
+              example: {id: ask_…, object: request, status: waiting, kind: file, about: {type: campaign, id: camp_…, name: summer-sale},
+                changes: [{field: keep_codes}, {field: single_use_only}], reason: 'For the print shop', asked_by: {type: key, id: key_…, name: 'first key'},
+                mine: true, may_decide: false, created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/requests/{requestId}:
     get:
@@ -684,12 +735,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RequestDecline'}
+            example: {reason: 'Use the existing file'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
+              example: {id: ask_…, object: request, status: declined, kind: file, about: {type: campaign, id: camp_…, name: summer-sale},
+                changes: [{field: keep_codes}, {field: single_use_only}], reason: 'For the print shop', asked_by: {type: key, id: key_…, name: 'first key'},
+                mine: false, may_decide: false, created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/requests/{requestId}/file:
     get:
@@ -764,12 +819,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BranchPut'}
+            example: {source_id: riverside, name: Riverside}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branch'}
+              example: {id: brn_…, object: branch, source_id: riverside, name: Riverside, active: true, created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listBranches
@@ -821,12 +878,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BranchPut'}
+            example: {name: 'Riverside Mall'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branch'}
+              example: {id: brn_…, object: branch, source_id: riverside, name: 'Riverside Mall', active: true, created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/tills:
     post:
@@ -841,12 +900,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/TillPut'}
+            example: {source_id: riverside-1, name: Entrance, branch_id: riverside}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Till'}
+              example: {id: till_…, object: till, source_id: riverside-1, name: Entrance, branch_id: brn_…, key_ids: [], member_ids: [], active: true,
+                created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listTills
@@ -898,12 +960,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/TillPut'}
+            example: {name: 'Main entrance'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Till'}
+              example: {id: till_…, object: till, source_id: riverside-1, name: 'Main entrance', branch_id: brn_…, key_ids: [], member_ids: [], active: true,
+                created_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/branches:
     get:
@@ -961,6 +1026,7 @@ paths:
         required: true
         content:
           application/json:
+            example: {order: {amount: 5000}}
             schema:
               type: object
               properties:
@@ -973,6 +1039,8 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
+              example: {valid: true, promotions: [{valid: true, id: promo_…, name: '10% off', banner: '10% off everything', discount: {type: PERCENT,
+                percent_off: 10}, discount_amount: 500, applied_discount_amount: 500, hierarchy: 1, campaign_id: camp_…, metadata: {}, object: promotion_tier}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/till/day:
     get:
@@ -1077,12 +1145,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
+            example: {customer: {source_id: customer-42}, order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherValidation'}
+              example: {valid: true, code: SUMMER15-STAFF, discount: {type: PERCENT, percent_off: 15}, order: {amount: 5000, total_discount_amount: 750,
+                total_amount: 4250, total_applied_discount_amount: 750, metadata: {}, customer_id: null, referrer_id: null, object: order}, tracking_id: null}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/redemption:
     get:
@@ -1122,12 +1193,18 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
+            example: {customer: {source_id: customer-42}, order: {source_id: web-1002, amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/RedemptionMinimal'}]}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, redemption: null,
+                result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, source_id: web-1002, status: CREATED, amount: 5000, total_discount_amount: 750,
+                total_amount: 4250, total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…, referrer_id: null, object: order},
+                channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-42, object: customer}, related_object_type: voucher,
+                related_object_id: v_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns:
     get:
@@ -1167,12 +1244,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CampaignCreate'}
+            example: {name: autumn, type: AUTO_UPDATE, voucher: {type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, redemption: {quantity: 1}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: autumn, campaign_type: DISCOUNT_COUPONS, type: AUTO_UPDATE, category_id: null, categories: [], auto_join: false,
+                join_once: false, use_voucher_metadata_schema: false, active: true, metadata: {}, voucher: {type: DISCOUNT_VOUCHER, discount: {type: PERCENT,
+                percent_off: 10}, redemption: {quantity: 1}, code_config: {}}, vouchers_count: 0, protected: false, creation_status: DONE,
+                vouchers_generation_status: DONE, created_at: '2026-12-29T09:00:00.000Z', object: campaign}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}:
     get:
@@ -1201,12 +1283,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CampaignUpdate'}
+            example: {limits: [{scope: per_campaign, discount_amount: 100000}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: autumn, campaign_type: DISCOUNT_COUPONS, type: AUTO_UPDATE, category_id: null, categories: [], auto_join: false,
+                join_once: false, use_voucher_metadata_schema: false, active: true, metadata: {}, vouchers_count: 0, protected: false, creation_status: DONE,
+                vouchers_generation_status: DONE, limits: [{scope: per_campaign, discount_amount: 100000}], created_at: '2026-12-29T09:00:00.000Z',
+                object: campaign}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCampaign
@@ -1237,12 +1324,16 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: autumn, campaign_type: DISCOUNT_COUPONS, type: AUTO_UPDATE, category_id: null, categories: [], auto_join: false,
+                join_once: false, use_voucher_metadata_schema: false, active: true, metadata: {}, vouchers_count: 0, protected: false, creation_status: DONE,
+                vouchers_generation_status: DONE, created_at: '2026-12-29T09:00:00.000Z', object: campaign}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/disable:
     post:
@@ -1258,12 +1349,16 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: autumn, campaign_type: DISCOUNT_COUPONS, type: AUTO_UPDATE, category_id: null, categories: [], auto_join: false,
+                join_once: false, use_voucher_metadata_schema: false, active: false, metadata: {}, vouchers_count: 0, protected: false, creation_status: DONE,
+                vouchers_generation_status: DONE, created_at: '2026-12-29T09:00:00.000Z', object: campaign}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/summary:
     get:
@@ -1384,12 +1479,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PreflightRequest'}
+            example: {vouchers_count: 1000, orders: [{amount: 2000}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Preflight'}
+              example: {object: campaign_preflight, campaign_id: camp_…, cost: {currency: USD, most_amount: 100000, bound: budget, spent_amount: 0},
+                codes: {count: 0, held_count: 0}, time_zone: UTC, carts: [{amount: 2000, items_count: 0, discount_amount: 200, meets: [{campaign_id: camp_…,
+                name: flash-sale, discount_amount: 500}, {campaign_id: camp_…, name: summer-sale, discount_amount: 300}]}], as_of: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/backtests:
     post:
@@ -1405,12 +1504,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BacktestRequest'}
+            example: {uptake_percent: 30}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Backtest'}
+              example: {id: bt_…, object: backtest, campaign_id: camp_…, created_at: '2026-12-29T09:00:00.000Z', source: project,
+                parameters: {uptake_percent: 30}, status: ENQUEUED, progress: 0, outdated: false}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listBacktests
@@ -1579,12 +1681,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/GenerateRequest'}
+            example: {code_config: {pattern: 'AUTUMN-####-####'}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: AUTUMN-…, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {},
+                is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         '202':
           description: The job was created.
           content:
@@ -1605,12 +1710,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/GenerateRequest'}
+            example: {redemption: {quantity: 100}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: AUTUMN-10, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {},
+                is_referral_code: false, redemption: {object: list, quantity: 100, redeemed_quantity: 0, url: '/v1/vouchers/v_…'},
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/import:
     post:
@@ -1634,6 +1743,7 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}}
+            example: [{code: AUTUMN-A1}, {code: AUTUMN-B2}]
       responses:
         '200':
           description: 'The result of a dry run (`dry=true`). Nothing was created.'
@@ -1645,6 +1755,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/importCSV:
     post:
@@ -1695,12 +1806,24 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
+            example: {redeemables: [{object: voucher, id: SUMMER15-STAFF}], customer: {source_id: customer-42}, order: {source_id: web-1001,
+              items: [{source_id: helmet, quantity: 1, price: 7900}, {source_id: bell, quantity: 2, price: 1400}]}, session: {type: LOCK, key: cart-77, ttl: 15,
+              ttl_unit: MINUTES}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/ValidationResponse'}, {$ref: '#/components/schemas/ValidationResponseMinimal'}]}
+              example: {valid: true, redeemables: [{status: APPLICABLE, id: SUMMER15-STAFF, object: voucher, result: {discount: {type: PERCENT,
+                percent_off: 15}}}], order: {source_id: web-1001, amount: 10700, total_discount_amount: 1605, total_amount: 9095,
+                total_applied_discount_amount: 1605, metadata: {}, customer_id: null, referrer_id: null, object: order}, session: {key: cart-77, type: LOCK,
+                ttl: 15, ttl_unit: MINUTES}, stacking_rules: {redeemables_limit: 30, applicable_redeemables_limit: 30,
+                applicable_redeemables_per_category_limit: 30, applicable_exclusive_redeemables_limit: 1,
+                applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
+                redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
+                no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
+                redeemables_rollback_order_mode: WITH_ORDER}}
         default: {$ref: '#/components/responses/Error'}
   /v1/explain:
     post:
@@ -1713,12 +1836,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
+            example: {redeemables: [{object: voucher, id: UNKNOWN}], order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExplainResponse'}
+              example: {object: explanation, valid: false, code: UNKNOWN, key: not_found, now: '2026-12-29T09:00:00.000Z', checks: [{name: not_found,
+                key: not_found, passed: false}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/prospects/{offerId}:
     get:
@@ -1747,12 +1873,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/FindRequest'}
+            example: {text: SPRING-10}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FoundList'}
+              example: {object: list, data_ref: data, total: 1, has_more: false, data: [{object: voucher, id: v_…, by: code, code: SPRING-10}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/redemptions:
     get:
@@ -1802,12 +1930,21 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
+            example: {redeemables: [{object: voucher, id: SUMMER15-STAFF}], customer: {source_id: customer-42}, order: {source_id: web-1001,
+              items: [{source_id: helmet, quantity: 1, price: 7900}, {source_id: bell, quantity: 2, price: 1400}]}, session: {type: LOCK, key: cart-77}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/RedeemResponse'}, {$ref: '#/components/schemas/RedeemResponseMinimal'}]}
+              example: {redemptions: [{id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {},
+                redemption: null, result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, source_id: web-1001, status: CREATED, amount: 10700,
+                total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-42, object: customer},
+                related_object_type: voucher, related_object_id: v_…}], order: {id: ord_…, source_id: web-1001, status: CREATED, amount: 10700,
+                total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}}
         default: {$ref: '#/components/responses/Error'}
   /v1/redemptions/batch:
     post:
@@ -1823,12 +1960,19 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BatchRequest'}
+            example: {redemptions: [{idempotency_key: web-1003, redeemables: [{object: voucher, id: SUMMER15-STAFF}], customer: {source_id: customer-41},
+              order: {source_id: web-1003, amount: 5000}}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/BatchResponse'}, {$ref: '#/components/schemas/BatchResponseMinimal'}]}
+              example: {results: [{status: 200, redemption: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…,
+                tracking_id: null, metadata: {}, redemption: null, result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, source_id: web-1003, status: CREATED,
+                amount: 5000, total_discount_amount: 750, total_amount: 4250, total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…,
+                referrer_id: null, object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-41,
+                object: customer}, related_object_type: voucher, related_object_id: v_…, idempotency_key: web-1003}}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/redemptions/{redemptionId}:
     get:
@@ -1863,12 +2007,18 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RollbackRequest'}
+            example: {reason: 'Payment failed'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Rollback'}
+              example: {id: rr_…, object: redemption_rollback, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {},
+                redemption: r_…, reason: 'Payment failed', result: SUCCESS, status: SUCCEEDED, order: {source_id: web-1002, status: CREATED, amount: 5000,
+                total_discount_amount: 750, total_amount: 4250, total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-42, object: customer},
+                related_object_type: voucher, related_object_id: v_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/redemptions/{redemptionId}/rollbacks:
     post:
@@ -1887,12 +2037,20 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RollbackRequest'}
+            example: {reason: 'Order canceled'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RollbacksResponse'}
+              example: {rollbacks: [{id: rr_…, object: redemption_rollback, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null,
+                metadata: {}, redemption: r_…, reason: 'Order canceled', result: SUCCESS, status: SUCCEEDED, order: {source_id: web-1001, status: CREATED,
+                amount: 10700, total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…,
+                referrer_id: null, object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-42,
+                object: customer}, related_object_type: voucher, related_object_id: v_…}], order: {source_id: web-1001, status: CREATED, amount: 10700,
+                total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}}
         default: {$ref: '#/components/responses/Error'}
   /v1/redemptions/{redemptionId}/returns:
     post:
@@ -1909,12 +2067,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ReturnRequest'}
+            example: {items: [{source_id: bell, quantity: 1}], reason: Damaged}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Return'}
+              example: {id: rr_…, object: return, date: '2026-12-29T09:00:00.000Z', redemption: r_…, policy: KEEP, amount: 1190, items: [{line: 1,
+                source_id: bell, quantity: 1, left_quantity: 1, amount: 1190}], rest_amount: 0, redemptions: [{redemption: r_…, rollback: rr_…,
+                code: SUMMER15-STAFF}], refundable_amount: 7905, customer_id: cust_…, reason: Damaged, tracking_id: null, metadata: {}}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers:
     get:
@@ -1958,12 +2120,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
+            example: {source_id: customer-43, email: 'customer-43@example.com'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', address: {}, metadata: {}, loyalty: {points: 0,
+                referred_customers: 0, campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''}, created_at: '2026-12-29T09:00:00.000Z',
+                object: customer}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}:
     get:
@@ -1992,12 +2158,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerUpdate'}
+            example: {metadata: {level: gold}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', address: {}, metadata: {level: gold}, loyalty: {points: 0,
+                referred_customers: 0, campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''}, created_at: '2026-12-29T09:00:00.000Z',
+                object: customer}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCustomer
@@ -2034,6 +2204,7 @@ paths:
         content:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
+            example: {letters: true}
       responses:
         '204': {description: 'The consents were saved.'}
         default: {$ref: '#/components/responses/Error'}
@@ -2152,12 +2323,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerMerge'}
+            example: {from: guest-7}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', address: {}, metadata: {}, loyalty: {points: 0,
+                referred_customers: 0, campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''}, created_at: '2026-12-29T09:00:00.000Z',
+                object: customer}
         default: {$ref: '#/components/responses/Error'}
   /v1/publications:
     get:
@@ -2202,12 +2377,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
+            example: {campaign: autumn, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
+              example: {id: pub_…, object: publication, created_at: '2026-12-29T09:00:00.000Z', customer_id: cust_…, source_id: null, channel: API,
+                metadata: {}, result: SUCCESS, customer: {id: cust_…, source_id: customer-42, object: customer, summary: null, loyalty: null, referrals: null},
+                vouchers_id: [v_…], voucher: {id: v_…, code: '…', campaign: autumn, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10},
+                active: true, metadata: {}, is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}}
         default: {$ref: '#/components/responses/Error'}
   /v1/publications/create:
     get:
@@ -2243,12 +2423,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/EarlierOrders'}
+            example: {count: 3, amount: 24000}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', address: {}, metadata: {}, loyalty: {points: 0,
+                referred_customers: 0, campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''}, created_at: '2026-12-29T09:00:00.000Z',
+                object: customer}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties:
     get:
@@ -2283,12 +2467,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CampaignCreate'}
+            example: {name: club, type: AUTO_UPDATE, join_once: true, voucher: {type: LOYALTY_CARD, loyalty_card: {points: 0}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: club, campaign_type: LOYALTY_PROGRAM, type: AUTO_UPDATE, category_id: null, categories: [], auto_join: false,
+                join_once: true, use_voucher_metadata_schema: false, active: true, metadata: {}, voucher: {type: LOYALTY_CARD, loyalty_card: {points: 0},
+                code_config: {}}, vouchers_count: 0, protected: false, creation_status: DONE, vouchers_generation_status: DONE,
+                created_at: '2026-12-29T09:00:00.000Z', object: campaign}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}:
     get:
@@ -2316,12 +2505,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CampaignUpdate'}
+            example: {description: 'Points on every order'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
+              example: {id: camp_…, name: club, description: 'Points on every order', campaign_type: LOYALTY_PROGRAM, type: AUTO_UPDATE, category_id: null,
+                categories: [], auto_join: false, join_once: true, use_voucher_metadata_schema: false, active: true, metadata: {}, vouchers_count: 0,
+                protected: false, creation_status: DONE, vouchers_generation_status: DONE, created_at: '2026-12-29T09:00:00.000Z', object: campaign}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteLoyaltyProgram
@@ -2398,12 +2591,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [id, type, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API,
+                exported_object: voucher_transactions, parameters: {fields: [id, type, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/members:
     get:
@@ -2444,12 +2640,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
+            example: {customer: {source_id: customer-43}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
+              example: {id: v_…, code: '…', type: LOYALTY_CARD, loyalty_card: {points: 0, balance: 0}, active: true, metadata: {}, is_referral_code: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: voucher}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/qualifications:
     post:
@@ -2464,12 +2663,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PointsEstimateRequest'}
+            example: {customer: {source_id: customer-43}, order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsEstimate'}
+              example: {campaign: {id: camp_…, name: club, object: campaign}, points_estimation: 20, member: true}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/tiers:
     get:
@@ -2508,12 +2709,15 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTierCreate'}}
+            example: [{name: Gold, points: {from: 1000}}]
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTier'}}
+              example: [{id: ltr_…, name: Gold, campaign_id: camp_…, points: {from: 1000}, config: {points: {from: 1000}}, earning_rules: {}, rewards: {},
+                metadata: {}, created_at: '2026-12-29T09:00:00.000Z', object: loyalty_tier}]
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}:
     get:
@@ -2643,12 +2847,15 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/EarningRuleCreate'}}
+            example: [{event: order.paid, loyalty: {type: FIXED, points: 20}}]
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/EarningRule'}}
+              example: [{id: ern_…, validation_rule_id: null, loyalty: {type: FIXED, points: 20}, event: order.paid, source: {object_id: camp_…,
+                object_type: campaign}, active: true, metadata: {}, automation_id: ern_…, created_at: '2026-12-29T09:00:00.000Z', object: earning_rule}]
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/earning-rules/{earningRuleId}:
     get:
@@ -2678,12 +2885,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/EarningRuleUpdate'}
+            example: {pending_points: {period_type: DAY, period_value: 14}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRule'}
+              example: {id: ern_…, validation_rule_id: null, loyalty: {points: 20}, event: order.paid, source: {object_id: camp_…, object_type: campaign},
+                active: true, pending_points: {period_type: DAY, period_value: 14}, metadata: {}, automation_id: ern_…, created_at: '2026-12-29T09:00:00.000Z',
+                object: earning_rule}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteEarningRule
@@ -2762,12 +2973,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RewardPut'}
+            example: {name: 'Free bell', parameters: {product: {id: bell}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
+              example: {id: rew_…, name: 'Free bell', stock: null, redeemed: null, attributes: {}, metadata: {}, type: MATERIAL,
+                parameters: {product: {id: prod_…}}, created_at: '2026-12-29T09:00:00.000Z', object: reward}
         default: {$ref: '#/components/responses/Error'}
   /v1/rewards/{rewardId}:
     get:
@@ -2795,12 +3009,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RewardPut'}
+            example: {name: 'Free brass bell'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
+              example: {id: rew_…, name: 'Free brass bell', stock: null, redeemed: null, attributes: {}, metadata: {}, type: MATERIAL,
+                parameters: {product: {id: prod_…}}, created_at: '2026-12-29T09:00:00.000Z', object: reward}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteReward
@@ -2848,12 +3065,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RewardAssign'}
+            example: {campaign: spokes-club, parameters: {loyalty: {points: 150}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
+              example: {id: rewa_…, reward_id: rew_…, related_object_id: camp_…, related_object_type: campaign, parameters: {loyalty: {points: 150}},
+                created_at: '2026-12-29T09:00:00.000Z', object: reward_assignment}
         default: {$ref: '#/components/responses/Error'}
   /v1/rewards/{rewardId}/assignments/{assignmentId}:
     get:
@@ -2882,12 +3102,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RewardAssign'}
+            example: {parameters: {loyalty: {points: 200}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
+              example: {id: rewa_…, reward_id: rew_…, related_object_id: camp_…, related_object_type: campaign, parameters: {loyalty: {points: 200}},
+                created_at: '2026-12-29T09:00:00.000Z', object: reward_assignment}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteRewardAssignment
@@ -2935,12 +3158,15 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/RewardAssign'}}
+            example: [{reward: rew_…, parameters: {loyalty: {points: 150}}}]
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/RewardAssignment'}}
+              example: [{id: rewa_…, reward_id: rew_…, related_object_id: camp_…, related_object_type: campaign, parameters: {loyalty: {points: 150}},
+                created_at: '2026-12-29T09:00:00.000Z', object: reward_assignment}]
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/rewards/{assignmentId}:
     get:
@@ -2969,12 +3195,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RewardAssign'}
+            example: {parameters: {loyalty: {points: 200}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
+              example: {id: rewa_…, reward_id: rew_…, related_object_id: camp_…, related_object_type: campaign, parameters: {loyalty: {points: 200}},
+                created_at: '2026-12-29T09:00:00.000Z', object: reward_assignment}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteRewardAssignmentOfProgram
@@ -3079,12 +3308,18 @@ paths:
         content:
           application/json:
             schema: {type: object, properties: {reward: {$ref: '#/components/schemas/RewardUse'}, order: {$ref: '#/components/schemas/Order'}, metadata: {type: object}, tracking_id: {type: string}, customer: {$ref: '#/components/schemas/CustomerRequest'}}}
+            example: {reward: {id: rew_…}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, amount: 200,
+                redemption: null, result: SUCCESS, status: SUCCEEDED, order: null, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…,
+                source_id: customer-43, email: 'customer-43@example.com', object: customer}, related_object_type: voucher, related_object_id: v_…,
+                loyalty_card: {points: 200}, reward: {id: rew_…, name: 'Free brass bell', stock: null, redeemed: null, attributes: {}, metadata: {},
+                type: MATERIAL, parameters: {product: {id: prod_…}}, created_at: '2026-12-29T09:00:00.000Z', object: reward, assignment_id: rewa_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/members/{memberId}/redemption:
     post:
@@ -3102,12 +3337,18 @@ paths:
         content:
           application/json:
             schema: {type: object, properties: {reward: {$ref: '#/components/schemas/RewardUse'}, order: {$ref: '#/components/schemas/Order'}, metadata: {type: object}, tracking_id: {type: string}, customer: {$ref: '#/components/schemas/CustomerRequest'}}}
+            example: {reward: {id: rew_…}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, amount: 200,
+                redemption: null, result: SUCCESS, status: SUCCEEDED, order: null, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…,
+                source_id: customer-43, email: 'customer-43@example.com', object: customer}, related_object_type: voucher, related_object_id: v_…,
+                loyalty_card: {points: 200}, reward: {id: rew_…, name: 'Free brass bell', stock: null, redeemed: null, attributes: {}, metadata: {},
+                type: MATERIAL, parameters: {product: {id: prod_…}}, created_at: '2026-12-29T09:00:00.000Z', object: reward, assignment_id: rewa_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/members/{memberId}:
     get:
@@ -3136,12 +3377,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PointsChange'}
+            example: {points: 500, source_id: welcome-43}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
+              example: {points: 500, total: 500, balance: 500, type: loyalty_card, object: balance, operation_type: MANUAL, related_object: {type: voucher,
+                id: v_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/members/{memberId}/transactions:
     get:
@@ -3179,12 +3423,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [id, type, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API,
+                exported_object: voucher_transactions, parameters: {fields: [id, type, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/members/{memberId}/activity:
     get:
@@ -3261,12 +3508,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PointsChange'}
+            example: {points: 100, source_id: survey-43}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
+              example: {points: 100, total: 600, balance: 600, type: loyalty_card, object: balance, operation_type: MANUAL, related_object: {type: voucher,
+                id: v_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/members/{memberId}/transactions:
     get:
@@ -3435,12 +3685,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PendingChange'}
+            example: {points: -5}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
+              example: {points: -5, total: 15, balance: 200, type: loyalty_card, object: balance, operation_type: MANUAL, related_object: {type: voucher,
+                id: v_…}}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/points-expiration/export:
     post:
@@ -3455,12 +3708,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [voucher_id, points, expires_at]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API, exported_object: points_expiration,
+                parameters: {fields: [voucher_id, points, expires_at]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/members/{memberId}/transactions/export:
     post:
@@ -3476,12 +3732,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [id, type, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API,
+                exported_object: voucher_transactions, parameters: {fields: [id, type, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/members/{memberId}/activity:
     get:
@@ -3569,12 +3828,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OrderPut'}
+            example: {source_id: web-1004, status: PAID, amount: 5000, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
+              example: {id: ord_…, source_id: web-1004, status: PAID, amount: 5000, total_discount_amount: 0, total_amount: 5000,
+                total_applied_discount_amount: 0, metadata: {}, customer_id: cust_…, referrer_id: null, object: order}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}/changes:
     get:
@@ -3605,12 +3867,20 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OrderChange'}
+            example: {order: {amount: 7500}, reason: 'Item added'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemResponse'}
+              example: {redemptions: [{id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {},
+                redemption: r_…, result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, source_id: web-1003, status: CREATED, amount: 7500,
+                total_discount_amount: 1125, total_amount: 6375, total_applied_discount_amount: 1125, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-41, object: customer},
+                related_object_type: voucher, related_object_id: v_…}], order: {id: ord_…, source_id: web-1003, status: CREATED, amount: 7500,
+                total_discount_amount: 1125, total_amount: 6375, total_applied_discount_amount: 1125, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}, difference_due: 2125, credits_due: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}/gift-cards:
     get:
@@ -3672,12 +3942,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OrderPut'}
+            example: {status: PAID}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
+              example: {id: ord_…, source_id: web-1001, status: PAID, amount: 10700, total_discount_amount: 1605, total_amount: 9095,
+                total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null, object: order}
         default: {$ref: '#/components/responses/Error'}
   /v1/sold-beyond-limit:
     get:
@@ -3715,12 +3988,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/BeyondLimitUpdate'}
+            example: {status: DONE}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BeyondLimit'}
+              example: {id: sbl_…, object: sold_beyond_limit, order_source_id: offline-1, code: BELLWEEK, related_object_type: voucher, currency: USD,
+                given_amount: 1000, amount: 1000, key: voucher_expired, message: 'The voucher has expired.', status: DONE,
+                created_at: '2026-12-29T09:00:00.000Z', updated_at: '2026-12-29T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /v1/import-answers:
     get:
@@ -3892,12 +4169,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ReferralHoldersAdd'}
+            example: {holders: [{source_id: customer-44}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHoldersAdded'}
+              example: {holders: [{id: rh_…, created_at: '2026-12-29T09:00:00.000Z', redeemable_id: v_…, redeemable_object: voucher, customer_id: cust_…,
+                holder_role: REFEREE, campaign_id: camp_…, campaign_type: REFERRAL_PROGRAM, voucher_type: DISCOUNT_VOUCHER, metadata: {},
+                object: redeemable_holder}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/referrals/members/{memberId}/holders/{holderId}:
     delete:
@@ -3949,12 +4230,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ReferralHoldersAdd'}
+            example: {holders: [{source_id: customer-45}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHoldersAdded'}
+              example: {holders: [{id: rh_…, created_at: '2026-12-29T09:00:00.000Z', redeemable_id: v_…, redeemable_object: voucher, customer_id: cust_…,
+                holder_role: REFEREE, campaign_id: camp_…, campaign_type: REFERRAL_PROGRAM, voucher_type: DISCOUNT_VOUCHER, metadata: {},
+                object: redeemable_holder}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/referrals/{campaignId}/members/{memberId}/holders/{holderId}:
     delete:
@@ -3981,12 +4266,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomEvent'}
+            example: {event: review, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomEventAnswer'}
+              example: {object: event, type: review, id: ev_…, customer: {id: cust_…, source_id: customer-42, object: customer}, referral: null, loyalty: null,
+                metadata: {}}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listEvents
@@ -4017,12 +4305,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/TestEventSend'}
+            example: {type: redemption.succeeded, receiver: webh_…}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TestEventSent'}
+              example: {event: {id: ev_…, object: event, project_id: proj_…, type: redemption.succeeded, source: API, data: {code: EXAMPLE-10, amount: 1000},
+                cursor: '…', created_at: '2026-12-29T09:00:00.000Z'}, receivers: [{id: webh_…, object: webhook, address: 'https://hooks.shop.example/scrip',
+                status: 200, duration_ms: 3}], listeners: 0, object: test_event}
         default: {$ref: '#/components/responses/Error'}
   /v1/events/stream:
     get:
@@ -4152,12 +4444,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionValidationRequest'}
+            example: {order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TierValidation'}
+              example: {valid: true, id: promo_…, name: '10% off', banner: '10% off everything', discount: {type: PERCENT, percent_off: 10},
+                discount_amount: 500, applied_discount_amount: 500, order: {amount: 5000, total_discount_amount: 500, total_amount: 4500,
+                total_applied_discount_amount: 500, metadata: {}, customer_id: null, referrer_id: null, object: order}, hierarchy: 1, campaign_id: camp_…,
+                metadata: {}, object: promotion_tier}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/validation:
     post:
@@ -4170,12 +4467,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionValidationRequest'}
+            example: {order: {amount: 20000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
+              example: {valid: true, promotions: [{valid: true, id: promo_…, name: '8 % from 150.00 on', banner: '8 % off big orders', discount: {type: PERCENT,
+                percent_off: 8}, discount_amount: 1600, applied_discount_amount: 1600, hierarchy: 1, campaign_id: camp_…, metadata: {},
+                object: promotion_tier}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers:
     get:
@@ -4225,12 +4526,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionTierUpdate'}
+            example: {banner: '10% off everything'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
+              example: {id: promo_…, name: '10% off', banner: '10% off everything', action: {discount: {type: PERCENT, percent_off: 10}}, metadata: {},
+                hierarchy: 1, campaign_id: camp_…, category_id: null, active: true, object: promotion_tier}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePromotionTier
@@ -4290,12 +4594,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
+            example: {order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/RedemptionMinimal'}]}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: null, tracking_id: null, metadata: {}, redemption: null,
+                result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, status: CREATED, amount: 5000, total_discount_amount: 500, total_amount: 4500,
+                total_applied_discount_amount: 500, metadata: {}, customer_id: null, referrer_id: null, object: order}, channel: {channel_id: '…',
+                channel_type: API}, customer: null, related_object_type: promotion_tier, related_object_id: promo_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/{campaignId}/tiers:
     get:
@@ -4325,12 +4634,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionTierCreate'}
+            example: {name: '10% off', action: {discount: {type: PERCENT, percent_off: 10}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
+              example: {id: promo_…, name: '10% off', banner: '', action: {discount: {type: PERCENT, percent_off: 10}}, metadata: {}, hierarchy: 1,
+                campaign_id: camp_…, category_id: null, active: true, object: promotion_tier}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/stacks:
     get:
@@ -4380,12 +4692,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionStackCreate'}
+            example: {name: 'Opening week', tiers: {ids: [promo_…, promo_…]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStack'}
+              example: {id: stack_…, name: 'Opening week', tiers: {ids: [promo_…, promo_…]}, campaign_id: camp_…, category_id: null, categories: [],
+                object: promotion_stack}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/{campaignId}/stacks/{stackId}:
     get:
@@ -4415,12 +4730,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PromotionStackUpdate'}
+            example: {name: 'Opening month'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStack'}
+              example: {id: stack_…, name: 'Opening month', tiers: {ids: [promo_…, promo_…]}, campaign_id: camp_…, category_id: null, categories: [],
+                object: promotion_stack}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePromotionStack
@@ -4444,12 +4762,22 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
+            example: {order: {amount: 20000}, options: {limit: 1, filters: {resource_type: {conditions: {$is: [promotion_tier]}}}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Qualification'}
+              example: {redeemables: {object: list, data_ref: data, data: [{id: promo_…, object: promotion_tier, created_at: '2026-12-08T09:00:00.000Z',
+                name: '8 % from 150.00 on', metadata: {}, result: {discount: {type: PERCENT, percent_off: 8}}, validation_rules_assignments: {object: list,
+                data_ref: data, data: [{id: asgm_…}], total: 1}}], total: 1, has_more: false}, order: {amount: 20000, total_discount_amount: 0,
+                total_amount: 20000, total_applied_discount_amount: 0, metadata: {}, customer_id: null, referrer_id: null, object: order},
+                stacking_rules: {redeemables_limit: 30, applicable_redeemables_limit: 30, applicable_redeemables_per_category_limit: 30,
+                applicable_exclusive_redeemables_limit: 1, applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [],
+                joint_categories: [], redeemables_application_mode: ALL, redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {},
+                redeemables_no_effect_rule: SKIP, no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [],
+                redeemables_products_application_mode: STACK, redeemables_rollback_order_mode: WITH_ORDER}}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/qualification:
     post:
@@ -4461,12 +4789,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
+            example: {customer: {source_id: customer-42}, order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualifiedList'}
+              example: {object: list, data_ref: data, data: [{id: '…', object: voucher, code: '…', created_at: '2026-12-29T09:00:00.000Z', metadata: {},
+                result: {discount: {type: PERCENT, percent_off: 10}}, validation_rules_assignments: {object: list, data_ref: data, data: [], total: 0}}],
+                total: 1, has_more: false}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/qualification:
     post:
@@ -4478,12 +4810,19 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
+            example: {order: {amount: 2000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualifiedList'}
+              example: {object: list, data_ref: data, data: [{id: camp_…, object: campaign, created_at: '2026-12-08T09:00:00.000Z', name: flash-sale,
+                metadata: {}, result: {discount: {type: PERCENT, percent_off: 25}}, validation_rules_assignments: {object: list, data_ref: data, data: [],
+                total: 0}}, {id: camp_…, object: campaign, created_at: '2026-12-08T09:00:00.000Z', name: summer-sale, metadata: {},
+                result: {discount: {type: PERCENT, percent_off: 15}}, validation_rules_assignments: {object: list, data_ref: data, data: [], total: 0}},
+                {id: camp_…, object: campaign, created_at: '2026-12-29T09:00:00.000Z', name: autumn, metadata: {}, result: {discount: {type: PERCENT,
+                percent_off: 10}}, validation_rules_assignments: {object: list, data_ref: data, data: [], total: 0}}], total: 3, has_more: false}
         default: {$ref: '#/components/responses/Error'}
   /v1/project:
     get:
@@ -4508,12 +4847,23 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProjectUpdate'}
+            example: {cancel_rolls_back: true}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
+              example: {id: proj_…, name: default, currency: USD, case_sensitive: false, defaults: scrip, email_identity: address, idempotency_source: order,
+                rollback_window_seconds: null, time_zone: UTC, sessions_per_customer: 10, cancel_rolls_back: true, questions_stop_imports: true,
+                goodwill_a_day: null, card_sales_a_day: null, stacking_rules: {redeemables_limit: 30, applicable_redeemables_limit: 30,
+                applicable_redeemables_per_category_limit: 30, applicable_exclusive_redeemables_limit: 1,
+                applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
+                redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
+                no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
+                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, not_goods: {shipping: [], fees: []},
+                public_keys: {origins: ['https://shop.example'], allow: [redeem, publish, track, update_customer]}, created_at: '2026-12-08T09:00:00.000Z',
+                object: project, sessions_take_over: true, releases: {campaigns: false, budget_above: null, card_above: null, codes_above: null}}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules:
     get:
@@ -4551,12 +4901,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ValidationRuleCreate'}
+            example: {name: 'Minimum order', rules: {'1': {name: order.amount, conditions: {$more_than_or_equal: [5000]}}, logic: '1'}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRule'}
+              example: {id: val_…, name: 'Minimum order', rules: {'1': {conditions: {$more_than_or_equal: [5000]}, name: order.amount}, logic: '1'},
+                applicable_to: {excluded: [], included: [], included_all: true}, type: expression, context_type: global, assignments_count: 0,
+                created_at: '2026-12-29T09:00:00.000Z', object: validation_rules}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules/{ruleId}:
     get:
@@ -4584,12 +4938,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ValidationRuleUpdate'}
+            example: {error: {message: 'Spend at least 50.00'}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRule'}
+              example: {id: val_…, name: 'Minimum order', rules: {'1': {conditions: {$more_than_or_equal: [5000]}, name: order.amount}, logic: '1'},
+                error: {message: 'Spend at least 50.00'}, applicable_to: {excluded: [], included: [], included_all: true}, type: expression,
+                context_type: global, assignments_count: 0, created_at: '2026-12-29T09:00:00.000Z', object: validation_rules}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteValidationRule
@@ -4643,12 +5001,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ValidationRuleTest'}
+            example: {samples: [{order: {amount: 4999}}]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRuleTested'}
+              example: {object: validation_rule_test, total: 1, passed: 0, data: [{valid: false, key: order_rules_violated,
+                checks: [{name: 'rule 1: order.amount', key: order_rules_violated, passed: false}]}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules/{ruleId}/validation:
     post:
@@ -4663,12 +5024,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RuleSample'}
+            example: {order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleValidation'}
+              example: {valid: true, rule_id: val_…, applicable_to: {data: [], total: 0, data_ref: data, object: list}}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules/{ruleId}/assignments:
     get:
@@ -4705,12 +5068,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ValidationRuleAssign'}
+            example: {related_object_type: campaign, related_object_id: autumn}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleAssignment'}
+              example: {id: asgm_…, rule_id: val_…, related_object_id: camp_…, related_object_type: campaign, created_at: '2026-12-29T09:00:00.000Z',
+                object: validation_rules_assignment}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules/{ruleId}/assignments/{assignmentId}:
     delete:
@@ -4758,12 +5124,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProductPut'}
+            example: {source_id: jersey, name: Jersey, price: 4900}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Product'}
+              example: {id: prod_…, source_id: jersey, name: Jersey, price: 4900, attributes: [], metadata: {}, image_url: null,
+                created_at: '2026-12-29T09:00:00.000Z', object: product}
         default: {$ref: '#/components/responses/Error'}
   /v1/products/{productId}:
     get:
@@ -4790,12 +5159,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProductPut'}
+            example: {price: 4500}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Product'}
+              example: {id: prod_…, source_id: jersey, name: Jersey, price: 4500, attributes: [], metadata: {}, image_url: null,
+                created_at: '2026-12-29T09:00:00.000Z', object: product}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteProduct
@@ -4844,12 +5216,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SKUPut'}
+            example: {source_id: jersey-m, sku: 'Jersey M', price: 4500}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKU'}
+              example: {id: sku_…, source_id: jersey-m, product_id: prod_…, sku: 'Jersey M', price: 4500, currency: null, attributes: {}, image_url: null,
+                metadata: {}, created_at: '2026-12-29T09:00:00.000Z', object: sku}
         default: {$ref: '#/components/responses/Error'}
   /v1/products/{productId}/skus/{skuId}:
     put:
@@ -4864,12 +5239,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SKUPut'}
+            example: {price: 3900}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKU'}
+              example: {id: sku_…, source_id: jersey-m, product_id: prod_…, sku: 'Jersey M', price: 3900, currency: null, attributes: {}, image_url: null,
+                metadata: {}, created_at: '2026-12-29T09:00:00.000Z', object: sku}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSKU
@@ -4930,12 +5308,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProductCollectionCreate'}
+            example: {name: Winter, type: AUTO_UPDATE, filter: {metadata.season: {conditions: {$is: [winter]}}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollection'}
+              example: {id: pc_…, name: Winter, type: AUTO_UPDATE, filter: {metadata.season: {conditions: {$is: [winter]}}},
+                created_at: '2026-12-29T09:00:00.000Z', object: products_collection}
         default: {$ref: '#/components/responses/Error'}
   /v1/product-collections/{productCollectionId}:
     put:
@@ -4949,12 +5330,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProductCollectionUpdate'}
+            example: {name: 'Winter range'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollection'}
+              example: {id: pc_…, name: 'Winter range', type: AUTO_UPDATE, created_at: '2026-12-29T09:00:00.000Z', object: products_collection}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getProductCollection
@@ -5038,12 +5421,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SegmentCreate'}
+            example: {name: Gold, type: auto-update, filter: {metadata.level: {conditions: {$is: [gold]}}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Segment'}
+              example: {id: seg_…, name: Gold, type: auto-update, filter: {metadata.level: {conditions: {$is: [gold]}}}, created_at: '2026-12-29T09:00:00.000Z',
+                object: segment}
         default: {$ref: '#/components/responses/Error'}
   /v1/segments/{segmentId}:
     get:
@@ -5117,12 +5503,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CategoryPut'}
+            example: {name: clearance, hierarchy: 1}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Category'}
+              example: {id: cat_…, name: clearance, hierarchy: 1, created_at: '2026-12-29T09:00:00.000Z', object: category}
         default: {$ref: '#/components/responses/Error'}
   /v1/categories/{categoryId}:
     get:
@@ -5149,12 +5537,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CategoryPut'}
+            example: {hierarchy: 2}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Category'}
+              example: {id: cat_…, name: clearance, hierarchy: 2, created_at: '2026-12-29T09:00:00.000Z', object: category}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCategory
@@ -5231,12 +5621,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ManagedProjectPut'}
+            example: {name: Staging, currency: EUR, timezone: 'Europe/Berlin'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProject'}
+              example: {id: proj_…, name: Staging, timezone: 'Europe/Berlin', currency: EUR, case_sensitive_codes: false, client_trusted_domains: [],
+                client_redeem_enabled: false, client_publish_enabled: false, client_create_customer_enabled: false, client_loyalty_events_enabled: false,
+                created_at: '2026-12-29T09:00:00.000Z', defaults: scrip}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}:
     get:
@@ -5273,12 +5667,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ManagedProjectPut'}
+            example: {timezone: 'Europe/Paris'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProject'}
+              example: {id: proj_…, name: Staging, timezone: 'Europe/Paris', currency: EUR, case_sensitive_codes: false, client_trusted_domains: [],
+                client_redeem_enabled: false, client_publish_enabled: false, client_create_customer_enabled: false, client_loyalty_events_enabled: false,
+                created_at: '2026-12-29T09:00:00.000Z', defaults: scrip}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/users/invite:
     post:
@@ -5298,6 +5696,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ManagedUserInvite'}
+            example: {email: 'finance@shop.example', projects: {proj_…: VIEWER}}
       responses:
         '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
@@ -5338,12 +5737,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SinkPut'}
+            example: {name: Warehouse, address: 'nats://queue.shop.example:4222', events: [redemption.succeeded]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
+              example: {id: sink_…, name: Warehouse, address: 'nats://queue.shop.example:4222', subject: scrip, events: [redemption.succeeded], active: true,
+                sent: 0, created_at: '2026-12-29T09:00:00.000Z', object: sink}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sinks/{sinkId}:
     get:
@@ -5383,12 +5785,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SinkPut'}
+            example: {active: false}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
+              example: {id: sink_…, name: Warehouse, address: 'nats://queue.shop.example:4222', subject: scrip, events: [redemption.succeeded], active: false,
+                sent: 0, created_at: '2026-12-29T09:00:00.000Z', object: sink}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSink
@@ -5425,12 +5830,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SinkReplay'}
+            example: {from: '2025-03-01T00:00:00Z'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
+              example: {id: sink_…, name: Warehouse, address: 'nats://queue.shop.example:4222', subject: scrip, events: [redemption.succeeded], active: true,
+                sent: 0, created_at: '2026-12-29T09:00:00.000Z', object: sink}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sources:
     get:
@@ -5469,12 +5877,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SourcePut'}
+            example: {name: Orders, address: 'nats://queue.shop.example:4222', subject: commands, key_id: key_…}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Source'}
+              example: {id: src_…, name: Orders, address: 'nats://queue.shop.example:4222', subject: commands, key_id: key_…, active: true, taken: 0,
+                refused: 0, known: 0, dead_letters: 0, created_at: '2026-12-29T09:00:00.000Z', object: source}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sources/{sourceId}:
     get:
@@ -5514,12 +5925,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SourcePut'}
+            example: {active: false}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Source'}
+              example: {id: src_…, name: Orders, address: 'nats://queue.shop.example:4222', subject: commands, key_id: key_…, active: false, taken: 0,
+                refused: 0, known: 0, dead_letters: 0, created_at: '2026-12-29T09:00:00.000Z', object: source}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSource
@@ -5630,12 +6044,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/WebhookPut'}
+            example: {target_url: 'https://hooks.shop.example/scrip', events: [redemption.succeeded]}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
+              example: {id: webh_…, target_url: 'https://hooks.shop.example/scrip', events: [redemption.succeeded], active: true, secret: whsec_…,
+                created_at: '2026-12-29T09:00:00.000Z', object: webhook}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/webhooks/{webhookId}:
     get:
@@ -5675,12 +6092,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/WebhookPut'}
+            example: {active: false}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
+              example: {id: webh_…, target_url: 'https://hooks.shop.example/scrip', events: [redemption.succeeded], active: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: webhook}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteWebhook
@@ -5798,12 +6218,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ManagedUserPut'}
+            example: {role: VIEWER}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedUser'}
+              example: {id: stf_…, login: 'marketing@shop.example', email: 'marketing@shop.example', first_name: Marketing, last_name: '', projects: {},
+                is_owner: false}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/stacking-rules:
     get:
@@ -5843,12 +6266,18 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StackingRulesUpdate'}
+            example: {applicable_redeemables_limit: 2}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStacking'}
+              example: {id: stack_…, redeemables_limit: 30, applicable_redeemables_limit: 2, applicable_redeemables_per_category_limit: 2,
+                applicable_exclusive_redeemables_limit: 1, applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [],
+                joint_categories: [], redeemables_application_mode: ALL, redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {},
+                redeemables_no_effect_rule: SKIP, no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [],
+                redeemables_products_application_mode: STACK, redeemables_rollback_order_mode: WITH_ORDER, created_at: '2026-12-08T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/stacking-rules/{stackingRulesId}:
     get:
@@ -5887,12 +6316,18 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StackingRulesUpdate'}
+            example: {applicable_redeemables_limit: 3}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStacking'}
+              example: {id: stack_…, redeemables_limit: 30, applicable_redeemables_limit: 3, applicable_redeemables_per_category_limit: 3,
+                applicable_exclusive_redeemables_limit: 1, applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [],
+                joint_categories: [], redeemables_application_mode: ALL, redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {},
+                redeemables_no_effect_rule: SKIP, no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [],
+                redeemables_products_application_mode: STACK, redeemables_rollback_order_mode: WITH_ORDER, created_at: '2026-12-08T09:00:00.000Z'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteStackingRules
@@ -5939,12 +6374,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MetadataSchemaPut'}
+            example: {related_object: order, properties: {channel: {type: string, optional: true}}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
+              example: {id: ms_…, related_object: order, properties: {channel: {optional: true, type: string}}, allow_defined_only: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: metadata_schema}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/metadata-schemas/{metadataSchemaId}:
     get:
@@ -5973,12 +6411,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MetadataSchemaPut'}
+            example: {allow_defined_only: true}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
+              example: {id: ms_…, related_object: order, properties: {channel: {optional: true, type: string}}, allow_defined_only: true,
+                created_at: '2026-12-29T09:00:00.000Z', object: metadata_schema}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteMetadataSchema
@@ -6087,12 +6528,14 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/CustomerRequest'}}
+            example: [{source_id: customer-42, metadata: {level: silver}}]
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/products/bulk/async:
     post:
@@ -6106,12 +6549,14 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/ProductPut'}}
+            example: [{source_id: gloves, price: 2500}]
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/export:
     post:
@@ -6126,12 +6571,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ExportCreate'}
+            example: {parameters: {fields: [source_id, status, amount]}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
+              example: {id: exp_…, object: export, created_at: '2026-12-29T09:00:00.000Z', status: SCHEDULED, channel: API, exported_object: order,
+                parameters: {fields: [source_id, status, amount]}, result: null, user_id: null, format: csv, rows: 0}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/import:
     post:
@@ -6148,6 +6596,7 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/OrderPut'}}
+            example: [{source_id: old-17, status: PAID, amount: 5000, created_at: '2025-03-01T09:00:00Z', customer: {source_id: customer-42}}]
       responses:
         '200':
           description: 'The result of a dry run (`dry=true`). Nothing was changed.'
@@ -6159,6 +6608,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/history/importCSV:
     post:
@@ -6202,12 +6652,14 @@ paths:
         content:
           application/json:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherUpdate'}}
+            example: [{code: SUMMER15-STAFF, metadata: {channel: partners}}]
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/bulk/preview:
     post:
@@ -6220,12 +6672,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MatchingChange'}
+            example: {search: SPRING-10, change: {active: false}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MatchingPreview'}
+              example: {matched: 1, changed: 1, with_balance: 0, selection: '…', object: matching_preview}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/bulk/matching:
     post:
@@ -6240,12 +6694,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MatchingChange'}
+            example: {search: SPRING-10, change: {active: false}, selection: '…'}
       responses:
         '202':
           description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/metadata/async:
     post:
@@ -6259,12 +6715,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MetadataChange'}
+            example: {source_ids: [customer-42], metadata: {level: silver}}
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/products/metadata/async:
     post:
@@ -6278,12 +6736,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MetadataChange'}
+            example: {source_ids: [gloves, jacket], metadata: {season: winter}}
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/metadata/async:
     post:
@@ -6297,12 +6757,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MetadataChange'}
+            example: {codes: [SUMMER15-STAFF], metadata: {channel: partners}}
       responses:
         '202':
           description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
   /v1/keys:
     get:
@@ -6331,12 +6793,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/APIKeyCreate'}
+            example: {name: 'Online shop', role: SHOP}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/APIKey'}
+              example: {id: key_…, app_id: key_…, app_token: '…', name: 'Online shop', role: SHOP, created_at: '2026-12-29T09:00:00.000Z', object: api_key}
         default: {$ref: '#/components/responses/Error'}
   /v1/keys/{keyId}:
     delete:
@@ -6362,12 +6826,14 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/APIKey'}
+              example: {id: key_…, app_id: key_…, app_token: '…', name: 'Online shop', role: SHOP, created_at: '2026-12-29T09:00:00.000Z', object: api_key}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}/token:
     post:
@@ -6382,12 +6848,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerTokenCreate'}
+            example: {ttl: 900}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomerToken'}
+              example: {token: sct_…, customer_id: cust_…, expires_at: '2026-12-29T09:15:00.000Z', object: customer_token}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/nodes:
     get:
@@ -6498,12 +6966,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/MailTextPut'}
+            example: {subject: 'Votre code', body: 'Votre code pour {shop} : {code}'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MailText'}
+              example: {id: sign_in_code.fr, template: sign_in_code, language: fr, subject: 'Votre code', body: 'Votre code pour {shop} : {code}', own: true,
+                fields: [shop, code, minutes], needs: code, object: mail_text}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteMailText
@@ -6532,12 +7003,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PortalLinkCreate'}
+            example: {ttl: 900}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalLink'}
+              example: {path: '/my/#sce_…', token: sce_…, customer_id: cust_…, expires_at: '2026-12-29T09:15:00.000Z', object: portal_link}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/session:
     post:
@@ -6551,12 +7024,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PortalEnter'}
+            example: {token: '…'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalSession'}
+              example: {customer_id: cust_…, name: '', email: 'customer-43@example.com', shop: Bicicleta, project_id: proj_…, time_zone: UTC,
+                expires_at: '2027-01-28T09:15:00.000Z', customer_qr: '<svg …', object: portal_session}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getPortalSession
@@ -6598,12 +7074,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PortalCodeSend'}
+            example: {email: 'customer-43@example.com'}
       responses:
         '200':
           description: The code was sent, whether or not the address belongs to a customer.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalTicket'}
+              example: {ticket: '…', expires_at: '2026-12-29T09:15:00.000Z', object: portal_ticket}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/wallet:
     get:
@@ -6635,12 +7113,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PortalCardAdd'}
+            example: {code: GIFT-7K2M-9QXD-4HBT, pin: '4711'}
       responses:
         '200':
           description: The card was assigned to the customer.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/IDRef'}
+              example: {id: v_…}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/claims:
     post:
@@ -6656,12 +7136,18 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PortalClaim'}
+            example: {campaign_id: camp_…}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
+              example: {id: pub_…, object: publication, created_at: '2026-12-29T09:00:00.000Z', customer_id: cust_…, source_id: null, channel: API,
+                metadata: {}, result: SUCCESS, customer: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', object: customer, summary: null,
+                loyalty: null, referrals: null}, vouchers_id: [v_…], voucher: {id: v_…, code: '…', campaign_id: camp_…, type: DISCOUNT_VOUCHER,
+                discount: {type: PERCENT, percent_off: 10}, active: true, metadata: {}, is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z',
+                object: voucher}}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/codes/{voucherId}/transactions:
     get:
@@ -6731,12 +7217,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
+            example: {birthdate: '1990-05-17'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-43, email: 'customer-43@example.com', birthdate: '1990-05-17', address: {}, metadata: {},
+                loyalty: {points: 200, referred_customers: 0, campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''},
+                created_at: '2026-12-29T09:00:00.000Z', object: customer}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePortalCustomer
@@ -6778,6 +7268,7 @@ paths:
         content:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
+            example: {letters: false}
       responses:
         '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
@@ -6809,12 +7300,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffSignIn'}
+            example: {email: 'owner@shop.example', password: 'correct horse battery'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
+              example: {id: sts_…, member: {id: stf_…, email: 'owner@shop.example', name: Owner, role: owner, state: active, second_factor: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: staff_member}, rights: {code: change}, sees_codes: true, current: true,
+                created_at: '2026-12-29T09:00:00.000Z', expires_at: '2026-12-30T09:15:00.000Z', object: staff_session}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getStaffSession
@@ -6852,12 +7347,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffLinkUse'}
+            example: {token: '…', email: 'owner@shop.example', name: Owner, password: 'correct horse battery'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
+              example: {id: sts_…, member: {id: stf_…, email: 'owner@shop.example', name: Owner, role: owner, state: active, second_factor: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: staff_member}, rights: {code: change}, sees_codes: true, current: true,
+                created_at: '2026-12-29T09:00:00.000Z', expires_at: '2026-12-30T09:15:00.000Z', object: staff_session}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/provider:
     post:
@@ -6885,12 +7384,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffProviderEnter'}
+            example: {code: '…', state: '…'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
+              example: {id: sts_…, member: {id: stf_…, email: 'support@shop.example', name: Support, role: support, state: active, second_factor: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: staff_member}, rights: {code: read}, sees_codes: false, current: true,
+                created_at: '2026-12-29T09:00:00.000Z', expires_at: '2026-12-30T09:15:00.000Z', object: staff_session}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/resets:
     post:
@@ -6904,6 +7407,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffReset'}
+            example: {email: 'owner@shop.example'}
       responses:
         '204': {description: 'An email is sent if the account exists.'}
         default: {$ref: '#/components/responses/Error'}
@@ -6964,12 +7468,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SavedFilterPut'}
+            example: {name: 'Gift cards', list: vouchers, query: 'type=GIFT_VOUCHER'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SavedFilter'}
+              example: {id: flt_…, name: 'Gift cards', list: vouchers, query: 'type=GIFT_VOUCHER', shared: false, mine: true, object: saved_filter}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/filters/{filterId}:
     delete:
@@ -6997,6 +7503,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffPassword'}
+            example: {current: 'correct horse battery', password: 'another long passphrase'}
       responses:
         '204': {description: 'Updated.'}
         default: {$ref: '#/components/responses/Error'}
@@ -7013,6 +7520,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffLanguage'}
+            example: {language: de}
       responses:
         '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
@@ -7029,12 +7537,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffFactorBegin'}
+            example: {password: 'correct horse battery'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffFactor'}
+              example: {secret: '…', uri: 'otpauth://totp/…', object: staff_second_factor}
         '204': {description: 'Two-factor authentication was removed.'}
         default: {$ref: '#/components/responses/Error'}
     put:
@@ -7049,12 +7559,14 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffFactorConfirm'}
+            example: {secret: '…', code: '…', password: 'correct horse battery'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffBackupCodes'}
+              example: {codes: ['…', '…', '…', '…', '…', '…', '…', '…', '…', '…'], object: staff_backup_codes}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/members:
     get:
@@ -7087,12 +7599,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffMemberCreate'}
+            example: {email: 'marketing@shop.example', name: Marketing, role: marketer}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffLink'}
+              example: {token: stf_…, expires_at: '2027-01-05T09:15:00.000Z', member: {id: stf_…, email: 'marketing@shop.example', name: Marketing,
+                role: marketer, state: invited, second_factor: false, created_at: '2026-12-29T09:00:00.000Z', object: staff_member}, mailed: true,
+                object: staff_link}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/members/{staffId}:
     put:
@@ -7111,12 +7627,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/StaffMemberUpdate'}
+            example: {role: support}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffMember'}
+              example: {id: stf_…, email: 'marketing@shop.example', name: Marketing, role: support, state: invited, second_factor: false,
+                created_at: '2026-12-29T09:00:00.000Z', object: staff_member}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteStaff
@@ -7149,12 +7668,16 @@ paths:
         content:
           application/json:
             schema: {type: object}
+            example: {}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffLink'}
+              example: {token: stf_…, expires_at: '2027-01-05T09:15:00.000Z', member: {id: stf_…, email: 'marketing@shop.example', name: Marketing,
+                role: support, state: invited, second_factor: false, created_at: '2026-12-29T09:00:00.000Z', object: staff_member}, mailed: true,
+                object: staff_link}
         default: {$ref: '#/components/responses/Error'}
   /v1/guessers:
     get:
@@ -7203,12 +7726,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/AutomationsUpdate'}
+            example: {consent: letters, code_ends: {days: 7, channel: event}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Automations'}
+              example: {consent: letters, messages_an_hour: 1000, hour: 9, language: en, birthday: null, after_order: null, absence: null, balance_ends: null,
+                points_end: null, code_ends: {days: 7, channel: event, since: '2026-12-29T09:00:00.000Z'}, budget: null, object: automations}
         default: {$ref: '#/components/responses/Error'}
   /stop/{pageId}:
     get:
@@ -7341,12 +7867,21 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
+            example: {redeemables: [{object: voucher, id: SUMMER15-STAFF}], order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationResponse'}
+              example: {valid: true, redeemables: [{status: APPLICABLE, id: SUMMER15-STAFF, object: voucher, result: {discount: {type: PERCENT,
+                percent_off: 15}}}], order: {amount: 5000, total_discount_amount: 750, total_amount: 4250, total_applied_discount_amount: 750, metadata: {},
+                customer_id: null, referrer_id: null, object: order}, stacking_rules: {redeemables_limit: 30, applicable_redeemables_limit: 30,
+                applicable_redeemables_per_category_limit: 30, applicable_exclusive_redeemables_limit: 1,
+                applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
+                redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
+                no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
+                redeemables_rollback_order_mode: WITH_ORDER}}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/redemptions:
     post:
@@ -7363,12 +7898,19 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
+            example: {redeemables: [{object: voucher, id: SUMMER15-STAFF}], order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemResponse'}
+              example: {redemptions: [{id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {},
+                redemption: null, result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, status: CREATED, amount: 5000, total_discount_amount: 750,
+                total_amount: 4250, total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…, referrer_id: null, object: order},
+                channel: {channel_id: key_…, channel_type: API}, customer: {id: cust_…, source_id: customer-42, object: customer}, related_object_type: voucher,
+                related_object_id: v_…}], order: {id: ord_…, status: CREATED, amount: 5000, total_discount_amount: 750, total_amount: 4250,
+                total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…, referrer_id: null, object: order}}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/redeem:
     post:
@@ -7386,12 +7928,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
+            example: {order: {amount: 5000}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, redemption: null,
+                result: SUCCESS, status: SUCCEEDED, order: {id: ord_…, status: CREATED, amount: 5000, total_discount_amount: 750, total_amount: 4250,
+                total_applied_discount_amount: 750, metadata: {}, customer_id: cust_…, referrer_id: null, object: order}, channel: {channel_id: key_…,
+                channel_type: API}, customer: {id: cust_…, source_id: customer-42, object: customer}, related_object_type: voucher, related_object_id: v_…}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/qualifications:
     post:
@@ -7408,12 +7955,22 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
+            example: {scenario: CUSTOMER_WALLET, order: {amount: 5000}, options: {limit: 1}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Qualification'}
+              example: {redeemables: {object: list, data_ref: data, data: [{id: '…', object: voucher, code: '…', created_at: '2026-12-29T09:00:00.000Z',
+                metadata: {}, result: {discount: {type: PERCENT, percent_off: 10}}, validation_rules_assignments: {object: list, data_ref: data,
+                data: [{id: asgm_…}], total: 1}}], total: 2, has_more: true}, order: {amount: 5000, total_discount_amount: 0, total_amount: 5000,
+                total_applied_discount_amount: 0, metadata: {}, customer_id: null, referrer_id: null, object: order}, stacking_rules: {redeemables_limit: 30,
+                applicable_redeemables_limit: 30, applicable_redeemables_per_category_limit: 30, applicable_exclusive_redeemables_limit: 1,
+                applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
+                redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
+                no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
+                redeemables_rollback_order_mode: WITH_ORDER}}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/promotions/tiers:
     get:
@@ -7453,12 +8010,17 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
+            example: {campaign: newsletter, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
+              example: {id: pub_…, object: publication, created_at: '2026-12-29T09:00:00.000Z', customer_id: cust_…, source_id: null, channel: API,
+                metadata: {}, result: SUCCESS, customer: {id: cust_…, source_id: customer-42, object: customer, summary: null, loyalty: null, referrals: null},
+                vouchers_id: [v_…], voucher: {id: v_…, code: '…', campaign: newsletter, type: DISCOUNT_VOUCHER, discount: {type: PERCENT, percent_off: 10},
+                active: true, metadata: {}, is_referral_code: false, created_at: '2026-12-29T09:00:00.000Z', object: voucher}}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/customers:
     post:
@@ -7476,12 +8038,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
+            example: {source_id: customer-42, birthdate: '1990-05-17'}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
+              example: {id: cust_…, source_id: customer-42, birthdate: '1990-05-17', address: {}, metadata: {}, loyalty: {points: 0, referred_customers: 0,
+                campaigns: {}}, referrals: {total: 0, campaigns: []}, assets: {cockpit_url: ''}, created_at: '2026-12-29T09:00:00.000Z', object: customer}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/events:
     post:
@@ -7499,12 +8064,15 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/CustomEvent'}
+            example: {event: review, customer: {source_id: customer-42}}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomEventAnswer'}
+              example: {object: event, type: review, id: ev_…, customer: {id: cust_…, source_id: customer-42, object: customer}, referral: null, loyalty: null,
+                metadata: {}}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/consents:
     get:
@@ -7537,6 +8105,7 @@ paths:
         content:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
+            example: {letters: true}
       responses:
         '204': {description: 'The consents were saved.'}
         default: {$ref: '#/components/responses/Error'}
@@ -7723,7 +8292,7 @@ components:
         keyed_details: {$ref: '#/components/schemas/KeyedMessage'}
         request_id: {type: string, description: 'The `X-Request-Id` of the response.'}
         resource_id: {type: string, description: 'Identifies the affected resource, together with `resource_type`.'}
-        resource_type: {type: string}
+        resource_type: {type: string, description: 'The type of the object in `resource_id`.'}
         outcome: {type: string, enum: [not_done, unknown], description: '`not_done`: the request had no effect and never will. `unknown`: it may have succeeded, so retry with the same idempotency key.'}
         field: {type: string, description: 'The path of the invalid request field.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
@@ -7746,8 +8315,8 @@ components:
       type: object
       required: [id, object]
       properties:
-        object: {type: string, enum: [voucher, promotion_tier, promotion_stack]}
-        id: {type: string, minLength: 1, maxLength: 1024}
+        object: {type: string, enum: [voucher, promotion_tier, promotion_stack], description: 'The type of offer. Gift and loyalty cards are vouchers.'}
+        id: {type: string, minLength: 1, maxLength: 1024, description: 'The code, or the ID of a promotion tier or stack.'}
         gift: {$ref: '#/components/schemas/GiftUse'}
         reward: {$ref: '#/components/schemas/RewardUse'}
         pin: {type: string, description: 'The card''s PIN, if it has one. *Scrip extension.*'}
@@ -7760,87 +8329,87 @@ components:
       description: 'The amount to charge to a gift card. If `credits` is omitted, the card pays as much of the order as its balance allows.'
       type: object
       properties:
-        credits: {type: integer, minimum: 0}
+        credits: {type: integer, minimum: 0, description: 'The amount to charge, in minor units.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
     RewardUse:
       description: A reward to buy with loyalty points, or a number of points to spend. Does not change the order amount.
       type: object
       properties:
-        points: {type: integer, minimum: 0}
+        points: {type: integer, minimum: 0, description: 'The number of points to spend.'}
         id: {type: string, maxLength: 255, description: 'The ID of a reward.'}
     Order:
       description: 'The cart. Amounts are in minor units. Numeric strings and fractional line items are also accepted; see `docs/reference/voucherify.md`.'
       type: object
       properties:
-        id: {type: string, maxLength: 255}
-        source_id: {type: string, maxLength: 255}
-        status: {type: string, enum: [CREATED, PAID, CANCELED, FULFILLED]}
+        id: {type: string, maxLength: 255, description: 'The ID that Scrip assigned to the order.'}
+        source_id: {type: string, maxLength: 255, description: 'Your order ID, unique in the project.'}
+        status: {type: string, enum: [CREATED, PAID, CANCELED, FULFILLED], description: 'The payment and fulfillment status of the order.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An ISO 4217 code. Defaults to the currency of the stored order, or else the project''s. *Scrip extension.*'}
         amount: {type: integer, minimum: 0, description: 'The amount before discounts and gift cards. For an existing order, the exact remaining amount is also accepted.'}
-        initial_amount: {type: integer, minimum: 0}
-        discount_amount: {type: integer, minimum: 0}
+        initial_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
+        discount_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
         items: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The line items. Together with order and request metadata, they are limited to 256 KiB, as is the request body.'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
     OrderItem:
       description: 'A line item. `price` is the unit price and `amount` the line total.'
       type: object
       properties:
-        source_id: {type: string, maxLength: 255}
-        product_id: {type: string, maxLength: 255}
-        sku_id: {type: string, maxLength: 255}
-        related_object: {type: string, enum: [product, sku]}
-        quantity: {type: integer, minimum: 0}
-        initial_quantity: {type: integer, minimum: 0}
-        discount_quantity: {type: integer, minimum: 0}
-        price: {type: integer, minimum: 0}
-        amount: {type: integer, minimum: 0}
-        initial_amount: {type: integer, minimum: 0}
-        discount_amount: {type: integer, minimum: 0}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the product or SKU.'}
+        product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
+        sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
+        related_object: {type: string, enum: [product, sku], description: 'Whether `source_id` identifies a product or a SKU.'}
+        quantity: {type: integer, minimum: 0, description: 'The number of units. Defaults to 1.'}
+        initial_quantity: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
+        discount_quantity: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
+        price: {type: integer, minimum: 0, description: 'The unit price in minor units. Defaults to the price of the SKU or product.'}
+        amount: {type: integer, minimum: 0, description: 'The line total before discounts. Defaults to `price` times `quantity`.'}
+        initial_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
+        discount_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         returned_quantity: {type: integer, minimum: 0, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
     ItemProduct:
       description: The product or SKU of a line item at the time of purchase.
       type: object
       properties:
-        id: {type: string, maxLength: 255}
-        source_id: {type: string, maxLength: 255}
-        name: {type: string}
-        sku: {type: string}
-        price: {type: integer, minimum: 0}
-        override: {type: boolean}
-        metadata: {type: object}
+        id: {type: string, maxLength: 255, description: 'The ID of the product or SKU.'}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the product or SKU.'}
+        name: {type: string, description: 'The display name.'}
+        sku: {type: string, description: 'The name of the SKU.'}
+        price: {type: integer, minimum: 0, description: 'The unit price in minor units.'}
+        override: {type: boolean, description: 'Accepted for compatibility. It does not update the stored product.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
     CustomerRequest:
       description: 'A customer to look up or create. Matched by `id`, then by `source_id`, email address or phone number, and created if there is no match. Profile fields that you send overwrite the stored values.'
       type: object
       properties:
-        id: {type: string, maxLength: 255}
+        id: {type: string, maxLength: 255, description: 'The ID that Scrip assigned to the customer.'}
         source_id: {type: string, maxLength: 255, description: 'Your identifier for the customer. Integers are converted to strings.'}
-        name: {type: string}
-        description: {type: string}
-        email: {type: string}
+        name: {type: string, description: 'The customer''s full name.'}
+        description: {type: string, description: 'A free-text description.'}
+        email: {type: string, description: 'The customer''s email address.'}
         phone: {type: string, description: 'Identifies the customer if it starts with `+` or `00` and a country code.'}
-        birthdate: {type: string}
-        birthday: {type: string}
+        birthdate: {type: string, description: 'The date of birth, as `YYYY-MM-DD`.'}
+        birthday: {type: string, description: 'An alternative to `birthdate`.'}
         address: {$ref: '#/components/schemas/Address'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
     Address:
       description: A postal address.
       type: object
       properties:
-        city: {type: string}
-        country: {type: string}
-        line_1: {type: string}
-        line_2: {type: string}
-        postal_code: {type: string}
-        state: {type: string}
+        city: {type: string, description: 'The city or town.'}
+        country: {type: string, description: 'The country.'}
+        line_1: {type: string, description: 'The street and number.'}
+        line_2: {type: string, description: 'The apartment, suite or building.'}
+        postal_code: {type: string, description: 'The postal or ZIP code.'}
+        state: {type: string, description: 'The state or region.'}
     Options:
       description: Options that control the response.
       type: object
       properties:
-        expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}}
+        expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}, description: 'Accepted for compatibility. It does not change the response.'}
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
         automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
         near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
@@ -7849,9 +8418,9 @@ components:
       type: object
       properties:
         key: {type: string, maxLength: 255, description: 'Your identifier for the reservation. Generated if omitted.'}
-        type: {type: string, enum: [LOCK]}
+        type: {type: string, enum: [LOCK], description: '`LOCK` reserves the codes for this checkout.'}
         ttl: {type: integer, minimum: 0, description: 'The lifetime, in `ttl_unit`, capped at the campaign''s maximum. If 0 or omitted, the campaign''s default applies.'}
-        ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
+        ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS], description: 'The unit of `ttl`.'}
         paying: {type: boolean, description: 'Marks payment as in progress, so the customer''s other carts cannot take over the reservation. *Scrip extension.*'}
         multi_capture: {type: boolean, description: 'Reserves gift cards for `ttl` (default 7 days, at most 30), regardless of the campaign''s maximum. Each redemption with the key captures a part, and the rest stays reserved. Requires `order.source_id`. Not allowed for public keys. *Scrip extension.*'}
     SessionGranted:
@@ -7859,10 +8428,10 @@ components:
       type: object
       required: [key, ttl, ttl_unit, type]
       properties:
-        key: {type: string}
-        type: {type: string, const: LOCK}
-        ttl: {type: integer}
-        ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
+        key: {type: string, description: 'Send this as `session.key` to renew or redeem the reservation.'}
+        type: {type: string, const: LOCK, description: '`LOCK` reserves the codes for this checkout.'}
+        ttl: {type: integer, description: 'The lifetime of the reservation, in `ttl_unit`.'}
+        ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS], description: 'The unit of `ttl`.'}
         expires_at: {type: string, format: date-time, description: 'When the reservation expires. *Scrip extension.*'}
     RedeemRequest:
       description: 'Request body of `POST /v1/redemptions`, `POST /v1/validations` and `POST /v1/explain`, and of the legacy endpoints that take the code in the path.'
@@ -7871,8 +8440,8 @@ components:
         redeemables: {type: array, minItems: 1, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 128 promotion tiers and 30 codes.'}
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
-        tracking_id: {type: string}
-        metadata: {type: object}
+        tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         options: {$ref: '#/components/schemas/Options'}
         gift: {$ref: '#/components/schemas/GiftUse', description: 'Used by endpoints that take the code in the path.'}
         reward: {$ref: '#/components/schemas/RewardUse', description: 'Used by endpoints that take the code in the path.'}
@@ -7897,11 +8466,11 @@ components:
       description: 'Parameters of a rollback. For SDK compatibility, `reason` and `tracking_id` are also accepted in the query.'
       type: object
       properties:
-        reason: {type: string}
-        tracking_id: {type: string}
+        reason: {type: string, description: 'A free-text reason, stored with the operation.'}
+        tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         order: {$ref: '#/components/schemas/Order'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
         amount: {type: integer, minimum: 0, description: 'The amount to refund to a gift card or loyalty card, in minor units or points. Defaults to the remaining amount. *Scrip extension.*'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
     Redemption:
@@ -7909,23 +8478,23 @@ components:
       type: object
       required: [channel, customer, customer_id, date, id, metadata, object, order, redemption, related_object_id, related_object_type, result, status, tracking_id]
       properties:
-        id: {type: string}
-        object: {type: string, const: redemption}
-        date: {type: string, format: date-time}
-        customer_id: {type: [string, 'null']}
-        tracking_id: {type: [string, 'null']}
-        metadata: {type: object}
+        id: {type: string, description: 'The ID of the redemption, for returns and rollbacks.'}
+        object: {type: string, const: redemption, description: 'The type of this object.'}
+        date: {type: string, format: date-time, description: 'When it was recorded.'}
+        customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
+        tracking_id: {type: [string, 'null'], description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         amount: {type: integer, description: 'The amount charged to a gift card in minor units, or to a loyalty card in points. Omitted for discounts, which are reported in `order`.'}
         redemption: {type: [string, 'null'], description: 'The ID of the parent redemption.'}
-        result: {type: string, enum: [SUCCESS, FAILURE]}
-        status: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK]}
-        failure_code: {type: string}
-        failure_message: {type: string}
-        order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}]}
+        result: {type: string, enum: [SUCCESS, FAILURE], description: 'Whether the operation succeeded.'}
+        status: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK], description: 'The current state of the redemption.'}
+        failure_code: {type: string, description: 'The error key of a declined redemption.'}
+        failure_message: {type: string, description: 'The error message of a declined redemption.'}
+        order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}], description: 'The order with its amounts, if there is one.'}
         channel: {$ref: '#/components/schemas/Channel'}
-        customer: {oneOf: [{$ref: '#/components/schemas/SimpleCustomer'}, {type: 'null'}]}
+        customer: {oneOf: [{$ref: '#/components/schemas/SimpleCustomer'}, {type: 'null'}], description: 'The customer, if known.'}
         related_object_type: {type: string, enum: [voucher, promotion_tier, redemption], description: '`redemption` for a parent redemption.'}
-        related_object_id: {type: string}
+        related_object_id: {type: string, description: 'The ID of the redeemed voucher, promotion tier or parent redemption.'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         reward: {$ref: '#/components/schemas/RedeemedReward', description: 'The reward that the points were spent on.'}
@@ -7939,14 +8508,14 @@ components:
         returned_discount_amount: {type: integer, description: 'The amount by which returns have reduced a discount that is still in effect. *Scrip extension.*'}
         replaced_by: {type: string, description: 'The redemption that replaced this one when the order was changed. *Scrip extension.*'}
         branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
-        till_id: {type: string}
+        till_id: {type: string, description: 'The ID of the register, if one made the request.'}
     Debt:
       type: object
       description: Value that a customer spent before the order or referral that earned it was reversed.
       required: [voucher_id, type, amount]
       properties:
         voucher_id: {type: string, description: 'The card that carries the debt, or the reward code that was used.'}
-        type: {type: string, enum: [LOYALTY_CARD, GIFT_VOUCHER, DISCOUNT_VOUCHER]}
+        type: {type: string, enum: [LOYALTY_CARD, GIFT_VOUCHER, DISCOUNT_VOUCHER], description: 'Whether the code is a discount, a gift card or a loyalty card.'}
         amount: {type: integer, description: 'The whole debt of the card in points or minor units. 1 for a discount code.'}
         currency: {type: string, description: 'The currency, for gift cards.'}
     GiftTaken:
@@ -7954,31 +8523,31 @@ components:
       type: object
       required: [amount]
       properties:
-        amount: {type: integer}
+        amount: {type: integer, description: 'The amount charged to the card, or returned to it by a rollback, in minor units.'}
     Channel:
       description: 'The caller, identified by an API key''s application ID or a user ID.'
       type: object
       required: [channel_id, channel_type]
       properties:
-        channel_id: {type: string}
-        channel_type: {type: string, const: API}
+        channel_id: {type: string, description: 'Identifies the caller.'}
+        channel_type: {type: string, const: API, description: 'How the request was made.'}
     SimpleCustomer:
       description: The customer of a redemption.
       type: object
       required: [id, object]
       properties:
-        id: {type: string}
-        source_id: {type: string}
-        name: {type: string}
-        email: {type: string}
-        metadata: {type: object}
-        object: {type: string, const: customer}
+        id: {type: string, description: 'The ID that Scrip assigned to the customer.'}
+        source_id: {type: string, description: 'Your ID for the customer.'}
+        name: {type: string, description: 'The customer''s full name.'}
+        email: {type: string, description: 'The customer''s email address.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        object: {type: string, const: customer, description: 'The type of this object.'}
     RedeemResponse:
       description: 'The result of a redemption request. `redemptions` has one entry per code, in the order applied, and `order` reflects all of them.'
       type: object
       required: [redemptions]
       properties:
-        redemptions: {type: array, items: {$ref: '#/components/schemas/Redemption'}}
+        redemptions: {type: array, items: {$ref: '#/components/schemas/Redemption'}, description: 'One redemption for each applied code or promotion.'}
         parent_redemption: {$ref: '#/components/schemas/Redemption', description: 'Groups the redemptions. Roll it back to reverse all of them. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'Redeemables that were declined in `PARTIAL` mode.'}
@@ -7997,29 +8566,29 @@ components:
       type: object
       required: [amount, customer_id, metadata, object, referrer_id, total_amount, total_applied_discount_amount, total_discount_amount]
       properties:
-        id: {type: string}
-        source_id: {type: string}
-        status: {type: string}
-        currency: {type: string}
-        amount: {type: integer, minimum: 0}
-        initial_amount: {type: integer}
-        discount_amount: {type: integer}
-        items_discount_amount: {type: integer}
-        total_discount_amount: {type: integer, minimum: 0}
-        total_amount: {type: integer, minimum: 0}
-        applied_discount_amount: {type: integer}
-        items_applied_discount_amount: {type: integer}
-        total_applied_discount_amount: {type: integer, minimum: 0}
+        id: {type: string, description: 'The ID that Scrip assigned to the order.'}
+        source_id: {type: string, description: 'Your order ID, unique in the project.'}
+        status: {type: string, description: 'The payment and fulfillment status of the order.'}
+        currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
+        amount: {type: integer, minimum: 0, description: 'The total before discounts and gift cards, including added free items.'}
+        initial_amount: {type: integer, description: 'The amount before free items were added.'}
+        discount_amount: {type: integer, description: 'All deductions from the order as a whole, including those of earlier requests.'}
+        items_discount_amount: {type: integer, description: 'All deductions from individual line items, including those of earlier requests.'}
+        total_discount_amount: {type: integer, minimum: 0, description: 'The sum of `discount_amount` and `items_discount_amount`.'}
+        total_amount: {type: integer, minimum: 0, description: 'The amount left to pay: `amount` less `total_discount_amount`.'}
+        applied_discount_amount: {type: integer, description: 'The part of `discount_amount` that this request deducted.'}
+        items_applied_discount_amount: {type: integer, description: 'The part of `items_discount_amount` that this request deducted.'}
+        total_applied_discount_amount: {type: integer, minimum: 0, description: 'Everything that this request deducted, including gift cards and points.'}
         returned_amount: {type: integer, description: 'The value of returned items, included when you retrieve the order. Subtract it from `total_amount` to get the cost of the remaining items. *Scrip extension.*'}
         past: {type: boolean, description: 'Whether this is a pre-migration order. *Scrip extension.*'}
-        items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}}
-        metadata: {type: object}
-        customer_id: {type: [string, 'null']}
+        items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'Your line items in order, followed by any free items.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
         customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Included when you retrieve the order, and in validations with Voucherify defaults.'}
-        referrer_id: {type: [string, 'null']}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: order}
+        referrer_id: {type: [string, 'null'], description: 'Always `null`. Present for compatibility.'}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: order, description: 'The type of this object.'}
         redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'The stacked redemptions, keyed by ID.'}
         notice: {type: string, description: 'A warning that a card remains charged for a canceled order, or that saving the order did not change its codes. *Scrip extension.*'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
@@ -8030,7 +8599,7 @@ components:
       type: object
       required: [count]
       properties:
-        count: {type: integer, minimum: 0, maximum: 365000}
+        count: {type: integer, minimum: 0, maximum: 365000, description: 'The number of earlier orders.'}
         amount: {type: integer, minimum: 0, description: 'The total amount, in minor units.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the project''s currency.'}
     OrderCustomer:
@@ -8038,8 +8607,8 @@ components:
       type: object
       required: [id, object]
       properties:
-        id: {type: string}
-        object: {type: string, const: customer}
+        id: {type: string, description: 'The ID that Scrip assigned to the customer.'}
+        object: {type: string, const: customer, description: 'The type of this object.'}
     OrderPut:
       description: Parameters for creating or updating an order. Omitted fields and metadata keys are unchanged. You can send back a retrieved order.
       allOf:
@@ -8058,9 +8627,9 @@ components:
         redeemables: {type: array, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 128 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
         difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
         session: {$ref: '#/components/schemas/Session'}
-        reason: {type: string}
-        tracking_id: {type: string, maxLength: 255}
-        metadata: {type: object}
+        reason: {type: string, description: 'A free-text reason, stored with the operation.'}
+        tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         dry: {type: boolean, description: 'Returns the result without applying it.'}
         sold: {type: boolean, description: 'Reports a change that the shop has already made. As in a redemption, each redeemable states the amount it now grants.'}
         options: {$ref: '#/components/schemas/ChangeOptions'}
@@ -8185,26 +8754,26 @@ components:
       type: object
       required: [object]
       properties:
-        source_id: {type: string, maxLength: 255}
-        product_id: {type: string, maxLength: 255}
-        sku_id: {type: string, maxLength: 255}
-        related_object: {type: string, enum: [product, sku]}
-        quantity: {type: integer}
-        initial_quantity: {type: integer}
-        discount_quantity: {type: integer}
-        price: {type: integer}
-        amount: {type: integer}
-        initial_amount: {type: integer}
-        discount_amount: {type: integer}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the product or SKU.'}
+        product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
+        sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
+        related_object: {type: string, enum: [product, sku], description: 'Whether `source_id` identifies a product or a SKU.'}
+        quantity: {type: integer, description: 'The number of units, including free ones.'}
+        initial_quantity: {type: integer, description: 'The number of units before free ones were added.'}
+        discount_quantity: {type: integer, description: 'The number of free units.'}
+        price: {type: integer, description: 'The unit price in minor units.'}
+        amount: {type: integer, description: 'The line total before discounts.'}
+        initial_amount: {type: integer, description: 'The amount before free items were added.'}
+        discount_amount: {type: integer, description: 'The discounts on this line item, excluding its share of order discounts.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         returned_quantity: {type: integer, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
-        metadata: {type: object}
-        applied_discount_amount: {type: integer}
-        total_applied_discount_amount: {type: integer}
-        subtotal_amount: {type: integer}
-        object: {type: string, const: order_item}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        applied_discount_amount: {type: integer, description: 'The part of `discount_amount` that this request deducted.'}
+        total_applied_discount_amount: {type: integer, description: 'Everything that this request deducted from the line, including its share of order discounts and gift cards.'}
+        subtotal_amount: {type: integer, description: '`amount` less `discount_amount`.'}
+        object: {type: string, const: order_item, description: 'The type of this object.'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
         adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line. *Scrip extension.*'}
     Rollback:
@@ -8212,22 +8781,22 @@ components:
       type: object
       required: [channel, customer, customer_id, date, id, metadata, object, order, reason, redemption, related_object_id, related_object_type, result, status, tracking_id]
       properties:
-        id: {type: string}
-        object: {type: string, const: redemption_rollback}
-        date: {type: string, format: date-time}
-        customer_id: {type: [string, 'null']}
-        tracking_id: {type: [string, 'null']}
-        metadata: {type: object}
+        id: {type: string, description: 'The ID of the rollback.'}
+        object: {type: string, const: redemption_rollback, description: 'The type of this object.'}
+        date: {type: string, format: date-time, description: 'When it was recorded.'}
+        customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
+        tracking_id: {type: [string, 'null'], description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         amount: {type: integer, description: 'The amount refunded to a card, in minor units or points. For returned items, the reduction in the discount.'}
         redemption: {type: string, description: 'The ID of the redemption that was rolled back.'}
         reason: {type: string, description: 'The reason, or an empty string.'}
-        result: {type: string, enum: [SUCCESS, FAILURE]}
-        status: {type: string, enum: [SUCCEEDED, FAILED]}
-        order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}]}
+        result: {type: string, enum: [SUCCESS, FAILURE], description: 'Whether the operation succeeded.'}
+        status: {type: string, enum: [SUCCEEDED, FAILED], description: 'The state of the rollback.'}
+        order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}], description: 'The order with its amounts, if there is one.'}
         channel: {$ref: '#/components/schemas/Channel'}
-        customer: {oneOf: [{$ref: '#/components/schemas/SimpleCustomer'}, {type: 'null'}]}
-        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption]}
-        related_object_id: {type: string}
+        customer: {oneOf: [{$ref: '#/components/schemas/SimpleCustomer'}, {type: 'null'}], description: 'The customer, if known.'}
+        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption], description: 'The type of the redeemed object.'}
+        related_object_id: {type: string, description: 'The ID of the redeemed voucher, promotion tier or parent redemption.'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         voucher: {$ref: '#/components/schemas/Voucher'}
@@ -8235,36 +8804,36 @@ components:
         notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent. *Scrip extension.*'}
         rest_discount_amount: {type: integer, description: 'The discount that remained after earlier returns. *Scrip extension.*'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
-        replayed: {type: boolean}
+        replayed: {type: boolean, description: 'Whether this is the stored result of an earlier request.'}
         branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
-        till_id: {type: string}
+        till_id: {type: string, description: 'The ID of the register, if one made the request.'}
         debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
     RollbacksResponse:
       description: The result of rolling back a stacked redemption.
       type: object
       required: [rollbacks]
       properties:
-        rollbacks: {type: array, items: {$ref: '#/components/schemas/Rollback'}}
+        rollbacks: {type: array, items: {$ref: '#/components/schemas/Rollback'}, description: 'One rollback for each code or promotion.'}
         parent_rollback: {$ref: '#/components/schemas/Rollback', description: 'The rollback of the parent redemption. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
     ReturnRequest:
       description: The items to return from a redeemed order.
       type: object
       properties:
-        items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}}
+        items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}, description: 'The line items and quantities to return.'}
         rest: {type: boolean, description: 'Also refunds amounts outside the line items, such as shipping and fees, except the `exclusive_tax_amount` of items that are kept.'}
         policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` (default) refunds the price paid for the returned units. `RECOMPUTE` refunds the amount paid, minus what the remaining units would have cost with the same codes.'}
-        reason: {type: string}
-        tracking_id: {type: string, maxLength: 255}
-        metadata: {type: object}
+        reason: {type: string, description: 'A free-text reason, stored with the operation.'}
+        tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         dry: {type: boolean, description: 'Returns the result without applying it.'}
     ReturnItem:
       description: A line item to return. Provide enough fields to identify it uniquely.
       type: object
       properties:
-        source_id: {type: string, maxLength: 255}
-        product_id: {type: string, maxLength: 255}
-        sku_id: {type: string, maxLength: 255}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the product or SKU.'}
+        product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
+        sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
         line: {type: integer, minimum: 0, description: 'The zero-based index in the redemption''s `order.items`.'}
         quantity: {type: integer, minimum: 1, description: 'The number of units to return. Defaults to 1.'}
     Return:
@@ -8272,27 +8841,27 @@ components:
       type: object
       required: [amount, customer_id, date, id, items, metadata, object, policy, reason, redemption, redemptions, refundable_amount, rest_amount, tracking_id]
       properties:
-        id: {type: string}
-        object: {type: string, const: return}
-        date: {type: string, format: date-time}
+        id: {type: string, description: 'The ID of the return.'}
+        object: {type: string, const: return, description: 'The type of this object.'}
+        date: {type: string, format: date-time, description: 'When it was recorded.'}
         redemption: {type: string, description: 'The redemption of the order.'}
-        policy: {type: string, enum: [KEEP, RECOMPUTE]}
-        currency: {type: string}
+        policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` leaves the discounts on kept items unchanged. `RECOMPUTE` reprices those items.'}
+        currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
         amount: {type: integer, description: 'The amount to refund in minor units, excluding gift card credits. Equals the sum of `items` and `rest_amount`.'}
-        items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}}
+        items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}, description: 'The line items that this return affects.'}
         rest_amount: {type: integer, description: 'The part of `amount` outside the line items, including their `exclusive_tax_amount`.'}
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
         refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
         spent_of_cards: {type: integer, description: 'The amount already spent from returned gift cards. Not deducted from `amount`. Included only when the return is created.'}
-        customer_id: {type: [string, 'null']}
-        reason: {type: [string, 'null']}
-        tracking_id: {type: [string, 'null']}
-        metadata: {type: object}
+        customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
+        reason: {type: [string, 'null'], description: 'A free-text reason, stored with the operation.'}
+        tracking_id: {type: [string, 'null'], description: 'Your own reference for the request or visitor.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
-        replayed: {type: boolean}
+        replayed: {type: boolean, description: 'Whether this is the stored result of an earlier request.'}
         dry: {type: boolean, description: 'Whether this is a dry run. Dry runs have no effect and no ID.'}
         branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
-        till_id: {type: string}
+        till_id: {type: string, description: 'The ID of the register, if one made the request.'}
         notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
         debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
     ReturnedItem:
@@ -8301,21 +8870,21 @@ components:
       required: [amount, left_quantity, line, quantity]
       properties:
         line: {type: integer, description: 'The zero-based index in the redemption''s `order.items`.'}
-        source_id: {type: string}
-        product_id: {type: string}
-        sku_id: {type: string}
+        source_id: {type: string, description: 'Your ID for the product or SKU.'}
+        product_id: {type: string, description: 'The product, by its ID or your source ID.'}
+        sku_id: {type: string, description: 'The SKU, by its ID or your source ID.'}
         quantity: {type: integer, description: 'The number of units in this return.'}
         left_quantity: {type: integer, description: 'The number of units that the customer keeps.'}
-        amount: {type: integer}
+        amount: {type: integer, description: 'The refund for this line item, in minor units.'}
     ReturnedUse:
       description: The effect of a return on one code. The code remains used.
       type: object
       required: [redemption, rollback]
       properties:
-        redemption: {type: string}
+        redemption: {type: string, description: 'The ID of the redemption.'}
         rollback: {type: string, description: 'The corresponding rollback in redemption lists.'}
-        voucher_id: {type: string}
-        code: {type: string}
+        voucher_id: {type: string, description: 'The ID of the voucher.'}
+        code: {type: string, description: 'The code that the customer enters.'}
         promotion_tier_id: {type: string, description: 'Set instead of the voucher for a promotion without a code.'}
         discount_amount: {type: integer, description: 'The reduction in the discount, or in the amount paid with points.'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
@@ -8326,12 +8895,12 @@ components:
       type: object
       required: [redeemables, stacking_rules, valid]
       properties:
-        valid: {type: boolean}
-        redeemables: {type: array, items: {$ref: '#/components/schemas/RedeemableResult'}}
+        valid: {type: boolean, description: 'Whether a redemption with the same body would succeed. A declined request also returns HTTP 200.'}
+        redeemables: {type: array, items: {$ref: '#/components/schemas/RedeemableResult'}, description: 'The result for each code or promotion.'}
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'The declined redeemables. In `ALL` mode, included only with Voucherify defaults. In `PARTIAL` mode, `redeemables` lists only applicable entries, or every entry if none applies.'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'The skipped redeemables. In `ALL` mode, they also appear in `redeemables`.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
-        tracking_id: {type: string}
+        tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
         session: {$ref: '#/components/schemas/SessionGranted'}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
@@ -8341,25 +8910,25 @@ components:
       type: object
       required: [data, data_ref, object, total]
       properties:
-        data: {type: array, items: {$ref: '#/components/schemas/DiscountTarget'}}
-        total: {type: integer}
-        data_ref: {type: string, const: data}
-        object: {type: string, const: list}
+        data: {type: array, items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The entries.'}
+        total: {type: integer, description: 'The number of entries.'}
+        data_ref: {type: string, const: data, description: 'The name of the field that has the entries.'}
+        object: {type: string, const: list, description: 'The type of this object.'}
     RedeemableResult:
       description: The validation result for one redeemable.
       type: object
       required: [id, object, result, status]
       properties:
         status: {type: string, enum: [APPLICABLE, INAPPLICABLE, SKIPPED], description: '`INAPPLICABLE` means declined; see `result.error`. `SKIPPED` means not evaluated; see `result.details`.'}
-        id: {type: string}
-        object: {type: string}
+        id: {type: string, description: 'The code, or the ID of a promotion tier or stack.'}
+        object: {type: string, description: 'The type of offer. Gift and loyalty cards are vouchers.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         notice: {type: string, description: 'Explains why a valid redeemable has no effect on this order yet. *Scrip extension.*'}
         result: {$ref: '#/components/schemas/ResultDetails'}
         applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'The items that the discount targets. An empty list means all items. Included if the redeemable is applicable.'}
         inapplicable_to: {$ref: '#/components/schemas/DiscountTargets'}
         voucher: {$ref: '#/components/schemas/Voucher'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
     ResultDetails:
       description: The benefit of the redeemable, or the reason it does not apply.
       type: object
@@ -8374,31 +8943,31 @@ components:
       type: object
       required: [key, message]
       properties:
-        key: {type: string}
-        message: {type: string}
+        key: {type: string, description: 'A stable identifier of the reason.'}
+        message: {type: string, description: 'The reason in English.'}
         shopper_message: {type: string, description: 'A customer-facing explanation of the decline, localized by `Accept-Language`. Omitted if the request lacks that header. *Scrip extension.*'}
     GiftOffer:
       description: 'A gift card''s balance and the amount that would be charged.'
       type: object
       required: [credits]
       properties:
-        credits: {type: integer}
-        balance: {type: integer}
+        credits: {type: integer, description: 'The amount that the card would pay, in minor units.'}
+        balance: {type: integer, description: 'The balance of the card, in minor units.'}
         locked_balance: {type: integer, description: 'The reserved part of `balance`. The remainder is available. *Scrip extension.*'}
     StackingRules:
       description: Rules for combining redeemables. Redeemables beyond an application limit are skipped. Categories use the same names as on vouchers and campaigns.
       type: object
       required: [applicable_exclusive_redeemables_limit, applicable_exclusive_redeemables_per_category_limit, applicable_redeemables_category_limits, no_effect_redeem_anyway_categories, no_effect_skip_categories, redeemables_no_effect_rule, redeemables_products_application_mode, redeemables_rollback_order_mode, applicable_redeemables_limit, applicable_redeemables_per_category_limit, exclusive_categories, joint_categories, redeemables_application_mode, redeemables_limit, redeemables_sorting_rule]
       properties:
-        redeemables_limit: {type: integer}
-        applicable_redeemables_limit: {type: integer}
-        applicable_redeemables_per_category_limit: {type: integer}
-        applicable_exclusive_redeemables_limit: {type: integer}
-        applicable_exclusive_redeemables_per_category_limit: {type: integer}
-        exclusive_categories: {type: array, items: {type: string}}
-        joint_categories: {type: array, items: {type: string}}
-        redeemables_application_mode: {type: string, enum: [ALL, PARTIAL]}
-        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, ITEMS_FIRST]}
+        redeemables_limit: {type: integer, description: 'The maximum number of codes in a request.'}
+        applicable_redeemables_limit: {type: integer, description: 'The maximum number of codes applied.'}
+        applicable_redeemables_per_category_limit: {type: integer, description: 'The maximum number of codes applied per category.'}
+        applicable_exclusive_redeemables_limit: {type: integer, description: 'The maximum number of exclusive codes applied.'}
+        applicable_exclusive_redeemables_per_category_limit: {type: integer, description: 'The maximum number of exclusive codes applied per category.'}
+        exclusive_categories: {type: array, items: {type: string}, description: 'Categories that combine only with joint categories.'}
+        joint_categories: {type: array, items: {type: string}, description: 'Categories that combine with everything.'}
+        redeemables_application_mode: {type: string, enum: [ALL, PARTIAL], description: 'With `ALL`, one declined code declines the request. With `PARTIAL`, the others apply.'}
+        redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, ITEMS_FIRST], description: 'Whether codes apply as requested, by category, or with item discounts first.'}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
@@ -8576,13 +9145,13 @@ components:
       type: object
       required: [results]
       properties:
-        results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}}
+        results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}, description: 'One result for each request, in order.'}
     BatchResult:
       description: The HTTP status of a batch item, with its redemption or error.
       type: object
       required: [status]
       properties:
-        status: {type: integer}
+        status: {type: integer, description: 'The HTTP status that the request would have had on its own.'}
         redemption: {$ref: '#/components/schemas/Redemption'}
         error: {$ref: '#/components/schemas/Error'}
     Discount:
@@ -8605,22 +9174,22 @@ components:
       type: object
       required: [type]
       properties:
-        type: {type: string, enum: [AMOUNT, PERCENT, FIXED, UNIT]}
-        effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS]}
-        amount_off: {type: integer, minimum: 0}
-        percent_off: {type: number, minimum: 0, multipleOf: 0.01}
+        type: {type: string, enum: [AMOUNT, PERCENT, FIXED, UNIT], description: 'An amount off, a percentage off, a fixed price, or free units.'}
+        effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS], description: 'What the discount applies to, and how it is allocated.'}
+        amount_off: {type: integer, minimum: 0, description: 'The amount that an `AMOUNT` discount deducts, in minor units.'}
+        percent_off: {type: number, minimum: 0, multipleOf: 0.01, description: 'The percentage that a `PERCENT` discount deducts, such as 12.5.'}
         amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately (each line before evaluation 3); `aggregated_amount_limit` caps their sum.'}
-        fixed_amount: {type: integer, minimum: 0}
+        fixed_amount: {type: integer, minimum: 0, description: 'The price that a `FIXED` discount sets, in minor units.'}
         aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum `AMOUNT` or `PERCENT` discount across all lines, allocated in proportion to their discounts. With `evaluation` 1, it is allocated in line order.'}
-        unit_off: {type: integer, minimum: 0}
-        unit_type: {type: string}
+        unit_off: {type: integer, minimum: 0, description: 'The number of free units.'}
+        unit_type: {type: string, description: 'The ID of the free product or SKU. `prod_5h1pp1ng` is shipping.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
         aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
         applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
         bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
-        buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}]}
+        buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}], description: 'The purchase that earns the discount, as in buy X, get Y.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
         evaluation: {type: integer, minimum: 1, description: "The version of the pricing rules. New discounts default to the project's version. If omitted from a response, it is 1.\n- 1: the discount and its minimum amounts cover the whole order, including shipping and free items.\n- 2: they cover purchased goods only.\n- 3: in addition, free shipping covers every parcel, the lines of one product share a per-line amount or cap, and units discounted to zero do not count toward a minimum amount.\n\n*Scrip extension.*"}
@@ -8629,27 +9198,27 @@ components:
       type: object
       required: [currency]
       properties:
-        currency: {type: string, pattern: '^[A-Z]{3}$'}
-        amount_off: {type: integer, minimum: 0}
-        fixed_amount: {type: integer, minimum: 0}
-        amount_limit: {type: integer, minimum: 0}
-        aggregated_amount_limit: {type: integer, minimum: 0}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The ISO 4217 currency of the amounts.'}
+        amount_off: {type: integer, minimum: 0, description: 'The amount that an `AMOUNT` discount deducts, in minor units.'}
+        fixed_amount: {type: integer, minimum: 0, description: 'The price that a `FIXED` discount sets, in minor units.'}
+        amount_limit: {type: integer, minimum: 0, description: 'The cap on a percentage discount, in minor units.'}
+        aggregated_amount_limit: {type: integer, minimum: 0, description: 'The cap on the discounts of all line items together, in minor units.'}
     DiscountUnits:
       description: 'The free units of one product in a multi-product discount.'
       type: object
       properties:
-        unit_off: {type: integer, minimum: 0}
-        unit_type: {type: string}
-        effect: {type: string, enum: [ADD_MISSING_ITEMS, ADD_NEW_ITEMS], default: ADD_MISSING_ITEMS}
+        unit_off: {type: integer, minimum: 0, description: 'The number of free units.'}
+        unit_type: {type: string, description: 'The ID of the free product or SKU. `prod_5h1pp1ng` is shipping.'}
+        effect: {type: string, enum: [ADD_MISSING_ITEMS, ADD_NEW_ITEMS], default: ADD_MISSING_ITEMS, description: '`ADD_MISSING_ITEMS` first makes ordered units free. `ADD_NEW_ITEMS` always adds units.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
     DiscountTarget:
       description: 'A product or SKU, by ID or source ID, or a collection, by ID or name. *Scrip extension.*'
       type: object
       properties:
-        object: {type: string, enum: [product, sku, products_collection], default: product}
-        id: {type: string, maxLength: 255}
-        source_id: {type: string, maxLength: 255}
+        object: {type: string, enum: [product, sku, products_collection], default: product, description: 'What `id` identifies.'}
+        id: {type: string, maxLength: 255, description: 'The product, SKU or collection.'}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the product or SKU.'}
         effect: {type: string, description: 'The effect, such as `APPLY_TO_EVERY`. Included only in validation responses.'}
         order_item_indices: {type: array, items: {type: integer}, description: 'The zero-based indices of the line items that share the discount or are excluded from it. Included only in validation responses.'}
     BundleItem:
@@ -8671,11 +9240,11 @@ components:
       description: 'The value of a gift card. `balance` is the remainder of `amount` after all transactions. At creation, only `amount` is used.'
       type: object
       properties:
-        amount: {type: integer, minimum: 0}
+        amount: {type: integer, minimum: 0, description: 'The total loaded onto the card, in minor units.'}
         subtracted_amount: {type: integer, description: 'The total redeemed, net of rollbacks.'}
-        balance: {type: integer, minimum: 0}
+        balance: {type: integer, minimum: 0, description: 'The balance of the card, in minor units.'}
         locked_balance: {type: integer, description: 'The reserved part of `balance`. The remainder is available. *Scrip extension.*'}
-        effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS]}
+        effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS], description: 'Whether payments are reported on the order or on its line items.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An ISO 4217 code. Defaults to the project''s currency. *Scrip extension.*'}
         origin: {type: string, enum: [SOLD, GIVEN_AWAY, GOODWILL, BROUGHT_ALONG], description: 'The source of the funds, by which `GET /v1/liability` is broken down. If omitted, the card was sold. *Scrip extension.*'}
         debt: {type: integer, description: 'Value that was spent and then reversed. Later credits repay it before they can be spent. Omitted without debt, and ignored in requests. *Scrip extension.*'}
@@ -8696,7 +9265,7 @@ components:
       description: 'When points expire: a number of months after they are credited, or on a fixed day of the year. Points remain valid through that day.'
       type: [object, 'null']
       properties:
-        period_type: {type: string, enum: [MONTH, FIXED_DAY_OF_YEAR]}
+        period_type: {type: string, enum: [MONTH, FIXED_DAY_OF_YEAR], description: 'Whether points expire after a number of months or on a fixed day of the year.'}
         period_value: {type: integer, description: 'The number of months, from 1 to 1200.'}
         rounding_type: {type: string, enum: [END_OF_MONTH, END_OF_QUARTER, END_OF_HALF_YEAR, END_OF_YEAR, PARTICULAR_MONTH], description: 'Extends the date to the end of the month, quarter, half-year or year, or to the end of the next month that matches `rounding_value`.'}
         rounding_value: {type: integer, description: 'The month, from 1 to 12.'}
@@ -8786,24 +9355,24 @@ components:
       type: object
       required: [active, code, created_at, id, is_referral_code, metadata, object, type]
       properties:
-        id: {type: string}
-        code: {type: string}
-        campaign: {type: string}
-        campaign_id: {type: string}
-        category: {type: string}
+        id: {type: string, description: 'The ID of the voucher.'}
+        code: {type: string, description: 'The code that the customer enters.'}
+        campaign: {type: string, description: 'The name of the campaign.'}
+        campaign_id: {type: string, description: 'The ID of the campaign.'}
+        category: {type: string, description: 'The name of the category that stacking rules use.'}
         category_id: {type: string, description: 'The ID of the category, if one exists with that name.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The category in `category_id`, if any. Omitted when the voucher is part of a redemption.'}
-        type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}
+        type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD], description: 'Whether the code is a discount, a gift card or a loyalty card.'}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
-        start_date: {type: string, format: date-time}
+        start_date: {type: string, format: date-time, description: 'When it becomes valid.'}
         expiration_date: {type: string, format: date-time, description: 'When the code expires. It is not valid at or after this time.'}
-        active: {type: boolean}
-        additional_info: {type: string}
-        metadata: {type: object}
-        is_referral_code: {type: boolean}
-        holder_id: {type: string}
+        active: {type: boolean, description: 'Whether it is enabled.'}
+        additional_info: {type: string, description: 'A free-text note.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        is_referral_code: {type: boolean, description: 'Whether the code belongs to a referral program.'}
+        holder_id: {type: string, description: 'The ID of the customer who owns the code.'}
         holder: {$ref: '#/components/schemas/Person', description: 'The owner, with identifiers that are portable between servers. Included when you retrieve or list vouchers. *Scrip extension.*'}
         referrer_id: {type: string, description: 'The owner of a referral code.'}
         holder_only: {type: boolean, description: 'Whether only the owner can redeem the code. If so, an unassigned code cannot be redeemed. *Scrip extension.*'}
@@ -8818,40 +9387,40 @@ components:
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: voucher}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: voucher, description: 'The type of this object.'}
         notices: {type: array, items: {type: string}, description: 'Warnings about how a change affects earlier redemptions, and about anything that still prevents redemption. *Scrip extension.*'}
     RedemptionSummary:
       description: 'A voucher''s usage and limits.'
       type: object
       required: [object, quantity, redeemed_quantity, url]
       properties:
-        object: {type: string, const: list}
+        object: {type: string, const: list, description: 'The type of this object.'}
         quantity: {type: [integer, 'null'], description: 'The maximum number of redemptions, or `null` for unlimited.'}
-        redeemed_quantity: {type: integer}
+        redeemed_quantity: {type: integer, description: 'The number of uses so far.'}
         locked_quantity: {type: integer, description: 'The number of reserved uses, which count against `quantity`. *Scrip extension.*'}
         redeemed_amount: {type: integer, description: 'The amount spent from a gift card.'}
         redeemed_points: {type: integer, description: 'The points spent from a loyalty card.'}
         per_customer: {type: integer, description: 'The maximum number of redemptions per customer. *Scrip extension.*'}
         redeemed_by: {type: array, items: {$ref: '#/components/schemas/UsedBy'}, description: 'Usage by customer, for a code with a per-customer limit. Included when you retrieve or list vouchers, unless there are more than 100 customers. *Scrip extension.*'}
-        url: {type: string}
+        url: {type: string, description: 'The path of the full list.'}
     Person:
       description: 'A customer reference that is portable between servers. A plain string is a source ID. *Scrip extension.*'
       type: object
       properties:
         id: {type: string, maxLength: 255, description: 'The customer''s ID on this server.'}
-        source_id: {type: string, maxLength: 255}
-        email: {type: string}
-        phone: {type: string}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the customer.'}
+        email: {type: string, description: 'The customer''s email address.'}
+        phone: {type: string, description: 'The customer''s phone number.'}
     UsedBy:
       description: 'One customer''s usage of a code. *Scrip extension.*'
       type: object
       properties:
         id: {type: string, maxLength: 255, description: 'The customer''s ID on this server.'}
-        source_id: {type: string, maxLength: 255}
-        email: {type: string}
-        phone: {type: string}
+        source_id: {type: string, maxLength: 255, description: 'Your ID for the customer.'}
+        email: {type: string, description: 'The customer''s email address.'}
+        phone: {type: string, description: 'The customer''s phone number.'}
         quantity: {type: integer, minimum: 0, description: 'The number of uses. Defaults to 1.'}
     VoucherAssets:
       description: Scannable images of the code. Included when you retrieve the voucher.
@@ -8865,25 +9434,25 @@ components:
       type: object
       required: [id, url]
       properties:
-        id: {type: string}
+        id: {type: string, description: 'The ID of the image.'}
         url: {type: string, description: 'The image URL, prefixed with the server''s `--public-url` if set.'}
     PublishSummary:
       description: 'A summary of a voucher''s publications.'
       type: object
       required: [count, object, url]
       properties:
-        object: {type: string, const: list}
+        object: {type: string, const: list, description: 'The type of this object.'}
         count: {type: integer, description: 'The number of publications in `GET /v1/vouchers/{code}`. Always 0 in other responses.'}
-        url: {type: string}
+        url: {type: string, description: 'The path of the full list.'}
     Assignments:
       description: The validation rules assigned to a campaign, or directly to a voucher.
       type: object
       required: [data, data_ref, object, total]
       properties:
-        object: {type: string, const: list}
-        data_ref: {type: string, const: data}
+        object: {type: string, const: list, description: 'The type of this object.'}
+        data_ref: {type: string, const: data, description: 'The name of the field that has the entries.'}
         data: {type: array, items: {type: object}, description: 'A list of `RuleAssignment` objects.'}
-        total: {type: integer}
+        total: {type: integer, description: 'The number of entries.'}
     VoucherCreate:
       description: 'Request body of `POST /v1/vouchers` and `POST /v1/vouchers/{code}`.'
       type: object
@@ -9077,7 +9646,7 @@ components:
       type: object
       required: [daily]
       properties:
-        daily: {type: array, items: {$ref: '#/components/schemas/DailyHours'}}
+        daily: {type: array, items: {$ref: '#/components/schemas/DailyHours'}, description: 'The periods of the day in which the offer is valid.'}
     DailyHours:
       description: A time range within one day.
       type: object
@@ -9192,29 +9761,29 @@ components:
       type: object
       required: [action, active, banner, campaign_id, category_id, hierarchy, id, metadata, name, object]
       properties:
-        id: {type: string}
-        name: {type: string}
-        banner: {type: string}
+        id: {type: string, description: 'The ID of the promotion tier.'}
+        name: {type: string, description: 'The display name.'}
+        banner: {type: string, description: 'The text to show to shoppers.'}
         action: {$ref: '#/components/schemas/PromotionAction'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
         hierarchy: {type: integer, description: 'The tier''s position in its campaign, starting at 1.'}
-        campaign_id: {type: string}
+        campaign_id: {type: string, description: 'The ID of the campaign.'}
         campaign: {$ref: '#/components/schemas/PromotionCampaign'}
-        category: {type: string}
+        category: {type: string, description: 'The name of the category that stacking rules use.'}
         category_id: {type: [string, 'null'], description: 'The ID of the category, if one exists with that name.'}
-        active: {type: boolean}
-        start_date: {type: string, format: date-time}
-        expiration_date: {type: string, format: date-time}
+        active: {type: boolean, description: 'Whether it is enabled.'}
+        start_date: {type: string, format: date-time, description: 'When it becomes valid.'}
+        expiration_date: {type: string, format: date-time, description: 'When it expires.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         limits: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Limits for this tier only, with the scope `per_code` or `per_customer_per_code`. *Scrip extension.*'}
         summary: {$ref: '#/components/schemas/PromotionSummary'}
         validation_rule_assignments: {$ref: '#/components/schemas/Assignments'}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: promotion_tier}
-        categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: promotion_tier, description: 'The type of this object.'}
+        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The categories that stacking rules use.'}
         notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
     PromotionAction:
       description: The benefit that a tier grants.
@@ -9226,14 +9795,14 @@ components:
       type: object
       required: [active, id, object]
       properties:
-        id: {type: string}
-        start_date: {type: string, format: date-time}
-        expiration_date: {type: string, format: date-time}
-        active: {type: boolean}
+        id: {type: string, description: 'The ID of the campaign.'}
+        start_date: {type: string, format: date-time, description: 'When it becomes valid.'}
+        expiration_date: {type: string, format: date-time, description: 'When it expires.'}
+        active: {type: boolean, description: 'Whether it is enabled.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        object: {type: string, const: campaign}
+        object: {type: string, const: campaign, description: 'The type of this object.'}
     PromotionSummary:
       description: Lifetime statistics for a tier.
       type: object
@@ -9246,13 +9815,13 @@ components:
       type: object
       required: [total_redeemed]
       properties:
-        total_redeemed: {type: integer}
+        total_redeemed: {type: integer, description: 'The number of redemptions.'}
     PromotionOrders:
       description: 'A tier''s discount totals, in minor units.'
       type: object
       required: [total_discount_amount]
       properties:
-        total_discount_amount: {type: integer}
+        total_discount_amount: {type: integer, description: 'The discounts granted, in minor units.'}
     PromotionTierCreate:
       description: 'Request body of `POST /v1/promotions/{campaignId}/tiers`.'
       type: object
@@ -9371,10 +9940,10 @@ components:
       properties:
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
-        metadata: {type: object}
-        tracking_id: {type: string}
-        identifiers: {type: object, additionalProperties: {type: string}}
-        scenario: {type: string, enum: [ALL, CUSTOMER_WALLET, AUDIENCE_ONLY, PRODUCTS, PRODUCTS_DISCOUNT, PROMOTION_STACKS, PRODUCTS_BY_CUSTOMER, PRODUCTS_DISCOUNT_BY_CUSTOMER, CAMPAIGNS]}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
+        identifiers: {type: object, additionalProperties: {type: string}, description: 'Values for `per_identifier` limits, such as a device ID.'}
+        scenario: {type: string, enum: [ALL, CUSTOMER_WALLET, AUDIENCE_ONLY, PRODUCTS, PRODUCTS_DISCOUNT, PROMOTION_STACKS, PRODUCTS_BY_CUSTOMER, PRODUCTS_DISCOUNT_BY_CUSTOMER, CAMPAIGNS], description: 'Which offers to consider. `CUSTOMER_WALLET` has only the customer''s own codes, `AUDIENCE_ONLY` ignores the order, and the `PRODUCTS` scenarios select offers that concern its line items.'}
         options: {$ref: '#/components/schemas/QualificationOptions'}
     QualificationOptions:
       description: Pagination, filtering and sorting options.
@@ -9391,7 +9960,7 @@ components:
       properties:
         redeemables: {$ref: '#/components/schemas/QualifiedList'}
         near_redeemables: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/NearRedeemable'}, description: 'Offers that a higher order amount would unlock, closest first. *Scrip extension.*'}
-        tracking_id: {type: string}
+        tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
@@ -9400,28 +9969,28 @@ components:
       type: object
       required: [data, data_ref, has_more, object, total]
       properties:
-        object: {type: string, const: list}
-        data_ref: {type: string, const: data}
-        data: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Qualified'}}
-        total: {type: integer}
-        has_more: {type: boolean}
+        object: {type: string, const: list, description: 'The type of this object.'}
+        data_ref: {type: string, const: data, description: 'The name of the field that has the entries.'}
+        data: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Qualified'}, description: 'The entries.'}
+        total: {type: integer, description: 'The number of entries.'}
+        has_more: {type: boolean, description: 'Whether more entries follow.'}
         more_starting_after: {type: string, description: 'An opaque value to pass as `starting_after` for the next page.'}
     Qualified:
       description: 'An eligible offer: a voucher, a promotion tier or stack, or a campaign whose codes would apply.'
       type: object
       required: [created_at, id, metadata, object, result, validation_rules_assignments]
       properties:
-        id: {type: string}
-        object: {type: string, enum: [voucher, campaign, promotion_tier, promotion_stack]}
+        id: {type: string, description: 'The code, or the ID of the campaign, promotion tier or stack.'}
+        object: {type: string, enum: [voucher, campaign, promotion_tier, promotion_stack], description: 'The type of offer. Gift and loyalty cards are vouchers.'}
         code: {type: string, description: 'For vouchers, the same as `id`.'}
-        created_at: {type: string, format: date-time}
-        name: {type: string}
-        banner: {type: string}
-        campaign_id: {type: string}
-        campaign_name: {type: string}
-        hierarchy: {type: integer}
-        category: {type: string}
-        metadata: {type: object}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        name: {type: string, description: 'The display name.'}
+        banner: {type: string, description: 'The text to show to shoppers.'}
+        campaign_id: {type: string, description: 'The ID of the campaign.'}
+        campaign_name: {type: string, description: 'The name of the campaign.'}
+        hierarchy: {type: integer, description: 'The position of a promotion tier in its campaign.'}
+        category: {type: string, description: 'The name of the category that stacking rules use.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
         result: {$ref: '#/components/schemas/ResultDetails'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         validation_rules_assignments: {$ref: '#/components/schemas/Assignments'}
@@ -9469,11 +10038,11 @@ components:
       type: object
       required: [id, message, missing_amount, object]
       properties:
-        id: {type: string}
-        object: {type: string}
-        name: {type: string}
-        banner: {type: string}
-        campaign_id: {type: string}
+        id: {type: string, description: 'The code, or the ID of the campaign, promotion tier or stack.'}
+        object: {type: string, description: 'The type of offer. Gift and loyalty cards are vouchers.'}
+        name: {type: string, description: 'The display name.'}
+        banner: {type: string, description: 'The text to show to shoppers.'}
+        campaign_id: {type: string, description: 'The ID of the campaign.'}
         discount: {$ref: '#/components/schemas/Discount'}
         missing_amount: {type: integer, description: 'The additional order amount required, in minor units.'}
         message: {type: string, description: 'The missing amount as text, such as "12.00 more".'}
@@ -10006,12 +10575,12 @@ components:
       type: object
       required: [id, name, hierarchy, created_at, object]
       properties:
-        id: {type: string}
-        name: {type: string}
+        id: {type: string, description: 'The ID of the category.'}
+        name: {type: string, description: 'The display name.'}
         hierarchy: {type: integer, minimum: 0, description: 'The priority under `CATEGORY_HIERARCHY` sorting. Lower values apply first.'}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: category}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: category, description: 'The type of this object.'}
     CategoryPut:
       description: Parameters for creating or updating a category.
       type: object
@@ -10105,7 +10674,7 @@ components:
       type: object
       required: [scope]
       properties:
-        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch]}
+        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch], description: 'What has its own counter.'}
         identifier: {type: string, maxLength: 64, description: 'For `per_identifier`, the key in the request''s `identifiers` to count by.'}
         period: {$ref: '#/components/schemas/LimitPeriod'}
         redemptions: {type: integer, minimum: 1, description: 'The maximum number of redemptions.'}
@@ -10634,26 +11203,26 @@ components:
       type: object
       required: [address, assets, created_at, id, loyalty, metadata, object, referrals]
       properties:
-        id: {type: string}
+        id: {type: string, description: 'The ID that Scrip assigned to the customer.'}
         merged_ids: {type: array, items: {type: string}, description: 'The IDs of merged customers, which now resolve to this one. *Scrip extension.*'}
-        source_id: {type: string}
-        name: {type: string}
-        description: {type: string}
-        email: {type: string}
-        phone: {type: string}
-        birthdate: {type: string}
-        birthday: {type: string}
+        source_id: {type: string, description: 'Your ID for the customer.'}
+        name: {type: string, description: 'The customer''s full name.'}
+        description: {type: string, description: 'A free-text description.'}
+        email: {type: string, description: 'The customer''s email address.'}
+        phone: {type: string, description: 'The customer''s phone number.'}
+        birthdate: {type: string, description: 'The date of birth, as `YYYY-MM-DD`.'}
+        birthday: {type: string, description: 'An alternative to `birthdate`.'}
         address: {$ref: '#/components/schemas/Address'}
-        metadata: {type: object}
+        metadata: {type: object, description: 'Your own key-value data.'}
         summary: {$ref: '#/components/schemas/CustomerSummary'}
         loyalty: {$ref: '#/components/schemas/CustomerLoyalty'}
         referrals: {$ref: '#/components/schemas/CustomerReferrals'}
         assets: {$ref: '#/components/schemas/CustomerAssets'}
         system_metadata: {type: object, description: 'Always empty.'}
         deleted: {type: boolean, description: 'Set in a replayed response if the customer has since been deleted. *Scrip extension.*'}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: customer}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: customer, description: 'The type of this object.'}
     CustomerSummary:
       description: 'A customer''s activity totals.'
       type: object
@@ -10667,12 +11236,12 @@ components:
       type: object
       required: [gift, loyalty_card, total_failed, total_redeemed, total_rollback_failed, total_rollback_succeeded, total_rolled_back, total_succeeded]
       properties:
-        total_redeemed: {type: integer}
-        total_failed: {type: integer}
-        total_succeeded: {type: integer}
-        total_rolled_back: {type: integer}
-        total_rollback_failed: {type: integer}
-        total_rollback_succeeded: {type: integer}
+        total_redeemed: {type: integer, description: 'The number of redemptions.'}
+        total_failed: {type: integer, description: 'Always 0, because declines are not counted here.'}
+        total_succeeded: {type: integer, description: 'The number of successful redemptions.'}
+        total_rolled_back: {type: integer, description: 'The number of redemptions that were rolled back.'}
+        total_rollback_failed: {type: integer, description: 'Always 0, because failed rollbacks are not recorded.'}
+        total_rollback_succeeded: {type: integer, description: 'The number of successful rollbacks.'}
         gift: {$ref: '#/components/schemas/CustomerGift'}
         loyalty_card: {$ref: '#/components/schemas/CustomerLoyaltyCard'}
     CustomerLoyaltyCard:
@@ -10680,53 +11249,53 @@ components:
       type: object
       required: [points_to_go, redeemed_points]
       properties:
-        redeemed_points: {type: integer}
-        points_to_go: {type: integer}
+        redeemed_points: {type: integer, description: 'The points spent.'}
+        points_to_go: {type: integer, description: 'The points available on all cards.'}
     CustomerReferrals:
       description: The campaigns in which the customer was referred.
       type: object
       required: [campaigns, total]
       properties:
-        total: {type: integer}
-        campaigns: {type: array, items: {type: object}}
+        total: {type: integer, description: 'Always 0. Present for compatibility.'}
+        campaigns: {type: array, items: {type: object}, description: 'Always empty. Present for compatibility.'}
     CustomerAssets:
       description: A placeholder for a customer page URL. Always empty.
       type: object
       required: [cockpit_url]
       properties:
-        cockpit_url: {type: string}
+        cockpit_url: {type: string, description: 'Always empty. Present for compatibility.'}
     CustomerGift:
       description: 'A customer''s gift card totals, in minor units of the project''s currency.'
       type: object
       required: [amount_to_go, redeemed_amount]
       properties:
-        redeemed_amount: {type: integer}
-        amount_to_go: {type: integer}
+        redeemed_amount: {type: integer, description: 'The amount paid with gift cards, less refunds.'}
+        amount_to_go: {type: integer, description: 'Always 0. Present for compatibility.'}
         other_currencies: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'Payments by cards in other currencies. *Scrip extension.*'}
     CurrencyAmount:
       description: An amount in one currency, in minor units.
       type: object
       required: [currency, redeemed_amount]
       properties:
-        currency: {type: string}
-        redeemed_amount: {type: integer}
+        currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
+        redeemed_amount: {type: integer, description: 'The amount paid with gift cards, less refunds.'}
     CustomerOrders:
       description: 'Totals for a customer''s orders with redemptions. Each order counts once, until it is fully reversed. Amounts and the average cover only orders in the project''s currency.'
       type: object
       required: [average_amount, last_order_amount, total_amount, total_count]
       properties:
-        total_amount: {type: integer}
-        total_count: {type: integer}
-        average_amount: {type: integer}
-        last_order_amount: {type: integer}
-        last_order_date: {type: string, format: date-time}
+        total_amount: {type: integer, description: 'The value of the customer''s orders, in minor units.'}
+        total_count: {type: integer, description: 'The number of orders.'}
+        average_amount: {type: integer, description: 'The average order value, in minor units.'}
+        last_order_amount: {type: integer, description: 'The value of the latest order, in minor units.'}
+        last_order_date: {type: string, format: date-time, description: 'When the latest order was placed.'}
         other_currencies_count: {type: integer, description: 'The number of orders in `total_count` that use other currencies. *Scrip extension.*'}
     CustomerLoyalty:
       description: 'The points balance across a customer''s loyalty cards.'
       type: object
       required: [campaigns, points, referred_customers]
       properties:
-        points: {type: integer}
+        points: {type: integer, description: 'The points available on all cards.'}
         referred_customers: {type: integer, description: 'Always 0. Included for SDK compatibility.'}
         campaigns: {type: object, additionalProperties: {$ref: '#/components/schemas/ProgramPoints'}, description: 'Balances, keyed by program name.'}
     ProgramPoints:
@@ -11028,7 +11597,7 @@ components:
       type: object
       required: [amount]
       properties:
-        amount: {type: integer, minimum: 0}
+        amount: {type: integer, minimum: 0, description: 'The total that was granted.'}
         items: {type: array, maxItems: 500, items: {type: integer, minimum: 0}, description: 'The share of `amount` for each line item, in order. Any remainder applies outside the line items. If omitted, `amount` is allocated like a regular discount.'}
         lines: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/GivenLine'}, description: 'The sparse form of `items`. Line items that it omits have no share. Send at most one of the two.'}
     GivenLine:
@@ -11037,34 +11606,34 @@ components:
       required: [amount, line]
       properties:
         line: {type: integer, minimum: 0, description: 'The index in `order.items`, from 0.'}
-        amount: {type: integer, minimum: 0}
+        amount: {type: integer, minimum: 0, description: 'The line item''s share, in minor units.'}
     BeyondLimit:
       description: 'An over-limit sale: an amount that a shop granted for a code and that could not be redeemed afterward.'
       type: object
       required: [amount, code, created_at, currency, given_amount, id, key, message, object, order_source_id, related_object_type, status, updated_at]
       properties:
-        id: {type: string}
-        object: {type: string, const: sold_beyond_limit}
-        order_source_id: {type: string}
+        id: {type: string, description: 'The ID of the entry.'}
+        object: {type: string, const: sold_beyond_limit, description: 'The type of this object.'}
+        order_source_id: {type: string, description: 'Your order ID.'}
         has_order: {type: boolean, description: 'For console users, whether an order with this number exists. Declined requests do not create orders.'}
         code: {type: string, description: 'The code or promotion tier ID that the shop sent.'}
-        related_object_type: {type: string, enum: [voucher, promotion_tier]}
-        currency: {type: string}
+        related_object_type: {type: string, enum: [voucher, promotion_tier], description: 'The type of the redeemed object.'}
+        currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
         given_amount: {type: integer, minimum: 0, description: 'The total that the shop granted.'}
         amount: {type: integer, minimum: 0, description: 'The part that could not be redeemed.'}
         key: {type: string, description: 'The error key, or the reason the code was skipped.'}
-        message: {type: string}
-        details: {type: string}
+        message: {type: string, description: 'The reason in English.'}
+        details: {type: string, description: 'More about the reason.'}
         status: {type: string, enum: [OPEN, DONE], description: '`DONE` once the entry is resolved.'}
-        sold_at: {type: string, format: date-time}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
+        sold_at: {type: string, format: date-time, description: 'When the sale was made.'}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
     BeyondLimitUpdate:
       description: 'Request body of `PUT /v1/sold-beyond-limit/{entryId}`.'
       type: object
       required: [status]
       properties:
-        status: {type: string, enum: [OPEN, DONE]}
+        status: {type: string, enum: [OPEN, DONE], description: '`DONE` marks the entry as reviewed.'}
     BeyondLimitList:
       description: A page of results.
       type: object
@@ -12454,12 +13023,12 @@ components:
       type: object
       required: [checks, code, now, object, valid]
       properties:
-        object: {type: string, const: explanation}
-        valid: {type: boolean}
-        code: {type: string}
+        object: {type: string, const: explanation, description: 'The type of this object.'}
+        valid: {type: boolean, description: 'Whether a redemption with the same body would succeed. A declined request also returns HTTP 200.'}
+        code: {type: string, description: 'The code that the customer enters.'}
         key: {type: string, description: 'The error key of the first failed check, which a redemption would return.'}
-        now: {type: string, format: date-time}
-        checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}}
+        now: {type: string, format: date-time, description: 'The time at which the request was evaluated.'}
+        checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}, description: 'The individual checks and their results.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         gift: {$ref: '#/components/schemas/GiftOffer'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
@@ -12475,10 +13044,10 @@ components:
       type: object
       required: [code, valid]
       properties:
-        code: {type: string}
-        valid: {type: boolean}
-        key: {type: string}
-        checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}}
+        code: {type: string, description: 'The code that the customer enters.'}
+        valid: {type: boolean, description: 'Whether this code would apply.'}
+        key: {type: string, description: 'The error key, if the code would be declined.'}
+        checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}, description: 'The individual checks and their results.'}
         gift: {$ref: '#/components/schemas/GiftOffer'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         lacks: {$ref: '#/components/schemas/Lacks'}
@@ -12489,13 +13058,13 @@ components:
       type: object
       required: [key, name]
       properties:
-        name: {type: string}
-        key: {type: string}
-        passed: {type: boolean}
-        actual: {type: string}
-        wanted: {type: string}
+        name: {type: string, description: 'What was checked.'}
+        key: {type: string, description: 'The error key that a failure of this check returns.'}
+        passed: {type: boolean, description: 'Whether the check passed.'}
+        actual: {type: string, description: 'The value found, as text.'}
+        wanted: {type: string, description: 'The required value, as text.'}
         unit: {type: string, enum: [time, uses, amount, points], description: 'The unit of the numeric values, for custom formatting: Unix milliseconds, uses, minor units or points.'}
-        actual_number: {type: integer}
+        actual_number: {type: integer, description: 'The value found, in `unit`.'}
         wanted_number: {type: integer, description: 'The required value. Omitted if there is no limit.'}
         need: {$ref: '#/components/schemas/Need'}
     Lacks:
@@ -12504,17 +13073,17 @@ components:
       required: [needs, not_yet]
       properties:
         not_yet: {type: boolean, description: 'Whether changing the cart or identifying the customer would resolve every known obstacle.'}
-        needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
+        needs: {type: array, items: {$ref: '#/components/schemas/Need'}, description: 'The requirements that the order does not meet.'}
     Need:
       description: A purchase requirement. Amounts are in minor units.
       type: object
       required: [kind]
       properties:
-        kind: {type: string, enum: [order, amount, quantity, item, no_item, only_items, shipping, customer, first_order, other]}
+        kind: {type: string, enum: [order, amount, quantity, item, no_item, only_items, shipping, customer, first_order, other], description: 'What is required.'}
         of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'Up to 20 qualifying items. If omitted, all items qualify.'}
         except: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The excluded items.'}
-        least: {type: integer}
-        most: {type: integer}
+        least: {type: integer, description: 'The minimum amount or quantity.'}
+        most: {type: integer, description: 'The maximum amount or quantity.'}
         actual: {type: integer, description: 'The order''s current value, if provided.'}
         missing: {type: integer, description: 'The shortfall.'}
         message: {type: string, description: 'The message of the rule, if it has one.'}
@@ -12523,19 +13092,19 @@ components:
       type: object
       required: [id, name, object]
       properties:
-        object: {type: string, enum: [product, sku, products_collection]}
-        id: {type: string}
-        name: {type: string}
+        object: {type: string, enum: [product, sku, products_collection], description: 'What `id` identifies.'}
+        id: {type: string, description: 'The product, SKU or collection.'}
+        name: {type: string, description: 'The display name.'}
     Terms:
       description: 'A code''s benefit, eligible items and requirements, whether or not the request meets them.'
       type: object
       properties:
-        campaign: {type: string}
+        campaign: {type: string, description: 'The name of the campaign.'}
         discount: {$ref: '#/components/schemas/Discount'}
         for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The discounted items. If omitted, all goods are eligible.'}
         not_for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The excluded items.'}
-        needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
-        expiration_date: {type: string, format: date-time}
+        needs: {type: array, items: {$ref: '#/components/schemas/Need'}, description: 'The requirements for an order.'}
+        expiration_date: {type: string, format: date-time, description: 'When it expires.'}
         branches: {type: array, items: {type: string}, description: 'The names of the stores where the code is valid. If omitted, it is valid everywhere.'}
         collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'In the customer portal, the contents of the collections in `for` and `needs`.'}
         limits: {type: array, items: {$ref: '#/components/schemas/TermsLimit'}, description: 'In the customer portal, the limits of the campaign and its rules.'}
@@ -12546,32 +13115,33 @@ components:
       required: [kind]
       properties:
         kind: {type: string, enum: [free, most, most_of_each, cheapest, dearest, repeat], description: '`most`: the maximum number of discounted units. `cheapest` and `dearest`: only that product is discounted. `repeat`: how many times per order the other entries apply, once per qualifying purchase.'}
-        count: {type: integer}
-        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}}
+        count: {type: integer, description: 'The number of units or repetitions.'}
+        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The items. If omitted, all eligible items count.'}
     TermsLimit:
       description: 'A customer-facing limit.'
       type: object
       required: [scope, measure]
       properties:
         scope: {type: string, description: 'For `per_campaign` and `per_branch`, values are omitted unless they are below the customer''s card balance.'}
-        measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount]}
+        measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount], description: 'What the limit counts.'}
         period: {type: string, description: '`day`, `week` or `month`. If omitted, the limit never resets.'}
-        most: {type: integer, format: int64}
+        most: {type: integer, format: int64, description: 'The maximum, as a count or in minor units.'}
         left: {type: integer, format: int64, description: 'The remainder. Included once part of the limit is used.'}
     CollectionNames:
       description: The names of the first items in a static collection, and the number of others.
       type: object
       required: [goods, name]
       properties:
-        name: {type: string}
-        goods: {type: array, items: {type: string}}
-        more: {type: integer, format: int64}
+        name: {type: string, description: 'The display name.'}
+        goods: {type: array, items: {type: string}, description: 'The names of the first items.'}
+        more: {type: integer, format: int64, description: 'The number of other items.'}
     BatchRequest:
       description: Independent redemption requests, each with its own idempotency key.
       type: object
       required: [redemptions]
       properties:
         redemptions:
+          description: 'The requests. Each succeeds or fails on its own.'
           type: array
           minItems: 1
           maxItems: 1000
@@ -12597,56 +13167,58 @@ components:
       type: object
       required: [amount, total_discount_amount, total_amount, total_applied_discount_amount, object]
       properties:
-        id: {type: string}
-        source_id: {type: string}
-        amount: {type: integer, minimum: 0}
-        initial_amount: {type: integer}
-        discount_amount: {type: integer}
-        items_discount_amount: {type: integer}
-        total_discount_amount: {type: integer, minimum: 0}
-        total_amount: {type: integer, minimum: 0}
-        applied_discount_amount: {type: integer}
-        items_applied_discount_amount: {type: integer}
-        total_applied_discount_amount: {type: integer, minimum: 0}
-        object: {type: string, const: order}
+        id: {type: string, description: 'The ID that Scrip assigned to the order.'}
+        source_id: {type: string, description: 'Your order ID, unique in the project.'}
+        amount: {type: integer, minimum: 0, description: 'The total before discounts and gift cards, including added free items.'}
+        initial_amount: {type: integer, description: 'The amount before free items were added.'}
+        discount_amount: {type: integer, description: 'All deductions from the order as a whole, including those of earlier requests.'}
+        items_discount_amount: {type: integer, description: 'All deductions from individual line items, including those of earlier requests.'}
+        total_discount_amount: {type: integer, minimum: 0, description: 'The sum of `discount_amount` and `items_discount_amount`.'}
+        total_amount: {type: integer, minimum: 0, description: 'The amount left to pay: `amount` less `total_discount_amount`.'}
+        applied_discount_amount: {type: integer, description: 'The part of `discount_amount` that this request deducted.'}
+        items_applied_discount_amount: {type: integer, description: 'The part of `items_discount_amount` that this request deducted.'}
+        total_applied_discount_amount: {type: integer, minimum: 0, description: 'Everything that this request deducted, including gift cards and points.'}
+        object: {type: string, const: order, description: 'The type of this object.'}
     RedemptionMinimal:
       description: 'A redemption as returned with `Prefer: return=minimal`.'
       type: object
       required: [id, object, result, status, related_object_type, related_object_id]
       properties:
-        id: {type: string}
-        object: {type: string, const: redemption}
-        customer_id: {type: string}
-        amount: {type: integer}
-        result: {type: string, enum: [SUCCESS, FAILURE]}
-        status: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK]}
+        id: {type: string, description: 'The ID of the redemption, for returns and rollbacks.'}
+        object: {type: string, const: redemption, description: 'The type of this object.'}
+        customer_id: {type: string, description: 'The ID of the customer, if known.'}
+        amount: {type: integer, description: 'As in the full redemption.'}
+        result: {type: string, enum: [SUCCESS, FAILURE], description: 'Whether the operation succeeded.'}
+        status: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK], description: 'The current state of the redemption.'}
         order: {$ref: '#/components/schemas/OrderMinimal'}
-        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption]}
-        related_object_id: {type: string}
+        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption], description: 'The type of the redeemed object.'}
+        related_object_id: {type: string, description: 'The ID of the redeemed voucher, promotion tier or parent redemption.'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         voucher:
+          description: 'The redeemed voucher.'
           type: object
           required: [id, code, object]
           properties:
-            id: {type: string}
-            code: {type: string}
-            object: {type: string, const: voucher}
+            id: {type: string, description: 'The ID of the voucher.'}
+            code: {type: string, description: 'The code that the customer enters.'}
+            object: {type: string, const: voucher, description: 'The type of this object.'}
         promotion_tier:
+          description: 'The redeemed promotion tier.'
           type: object
           required: [id, object]
           properties:
-            id: {type: string}
-            object: {type: string, const: promotion_tier}
+            id: {type: string, description: 'The ID of the promotion tier.'}
+            object: {type: string, const: promotion_tier, description: 'The type of this object.'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
-        replayed: {type: boolean}
-        dry: {type: boolean}
-        rolled_back_amount: {type: integer}
+        replayed: {type: boolean, description: 'Whether this is the stored result of an earlier request.'}
+        dry: {type: boolean, description: 'Whether this was a dry run, which stores nothing.'}
+        rolled_back_amount: {type: integer, description: 'The amount returned to the card so far.'}
     RedeemResponseMinimal:
       type: object
       required: [redemptions]
       properties:
-        redemptions: {type: array, items: {$ref: '#/components/schemas/RedemptionMinimal'}}
+        redemptions: {type: array, items: {$ref: '#/components/schemas/RedemptionMinimal'}, description: 'One redemption for each applied code or promotion.'}
         parent_redemption: {$ref: '#/components/schemas/RedemptionMinimal'}
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
@@ -12655,29 +13227,32 @@ components:
       required: [results]
       properties:
         results:
+          description: 'One result for each request, in order.'
           type: array
           items:
             type: object
             required: [status]
             properties:
-              status: {type: integer}
+              status: {type: integer, description: 'The HTTP status that the request would have had on its own.'}
               redemption: {$ref: '#/components/schemas/RedemptionMinimal'}
               error: {$ref: '#/components/schemas/Error'}
     ValidationResponseMinimal:
       type: object
       required: [valid, redeemables]
       properties:
-        valid: {type: boolean}
+        valid: {type: boolean, description: 'Whether a redemption with the same body would succeed. A declined request also returns HTTP 200.'}
         redeemables:
+          description: 'The result for each code or promotion.'
           type: array
           items:
             type: object
             required: [status, id, object, result]
             properties:
-              status: {type: string, enum: [APPLICABLE, INAPPLICABLE, SKIPPED]}
-              id: {type: string}
-              object: {type: string}
+              status: {type: string, enum: [APPLICABLE, INAPPLICABLE, SKIPPED], description: 'Whether the code applies, is declined, or is skipped by the stacking rules.'}
+              id: {type: string, description: 'The code, or the ID of a promotion tier or stack.'}
+              object: {type: string, description: 'The type of offer. Gift and loyalty cards are vouchers.'}
               result:
+                description: 'The effect of the code, or the reason why it has none.'
                 type: object
                 properties:
                   gift: {$ref: '#/components/schemas/GiftOffer'}
@@ -13070,25 +13645,25 @@ components:
       type: object
       required: [attributes, created_at, id, metadata, name, object, parameters, redeemed, stock, type, assignment_id]
       properties:
-        id: {type: string}
-        name: {type: string}
+        id: {type: string, description: 'The ID of the reward.'}
+        name: {type: string, description: 'The display name.'}
         stock: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
         redeemed: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
-        metadata: {type: object}
-        type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL]}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL], description: 'A code from a campaign, a payment with points, or a product.'}
         parameters: {$ref: '#/components/schemas/RewardParameters'}
-        created_at: {type: string, format: date-time}
-        updated_at: {type: string, format: date-time}
-        object: {type: string, const: reward}
-        assignment_id: {type: string}
+        created_at: {type: string, format: date-time, description: 'When it was created.'}
+        updated_at: {type: string, format: date-time, description: 'When it was last changed.'}
+        object: {type: string, const: reward, description: 'The type of this object.'}
+        assignment_id: {type: string, description: 'The ID of the reward''s assignment to the program.'}
         voucher: {$ref: '#/components/schemas/Voucher', description: 'The code issued to the member.'}
     RewardAttributes:
       description: Display attributes of a reward.
       type: object
       properties:
-        image_url: {type: string, maxLength: 2048}
-        description: {type: string}
+        image_url: {type: string, maxLength: 2048, description: 'The URL of an image.'}
+        description: {type: string, description: 'A free-text description.'}
     RewardParameters:
       description: 'The benefit of a reward: a campaign code, a product or a payment toward an order.'
       type: object
@@ -13102,19 +13677,19 @@ components:
       required: [exchange_ratio]
       properties:
         exchange_ratio: {type: number, description: 'The value in major units of the project''s currency, with up to two decimal places: 20 means 20.00.'}
-        points_ratio: {type: integer, minimum: 1}
+        points_ratio: {type: integer, minimum: 1, description: 'The number of points that are worth `exchange_ratio`.'}
     RewardCampaign:
       description: 'The `AUTO_UPDATE` campaign that supplies reward codes. `type` is derived from the campaign.'
       type: object
       properties:
-        id: {type: string, maxLength: 255}
-        type: {type: string, maxLength: 255}
+        id: {type: string, maxLength: 255, description: 'The ID of the campaign.'}
+        type: {type: string, maxLength: 255, description: 'The type of the campaign.'}
     RewardProduct:
       description: The product or SKU given as a reward.
       type: object
       properties:
-        id: {type: string, maxLength: 255}
-        sku_id: {type: string, maxLength: 255}
+        id: {type: string, maxLength: 255, description: 'The ID of the product.'}
+        sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
     RewardPut:
       description: Parameters for creating or updating a reward. Omitted fields are unchanged.
       type: object

@@ -17,7 +17,7 @@ await test(async () => {
   await page.locator('h3', { hasText: 'List vouchers' }).first().waitFor()
 
   // "Test Request" must reach this server directly, on whichever port it listens.
-  await page.locator('button:visible', { hasText: 'Test Request' }).first().click()
+  await page.locator('button:visible', { hasText: 'Test Request' }).filter({ hasText: '(get /v1/vouchers)' }).first().click()
   await Promise.all([
     page.waitForResponse(`${address}/v1/vouchers`),
     page.locator('button:visible', { hasText: 'Send get request' }).first().click(),
