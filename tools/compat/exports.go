@@ -25,7 +25,7 @@ func addedExports(t *tree, offered, recorded map[string][]byte) (added []string,
 	was, is := newRecording(t, recorded), newRecording(t, offered)
 
 	for _, path := range t.public {
-		if slices.Contains(openPackages, path) {
+		if slices.Contains(openPackages, path) || offered[path] == nil { // nil if it exports nothing
 			continue
 		}
 		if recorded[path] == nil {

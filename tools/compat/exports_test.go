@@ -38,7 +38,8 @@ func TestNewExportsMustBeListed(t *testing.T) {
 	grown := write(map[string]string{
 		"shard/a.go":      "package shard; type T struct{ Field, hidden int }; func (T) Method() {}; func Func() {}",
 		"wire/a.go":       "package wire; func Open() {}",
-		"extra/a.go":      "package extra",
+		"extra/a.go":      "package extra; const N = 1",
+		"empty/a.go":      "package empty",
 		"internal/x/a.go": "package x; func Hidden() {}",
 	})
 	added, err := newExports(grown, releases)
