@@ -1624,7 +1624,7 @@ paths:
       operationId: exportBacktest
       tags: [Campaigns]
       summary: Download the results of a backtest
-      description: 'Streams a row per order, with amounts in minor units. `result` is `applied`, `not_entered` or the key of a decline. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      description: 'Streams a row per order, with amounts in minor units. `result` is `applied`, `not_entered` or the key of a decline. It is `withheld`, without costs, if a rule tests personal data and the caller cannot read customers. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
       parameters:
         - {name: backtestId, in: path, required: true, schema: {type: string}, description: 'The ID of the backtest.'}
         - $ref: '#/components/parameters/ForSpreadsheet'

@@ -180,7 +180,11 @@ func TestRoutesKeepTheirApprovalPolicy(t *testing.T) {
 func TestRulesOnPersonalDataRevealNoOrders(t *testing.T) {
 	n := startPlantedShop(t)
 
-	n.has(n.want(403, "ivo", get, "/v1/backtests/{backtestId}/orders.csv", ""), "backtest_tests_personal_data")
+	file := n.want(200, "ivo", get, "/v1/backtests/{backtestId}/orders.csv", "")
+	n.has(file, ",discount_amount,net_cost,result\n", "\n'"+formula+",")
+	if got, want := strings.Count(file, ",,,withheld\n"), strings.Count(file, "\n")-1; got != want {
+		t.Errorf("withheld results = %d, want %d:\n%s", got, want, file)
+	}
 	n.has(n.want(200, "ivo", get, "/v1/backtests/{backtestId}", ""), `"largest":[]`)
 
 	n.has(n.want(200, "sue", get, "/v1/backtests/{backtestId}/orders.csv", ""), "\n'"+formula+",", ",applied\n")

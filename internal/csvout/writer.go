@@ -2,7 +2,6 @@ package csvout
 
 import (
 	"encoding/csv"
-	"errors"
 	"io"
 	"slices"
 )
@@ -58,24 +57,3 @@ func (w *Writer) Flush() { w.csv.Flush() }
 
 // Error returns the first error of any Write or Flush.
 func (w *Writer) Error() error { return w.csv.Error() }
-
-// Copy writes the unescaped CSV file r to w with its formulas escaped.
-func Copy(w io.Writer, r io.Reader) error {
-	in, out := csv.NewReader(r), NewWriter(w)
-	in.ReuseRecord = true
-
-	for {
-		row, err := in.Read()
-		if errors.Is(err, io.EOF) {
-			out.Flush()
-			return out.Error()
-		}
-		if err != nil {
-			return err
-		}
-
-		if err := out.Write(row); err != nil {
-			return err
-		}
-	}
-}

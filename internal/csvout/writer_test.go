@@ -1,11 +1,8 @@
 package csvout
 
 import (
-	"errors"
-	"io"
 	"strings"
 	"testing"
-	"testing/iotest"
 )
 
 func TestOnlyNamedColumnsStayVerbatim(t *testing.T) {
@@ -17,12 +14,5 @@ func TestOnlyNamedColumnsStayVerbatim(t *testing.T) {
 
 	if want := "Code,'=name\n-A,'-A\n,-12.50\n,''x\n,\"'@a,b\",'+1\n"; got.String() != want {
 		t.Errorf("file = %q, want %q", got.String(), want)
-	}
-}
-
-func TestCopyReportsATruncatedSource(t *testing.T) {
-	source := io.MultiReader(strings.NewReader("a,b\n1,2\n"), iotest.ErrReader(io.ErrUnexpectedEOF))
-	if err := Copy(io.Discard, source); !errors.Is(err, io.ErrUnexpectedEOF) {
-		t.Errorf("error = %v, want %v", err, io.ErrUnexpectedEOF)
 	}
 }

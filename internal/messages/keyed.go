@@ -11,24 +11,22 @@ type Key string
 
 // Message keys.
 const (
-	BacktestTestsPersonalData Key = "backtest_tests_personal_data"
-	CardHasDebt               Key = "card_has_debt"
-	DiskTooFullToIndex        Key = "disk_too_full_to_index"
-	ImportCreatesSetInUse     Key = "import_creates_set_in_use"
-	KeyCannotChangeTeam       Key = "key_cannot_change_team"
-	ManagementKeyProject      Key = "management_key_project"
-	SetNeedsApproval          Key = "set_needs_approval"
+	CardHasDebt           Key = "card_has_debt"
+	DiskTooFullToIndex    Key = "disk_too_full_to_index"
+	ImportCreatesSetInUse Key = "import_creates_set_in_use"
+	KeyCannotChangeTeam   Key = "key_cannot_change_team"
+	ManagementKeyProject  Key = "management_key_project"
+	SetNeedsApproval      Key = "set_needs_approval"
 )
 
 // english holds each message, with {1}, {2}, … for its parameters.
 var english = map[Key]string{
-	BacktestTestsPersonalData: "A rule of this backtest tests personal data, so its results per order require permission to read customers",
-	CardHasDebt:               "The card has a debt of {1}. To write it off, add that amount to its balance first",
-	DiskTooFullToIndex:        "The disk is almost full, so this node cannot index the order: free disk space, or try another node",
-	ImportCreatesSetInUse:     "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
-	KeyCannotChangeTeam:       "A restricted management key cannot invite team members or change their roles",
-	ManagementKeyProject:      "Management keys must belong to the project {1}, and cannot have scopes",
-	SetNeedsApproval:          "Approval is required to change {1}, because the active campaign {2} uses it",
+	CardHasDebt:           "The card has a debt of {1}. To write it off, add that amount to its balance first",
+	DiskTooFullToIndex:    "The disk is almost full, so this node cannot index the order: free disk space, or try another node",
+	ImportCreatesSetInUse: "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
+	KeyCannotChangeTeam:   "A restricted management key cannot invite team members or change their roles",
+	ManagementKeyProject:  "Management keys must belong to the project {1}, and cannot have scopes",
+	SetNeedsApproval:      "Approval is required to change {1}, because the active campaign {2} uses it",
 }
 
 // English returns the message with its parameters filled in.

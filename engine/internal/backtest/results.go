@@ -2,10 +2,14 @@ package backtest
 
 import (
 	"bufio"
+	"encoding/csv"
+	"errors"
+	"io"
 	"strconv"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/csvout"
 )
 
 // resultsWriter writes a CSV row per replayed order. Rows omit the customer, so the file outlives no
@@ -45,4 +49,31 @@ func (r *resultsWriter) write(o *order, result *outcome, net int64) error {
 	}
 	_, err := r.w.Write(append(row, '\n'))
 	return err
+}
+
+// exportResults copies a stored results file with its formulas escaped. If withhold is set, each row
+// keeps its order but loses the outcome, which is in the last columns.
+func exportResults(w io.Writer, stored io.Reader, withhold bool) error {
+	withheld := []string{"", "", "withheld"} // discount_amount, net_cost and result
+
+	in, out := csv.NewReader(stored), csvout.NewWriter(w)
+	in.ReuseRecord = true
+
+	for isHeader := true; ; isHeader = false {
+		row, err := in.Read()
+		if errors.Is(err, io.EOF) {
+			out.Flush()
+			return out.Error()
+		}
+		if err != nil {
+			return err
+		}
+
+		if withhold && !isHeader {
+			copy(row[len(row)-len(withheld):], withheld)
+		}
+		if err := out.Write(row); err != nil {
+			return err
+		}
+	}
 }

@@ -3,8 +3,6 @@
 export type Messages = Record<string, string | ((...params: string[]) => string)>
 
 export const en: Messages = {
-  backtest_tests_personal_data:
-    'A rule of this backtest tests personal data, so its results per order require permission to view customers',
   card_has_debt: (debt: string) =>
     `The card has a debt of ${debt}. To write it off, add that amount to its balance first`,
   disk_too_full_to_index:
@@ -18,8 +16,6 @@ export const en: Messages = {
 }
 
 export const de: Messages = {
-  backtest_tests_personal_data:
-    'Eine Regel prüft personenbezogene Daten. Die Ergebnisse je Bestellung erfordern deshalb das Recht, Kunden zu sehen',
   card_has_debt: (debt: string) =>
     `Die Karte hat einen Fehlbetrag von ${debt}. Um ihn zu erlassen, buchen Sie zuerst diesen Betrag auf`,
   disk_too_full_to_index:
