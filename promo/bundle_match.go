@@ -2,7 +2,6 @@ package promo
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -10,9 +9,9 @@ import (
 // Matching sees only unit prices and the bundle items that each unit can fill, so the total does
 // not depend on how units are split into lines or ordered. Its cost grows with lines, not units.
 
-// lot is a number of interchangeable units of one line.
+// lot is a number of interchangeable units.
 type lot struct {
-	part  int   // index into Result.parts
+	part  int   // identifies the units to the caller
 	fits  int   // one bit per bundle item that the units can fill
 	price int64 // of one unit
 	units int64
@@ -26,48 +25,6 @@ func (d *Discount) bundleFits(it *Item) (fits int) {
 		}
 	}
 	return fits
-}
-
-// discountBundles discounts every complete bundle in the parts, or returns OrderRules if there is
-// none. Afterwards the parts hold the discounted units.
-func (d *Discount) discountBundles(o *Order, r *Result) coupon.Outcome {
-	r.sortParts(o)
-	picked, _ := d.matchBundles(d.lots(o, r))
-	if picked == nil {
-		return coupon.OrderRules
-	}
-	for i := range r.parts {
-		r.parts[i].units = 0
-	}
-	d.priceBundles(r, picked)
-	r.capProportionally(d.AggregatedAmountLimit)
-	r.applyParts(d.AggregatedAmountLimit)
-	return coupon.OK
-}
-
-// lots returns the paid units of the parts, most expensive first. A line whose amount does not
-// divide evenly yields two prices, one coin apart.
-func (d *Discount) lots(o *Order, r *Result) (lots []lot) {
-	for i, p := range r.parts {
-		available := min(p.units, d.paidUnits(o, r, p.line))
-		if available == 0 {
-			continue
-		}
-		line, fits := &r.Lines[p.line], d.bundleFits(r.item(o, p.line))
-		_, waived := o.freeUnits(r.earlier, p.line)
-		charged, coin := line.Quantity-line.DiscountQuantity-waived, int64(1)
-		if r.coin > 1 && line.TotalAmount()%r.coin == 0 && line.TotalAmount()%charged != 0 {
-			coin = r.coin
-		}
-		coins := line.TotalAmount() / coin
-		price, roundedUp := coins/charged*coin, min(coins%charged, available)
-		lots = append(lots, lot{i, fits, price + coin, roundedUp}, lot{i, fits, price, available - roundedUp})
-	}
-	lots = slices.DeleteFunc(lots, func(l lot) bool { return l.units == 0 || l.price == 0 })
-	slices.SortStableFunc(lots, func(a, b lot) int {
-		return cmp.Or(cmp.Compare(b.price, a.price), cmp.Compare(a.fits, b.fits))
-	})
-	return lots
 }
 
 // surplus holds, for each set of bundle items, the units that fit any of them minus the units they
@@ -157,28 +114,6 @@ func (d *Discount) matchBundles(lots []lot) (picked, required []pick) {
 		}
 	}
 	return picked, required
-}
-
-// priceBundles adds each bundle's discount to its parts, in proportion to their cost. Identical
-// bundles are priced as one batch.
-func (d *Discount) priceBundles(r *Result, picked []pick) {
-	batch := Result{coin: r.coin}
-	for len(picked[0].lots) > 0 {
-		count := identicalBundles(picked)
-		batch.parts = batch.parts[:0]
-		for i := range picked {
-			batch.parts = picked[i].consume(batch.parts, count)
-		}
-		off := d.amountOff(r, batch.partsCost()/count)
-		if off == 0 {
-			return // the remaining bundles cost no more than this one
-		}
-		batch.allocate(off * count)
-		for _, p := range batch.parts {
-			r.parts[p.line].units += p.units
-			r.parts[p.line].off += p.off
-		}
-	}
 }
 
 // consume appends the units of the next count bundles to parts, with the lot's part as their line.

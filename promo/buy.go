@@ -40,24 +40,6 @@ func (d *Discount) countsTowardBuy(it *Item) bool {
 	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(d.OfGoods && len(d.Buy.Of) == 0 && it.role() != RoleGoods)
 }
 
-// meetsBuy reports whether the order meets the purchase requirement.
-func (d *Discount) meetsBuy(o *Order, r *Result) bool {
-	times, _ := d.earnedRounds(o, r, nil)
-	return times > 0
-}
-
-// unitsLimit returns the maximum discounted units for this order, or 0 for no limit.
-func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
-	if d.Buy.Repeat <= 1 {
-		return d.AggregatedQuantityLimit
-	}
-	times, _ := d.earnedRounds(o, r, nil)
-	if units, ok := coupon.MulAmount(d.AggregatedQuantityLimit, times); ok {
-		return units
-	}
-	return coupon.AmountMax
-}
-
 // earnedRounds returns how many rounds of free units the order earns, and how many qualifying units can be
 // made free. A unit is purchased or free, never both. For "buy two, get one" with
 // ADD_MISSING_ITEMS:

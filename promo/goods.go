@@ -170,69 +170,8 @@ func (d *Discount) discountMerchandise(o *Order, r *Result) {
 	r.addDiscount(off, 0)
 }
 
-// sortParts sorts the parts canonically, so that rounding does not depend on line order.
-func (r *Result) sortParts(o *Order) {
-	if len(r.parts) < 2 {
-		return
-	}
-	slices.SortStableFunc(r.parts, func(a, b part) int {
-		return cmp.Or(compareNames(r.item(o, a.line), r.item(o, b.line)),
-			cmp.Compare(r.Lines[a.line].TotalAmount(), r.Lines[b.line].TotalAmount()), cmp.Compare(a.units, b.units))
-	})
-}
-
 func compareNames(a, b *Item) int {
 	return cmp.Or(strings.Compare(a.SKUID, b.SKUID), strings.Compare(a.ProductID, b.ProductID), strings.Compare(a.SourceID, b.SourceID))
-}
-
-// selectByPrice selects the parts for the cheapest or most expensive effects and quantity limits, by
-// remaining unit price. A limit alone selects the cheapest.
-func (d *Discount) selectByPrice(o *Order, r *Result) {
-	r.sortParts(o)
-	descending := d.Effect == ApplyToMostExpensive
-	if d.AggregatedQuantityLimit > 0 || descending || d.Effect == ApplyToCheapest {
-		r.sortByUnitPrice(descending)
-	}
-	if d.AggregatedQuantityLimit == 0 && (descending || d.Effect == ApplyToCheapest) {
-		same := slices.IndexFunc(r.parts, func(p part) bool { return r.compareUnitPrice(&p, &r.parts[0]) != 0 })
-		if same > 0 {
-			r.parts = r.parts[:same]
-		}
-	}
-	r.limitUnits(d.unitsLimit(o, r))
-}
-
-func (r *Result) sortByUnitPrice(descending bool) {
-	slices.SortStableFunc(r.parts, func(a, b part) int {
-		if descending {
-			return r.compareUnitPrice(&b, &a)
-		}
-		return r.compareUnitPrice(&a, &b)
-	})
-}
-
-// compareUnitPrice compares remaining unit prices.
-func (r *Result) compareUnitPrice(a, b *part) int {
-	return comparePrices(&Line{Amount: r.Lines[a.line].TotalAmount(), Quantity: a.units}, &Line{Amount: r.Lines[b.line].TotalAmount(), Quantity: b.units})
-}
-
-// capProportionally scales the parts' discounts down proportionally to fit limit and the remaining total.
-func (r *Result) capProportionally(limit int64) {
-	if limit == 0 {
-		limit = r.TotalAmount
-	}
-	var total int64
-	for i := range r.parts {
-		r.parts[i].weight = r.parts[i].off
-		total += r.parts[i].off
-	}
-	if limit = min(limit, r.TotalAmount); total <= limit {
-		return
-	}
-	for i := range r.parts {
-		r.parts[i].off = 0
-	}
-	r.allocate(limit)
 }
 
 // targets reports whether an item effect targets the line.

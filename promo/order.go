@@ -1,6 +1,10 @@
 package promo
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"math/bits"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // Order is the input to an evaluation. Evaluate does not modify or retain it.
 type Order struct {
@@ -139,4 +143,17 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	r.TotalDiscountAmount = r.DiscountAmount
 	r.TotalAmount = r.Amount - r.DiscountAmount
 	return coupon.OK
+}
+
+// comparePrices compares amount ÷ quantity of two lines without dividing.
+func comparePrices(a, b *Line) int {
+	aHigh, aLow := bits.Mul64(uint64(a.Amount), uint64(b.Quantity))
+	bHigh, bLow := bits.Mul64(uint64(b.Amount), uint64(a.Quantity))
+	switch {
+	case aHigh < bHigh || aHigh == bHigh && aLow < bLow:
+		return -1
+	case aHigh == bHigh && aLow == bLow:
+		return 0
+	}
+	return 1
 }

@@ -65,59 +65,6 @@ func (d *Discount) inScope(it *Item) bool {
 	return d.targets(it) || named && len(d.ApplicableTo) == 0
 }
 
-// narrow restricts the parts to the selected units.
-func (s *Scope) narrow(o *Order, r *Result) {
-	units := make([]int64, len(r.parts))
-	for i, p := range r.parts {
-		if !s.names(r.item(o, p.line)) {
-			units[i] = p.units
-		}
-	}
-	for i := range s.Included {
-		s.Included[i].take(o, r, units)
-	}
-	for i := range r.parts {
-		r.parts[i].units = units[i]
-	}
-	r.parts = slices.DeleteFunc(r.parts, func(p part) bool { return p.units == 0 })
-}
-
-// take raises each entry of units to the number that s selects.
-func (s *Selection) take(o *Order, r *Result, units []int64) {
-	var indexes []int
-	for i, p := range r.parts {
-		if anyMatches(s.Of, r.item(o, p.line)) {
-			indexes = append(indexes, i)
-		}
-	}
-	if s.Order != SelectEvery {
-		slices.SortStableFunc(indexes, func(a, b int) int {
-			if s.Order == SelectDearest || s.Order == SelectDearestFirst {
-				a, b = b, a
-			}
-			return comparePrices(&r.Lines[r.parts[a].line], &r.Lines[r.parts[b].line])
-		})
-	}
-	if s.Order == SelectCheapest || s.Order == SelectDearest {
-		indexes = indexes[:min(len(indexes), 1)]
-	}
-	left := s.Units
-	for _, i := range indexes {
-		n := minLimit(r.parts[i].units, s.LineUnits)
-		if s.Units != 0 {
-			n = min(n, left)
-			left -= n
-		}
-		units[i] = max(units[i], n)
-	}
-}
-
-// asPartsDiscount converts a whole-order discount to an amount over the selected parts, as if they were the
-// entire order.
-func (d *Discount) asPartsDiscount(r *Result) *Discount {
-	return &Discount{Kind: Amount, Effect: ApplyToItemsProportionally, AmountOff: d.amountOff(r, r.partsCost()), OfGoods: d.OfGoods}
-}
-
 // resolveScopes is resolveTargets for scopes.
 func (d *Discount) resolveScopes(items []Item) []Scope {
 	scopes := slices.Clone(d.Scopes)

@@ -14,19 +14,6 @@ func (d *Discount) AtMostUnits(n int64) *Discount {
 	return &limited
 }
 
-// capParts reduces the selected parts to unitsMax units. It prefers the most expensive, so that
-// adding a cheaper item does not shrink the discount.
-// Units that already cost no more than a fixed price do not consume the limit.
-func (d *Discount) capParts(r *Result) {
-	r.parts = slices.DeleteFunc(r.parts, func(p part) bool {
-		return d.unitsMax == 0 || p.units == 0 || d.Effect.onItems() && p.cost == p.costAt(d.FixedAmount)
-	})
-	slices.SortStableFunc(r.parts, func(a, b part) int {
-		return comparePrices(&Line{Amount: b.cost, Quantity: b.units}, &Line{Amount: a.cost, Quantity: a.units})
-	})
-	r.limitUnits(d.unitsMax)
-}
-
 // CountUnits returns the number of units that d would discount as the next step, or 0 if d does not
 // come from AtMostUnits. It leaves the stack unchanged.
 func (s *Stack) CountUnits(d *Discount) (total int64) {
@@ -38,33 +25,6 @@ func (s *Stack) CountUnits(d *Discount) (total int64) {
 		total = sumUnits(total, n)
 	}
 	return total
-}
-
-func (s *Stack) unitsByLine(d *Discount) []int64 {
-	if !d.limitsUnits || s.order == nil || s.outcome != coupon.OK {
-		return nil
-	}
-	before, r := s.begin(), &s.result
-	defer s.restore(&before)
-	r.earlier = s.steps
-	if d.forOrder(s.order).apply(s.order, r) != coupon.OK {
-		return nil
-	}
-	var step Step
-	step.record(&before, r, s.lines)
-	units := make([]int64, len(r.Lines))
-	if d.Kind == Unit {
-		for _, u := range step.Units {
-			units[u.Line] = u.Free
-		}
-		return units
-	}
-	for _, p := range r.parts {
-		if step.Lines[p.line] > 0 {
-			units[p.line] += p.units
-		}
-	}
-	return units
 }
 
 // RetainedUnits returns how many of a step's discounted units the customer keeps after f, a result

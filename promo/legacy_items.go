@@ -1,10 +1,9 @@
 package promo
 
-import (
-	"math/bits"
+import "github.com/scrip-engine/scrip/coupon"
 
-	"github.com/scrip-engine/scrip/coupon"
-)
+// The legacy_ files hold the arithmetic of orders without Order.ByUnit, which averages each discount
+// over its line. Stored sales and older evaluations depend on its exact results, so do not change it.
 
 // discountItems discounts individual lines. It returns MissingAmount if an eligible line is
 // unpriced, and OrderRules if there is none, so that the code is not wasted.
@@ -90,19 +89,6 @@ func (r *Result) keepExtreme(cheapest bool) {
 		selected = append(selected, p)
 	}
 	r.parts = selected
-}
-
-// comparePrices compares amount ÷ quantity of two lines without dividing.
-func comparePrices(a, b *Line) int {
-	aHigh, aLow := bits.Mul64(uint64(a.Amount), uint64(b.Quantity))
-	bHigh, bLow := bits.Mul64(uint64(b.Amount), uint64(a.Quantity))
-	switch {
-	case aHigh < bHigh || aHigh == bHigh && aLow < bLow:
-		return -1
-	case aHigh == bHigh && aLow == bLow:
-		return 0
-	}
-	return 1
 }
 
 // limitUnits keeps the first limit units (0 for all) and computes their cost.
