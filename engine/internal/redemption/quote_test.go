@@ -116,3 +116,24 @@ func TestExpectedTotal(t *testing.T) {
 	s.sell(900, withCodes(code), order, `"expected_total":900`)
 	s.sell(800, withCodes(s.offer(amountOffOrder(100))), order, `"expected_total":800`)
 }
+
+func TestRedemptionMustHaveSeenTheQuote(t *testing.T) {
+	s := newStorefront(t)
+	request := []string{withCodes(s.offer(percentOffOrder(20))), orderOf("o", "1*a@10000"), payingSession}
+
+	early := s.Redemption.NewRedemption(&s.Call, s.request(request...))
+	defer early.Release()
+
+	s.OK(early.Begin(s.Context()))
+	_, _, err := early.Decide(s.Context())
+	s.OK(err)
+
+	s.price(8000, request...)
+
+	reply, err := early.Propose(s.Context())
+	s.OK(err)
+
+	if reply.Outcome != coupon.Reevaluate {
+		t.Errorf("outcome = %v, want %v", reply.Outcome, coupon.Reevaluate)
+	}
+}
