@@ -133,6 +133,9 @@ func (h redaction) walk(v any) any {
 			v[i] = h.walk(v[i])
 		}
 	case map[string]any:
+		if h.codes {
+			maskAdjustments(v)
+		}
 		for name, field := range v {
 			switch {
 			case h.customers && name == "customer":
