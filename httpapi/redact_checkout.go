@@ -29,8 +29,13 @@ func (x *exchange) redactRedemption(input *wire.RedeemRequest, r *wire.Redemptio
 		return
 	}
 	r.Metadata, r.TrackingID = orEmpty(input.Metadata), wire.Nullable(input.TrackingID)
-	if stripMetadata(r.Order); r.Order != nil && input.Order != nil {
-		r.Order.Metadata = orEmpty(input.Order.Metadata)
+	echoOrderMetadata(r.Order, input)
+}
+
+func echoOrderMetadata(order *wire.OrderCalculated, input *wire.RedeemRequest) {
+	stripMetadata(order)
+	if order != nil && input.Order != nil {
+		order.Metadata = orEmpty(input.Order.Metadata)
 	}
 }
 
@@ -39,6 +44,9 @@ func (x *exchange) redactRedemptions(input *wire.RedeemRequest, out *wire.Redeem
 		x.redactRedemption(input, &out.Redemptions[i])
 	}
 	x.redactRedemption(input, out.Parent)
+	if out.Parent != nil && out.Parent.Replayed && x.echoesOnly() {
+		echoOrderMetadata(out.Order, input) // with automatic promotions, it is not the parent's order
+	}
 }
 
 func (x *exchange) redactOrderChange(out *wire.RedeemResponse) {

@@ -283,6 +283,9 @@ func rollBackAll(x *exchange) error {
 		x.redactRollback(&done.Rollbacks[i])
 	}
 	x.redactRollback(done.Parent)
+	if x.echoesOnly() {
+		stripMetadata(done.Order)
+	}
 	x.setReplayedHeader(done)
 	return x.write(done)
 }
