@@ -246,7 +246,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 	case err != nil:
 		return nil, domain.HistoryError(c, err)
 	case ok:
-		order, _, err := render.OrderFor(nil, g, &red)
+		order, _, err := svc.render.OrderOfEntry(g, &red)
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}

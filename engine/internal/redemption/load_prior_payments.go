@@ -33,6 +33,7 @@ type priorPayments struct {
 	cards      []paidByCard
 	repeated   bool // the receipt is an earlier payment under another key
 
+	lastSale  *render.StoredOrder // the request read last, which its other children reuse
 	freeItems []render.AddedUnits // added by codes; nil once the order has returns
 	repriced  int64               // cost of the free items that this request's codes added before
 
@@ -170,11 +171,15 @@ func (ld *loader) addPriorAmount(red *shard.Record) error {
 		return nil
 	}
 
-	s, err := orderstate.SaleOf(ld.Service.core.ShardOf(red.ID.Slot), red.ID, red.Project)
-	if err != nil || s == nil {
-		return err
+	if last := ld.paid.lastSale; last == nil || last.Parent.ID != orderstate.ParentID(red) {
+		sale, err := orderstate.SaleOf(ld.Service.core.ShardOf(red.ID.Slot), red.ID, red.Project)
+		if err != nil || sale == nil {
+			return err
+		}
+		ld.paid.lastSale = sale
 	}
 
+	s := ld.paid.lastSale
 	ld.paid.amount = max(ld.paid.amount, s.Order.Amount)
 	for _, added := range s.AddedBy(s.IndexOf(red.ID)) {
 		ld.paid.amount += added.Cost

@@ -124,10 +124,11 @@ func (ev *Evaluation) discountByTerms(p *Part) {
 		d, ok = d.In(ev.Cart.Currency, ev.Cart.Home)
 	}
 	maximum := int64(coupon.AmountMax)
+	var had []int64 // costly to match, and needed only under a cap
 	if p.previous.capped {
-		maximum = p.previous.remaining
+		maximum, had = p.previous.remaining, ev.previousLineDiscounts(p)
 	}
-	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, ev.previousLineDiscounts(p)) != coupon.OK {
+	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, had) != coupon.OK {
 		ev.Stack.Nothing(p.discount)
 	}
 }

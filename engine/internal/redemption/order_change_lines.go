@@ -18,7 +18,7 @@ func (ev *Evaluation) followExchanges(p *Part) {
 	for i := 0; p.previous.discount != nil && i < len(ev.Cart.Order.Items); i++ {
 		it := &ev.Cart.Order.Items[i]
 		if slices.ContainsFunc(p.previous.lines, func(had lineDiscount) bool {
-			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isVariantOf(it, had.of) && unitsOf(had.of, ev.Cart.Order.Items) < had.of.Quantity
+			return had.of.SKUID != it.SKUID && isVariantOf(it, had.of) && had.of.IsAtPriceOf(it) && unitsOf(had.of, ev.Cart.Order.Items) < had.of.Quantity
 		}) && !slices.ContainsFunc(ev.replaces.sales, func(s *orderstate.OrderRequest) bool { return s.IsActive() && unitsOf(it, s.Order.Items) > 0 }) {
 			p.discount = p.discount.AlsoFor(it)
 		}

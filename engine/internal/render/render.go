@@ -24,7 +24,7 @@ func (svc *Service) Redemption(c *core.Call, g *core.ShardGroup, rec *shard.Reco
 
 // RedemptionInto renders into out. look is scratch space.
 func (svc *Service) RedemptionInto(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
-	order, details, err := OrderFor(nil, g, rec)
+	order, details, err := svc.OrderOfEntry(g, rec)
 	if err != nil {
 		return core.AsWire(c, err)
 	}

@@ -2,6 +2,7 @@ package render
 
 import (
 	"sync"
+	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -13,6 +14,8 @@ type Service struct {
 	domain *domain.Service
 
 	Buffers sync.Pool // of *Buffer
+
+	lastLargeOrder atomic.Pointer[largeOrder]
 }
 
 // New returns the service of one engine.

@@ -83,16 +83,30 @@ func OrderFor(b *Buffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalc
 		order, err := renderOrder(b, rec)
 		return order, rec.Details, err
 	}
-	var parent shard.Record
-	if ok, err := domain.Event(g, rec.Ref, &parent); !ok {
-		return nil, nil, fmt.Errorf("the order of a redemption: %w", errors.Join(node.ErrHistory, err))
-	}
-	s, err := ReadStoredOrder(b, g, &parent)
+	parent, err := readParent(g, rec)
 	if err != nil {
 		return nil, nil, err
 	}
-	at := slices.IndexFunc(s.Children, func(c shard.Record) bool { return c.ID == rec.ID })
-	order, err := s.RenderAfter(at + 1)
+	return orderAfterChild(b, g, parent, rec.ID)
+}
+
+func readParent(g *core.ShardGroup, child *shard.Record) (*shard.Record, error) {
+	parent := new(shard.Record)
+	if ok, err := domain.Event(g, child.Ref, parent); !ok {
+		return nil, fmt.Errorf("the order of a redemption: %w", errors.Join(node.ErrHistory, err))
+	}
+
+	return parent, nil
+}
+
+func orderAfterChild(b *Buffer, g *core.ShardGroup, parent *shard.Record, child coupon.ID) (*wire.OrderCalculated, []byte, error) {
+	s, err := ReadStoredOrder(b, g, parent)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	order, err := s.RenderAfter(s.IndexOf(child) + 1)
+
 	return order, parent.Details, err
 }
 
