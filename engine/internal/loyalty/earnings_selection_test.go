@@ -1,0 +1,53 @@
+package loyalty
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func TestCartWithoutOfferEarnsPoints(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Campaign(`{"name":"club","type":"AUTO_UPDATE","join_once":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
+
+	_, err := w.loyalty.CreateEarningRules(t.Context(), w.Call, "club", *bootstraptest.Decode[[]wire.EarningRuleCreate](t,
+		`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}}]`))
+	w.OK(err)
+
+	card, err := w.loyalty.AddMember(t.Context(), w.Call, "club", bootstraptest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"}}`))
+	w.OK(err)
+	w.Advance(time.Second) // rules apply to later orders
+
+	var run earningsRun
+	wantPoints := func(want int64) {
+		t.Helper()
+		w.OK(w.loyalty.settleOrders(t.Context(), &run))
+
+		if got := w.Voucher(card.Code).LoyaltyCard.Balance.Value; got != want {
+			t.Errorf("points = %d, want %d", got, want)
+		}
+	}
+	hats := func(n int) string {
+		return fmt.Sprintf(`"order":{"source_id":"o","items":[{"source_id":"hat","price":5000,"quantity":%d}]}`, n)
+	}
+
+	var req wire.RedeemRequest
+	var sale wire.RedeemResponse
+	w.OK(req.Decode([]byte(`{"options":{"automatic_promotions":true},"customer":{"source_id":"ann"},` + hats(2) + `}`)))
+	w.OK(w.Redemption.Redeem(t.Context(), w.Call, &req, &sale))
+	wantPoints(100)
+
+	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](t, "{"+hats(4)+"}"), new(wire.RedeemResponse)))
+	wantPoints(200)
+
+	_, err = w.Orders.Return(t.Context(), w.Call, sale.Parent.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "hat"}}})
+	w.OK(err)
+	wantPoints(150)
+
+	_, err = w.Orders.Rollback(t.Context(), w.Call, sale.Parent.ID, new(wire.RollbackRequest))
+	w.OK(err)
+	wantPoints(0)
+}
