@@ -39,7 +39,8 @@ func (ch changeCheckout) enableAutomatic() error {
 	hasPromotions := slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.isAutomatic() })
 	requested := rep.req.Options.AutomaticPromotions
 
-	ch.req.Options.AutomaticPromotions = requested || hasPromotions || selection != nil
+	rep.wasAutomatic = hasPromotions || selection != nil
+	ch.req.Options.AutomaticPromotions = requested || rep.wasAutomatic
 	if !ch.req.Options.AutomaticPromotions || rep.req.Sold {
 		return nil
 	}

@@ -213,7 +213,8 @@ func (co *Checkout) changesSession() bool {
 
 // withSelection marks the parent record of the request that decided the order's promotions.
 func (ev *Evaluation) withSelection(details []byte) []byte {
-	reported := ev.req.Sold && ev.req.Options.AutomaticPromotions && ev.Cart.Order.ByUnit
+	emptied := ev.replaces != nil && ev.replaces.wasAutomatic && len(ev.chosen) == 0
+	reported := ev.req.Sold && ev.req.Options.AutomaticPromotions && (ev.Cart.Order.ByUnit || emptied)
 	addsCodes := !ev.automatic.selects && ev.replaces == nil && !ev.session.reserves()
 
 	if !reported && (!ev.automatic.enabled || addsCodes) {

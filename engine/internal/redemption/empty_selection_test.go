@@ -275,3 +275,11 @@ func TestEmptySelectionIsTheFirstOrder(t *testing.T) {
 		o.rejects(wire.KeyCustomerRulesViolated, selectingForAnn, welcome, orderOf("second", "1*hat@4000"))
 	})
 }
+
+func TestEmptySelectionSurvivesOfflineChanges(t *testing.T) {
+	eachStorage(t, func(o fullPriceOrder) {
+		o.due("-6000 0", "o", isSold, `"redeemables":[]`, orderOf("o", "1*hat@4000"))
+		o.due("4000 0", "o", isSold, `"redeemables":[]`, orderOf("o", "2*hat@4000"))
+		o.takeBack(4000, o.sale, "hat", wire.PolicyKeep)
+	})
+}

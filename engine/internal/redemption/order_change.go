@@ -54,7 +54,8 @@ type replacement struct {
 	reserved       int64 // held by open multi-capture reservations
 	recordsPayment bool  // see orderstate.Service.RecordsPayments
 
-	wasPaid bool // before the change
+	wasPaid      bool // before the change
+	wasAutomatic bool // the order had automatic promotions or an empty selection
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
