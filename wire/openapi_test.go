@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
+
+	"github.com/scrip-engine/scrip/coupon"
 )
 
 func description(t *testing.T) *openapi3.T {
@@ -217,7 +219,7 @@ func TestOpenAPIHasListLimits(t *testing.T) {
 			case reflect.TypeFor[OrderItem]():
 				want = strconv.Itoa(OrderItemsMax)
 			case reflect.TypeFor[Redeemable]():
-				want = strconv.Itoa(RedeemablesMax)
+				want = strconv.Itoa(coupon.OrderRedemptionsMax) // in an offline sale
 			}
 			if want == "" {
 				continue // what is made of the list bounds it
