@@ -16,9 +16,13 @@ const tagCompressed Tag = 1 << 7
 // compressMinBytes is the shortest field worth compressing.
 const compressMinBytes = 1 << 10
 
+// expandedBytesMax bounds a compressed field's value. Only the totals of a return in format 5, with an
+// amount per offer and run of units, can exceed longDetailsMax.
+const expandedBytesMax = 16 << 20
+
 // AppendLong is like AppendDetail but compresses long values.
 func AppendLong(dst []byte, tag Tag, v []byte) []byte {
-	if len(v) < compressMinBytes {
+	if len(v) < compressMinBytes || len(v) > expandedBytesMax {
 		return AppendDetail(dst, tag, v)
 	}
 	// Compress past the longest possible length prefix, then move the block down.
@@ -47,7 +51,7 @@ func WithField(details, field []byte) (out []byte) {
 
 // decompress returns nil for an invalid block.
 func decompress(block []byte) []byte {
-	if n, err := s2.DecodedLen(block); err != nil || n > longDetailsMax {
+	if n, err := s2.DecodedLen(block); err != nil || n > expandedBytesMax {
 		return nil
 	}
 	v, err := s2.Decode(nil, block)

@@ -34,6 +34,8 @@ func TestLongFieldsArePacked(t *testing.T) {
 	f(text(compressMinBytes-1), compressMinBytes-1)
 	f(text(compressMinBytes), compressMinBytes/4)
 	f(text(coupon.KeptBytesMax), coupon.KeptBytesMax/10)
+	f(text(expandedBytesMax), expandedBytesMax/10)
+	f(text(expandedBytesMax+1), expandedBytesMax+1)
 	f(noise, len(noise)) // what does not get shorter stays as it is
 	for _, bad := range []string{"", "?", "\xff\xff\xff\xff\x0f", string(noise[:50])} {
 		if v := DetailOf(appendBytes([]byte{byte(TagItems | tagCompressed)}, []byte(bad)), TagItems); len(v) > 0 {

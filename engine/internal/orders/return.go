@@ -19,6 +19,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// recomputedBytesMax bounds the record of a RECOMPUTE return, which stores the repriced order. Later
+// returns copy it, so this leaves them room within the shard's 512 KiB.
+const recomputedBytesMax = 448 << 10
+
 // Return records returned items, reports the customer's refund, and atomically credits gift cards
 // and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
 // order without refunding anything twice.
@@ -257,6 +261,9 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
 	q.Details = append(q.Details, paymentDetails...)
+	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
+	}
 	if err := r.attachArchived(q, back.Steps); err != nil {
 		return nil, err
 	}

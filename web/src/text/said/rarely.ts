@@ -52,6 +52,7 @@ export const rarely: Record<string, string> = {
   'Nothing is left to pay. The code was not used': 'Es ist nichts mehr zu zahlen. Der Code wurde nicht eingelöst',
   'Other returns for this order were made concurrently; try again': 'Während der Anfrage kamen Waren der Bestellung zurück; versuchen Sie es erneut',
   'The balance was modified concurrently; the points will be deducted later': 'Die Punkte änderten sich ständig; sie werden später abgezogen',
+  'The order has too many discounts and items to recompute; use KEEP to refund the amount paid': 'Die Bestellung hat zu viele Rabatte und Artikel für eine Neuberechnung; erstattet werden kann, was gezahlt wurde',
   'The discount was not stored with this redemption; use KEEP to refund the amount paid': 'Der Rabatt ist bei dieser Einlösung nicht aufbewahrt; erstattet werden kann, was gezahlt wurde',
   'The order belongs to another customer, {}': 'Die Bestellung gehört einem anderen Kunden, {1}',
   'The customer was deleted': 'Der Kunde wurde gelöscht',
