@@ -183,6 +183,11 @@ SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$
 sim: ## compare a cluster under faults with a healthy engine, on fixed seeds; TIME explores new ones, SEED repeats one
 	go test -vet=off -count=1 -timeout 24h -v -run '^TestSimulation$$' ./engine/test $(SIM_SEEDS) -sim.steps=$(STEPS) -sim.shrink=$(SHRINK)
 
+LIFECYCLES ?= 100000
+.PHONY: accountant
+accountant: ## check the accounting invariants on LIFECYCLES (100000) random orders without faults, starting at SEED
+	go test -vet=off -count=1 -timeout 24h -v -run '^TestAccountant$$' ./engine/test -sim.seed=$(or $(SEED),0) -sim.lifecycles=$(LIFECYCLES)
+
 .PHONY: check
 check: lint check-web ## run lint and check-web, then check gofmt, internal/lint, tidy modules, generated files and web/dist
 	@scripts/check.sh

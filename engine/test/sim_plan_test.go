@@ -127,7 +127,12 @@ func (s simStep) String() string {
 		notes = append(notes, "after "+s.chore.name)
 	}
 
-	return fmt.Sprintf("[%s] %s", strings.Join(notes, ", "), s.op)
+	text := fmt.Sprintf("[%s] %s", strings.Join(notes, ", "), s.op)
+	for _, extra := range s.op.Extras {
+		text += "\n\tthen " + extra.String()
+	}
+
+	return text
 }
 
 func simFaultNames() []string {

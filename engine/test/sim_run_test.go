@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
@@ -31,6 +29,8 @@ type simulation struct {
 	twin     *simDeployment
 	cluster  *simDeployment
 
+	accountant *shopsim.Accountant // audits the twin
+
 	episode *simEpisode // nil while the cluster is healthy
 	heal    func()      // ends the episode
 
@@ -41,7 +41,7 @@ type simulation struct {
 
 func (s *simulation) run(t *testing.T) {
 	s.t = t
-	s.clock = clock.NewFakeMilli(epoch)
+	s.clock = clock.NewFakeMilli(shopsim.Epoch)
 	s.network = faultnet.New(rand.New(rand.NewPCG(s.plan.seed, 2)))
 	s.bucket = Bucket{Endpoint: buckettest.New(t).URL, PathStyle: true}
 	defer s.shutDown()
@@ -56,22 +56,26 @@ func (s *simulation) run(t *testing.T) {
 	s.checkRecovered()
 	s.checkReplicas()
 	s.checkBackups()
+	s.closeBooks()
 }
 
 func (s *simulation) shutDown() {
+	s.stopMachines()
+	s.network.Wait()
+}
+
+func (s *simulation) stopMachines() {
 	for _, n := range s.machines {
 		n.stop()
 	}
 	for _, n := range s.machines {
 		n.closing.Wait()
 	}
-
-	s.network.Wait()
 }
 
 func (s *simulation) setUp() {
 	s.activity = "startup"
-	s.twin = s.startStandalone(s.newNode("twin", vfs.NewMem()), shopsim.IDs{})
+	s.startTwin()
 	s.startCluster()
 
 	for _, op := range s.plan.workload.Setup {
@@ -81,10 +85,9 @@ func (s *simulation) setUp() {
 		// A busy machine can make any request time out, so each must be safe to repeat.
 		s.sendAndForget(s.cluster.nodes[1], op)
 
-		for _, d := range []*simDeployment{s.twin, s.cluster} {
-			if response := s.perform(d, 0, op); !response.Succeeded() {
-				s.t.Fatalf("%s: %s returned %s", op, d.name, response)
-			}
+		s.book(op, s.perform(s.twin, 0, op))
+		if response := s.perform(s.cluster, 0, op); !response.Succeeded() {
+			s.t.Fatalf("%s: the cluster returned %s", op, response)
 		}
 	}
 }
@@ -110,7 +113,14 @@ func (s *simulation) runStep(step simStep) {
 		s.sendAndForget(s.cluster.nodes[(step.node+1)%simClusterSize], step.op)
 	}
 
-	s.compare(step.op, step.node, slices.Concat(step.faults(), s.plan.conditions), s.cluster)
+	faults := slices.Concat(step.faults(), s.plan.conditions)
+	s.compare(step.op, step.node, faults, s.cluster)
+
+	for _, extra := range step.op.Extras {
+		s.activity = fmt.Sprintf("%s\nat: %s", step, extra)
+		s.advance(extra.Delay, s.twin, s.cluster)
+		s.compare(extra, step.node, faults, s.cluster)
+	}
 }
 
 // beginEpisode injects the step's fault while its request is in flight. Earlier faults have healed

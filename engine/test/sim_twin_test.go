@@ -20,6 +20,7 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 	}
 
 	want := s.expect(op)
+	s.book(op, want)
 
 	for _, d := range deployments {
 		switch {

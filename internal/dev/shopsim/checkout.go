@@ -33,6 +33,8 @@ func (o *order) checkOut() {
 		status := pick(s.dice, "PAID", "PAID", "FULFILLED")
 		o.addWrite(Operation{Kind: kindPay, Request: put(o.path(), object{"status": status})})
 	}
+
+	o.vary(20, o.payLate)
 }
 
 // chooseRedeemables returns at least one offer or payment, discounts first.
@@ -103,7 +105,11 @@ func (o *order) abandon(redeemables []redeemable) {
 }
 
 func (o *order) release(session string) {
-	o.add(Operation{Kind: kindRelease, Request: Request{Method: http.MethodDelete, Path: "/v1/sessions/" + session}})
+	o.add(Operation{Kind: kindRelease, Request: endSession(session)})
+}
+
+func endSession(key string) Request {
+	return Request{Method: http.MethodDelete, Path: "/v1/sessions/" + key}
 }
 
 // redeem generates one redemption request, which a validation or reservation may precede.
@@ -115,9 +121,12 @@ func (o *order) redeem(redeemables []redeemable) {
 	switch {
 	case s.chance(20):
 		o.add(Operation{Kind: kindValidate, Request: post("/v1/validations", body), DiscountsOnly: !pays})
+		o.expectTotal(body)
 	case s.chance(25):
 		body["session"] = object{"type": "LOCK", "key": o.id, "paying": s.chance(50)}
 		o.add(Operation{Kind: kindReserve, Request: post("/v1/validations", body), DiscountsOnly: !pays})
+		o.expectTotal(body)
+		o.vary(60, func() { o.editOffer(redeemables[0]) })
 	}
 
 	request := post("/v1/redemptions", body)

@@ -19,9 +19,19 @@ type Client struct {
 
 // Send sends a resolved request. After an error, its outcome is unknown.
 func (c *Client) Send(ctx context.Context, r Request) (Response, error) {
-	request, err := http.NewRequestWithContext(ctx, r.Method, c.URL+r.Path, strings.NewReader(r.Body))
+	status, body, err := c.Exchange(ctx, r)
 	if err != nil {
 		return Response{}, err
+	}
+
+	return ParseResponse(status, body)
+}
+
+// Exchange is Send without decoding.
+func (c *Client) Exchange(ctx context.Context, r Request) (status int, body []byte, err error) {
+	request, err := http.NewRequestWithContext(ctx, r.Method, c.URL+r.Path, strings.NewReader(r.Body))
+	if err != nil {
+		return 0, nil, err
 	}
 
 	request.Header.Set("Content-Type", "application/json")
@@ -33,13 +43,10 @@ func (c *Client) Send(ctx context.Context, r Request) (Response, error) {
 
 	response, err := c.HTTP.Do(request)
 	if err != nil {
-		return Response{}, err
+		return 0, nil, err
 	}
 
-	body, err := io.ReadAll(response.Body)
-	if err := errors.Join(err, response.Body.Close()); err != nil {
-		return Response{}, err
-	}
+	body, err = io.ReadAll(response.Body)
 
-	return ParseResponse(response.StatusCode, body)
+	return response.StatusCode, body, errors.Join(err, response.Body.Close())
 }

@@ -5,6 +5,15 @@ import "math/rand/v2"
 // dice is the source of all of a workload's randomness.
 type dice struct{ *rand.Rand }
 
+// Streams of a seed. Drivers use the numbers in between.
+const (
+	mainStream       = 0
+	variationStream  = 100
+	accountantStream = 101
+)
+
+func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }
+
 func (d dice) chance(percent int) bool { return d.IntN(100) < percent }
 
 // between returns a number from least to most, inclusive.

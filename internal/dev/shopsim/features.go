@@ -20,6 +20,8 @@ const (
 	featureShipping   Feature = "shipping"
 	featureTax        Feature = "tax"
 	featureAutoCancel Feature = "cancel rolls back"
+
+	featureSubscription Feature = "subscription"
 )
 
 // optionalFeatures are enabled per shop. Leaving some out lets the others meet more often.
@@ -51,7 +53,7 @@ var discountLimits = []variant{
 	{"order budget", periodicLimit(wire.MeasureOrderAmount, 50_000, 300_000)},
 	{"unit limit", periodicLimit(wire.MeasureUnits, 4, 30)},
 	{"customer limit", lifetimeLimit(wire.ScopePerCampaign, wire.MeasureCustomers, 3, 5)},
-	{"subscription", lifetimeLimit(wire.ScopePerCustomerPerCampaign, wire.MeasureMonths, 1, 3)},
+	{featureSubscription, lifetimeLimit(wire.ScopePerCustomerPerCampaign, wire.MeasureMonths, 1, 3)},
 }
 
 var cardLimit = variant{"card budget", periodicLimit(wire.MeasureGiftAmount, 30_000, 150_000)}

@@ -11,7 +11,13 @@ type IDs map[string]string
 // firstCode extends the name of a redemption request to that of its first code's redemption.
 const firstCode = ".first"
 
-var placeholderPattern = regexp.MustCompile(`@[\w.-]+`)
+// orderTotal extends the name of a validation to that of its total, which is a number.
+const orderTotal = ".total"
+
+var (
+	placeholderPattern = regexp.MustCompile(`@[\w.-]+`)
+	quotedTotalPattern = regexp.MustCompile(`"(@[\w-]+\.total)"`)
+)
 
 func placeholder(name string) string { return "@" + name }
 
@@ -27,6 +33,7 @@ func (ids IDs) Resolve(r Request) (Request, bool) {
 	}
 
 	r.Path = placeholderPattern.ReplaceAllStringFunc(r.Path, lookUp)
+	r.Body = quotedTotalPattern.ReplaceAllString(r.Body, "$1")
 	r.Body = placeholderPattern.ReplaceAllStringFunc(r.Body, lookUp)
 
 	return r, complete
@@ -38,7 +45,12 @@ func (ids IDs) Bind(op Operation, r Response) {
 		return
 	}
 
-	first := r.Fields["redemptions.0.id"]
-	ids[placeholder(op.Binds)] = cmp.Or(r.Fields["parent_redemption.id"], first, r.Fields["id"])
-	ids[placeholder(op.Binds+firstCode)] = first
+	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"]), r.Fields["redemptions.0.id"])
+	ids[placeholder(op.Binds+orderTotal)] = r.Fields["order.total_amount"]
+}
+
+// bind names an object or parent redemption, and the first code's redemption. Either may be empty.
+func (ids IDs) bind(name, id, first string) {
+	ids[placeholder(name)] = cmp.Or(id, first)
+	ids[placeholder(name+firstCode)] = first
 }

@@ -46,6 +46,11 @@ type Operation struct {
 	Completion *Request
 	// Barriers await the background work that a successful operation starts.
 	Barriers []Barrier
+	// Extras follow the operation within the same step (G4). A driver may omit them (G2).
+	Extras []Operation
+
+	order   string // source ID of the order concerned, if any
+	retries Kind   // of the operation that a retry repeats
 }
 
 // Barrier awaits a background worker through the API. Workers follow the journal in order, so once

@@ -97,6 +97,7 @@ func (o *order) name(redeemables []redeemable) []object {
 
 // add appends an operation that starts no background work.
 func (o *order) add(op Operation) {
+	op.order = o.id
 	op.Features = slices.Compact(slices.Sorted(slices.Values(o.features)))
 	o.pending = append(o.pending, op)
 }

@@ -15,6 +15,7 @@ import (
 // Response is a decoded API response.
 type Response struct {
 	Status int
+	Body   []byte
 	// Fields holds every value of the body by its path, such as "order.items.0.amount".
 	Fields map[string]string
 
@@ -48,7 +49,7 @@ func isOutcome(path string, value any) bool {
 
 // ParseResponse decodes a JSON body, which may be empty.
 func ParseResponse(status int, body []byte) (Response, error) {
-	r := Response{Status: status, Fields: map[string]string{}, outcome: map[string]string{}}
+	r := Response{Status: status, Body: body, Fields: map[string]string{}, outcome: map[string]string{}}
 	if len(body) == 0 {
 		return r, nil
 	}

@@ -3,6 +3,7 @@ package shopsim
 import (
 	"fmt"
 	"slices"
+	"time"
 )
 
 const (
@@ -49,7 +50,8 @@ type campaign struct {
 // shop is a generated catalog, and the operations that create and audit it.
 type shop struct {
 	dice
-	enabled []Feature
+	variations dice // the second stream (G4)
+	enabled    []Feature
 
 	campaigns []campaign
 	offers    []redeemable
@@ -60,8 +62,9 @@ type shop struct {
 	audit []Operation
 }
 
-func newShop(d dice) *shop {
-	s := &shop{dice: d, points: map[string]redeemable{}}
+func newShop(seed uint64) *shop {
+	d := newDice(seed, mainStream)
+	s := &shop{dice: d, variations: newDice(seed, variationStream), points: map[string]redeemable{}}
 	s.enabled = sample(d, d.between(4, len(optionalFeatures)), optionalFeatures)
 
 	s.configureProject()
@@ -124,6 +127,7 @@ func (s *shop) configureProject() {
 			"redeemables_no_effect_rule":   pick(s.dice, "SKIP", "REDEEM_ANYWAY"),
 		}
 	}
+	s.varyStacking(settings)
 	s.setUp(put("/v1/project", settings))
 
 	for _, p := range products {
@@ -149,6 +153,10 @@ func (s *shop) addOffer(name string) {
 		added.limit = &limit
 		body["limits"] = []object{limit.generate(s.dice)}
 		features = append(features, limit.feature)
+
+		if limit.feature == featureSubscription && s.variations.chance(50) {
+			body["join_by"] = time.UnixMilli(Epoch).UTC().AddDate(0, 0, s.variations.between(1, 150))
+		}
 	}
 
 	if s.chance(45) {

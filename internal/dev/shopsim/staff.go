@@ -28,13 +28,17 @@ func (s *shop) editCampaign(c campaign) []Operation {
 
 		return []Operation{{Kind: kindEdit, Request: put(path, body)}}
 	case c.discount != nil && s.chance(60):
-		body := object{"voucher": object{"discount": c.discount.generate(s.dice)}}
-
-		return []Operation{{Kind: kindEdit, Request: put(path, body)}}
+		return []Operation{s.editDiscount(c)}
 	default:
 		return []Operation{
 			{Kind: kindEdit, Request: post(path+"/disable", object{})},
 			{Kind: kindEdit, Request: post(path+"/enable", object{})},
 		}
 	}
+}
+
+func (s *shop) editDiscount(c campaign) Operation {
+	body := object{"voucher": object{"discount": c.discount.generate(s.dice)}}
+
+	return Operation{Kind: kindEdit, Request: put("/v1/campaigns/"+c.name, body)}
 }

@@ -2,7 +2,6 @@ package shopsim
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"time"
@@ -25,6 +24,9 @@ const (
 	closingTraffic = 12
 )
 
+// Epoch is the time at which a workload starts, in Unix milliseconds.
+const Epoch = 1_800_000_000_000
+
 // Workload is the life of one shop. Its parts run in the order of the fields.
 type Workload struct {
 	// Setup creates the shop. Each operation must succeed.
@@ -36,17 +38,28 @@ type Workload struct {
 	Closing []Operation
 	// Audit reads all balances, counters and budgets. It may run at any time after Setup.
 	Audit []Operation
+
+	seed uint64
 }
 
 // Generate returns the workload of a seed, with the given number of operations in its traffic.
 func Generate(seed uint64, operations int) Workload {
-	g := generator{shop: newShop(dice{rand.New(rand.NewPCG(seed, 0))})}
-	w := Workload{Audit: g.shop.audit}
+	return generate(seed, func(steps, _ int) bool { return steps < operations })
+}
+
+// GenerateOrders is Generate for a traffic that starts the given number of orders.
+func GenerateOrders(seed uint64, orders int) Workload {
+	return generate(seed, func(_, started int) bool { return started < orders })
+}
+
+func generate(seed uint64, continues func(steps, orders int) bool) Workload {
+	g := generator{shop: newShop(seed)}
+	w := Workload{Audit: g.shop.audit, seed: seed}
 
 	for _, op := range g.shop.setup {
 		w.Setup = append(w.Setup, g.schedule(op))
 	}
-	for range operations {
+	for continues(len(w.Traffic), g.orders) {
 		w.Traffic = append(w.Traffic, g.next())
 	}
 	w.Closing = g.closing()
@@ -123,6 +136,10 @@ func (g *generator) schedule(op Operation) Operation {
 		op.Key = fmt.Sprint("key-", g.keys)
 	}
 
+	for i, extra := range op.Extras {
+		op.Extras[i] = g.schedule(extra)
+	}
+
 	return op
 }
 
@@ -131,7 +148,9 @@ func (g *generator) allowRetry(op Operation) {
 		return
 	}
 
+	op.retries = op.Kind
 	op.Kind = kindRetry
+	op.Extras = nil
 	op.Delay = stepDelay
 
 	g.retryable = append(g.retryable, op)

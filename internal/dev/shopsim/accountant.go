@@ -1,0 +1,216 @@
+package shopsim
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"path"
+	"slices"
+	"strconv"
+	"time"
+)
+
+// Server is the healthy server that an accountant audits.
+type Server interface {
+	// Send returns the response to a resolved request. A GET reflects all earlier writes.
+	Send(Request) (status int, body []byte)
+	Now() time.Time
+	Advance(time.Duration)
+	// Await returns once a background job is done.
+	Await(done func() bool)
+}
+
+// Accountant keeps a shop's books from the API's responses, and checks the invariants in findings.go.
+// It never calculates a discount. Until Close, its own requests change nothing.
+type Accountant struct {
+	server   Server
+	shop     *shop // a copy of the workload's, with its own random stream
+	ids      IDs
+	opened   time.Time
+	findings *Findings
+
+	orders   map[string]*orderBook // by source ID
+	terms    map[string]*exchange  // the request that last set each campaign's discount
+	funds    map[string]int        // issued and added to each gift card
+	sessions map[string]bool       // keys of all reservations
+	booked   map[string]string     // the result's ID for each idempotency key
+}
+
+// NewAccountant returns an accountant for a server that has not yet run the workload's setup.
+func NewAccountant(w Workload, server Server) *Accountant {
+	s := newShop(w.seed)
+	s.dice = newDice(w.seed, accountantStream)
+
+	return &Accountant{
+		server:   server,
+		shop:     s,
+		ids:      IDs{},
+		opened:   server.Now(),
+		findings: NewFindings(),
+		orders:   map[string]*orderBook{},
+		terms:    map[string]*exchange{},
+		funds:    map[string]int{},
+		sessions: map[string]bool{},
+		booked:   map[string]string{},
+	}
+}
+
+// Findings returns the results so far.
+func (a *Accountant) Findings() *Findings { return a.findings }
+
+// Perform sends an operation and records it, unless it has an unbound placeholder.
+func (a *Accountant) Perform(op Operation) {
+	request, bound := a.ids.Resolve(op.Request)
+	if !bound {
+		return
+	}
+
+	status, body := a.server.Send(request)
+	a.Record(op, status, body)
+}
+
+// Record enters the server's response to an operation in the books.
+func (a *Accountant) Record(op Operation, status int, body []byte) {
+	op.Kind = cmp.Or(op.retries, op.Kind)
+	if op.Kind == kindRead {
+		return
+	}
+
+	x := a.decode(op, status, body)
+	if id, isRetry := a.booked[op.Key]; isRetry {
+		a.bookOf(op.order).require(retriesReplay, x.resultID() == id, "%s", x)
+		return
+	}
+	if x.succeeded() {
+		a.remember(x)
+	}
+
+	if op.order == "" {
+		a.recordStaffAction(x)
+		return
+	}
+
+	a.bookOf(op.order).record(x, a.server.Now())
+	if op.Kind == kindRedeem {
+		a.checkPricing()
+	}
+}
+
+// Close checks the reports, reverses every order, and checks that nothing remains.
+func (a *Accountant) Close() {
+	a.checkReports(reportsAddUp)
+	a.reverseOrders()
+	a.checkReports(fullReversal)
+	a.checkNothingHeld()
+	a.checkBacktest()
+}
+
+// remember stores the keys and IDs of a successful operation.
+func (a *Accountant) remember(x *exchange) {
+	// Redemptions are recognized by their IDs instead. A key under which an order's earlier redemption
+	// was replayed is not stored, and redeems again after a rollback.
+	if x.Key != "" && !slices.Contains(redemptionKinds, x.Kind) {
+		a.booked[x.Key] = x.resultID()
+	}
+	if x.Binds != "" {
+		a.ids.bind(x.Binds, cmp.Or(x.reply.Parent.ID, x.reply.ID), x.firstID())
+		a.ids[placeholder(x.Binds+orderTotal)] = strconv.Itoa(x.reply.Order.Total)
+	}
+
+	switch x.Kind {
+	case kindReserve:
+		a.sessions[x.sent.Session.Key] = true
+	case kindRelease:
+		delete(a.sessions, path.Base(x.Path))
+	}
+}
+
+func (a *Accountant) recordStaffAction(x *exchange) {
+	switch {
+	case !x.succeeded():
+		a.newTrail(x).require(validResponses, x.Kind != kindSetUp, "the setup failed")
+	case x.Kind == kindTopUp:
+		a.funds[path.Base(path.Dir(x.Path))] += x.sent.Amount
+	case x.Kind == kindErase:
+		for _, book := range a.orders {
+			book.quote = nil // it may be bound to that customer
+		}
+	case x.sent.discount() != discountTerms{}:
+		a.terms[cmp.Or(x.sent.Name, path.Base(x.Path))] = x
+	case x.sent.Voucher.Gift.Amount > 0:
+		a.funds[x.sent.Name] = x.sent.Voucher.Gift.Amount
+	}
+}
+
+func (a *Accountant) bookOf(order string) *orderBook {
+	if a.orders[order] == nil {
+		a.orders[order] = &orderBook{trail: a.newTrail(), till: newTill(), cancelRollsBack: a.shop.has(featureAutoCancel)}
+	}
+
+	return a.orders[order]
+}
+
+func (a *Accountant) newTrail(entries ...fmt.Stringer) *trail {
+	return &trail{findings: a.findings, entries: entries}
+}
+
+func (a *Accountant) decode(op Operation, status int, body []byte) *exchange {
+	x := &exchange{Operation: op, status: status}
+
+	resolved, _ := a.ids.Resolve(op.Request) // it was sent, so it is bound
+	err := errors.Join(x.decodeRequest(resolved.Body), x.decodeResponse(body))
+	if len(x.reply.Results) > 0 {
+		a.unwrapBatch(x)
+	}
+
+	evidence := a.newTrail(x)
+	if book := a.orders[op.order]; book != nil {
+		evidence = book.trail
+	}
+	evidence.require(validResponses, err == nil && x.status < http.StatusInternalServerError, "%s (%v)", x, err)
+
+	return x
+}
+
+// unwrapBatch replaces the response to a batch with that to its only item. For several codes, a batch
+// returns only the parent, so the children are read.
+func (a *Accountant) unwrapBatch(x *exchange) {
+	result := x.reply.Results[0]
+	sale := result.Redemption
+
+	x.status = result.Status
+	x.reply = reply{Key: result.Error.Key, Order: sale.Order}
+	x.reply.Parent.ID = sale.ID
+
+	if sale.code() != "" {
+		x.reply.Redemptions = []movement{sale}
+	}
+
+	for _, id := range sale.Order.Redemptions[sale.ID].Stacked {
+		var child movement
+		a.fetch(get("/v1/redemptions/"+id), &child)
+		x.reply.Redemptions = append(x.reply.Redemptions, child)
+	}
+}
+
+// try sends one of the accountant's own requests, which may be declined.
+func (a *Accountant) try(kind Kind, r Request) *exchange {
+	resolved, _ := a.ids.Resolve(r) // the setup binds all offers
+	status, body := a.server.Send(resolved)
+
+	return a.decode(Operation{Kind: kind, Request: r}, status, body)
+}
+
+// fetch sends a request that must succeed, and decodes its response into result unless that is nil.
+func (a *Accountant) fetch(r Request, result any) {
+	status, body := a.server.Send(r)
+
+	var err error
+	if result != nil {
+		err = json.Unmarshal(body, result)
+	}
+
+	a.newTrail(r).require(validResponses, err == nil && status < http.StatusMultipleChoices, "%d %s (%v)", status, body, err)
+}

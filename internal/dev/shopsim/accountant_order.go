@@ -1,0 +1,279 @@
+package shopsim
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"time"
+)
+
+// use is one code's redemption on an order, net of refunds.
+type use struct {
+	id      string
+	code    string
+	request string // ID of the request's parent or only redemption
+	active  bool
+
+	value      int // deducted from the order
+	added      int // the part of the original value that paid for added free items
+	credits    int // taken from a card, in money or points
+	isGiftCard bool
+	isForeign  bool // reports exclude other currencies
+}
+
+// orderBook is the account of one order.
+type orderBook struct {
+	*trail
+	cancelRollsBack bool
+
+	uses    []*use
+	amount  int   // before discounts and returns
+	units   []int // not yet returned, per line; nil if no response lists all lines
+	till    till
+	quote   *quote
+	amended bool // by a change, return or cancellation
+}
+
+func (b *orderBook) record(x *exchange, now time.Time) {
+	b.note(x)
+	b.till.expireHolds(now)
+	b.checkQuote(x, now)
+
+	if !x.succeeded() {
+		return
+	}
+
+	b.amended = b.amended || slices.Contains([]Kind{kindChange, kindReturn, kindCancel}, x.Kind)
+
+	switch x.Kind {
+	case kindReserve:
+		b.recordReservation(x, now)
+	case kindRelease:
+		delete(b.till.holds, path.Base(x.Path))
+	case kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend:
+		b.recordRedemption(x)
+	case kindRecord:
+		b.recordAmount(x.sent.Amount)
+	case kindPay:
+		b.till.markPaid(b.balance())
+	case kindChange:
+		b.recordChange(x)
+	case kindReturn:
+		b.recordReturn(x)
+	case kindRollBack, kindRollBackCode:
+		b.recordRollback(x)
+	case kindCancel:
+		b.recordCancellation()
+	}
+}
+
+func (b *orderBook) find(id string) *use {
+	for _, u := range b.uses {
+		if u.id == id {
+			return u
+		}
+	}
+
+	return nil
+}
+
+func (b *orderBook) activeUses() []*use {
+	return slices.DeleteFunc(slices.Clone(b.uses), func(u *use) bool { return !u.active })
+}
+
+// balance returns what the active codes and cards leave to pay of an order without returns.
+func (b *orderBook) balance() int {
+	balance := b.amount
+	for _, u := range b.activeUses() {
+		balance -= u.value - u.added
+	}
+
+	return max(balance, 0)
+}
+
+func (b *orderBook) paidByGiftCards() int {
+	paid := 0
+	for _, u := range b.activeUses() {
+		if u.isGiftCard {
+			paid += u.credits
+		}
+	}
+
+	return paid
+}
+
+// recordAmount notes the amount that a request states. If it differs from the known one, the shop has
+// altered the order without an order change, and no response shows what it charged.
+func (b *orderBook) recordAmount(amount int) {
+	if b.amount != 0 && amount != b.amount {
+		b.till.bypassed = true
+	}
+
+	b.amount = amount
+}
+
+func (b *orderBook) recordLines(order pricedOrder) {
+	b.units = nil
+	for _, item := range order.Items {
+		b.units = append(b.units, item.Quantity)
+	}
+}
+
+func (b *orderBook) addUses(x *exchange) {
+	for _, m := range x.reply.Redemptions {
+		b.uses = append(b.uses, &use{
+			id:         m.ID,
+			code:       m.code(),
+			request:    cmp.Or(x.reply.Parent.ID, m.ID),
+			active:     true,
+			value:      m.Order.Deducted,
+			added:      addedBy(m, x),
+			credits:    m.credits(),
+			isGiftCard: m.Gift.Amount > 0,
+			isForeign:  m.Order.Currency != homeCurrency,
+		})
+	}
+}
+
+// addedBy returns the cost of the free items that one code of a request added. Each code reports the
+// order after its own step, but not necessarily in the sequence of the steps.
+func addedBy(m movement, x *exchange) int {
+	deductedBefore := m.Order.Amount - m.Order.Total - m.Order.Deducted
+
+	for _, previous := range x.reply.Redemptions {
+		if previous.Order.Amount-previous.Order.Total == deductedBefore {
+			return m.Order.Amount - previous.Order.Amount
+		}
+	}
+
+	return m.Order.Amount - m.Order.Initial
+}
+
+// recordReservation books a multi-capture reservation. Its amount includes what the card has already
+// paid for the order.
+func (b *orderBook) recordReservation(x *exchange, now time.Time) {
+	if !x.sent.Session.MultiCapture {
+		return
+	}
+
+	amount := x.deducted()
+	for _, u := range b.activeUses() {
+		if u.code == x.sent.Redeemables[0].ID {
+			amount -= u.credits
+		}
+	}
+
+	b.till.holds[x.sent.Session.Key] = hold{amount, now.Add(multiCaptureTTL)}
+}
+
+func (b *orderBook) recordRedemption(x *exchange) {
+	if isReplay := b.find(x.firstID()) != nil; isReplay {
+		return
+	}
+
+	order := x.reply.Order
+	if expected := x.sent.ExpectedTotal; expected != nil {
+		b.equal(quotesHold, "total_amount with expected_total", order.Total, *expected)
+	}
+
+	isFirst := len(b.activeUses()) == 0
+
+	switch {
+	case len(b.uses) == 0:
+		b.recordLines(order)
+	case isFirst || order.Amount > order.Initial:
+		b.units = nil
+	}
+
+	if isFirst {
+		b.till.open()
+	}
+	if !b.till.hasReturns {
+		b.recordAmount(order.Initial)
+	}
+
+	b.addUses(x)
+	b.till.charge(x, isFirst)
+
+	if !b.till.hasReturns && !b.till.bypassed {
+		b.equal(reportsAddUp, "total_amount", order.Total, b.balance())
+	}
+}
+
+func (b *orderBook) recordChange(x *exchange) {
+	paidBefore := b.paidByGiftCards()
+
+	b.endUses()
+	b.addUses(x)
+	b.recordLines(x.reply.Order)
+	b.amount = x.reply.Order.Initial
+
+	b.equal(changesSettle, "credits_due", x.reply.CreditsDue, b.paidByGiftCards()-paidBefore)
+	b.till.settleChange(b.trail, &x.reply)
+}
+
+func (b *orderBook) recordReturn(x *exchange) {
+	for _, m := range x.reply.Redemptions {
+		b.refund(m)
+	}
+	for _, item := range x.reply.Items {
+		if item.Line < len(b.units) {
+			b.units[item.Line] -= item.Quantity
+		}
+	}
+
+	b.till.refund(b.trail, &x.reply)
+}
+
+func (b *orderBook) recordRollback(x *exchange) {
+	isPartial := x.sent.Amount > 0
+
+	for _, m := range x.reply.Rollbacks {
+		u := b.refund(m)
+		if !isPartial {
+			b.equal(fullReversal, "credits left on "+u.code, u.credits, 0)
+		}
+		if mayRemoveLine := u.added > 0 || m.Order.Deducted == 0; mayRemoveLine {
+			b.units = nil
+		}
+
+		u.active = u.credits > 0
+		b.till.hasRollbacks = true
+
+		sameRequest := func(other *use) bool { return other.request == u.request }
+		if !slices.ContainsFunc(b.activeUses(), sameRequest) {
+			b.till.withdraw(u.request, b.balance())
+		}
+	}
+}
+
+// refund books what a return or rollback gave back to one code.
+func (b *orderBook) refund(m movement) *use {
+	u := b.find(m.Redemption)
+	if u == nil || !u.active {
+		b.require(cardRefunds, false, "%s is not an active redemption of the order", m.Redemption)
+		return new(use)
+	}
+
+	value := m.Discount + m.Gift.Amount
+	b.atMost(cardRefunds, "value refunded to "+u.code, value, u.value)
+	b.atMost(cardRefunds, "credits refunded to "+u.code, m.credits(), u.credits)
+
+	u.value -= value
+	u.credits -= m.credits()
+
+	return u
+}
+
+func (b *orderBook) recordCancellation() {
+	b.till.cancel()
+	if b.cancelRollsBack {
+		b.endUses()
+	}
+}
+
+func (b *orderBook) endUses() {
+	for _, u := range b.uses {
+		u.active = false
+	}
+}

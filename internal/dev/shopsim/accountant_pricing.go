@@ -1,0 +1,159 @@
+package shopsim
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	// newcomer is a customer without orders, as previews assume.
+	newcomer = "newcomer"
+
+	backtestOrders = 8
+)
+
+// checkPricing prices a random cart in ways that must agree, under the current terms and counters.
+func (a *Accountant) checkPricing() {
+	o := newOrder(a.shop, "sample")
+
+	a.checkLayout(o)
+	if a.shop.chance(15) {
+		a.checkPreview(o)
+	}
+}
+
+func (a *Accountant) validate(o *order, offers ...redeemable) *exchange {
+	body := o.checkoutBody(offers...)
+	body["options"] = object{"application_mode": "PARTIAL"}
+
+	return a.try(kindValidate, post("/v1/validations", body))
+}
+
+// isPerLine reports whether a discount is defined in terms of lines: an amount off each line, or a
+// discount on the most expensive one.
+func (d discountTerms) isPerLine() bool {
+	amountPerLine := d.Type == wire.DiscountAmount && d.Effect == wire.EffectApplyToItems
+
+	return amountPerLine || d.Effect == wire.EffectApplyToMostExpensive
+}
+
+func (a *Accountant) checkLayout(o *order) {
+	s := a.shop
+	evidence := a.newTrail()
+
+	var offers []redeemable
+	for _, i := range s.Perm(len(s.offers))[:s.between(2, 5)] {
+		if terms := a.terms[s.campaigns[i].name]; !terms.sent.discount().isPerLine() {
+			offers = append(offers, s.offers[i])
+			evidence.note(terms.Request)
+		}
+	}
+	if len(offers) == 0 {
+		return
+	}
+
+	original, rearranged := a.validate(o, offers...), a.validate(o.rearranged(), offers...)
+	evidence.note(original)
+	evidence.note(rearranged)
+
+	// The shop rounds tax per line, so the savings are compared instead of the totals.
+	saving := func(x *exchange) int { return x.reply.Order.Initial - x.reply.Order.Total }
+	evidence.equal(layoutIsFree, "saving", saving(rearranged), saving(original))
+}
+
+// rearranged returns an order for the same units, with its lines split and shuffled.
+func (o *order) rearranged() *order {
+	var lines []line
+	for _, l := range o.lines {
+		for l.quantity > 0 {
+			part := o.shop.between(1, l.quantity)
+			lines = append(lines, line{l.product, part})
+			l.quantity -= part
+		}
+	}
+
+	other := *o
+	other.lines = sample(o.shop.dice, len(lines), lines)
+
+	return &other
+}
+
+func (a *Accountant) checkPreview(o *order) {
+	i := a.shop.IntN(len(a.shop.offers))
+	name := a.shop.campaigns[i].name
+
+	o.customer = newcomer
+	checkout := a.validate(o, a.shop.offers[i])
+
+	isPaused := func(o omission) bool { return o.key() == "voucher_disabled" || o.key() == "promotion_inactive" }
+	if slices.ContainsFunc(checkout.reply.Inapplicable, isPaused) {
+		return // a preview shows the campaign as running
+	}
+
+	var preview struct {
+		Carts [1]struct {
+			Discount int `json:"discount_amount"`
+		}
+	}
+	a.fetch(post("/v1/campaigns/"+name+"/preflight", object{"orders": []object{o.cart()}, "first_order": true}), &preview)
+
+	evidence := a.newTrail(a.terms[name].Request, checkout)
+	evidence.equal(previewsMatch, "discount_amount", preview.Carts[0].Discount, checkout.deducted())
+}
+
+// checkBacktest sells some orders with one offer, and then replays them. A backtest's counters start
+// at zero, so all earlier orders must have been reversed.
+func (a *Accountant) checkBacktest() {
+	i := a.shop.IntN(len(a.shop.offers))
+	name := a.shop.campaigns[i].name
+	evidence := a.newTrail(a.terms[name].Request)
+
+	// A backtest ignores pauses and dates.
+	a.fetch(put("/v1/campaigns/"+name, object{"join_by": nil}), nil)
+	a.fetch(post("/v1/campaigns/"+name+"/enable", object{}), nil)
+	a.server.Advance(stepDelay)
+	from := a.server.Now()
+
+	cost := 0
+	for n := range backtestOrders {
+		sale := a.sell(n, a.shop.offers[i])
+		evidence.note(sale)
+		cost += sale.deducted()
+	}
+
+	var job struct {
+		ID, Status string
+		Report     struct {
+			Cost int `json:"gross_cost"`
+		}
+	}
+	a.fetch(post("/v1/campaigns/"+name+"/backtests", object{"from": from}), &job)
+
+	a.server.Await(func() bool {
+		a.fetch(get("/v1/backtests/"+job.ID), &job)
+
+		return job.Status != "ENQUEUED" && job.Status != "IN_PROGRESS"
+	})
+
+	evidence.require(backtestsMatch, job.Status == "DONE", "status = %s, want DONE", job.Status)
+	evidence.equal(backtestsMatch, "gross_cost", job.Report.Cost, cost)
+}
+
+// sell completes the nth order of a backtest, whether or not the offer applies.
+func (a *Accountant) sell(n int, offer redeemable) *exchange {
+	o := newOrder(a.shop, fmt.Sprint("backtest-", n))
+	o.customer = fmt.Sprint(newcomer, "-", a.shop.IntN(backtestOrders/2))
+	o.features = slices.DeleteFunc(o.features, func(f Feature) bool { return f == featureCurrencies })
+
+	a.server.Advance(stepDelay)
+	sale := a.try(kindRedeem, post("/v1/redemptions", o.checkoutBody(offer)))
+
+	paid := o.cart()
+	paid["customer"] = object{"source_id": o.customer}
+	paid["status"] = "PAID"
+	a.fetch(post("/v1/orders", paid), nil)
+
+	return sale
+}

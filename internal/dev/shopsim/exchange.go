@@ -1,0 +1,196 @@
+package shopsim
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// statusOnlyKinds are the operations whose responses have nothing to book.
+var statusOnlyKinds = []Kind{kindSetUp, kindEdit, kindTopUp, kindErase, kindRecord, kindPay, kindCancel, kindRelease}
+
+var redemptionKinds = []Kind{kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend}
+
+// exchange is a request and its response, reduced to the fields that the accountant reads. The types
+// are independent of package wire, as a shop's would be.
+type exchange struct {
+	Operation
+	sent   requestBody
+	status int
+	reply  reply
+}
+
+type requestBody struct {
+	ExpectedTotal *int `json:"expected_total"`
+	Redeemables   []struct{ ID string }
+	Name          string
+	Amount        int
+	Action        struct{ Discount discountTerms }
+	Voucher       struct {
+		Discount discountTerms
+		Gift     struct{ Amount int }
+	}
+	Session struct {
+		Key          string
+		Paying       bool
+		MultiCapture bool `json:"multi_capture"`
+	}
+}
+
+func (b *requestBody) discount() discountTerms { return cmp.Or(b.Voucher.Discount, b.Action.Discount) }
+
+type discountTerms struct{ Type, Effect string }
+
+// reply is the response to an operation on an order.
+type reply struct {
+	ID      string
+	Key     string // of an error
+	Details string
+	Valid   *bool
+	Order   pricedOrder
+
+	Parent       struct{ ID string } `json:"parent_redemption"`
+	Redemptions  []movement
+	Rollbacks    []movement
+	Inapplicable []omission `json:"inapplicable_redeemables"`
+	Skipped      []omission `json:"skipped_redeemables"`
+
+	// A return.
+	Amount     int
+	Refundable int `json:"refundable_amount"`
+	Items      []struct{ Line, Quantity int }
+
+	// An order change.
+	DifferenceDue int `json:"difference_due"`
+	CreditsDue    int `json:"credits_due"`
+
+	// A batch.
+	Results []batchResult
+}
+
+type batchResult struct {
+	Status     int
+	Redemption movement
+	Error      struct{ Key string }
+}
+
+type pricedOrder struct {
+	Currency string
+	Initial  int `json:"initial_amount"`
+	Amount   int // including the free items that codes added
+	Deducted int `json:"total_applied_discount_amount"`
+	Total    int `json:"total_amount"`
+	Items    []struct{ Quantity int }
+
+	Redemptions map[string]struct{ Stacked []string } // by parent ID
+}
+
+// movement is one code's part in a redemption, return or rollback.
+type movement struct {
+	ID         string
+	Redemption string // the one that is refunded
+	Order      pricedOrder
+	Voucher    struct{ Code string }
+	Tier       struct{ Name string } `json:"promotion_tier"`
+	Discount   int                   `json:"discount_amount"`
+	Gift       struct{ Amount int }
+	Loyalty    struct{ Points int } `json:"loyalty_card"`
+}
+
+func (m movement) code() string { return cmp.Or(m.Voucher.Code, m.Tier.Name) }
+
+// credits returns the change of a card's balance, in money or points.
+func (m movement) credits() int { return m.Gift.Amount + m.Loyalty.Points }
+
+// omission is a code that a request named but did not apply.
+type omission struct {
+	ID     string
+	Result struct{ Error, Details struct{ Key string } }
+}
+
+func (o omission) key() string { return cmp.Or(o.Result.Error.Key, o.Result.Details.Key) }
+
+func (x *exchange) decodeRequest(body string) error {
+	hasOtherShape := !strings.HasPrefix(body, "{") || x.Path == "/v1/publications"
+	if hasOtherShape {
+		return nil
+	}
+
+	return json.Unmarshal([]byte(body), &x.sent)
+}
+
+func (x *exchange) decodeResponse(body []byte) error {
+	switch {
+	case x.status >= http.StatusBadRequest:
+		return json.Unmarshal(body, &x.reply)
+	case x.Kind == kindRollBackCode:
+		x.reply.Rollbacks = make([]movement, 1)
+
+		return json.Unmarshal(body, &x.reply.Rollbacks[0])
+	case x.Binds == "" && slices.Contains(statusOnlyKinds, x.Kind):
+		return nil
+	default:
+		return json.Unmarshal(body, &x.reply)
+	}
+}
+
+func (x *exchange) succeeded() bool {
+	declined := x.reply.Valid != nil && !*x.reply.Valid
+
+	return x.status < http.StatusMultipleChoices && !declined
+}
+
+// deducted returns what a validation or redemption took off the order.
+func (x *exchange) deducted() int {
+	if !x.succeeded() {
+		return 0
+	}
+
+	return x.reply.Order.Deducted
+}
+
+// resultID identifies the return, rollback or order change in a response.
+func (x *exchange) resultID() string {
+	if len(x.reply.Rollbacks) > 0 {
+		return x.reply.Rollbacks[0].ID
+	}
+
+	return cmp.Or(x.reply.ID, x.reply.Parent.ID)
+}
+
+// firstID returns the ID of the first code's redemption, if any.
+func (x *exchange) firstID() string {
+	if len(x.reply.Redemptions) == 0 {
+		return ""
+	}
+
+	return x.reply.Redemptions[0].ID
+}
+
+func (x *exchange) String() string {
+	r := &x.reply
+	text := fmt.Sprintf("%s\n\t\t%d", x.Request, x.status)
+
+	switch {
+	case !x.succeeded():
+		text += fmt.Sprintf(" declined %s %s", r.Key, r.Details)
+	case x.Kind == kindReturn:
+		text += fmt.Sprintf(" refund %d, refundable %d", r.Amount, r.Refundable)
+	case x.Kind == kindChange:
+		text += fmt.Sprintf(" total %d, due %d", r.Order.Total, r.DifferenceDue)
+	case r.Order.Amount > 0:
+		text += fmt.Sprintf(" total %d of %d", r.Order.Total, r.Order.Amount)
+	}
+
+	for _, m := range slices.Concat(r.Redemptions, r.Rollbacks) {
+		text += fmt.Sprintf(", %s %d", m.code(), cmp.Or(m.Gift.Amount, m.Discount, m.Order.Deducted))
+	}
+	for _, o := range slices.Concat(r.Inapplicable, r.Skipped) {
+		text += fmt.Sprintf(", %s %s", o.ID, o.key())
+	}
+
+	return text
+}

@@ -1,0 +1,109 @@
+package shopsim
+
+import (
+	"fmt"
+	"strings"
+)
+
+// invariant is an accounting rule that holds whatever the offers are.
+type invariant string
+
+const (
+	cashRefunds    invariant = "cash refunds match the cash paid"
+	cardRefunds    invariant = "no card, points or budget get back more than they gave"
+	changesSettle  invariant = "a change charges the difference from what was paid"
+	fullReturn     invariant = "returning everything refunds every payment"
+	fullReversal   invariant = "a full reversal restores balances, budgets and units"
+	retriesReplay  invariant = "a retry refunds nothing more"
+	quotesHold     invariant = "a quote equals its redemption"
+	layoutIsFree   invariant = "splitting and reordering lines changes no total"
+	previewsMatch  invariant = "previews equal checkout"
+	backtestsMatch invariant = "backtests equal checkout"
+	reportsAddUp   invariant = "reports equal the sum of responses"
+	validResponses invariant = "responses are well-formed and no server errors"
+)
+
+var invariants = []invariant{
+	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
+	layoutIsFree, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
+}
+
+// Findings holds the results of one or more accountants.
+type Findings struct {
+	// Violations describes each broken invariant, with the requests that led to it.
+	Violations []string
+
+	checked map[invariant]int
+	broken  map[invariant]int
+}
+
+// NewFindings returns empty findings.
+func NewFindings() *Findings {
+	return &Findings{checked: map[invariant]int{}, broken: map[invariant]int{}}
+}
+
+// Add adds the findings of another shop.
+func (f *Findings) Add(other *Findings) {
+	f.Violations = append(f.Violations, other.Violations...)
+
+	for _, rule := range invariants {
+		f.checked[rule] += other.checked[rule]
+		f.broken[rule] += other.broken[rule]
+	}
+}
+
+// Unchecked returns the invariants that never applied.
+func (f *Findings) Unchecked() []string {
+	var unchecked []string
+	for _, rule := range invariants {
+		if f.checked[rule] == 0 {
+			unchecked = append(unchecked, string(rule))
+		}
+	}
+
+	return unchecked
+}
+
+// String reports how often each invariant was checked and broken.
+func (f *Findings) String() string {
+	lines := []string{"  checked  broken"}
+	for _, rule := range invariants {
+		lines = append(lines, fmt.Sprintf("%9d %7d  %s", f.checked[rule], f.broken[rule], rule))
+	}
+
+	return strings.Join(lines, "\n")
+}
+
+// trail is the evidence for a group of checks, such as those of one order. It reports only its first
+// violation, because later ones tend to follow from it.
+type trail struct {
+	findings *Findings
+	entries  []fmt.Stringer
+	violated bool
+}
+
+func (t *trail) note(entry fmt.Stringer) { t.entries = append(t.entries, entry) }
+
+func (t *trail) require(rule invariant, holds bool, format string, args ...any) {
+	t.findings.checked[rule]++
+	if holds || t.violated {
+		return
+	}
+
+	lines := []string{string(rule) + ": " + fmt.Sprintf(format, args...)}
+	for _, entry := range t.entries {
+		lines = append(lines, entry.String())
+	}
+
+	t.violated = true
+	t.findings.broken[rule]++
+	t.findings.Violations = append(t.findings.Violations, strings.Join(lines, "\n\t"))
+}
+
+func (t *trail) equal(rule invariant, name string, got, want int) {
+	t.require(rule, got == want, "%s = %d, want %d", name, got, want)
+}
+
+func (t *trail) atMost(rule invariant, name string, got, limit int) {
+	t.require(rule, 0 <= got && got <= limit, "%s = %d, want 0 to %d", name, got, limit)
+}
