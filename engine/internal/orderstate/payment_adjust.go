@@ -15,18 +15,22 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 	})
 
 	if h.stillApplies(p, from, later) {
-		p.Settled = p.Returned != nil || h.isPaid() || from.request != nil && h.reportsPayment(from.request)
+		p.Settled = p.Returned != nil || h.wasPaidAt(from.at()) || from.request != nil && from.request.hasPaidStatus()
 	} else {
 		p = new(Payment)
 		later = slices.DeleteFunc(later, func(s *OrderRequest) bool { return !h.isCurrent(s) })
 	}
 
 	// A shop that marks the order as paid first has charged for all the codes that it reports next.
-	pricedBefore := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.isCoveredBy(nil, h.Paid) })
-	paidInAdvance := h.isPaid() && len(p.Uses) == 0 && !pricedBefore
+	pricedBefore := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.isCoveredBy(nil, from.at()) })
+	isUnredeemed := len(p.Uses) == 0 && !pricedBefore
+	previous := from.at()
 
 	for i, s := range later {
-		isPaid := paidInAdvance || h.reportsPayment(s)
+		h.applyCancellation(p, previous, s.At())
+		previous = s.At()
+
+		isPaid := s.hasPaidStatus() || isUnredeemed && h.wasPaidAt(s.At())
 		if !isPaid && isWithdrawn(p, s, later[i+1:]) {
 			continue
 		}
@@ -37,9 +41,18 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 		p.Settled = p.Settled || isPaid
 	}
 
+	h.applyCancellation(p, previous, h.cancelled)
 	h.sortUses(p)
 
 	return p, nil
+}
+
+// applyCancellation lets an order be paid anew if it was cancelled in a period. Until it is, the
+// amounts remain.
+func (h *paymentHistory) applyCancellation(p *Payment, after, until domain.Moment) {
+	if p.Returned == nil && after.Compare(h.cancelled) < 0 && h.cancelled.Compare(until) <= 0 {
+		p.Settled = false
+	}
 }
 
 // stillApplies reports whether a settlement concerns the order as it is now. An order that is fully

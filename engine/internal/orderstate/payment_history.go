@@ -116,6 +116,15 @@ func (h *paymentHistory) isCurrent(s *OrderRequest) bool {
 
 func (h *paymentHistory) isPaid() bool { return h.Paid != domain.Moment{} }
 
+// wasPaidAt reports whether a moment lies in the order's latest period with a paid status.
+func (h *paymentHistory) wasPaidAt(at domain.Moment) bool {
+	if h.lastPaid == nil || domain.MomentOf(h.lastPaid).Compare(at) > 0 {
+		return false
+	}
+
+	return h.isPaid() || at.Compare(h.cancelled) < 0
+}
+
 // reportsPayment reports whether s sent a paid status that no cancellation has followed.
 func (h *paymentHistory) reportsPayment(s *OrderRequest) bool {
 	return s.hasPaidStatus() && s.At().Compare(h.cancelled) > 0

@@ -87,6 +87,7 @@ func TestOnlyPaidCashIsRefunded(t *testing.T) {
 		"PAID charge undo":                       "6000",
 		"PAID charge undo charge":                "6000",
 		"charge PAID undo CANCELED":              "6000",
+		"PAID charge undo CANCELED":              "6000",
 		"charge undo PAID":                       "9000",
 	} {
 		t.Run(events, func(t *testing.T) {
