@@ -57,7 +57,7 @@ func (a *Accountant) summaryOf(campaign string) (summary campaignSummary) {
 func (a *Accountant) checkReports(rule invariant) {
 	totals, evidence := a.usageByCode(), a.newTrail()
 
-	for _, c := range a.shop.campaigns {
+	for _, c := range slices.Concat(a.shop.campaigns, a.shop.automatic) {
 		got, want := a.summaryOf(c.name).Redemptions, totals[c.name]
 
 		evidence.equal(rule, "redemptions of "+c.name, got.Succeeded-got.RolledBack, want.count)
@@ -104,7 +104,7 @@ func (a *Accountant) reportedCost(campaign string) int {
 // checkNothingHeld requires that no limit or budget counts anything.
 func (a *Accountant) checkNothingHeld() {
 	var campaigns []string
-	for _, c := range a.shop.campaigns {
+	for _, c := range slices.Concat(a.shop.campaigns, a.shop.automatic) {
 		campaigns = append(campaigns, c.name)
 	}
 	for _, card := range a.shop.cards {

@@ -35,6 +35,7 @@ type orderBook struct {
 }
 
 func (b *orderBook) record(x *exchange, now time.Time) {
+	x.reply.listEmptyParent()
 	b.note(x)
 	b.till.expireHolds(now)
 	b.checkQuote(x, now)

@@ -14,19 +14,19 @@ const (
 	backtestOrders = 8
 )
 
-// checkPricing prices a random cart in ways that must agree, under the current terms and counters.
+// checkPricing prices random carts in ways that must agree, under the current terms and counters.
 func (a *Accountant) checkPricing() {
-	o := newOrder(a.shop, "sample")
+	a.checkLayout(newOrder(a.shop, "sample"))
 
-	a.checkLayout(o)
 	if a.shop.chance(15) {
-		a.checkPreview(o)
+		a.checkPreview(newOrder(a.shop, "sample"))
 	}
 }
 
 func (a *Accountant) validate(o *order, offers ...redeemable) *exchange {
 	body := o.checkoutBody(offers...)
 	body["options"] = object{"application_mode": "PARTIAL"}
+	o.requestPromotions(body)
 
 	return a.try(kindValidate, post("/v1/validations", body))
 }
@@ -52,6 +52,15 @@ func (a *Accountant) checkLayout(o *order) {
 	}
 	if len(offers) == 0 {
 		return
+	}
+
+	isPerLine := func(c campaign) bool { return a.terms[c.name].sent.discount().isPerLine() }
+	if !slices.ContainsFunc(s.automatic, isPerLine) {
+		o.maybeSelectAutomatically()
+
+		for _, c := range s.automatic {
+			evidence.note(a.terms[c.name].Request)
+		}
 	}
 
 	original, rearranged := a.validate(o, offers...), a.validate(o.rearranged(), offers...)

@@ -36,6 +36,7 @@ func (o *order) change() {
 	}
 
 	body := object{"order": o.cart()}
+	o.requestPromotions(body)
 	if s.chance(25) {
 		body["redeemables"] = o.name(o.chooseRedeemables())
 	}

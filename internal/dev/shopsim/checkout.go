@@ -10,6 +10,7 @@ import (
 func (o *order) checkOut() {
 	s := o.shop
 	requests := o.split(o.chooseRedeemables())
+	o.maybeSelectAutomatically()
 
 	if s.chance(12) {
 		o.record()
@@ -116,6 +117,7 @@ func endSession(key string) Request {
 func (o *order) redeem(redeemables []redeemable) {
 	s := o.shop
 	body := o.checkoutBody(redeemables...)
+	o.requestPromotions(body)
 	pays := slices.ContainsFunc(redeemables, func(r redeemable) bool { return r.payment })
 
 	switch {

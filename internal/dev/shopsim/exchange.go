@@ -58,6 +58,8 @@ type reply struct {
 	Inapplicable []omission `json:"inapplicable_redeemables"`
 	Skipped      []omission `json:"skipped_redeemables"`
 
+	ParentRollback movement `json:"parent_rollback"`
+
 	// A return.
 	Amount     int
 	Refundable int `json:"refundable_amount"`
@@ -152,13 +154,23 @@ func (x *exchange) deducted() int {
 	return x.reply.Order.Deducted
 }
 
+// listEmptyParent books an automatic cart without offers like a code that deducts nothing.
+func (r *reply) listEmptyParent() {
+	if r.Parent.ID != "" && len(r.Redemptions) == 0 {
+		r.Redemptions = []movement{{ID: r.Parent.ID, Order: r.Order}}
+	}
+	if r.ParentRollback.ID != "" && len(r.Rollbacks) == 0 {
+		r.Rollbacks = []movement{r.ParentRollback}
+	}
+}
+
 // resultID identifies the return, rollback or order change in a response.
 func (x *exchange) resultID() string {
 	if len(x.reply.Rollbacks) > 0 {
 		return x.reply.Rollbacks[0].ID
 	}
 
-	return cmp.Or(x.reply.ID, x.reply.Parent.ID)
+	return cmp.Or(x.reply.ID, x.reply.Parent.ID, x.reply.ParentRollback.ID)
 }
 
 // firstID returns the ID of the first code's redemption, if any.

@@ -22,6 +22,7 @@ const (
 	featureAutoCancel Feature = "cancel rolls back"
 
 	featureSubscription Feature = "subscription"
+	featureAutomatic    Feature = "automatic promotion"
 )
 
 // optionalFeatures are enabled per shop. Leaving some out lets the others meet more often.
@@ -67,7 +68,7 @@ var rules = []variant{
 }
 
 func allFeatures() []Feature {
-	all := slices.Clone(optionalFeatures)
+	all := append(slices.Clone(optionalFeatures), featureAutomatic)
 	for _, v := range slices.Concat(discounts, discountLimits, []variant{cardLimit}, rules) {
 		all = append(all, v.feature)
 	}

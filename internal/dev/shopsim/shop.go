@@ -60,6 +60,10 @@ type shop struct {
 
 	setup []Operation
 	audit []Operation
+
+	// Automatic promotions are kept out of the lists from which the main stream picks.
+	automatic      []campaign
+	automaticAudit []Operation
 }
 
 func newShop(seed uint64) *shop {
@@ -84,6 +88,7 @@ func newShop(seed uint64) *shop {
 	if s.has(featureReferrals) {
 		s.addReferralProgram()
 	}
+	s.addAutomaticPromotions()
 
 	return s
 }
@@ -111,7 +116,11 @@ func (s *shop) addCode(campaign, code string) {
 
 // auditReport adds an eventually consistent read to the audit.
 func (s *shop) auditReport(path string) {
-	s.audit = append(s.audit, Operation{Kind: kindRead, Request: get(path), Eventual: true})
+	s.audit = append(s.audit, report(path))
+}
+
+func report(path string) Operation {
+	return Operation{Kind: kindRead, Request: get(path), Eventual: true}
 }
 
 func (s *shop) configureProject() {

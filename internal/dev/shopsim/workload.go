@@ -54,7 +54,7 @@ func GenerateOrders(seed uint64, orders int) Workload {
 
 func generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	g := generator{shop: newShop(seed)}
-	w := Workload{Audit: g.shop.audit, seed: seed}
+	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), seed: seed}
 
 	for _, op := range g.shop.setup {
 		w.Setup = append(w.Setup, g.schedule(op))
