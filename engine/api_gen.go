@@ -2019,6 +2019,25 @@ func (e *Engine) Redeemables(ctx context.Context, c Call, ref string, q WalletQu
 	return e.publications.Redeemables(ctx, c, ref, q)
 }
 
+// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
+// independently, with the same checks as a redemption.
+func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
+	return e.qualification.Qualify(ctx, c, req)
+}
+
+// StorePromotions selects the automatic discounts of a store sale, largest first and at most one
+// tier per campaign. A tier is added if it lowers the total and displaces neither an earlier tier
+// nor a card. It can displace a discount code that saves less.
+func (e *Engine) StorePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	return e.qualification.StorePromotions(ctx, c, req)
+}
+
+// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
+// independently.
+func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	return e.qualification.ValidatePromotions(ctx, c, req)
+}
+
 // Answered receives the result of an asynchronous redemption.
 type Answered = redemption.Answered
 
@@ -2071,12 +2090,6 @@ func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wi
 	return e.redemption.Prospect(ctx, c, id, customer)
 }
 
-// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
-// independently, with the same checks as a redemption.
-func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
-	return e.redemption.Qualify(ctx, c, req)
-}
-
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	return e.redemption.Redeem(ctx, c, req, out)
@@ -2105,13 +2118,6 @@ func (e *Engine) ReleaseSession(ctx context.Context, c Call, code, key string) e
 	return e.redemption.ReleaseSession(ctx, c, code, key)
 }
 
-// StorePromotions selects the automatic discounts of a store sale, largest first and at most one
-// tier per campaign. A tier is added if it lowers the total and displaces neither an earlier tier
-// nor a card. It can displace a discount code that saves less.
-func (e *Engine) StorePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	return e.redemption.StorePromotions(ctx, c, req)
-}
-
 // UpdateBeyondLimit marks an over-limit sale as open or resolved.
 func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	return e.redemption.UpdateBeyondLimit(ctx, c, id, req)
@@ -2121,12 +2127,6 @@ func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *
 // later unless the request has a session, which reserves the applicable codes.
 func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	return e.redemption.Validate(ctx, c, req, out)
-}
-
-// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
-// independently.
-func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	return e.redemption.ValidatePromotions(ctx, c, req)
 }
 
 // ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.

@@ -21,6 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -36,15 +37,16 @@ type Engine struct {
 	core *core.Core
 	node *node.Node
 
-	domain     *domain.Service
-	render     *render.Service
-	customers  *customers.Service
-	orderState *orderstate.Service
-	redemption *redemption.Service
-	orders     *orders.Service
-	vouchers   *vouchers.Service
-	campaigns  *campaigns.Service
-	reports    *reports.Service
+	domain        *domain.Service
+	render        *render.Service
+	customers     *customers.Service
+	orderState    *orderstate.Service
+	redemption    *redemption.Service
+	qualification *qualification.Service
+	orders        *orders.Service
+	vouchers      *vouchers.Service
+	campaigns     *campaigns.Service
+	reports       *reports.Service
 
 	publications *publications.Service
 	loyalty      *loyalty.Loyalty
@@ -149,6 +151,7 @@ func newEngine(cfg Config) *Engine {
 	e.core, e.node, e.publications = b.Core, b.Node, h
 	e.domain, e.render, e.customers = b.Domain, b.Render, b.Customers
 	e.orderState, e.redemption, e.orders = b.OrderState, b.Redemption, b.Orders
+	e.qualification = b.Qualification
 	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
 	e.loyalty = loyalty.New(b, h)
 	e.bulk = bulk.New(b, h, e.loyalty)

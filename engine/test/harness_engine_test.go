@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -30,23 +31,24 @@ type Engine struct {
 	*engine.Engine
 	cfg *Config
 
-	base         *bootstrap.Base
-	core         *core.Core
-	node         *node.Node
-	domain       *domain.Service
-	customers    *customers.Service
-	orderState   *orderstate.Service
-	redemption   *redemption.Service
-	orders       *orders.Service
-	vouchers     *vouchers.Service
-	campaigns    *campaigns.Service
-	reports      *reports.Service
-	publications *publications.Service
-	loyalty      *loyalty.Loyalty
-	bulk         *bulk.Bulk
-	access       *access.Service
-	events       *events.Events
-	automation   *automation.Service
+	base          *bootstrap.Base
+	core          *core.Core
+	node          *node.Node
+	domain        *domain.Service
+	customers     *customers.Service
+	orderState    *orderstate.Service
+	redemption    *redemption.Service
+	qualification *qualification.Service
+	orders        *orders.Service
+	vouchers      *vouchers.Service
+	campaigns     *campaigns.Service
+	reports       *reports.Service
+	publications  *publications.Service
+	loyalty       *loyalty.Loyalty
+	bulk          *bulk.Bulk
+	access        *access.Service
+	events        *events.Events
+	automation    *automation.Service
 }
 
 // Open is engine.Open for an Engine.
@@ -56,25 +58,26 @@ func Open(cfg Config) (*Engine, error) {
 		return nil, err
 	}
 	return &Engine{
-		Engine:       e,
-		cfg:          privateField[Config](e, "cfg"),
-		base:         *privateField[*bootstrap.Base](e, "base"),
-		core:         *privateField[*core.Core](e, "core"),
-		node:         *privateField[*node.Node](e, "node"),
-		domain:       *privateField[*domain.Service](e, "domain"),
-		customers:    *privateField[*customers.Service](e, "customers"),
-		orderState:   *privateField[*orderstate.Service](e, "orderState"),
-		redemption:   *privateField[*redemption.Service](e, "redemption"),
-		orders:       *privateField[*orders.Service](e, "orders"),
-		vouchers:     *privateField[*vouchers.Service](e, "vouchers"),
-		campaigns:    *privateField[*campaigns.Service](e, "campaigns"),
-		reports:      *privateField[*reports.Service](e, "reports"),
-		publications: *privateField[*publications.Service](e, "publications"),
-		loyalty:      *privateField[*loyalty.Loyalty](e, "loyalty"),
-		bulk:         *privateField[*bulk.Bulk](e, "bulk"),
-		access:       *privateField[*access.Service](e, "access"),
-		events:       *privateField[*events.Events](e, "events"),
-		automation:   *privateField[*automation.Service](e, "automation"),
+		Engine:        e,
+		cfg:           privateField[Config](e, "cfg"),
+		base:          *privateField[*bootstrap.Base](e, "base"),
+		core:          *privateField[*core.Core](e, "core"),
+		node:          *privateField[*node.Node](e, "node"),
+		domain:        *privateField[*domain.Service](e, "domain"),
+		customers:     *privateField[*customers.Service](e, "customers"),
+		orderState:    *privateField[*orderstate.Service](e, "orderState"),
+		redemption:    *privateField[*redemption.Service](e, "redemption"),
+		qualification: *privateField[*qualification.Service](e, "qualification"),
+		orders:        *privateField[*orders.Service](e, "orders"),
+		vouchers:      *privateField[*vouchers.Service](e, "vouchers"),
+		campaigns:     *privateField[*campaigns.Service](e, "campaigns"),
+		reports:       *privateField[*reports.Service](e, "reports"),
+		publications:  *privateField[*publications.Service](e, "publications"),
+		loyalty:       *privateField[*loyalty.Loyalty](e, "loyalty"),
+		bulk:          *privateField[*bulk.Bulk](e, "bulk"),
+		access:        *privateField[*access.Service](e, "access"),
+		events:        *privateField[*events.Events](e, "events"),
+		automation:    *privateField[*automation.Service](e, "automation"),
 	}, nil
 }
 

@@ -38,7 +38,7 @@ func TestARequestHasTheCurrencyOfItsOrder(t *testing.T) {
 			}
 			ask := new(wire.QualificationRequest)
 			w.ok(ask.Decode([]byte(`{` + order[1:] + `}`)))
-			q, err := w.redemption.Qualify(t.Context(), w.c, ask)
+			q, err := w.qualification.Qualify(t.Context(), w.c, ask)
 			if w.ok(err); q.Order.Currency != "EUR" {
 				t.Errorf("qualified in %q", q.Order.Currency)
 			}

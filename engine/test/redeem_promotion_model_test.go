@@ -210,7 +210,7 @@ func (r *promotionRun) compareOffers() {
 	}
 	req := new(wire.RedeemRequest)
 	r.ok(req.DecodeCart(fmt.Appendf(nil, `{"order":{"amount":%d},"customer":{"source_id":%q}}`, amount, identity)))
-	got, err := r.redemption.ValidatePromotions(context.Background(), r.c, req)
+	got, err := r.qualification.ValidatePromotions(context.Background(), r.c, req)
 	r.ok(err)
 	slices.SortStableFunc(want, func(a, b *plainOffer) int { return cmp.Or(cmp.Compare(b.off(amount), a.off(amount)), a.place-b.place) })
 	same := len(got.Promotions) == len(want)

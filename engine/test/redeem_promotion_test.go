@@ -58,7 +58,7 @@ func (w *world) offered(more string) []wire.PromotionOffer {
 	w.t.Helper()
 	req := new(wire.RedeemRequest)
 	w.ok(req.DecodeCart([]byte(`{"order":{"amount":10000}` + more + `}`)))
-	out, err := w.redemption.ValidatePromotions(context.Background(), w.c, req)
+	out, err := w.qualification.ValidatePromotions(context.Background(), w.c, req)
 	w.ok(err)
 	if out.Valid != (len(out.Promotions) > 0) {
 		w.t.Errorf("valid %v with %d promotions", out.Valid, len(out.Promotions))

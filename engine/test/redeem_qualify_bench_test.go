@@ -25,7 +25,7 @@ func BenchmarkQualify(b *testing.B) {
 	w.ok(req.Decode([]byte(`{"order":{"amount":6000,"items":[{"product_id":"a","quantity":2,"price":3000}]},"customer":{"source_id":"ann"}}`)))
 	b.ReportAllocs()
 	for b.Loop() {
-		out, err := w.redemption.Qualify(context.Background(), w.c, req)
+		out, err := w.qualification.Qualify(context.Background(), w.c, req)
 		if err != nil || out.Redeemables.Total != 200 {
 			b.Fatalf("%v %+v", err, out)
 		}

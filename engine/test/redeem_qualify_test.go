@@ -15,7 +15,7 @@ func (w *world) qualify(body string) *wire.Qualification {
 	w.t.Helper()
 	req := new(wire.QualificationRequest)
 	w.ok(req.Decode([]byte(body)))
-	out, err := w.redemption.Qualify(w.t.Context(), w.c, req)
+	out, err := w.qualification.Qualify(w.t.Context(), w.c, req)
 	w.ok(err)
 	return out
 }
@@ -104,7 +104,7 @@ func TestPaginationAfterExhaustedOffer(t *testing.T) {
 	ask := func(limit int, more string) (codes []string, next string, err error) {
 		var req wire.QualificationRequest
 		w.ok(req.Decode(fmt.Appendf(nil, `{"order":{"amount":10000},"customer":{"source_id":"ann"},"scenario":"CUSTOMER_WALLET","options":{"limit":%d%s}}`, limit, more)))
-		page, err := w.redemption.Qualify(t.Context(), w.c, &req)
+		page, err := w.qualification.Qualify(t.Context(), w.c, &req)
 		if err != nil {
 			return nil, "", err
 		}

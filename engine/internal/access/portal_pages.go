@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/shard"
@@ -30,7 +31,7 @@ func (p *Service) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wal
 	if err := p.customers.AwaitViews(ctx); err != nil { // include codes just claimed
 		return nil, domain.ViewError(&c, err)
 	}
-	q := &redemption.Qualification{Qualifier: r, Scenario: redemption.Scenario{Wallet: true, Campaigns: true, IgnoresOrder: true}}
+	q := p.qualification.Begin(r, qualification.Scenario{Wallet: true, Campaigns: true, IgnoresOrder: true})
 	all, err := q.Candidates(new(wire.QualificationOptions))
 	if err != nil {
 		return nil, err

@@ -197,7 +197,7 @@ func TestUnassignedCodeQualification(t *testing.T) {
 		t.Helper()
 		var req wire.QualificationRequest
 		w.OK(req.Decode([]byte(`{"order":{"amount":5000}` + more + `}`)))
-		found, err := w.Redemption.Qualify(t.Context(), c, &req)
+		found, err := w.Qualification.Qualify(t.Context(), c, &req)
 		w.OK(err)
 		var got []string
 		for _, item := range found.Redeemables.Data {

@@ -69,7 +69,7 @@ func (p *Service) PublicQualify(ctx context.Context, c core.Call, s Shopper, req
 	if err != nil {
 		return nil, err
 	}
-	return p.redemption.Qualify(ctx, *call, req)
+	return p.qualification.Qualify(ctx, *call, req)
 }
 
 // PublicPromotionTiers lists the available tiers, without usage or limits.

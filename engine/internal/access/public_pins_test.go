@@ -52,7 +52,7 @@ func TestOwnCardIsOfferedWithoutPIN(t *testing.T) {
 	w.OK(w.Customers.AwaitViews(t.Context()))
 	var req wire.QualificationRequest
 	w.OK(req.Decode([]byte(`{"customer":{"source_id":"ann"},"order":{"amount":100}}`)))
-	out, err := w.Redemption.Qualify(t.Context(), w.Call, &req)
+	out, err := w.Qualification.Qualify(t.Context(), w.Call, &req)
 	if w.OK(err); len(out.Redeemables.Data) != 1 {
 		t.Errorf("%+v", out.Redeemables)
 	}

@@ -68,7 +68,7 @@ func (p *Service) PublicValidatePromotions(ctx context.Context, c core.Call, s S
 	if err != nil {
 		return nil, err
 	}
-	return p.redemption.ValidatePromotions(ctx, *call, req)
+	return p.qualification.ValidatePromotions(ctx, *call, req)
 }
 
 // PublicRedeem is Redeem for public keys.

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -66,6 +67,8 @@ type Base struct {
 	Campaigns  *campaigns.Service
 	Reports    *reports.Service
 
+	Qualification *qualification.Service
+
 	FirstKey *Credentials // set only for a new directory
 
 	cfg Config
@@ -86,6 +89,7 @@ func New(cfg Config) *Base {
 	b.Customers = customers.New(c, n, b.Domain, b.Render, b.Lists)
 	b.OrderState = orderstate.New(c, n, b.Domain, b.Render, b.Customers)
 	b.Redemption = redemption.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState)
+	b.Qualification = qualification.New(c, b.Domain, b.Render, b.Customers, b.Redemption)
 	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
 	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
 	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)

@@ -33,7 +33,7 @@ func TestStorePromotions(t *testing.T) {
 		if code != "" {
 			req.Redeemables = []wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}
 		}
-		out, err := w.Redemption.StorePromotions(t.Context(), w.Call, &req)
+		out, err := w.Qualification.StorePromotions(t.Context(), w.Call, &req)
 		w.OK(err)
 		var names []string
 		for _, p := range out.Promotions {

@@ -45,9 +45,9 @@ func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, reserve
 	return pool
 }
 
-// hasFree reports whether a campaign has a free code on a shard. With a full cache it assumes so,
+// HasFree reports whether a campaign has a free code on a shard. With a full cache it assumes so,
 // to avoid a scan per request.
-func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) bool {
+func (p *codePools) HasFree(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) bool {
 	p.mu.Lock()
 	unknown := len(p.pools) >= poolsMax && p.pools[poolKey{g.Index, campaign, shared, reserved.String()}] == nil
 	p.mu.Unlock()

@@ -1,4 +1,4 @@
-package redemption
+package qualification
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,16 +16,16 @@ import (
 func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	sale := *req
 	sale.Options.ApplicationMode = wire.ModePartial
-	q, err := svc.NewQualifier(ctx, &c, &sale, Assumptions{})
+	q, err := svc.redemption.NewQualifier(ctx, &c, &sale, redemption.Assumptions{})
 	if err != nil {
 		return nil, err
 	}
 	defer q.Release()
-	out, err := q.applicableTiers(ctx, func(m *catalog.Campaign) bool { return m.InStore })
+	out, err := svc.applicableTiers(ctx, q, req.TrackingID, func(m *catalog.Campaign) bool { return m.InStore })
 	if err != nil || !out.Valid {
 		return out, err
 	}
-	best, err := q.tryCombination(ctx, req.Redeemables)
+	best, err := tryCombination(ctx, q, req.Redeemables)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +35,7 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 			continue
 		}
 		added := wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.ID}
-		next, err := q.tryCombination(ctx, slices.Insert(slices.Clone(best.redeemables), len(selected), added))
+		next, err := tryCombination(ctx, q, slices.Insert(slices.Clone(best.redeemables), len(selected), added))
 		if err != nil {
 			return nil, err
 		}
@@ -55,28 +56,21 @@ type storeCombination struct {
 }
 
 // tryCombination accepts nothing if the redeemables cannot share a request.
-func (q Qualifier) tryCombination(ctx context.Context, redeemables []wire.Redeemable) (storeCombination, error) {
+func tryCombination(ctx context.Context, q redemption.Qualifier, redeemables []wire.Redeemable) (storeCombination, error) {
 	out := storeCombination{redeemables: redeemables}
 	if len(redeemables) == 0 || len(redeemables) > wire.RedeemablesMax {
 		return out, nil
 	}
-	q.req.Redeemables = redeemables
-	err := q.resolveCodes()
-	if err == nil {
-		_, err = q.evaluateOffers(ctx)
-	}
+
+	ev, err := q.TryTogether(ctx, redeemables)
 	if isStackingError(err) {
 		return out, nil
 	}
-	if err != nil || !q.Evaluation.Applies() {
+	if err != nil || !ev.Applies() {
 		return out, err
 	}
-	out.discount = q.Evaluation.TotalDiscount()
-	for _, p := range q.Evaluation.sorted {
-		applied, isCard := slices.Contains(q.Evaluation.chosen, p), p.paymentRank() != 0
-		if applied && (isCard || p.tier != nil) || isCard && p.skip == wire.SkipNoEffect {
-			out.accepted++
-		}
-	}
+
+	out.discount, out.accepted = ev.TotalDiscount(), ev.AcceptedTiersAndCards()
+
 	return out, nil
 }

@@ -1,18 +1,19 @@
-package redemption
+package qualification
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"hash/crc32"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,17 +50,24 @@ const (
 
 // Qualification holds the state of a qualification request.
 type Qualification struct {
-	Qualifier
+	redemption.Qualifier
 	Scenario
-	found []qualified
+	svc    *Service
+	filter *promo.Filter // set by Candidates; may be nil
+	found  []qualified
 	// walletAsOf is the time of the views if the customer's newest codes may be missing, or 0.
 	walletAsOf wire.Time
 	// Truncated is set if older codes were omitted from the candidates.
 	Truncated bool
 }
 
+// Begin starts a qualification on a qualifier, which the caller still owns.
+func (svc *Service) Begin(r redemption.Qualifier, scenario Scenario) *Qualification {
+	return &Qualification{Qualifier: r, Scenario: scenario, svc: svc}
+}
+
 type qualified struct {
-	*Offer
+	*redemption.Offer
 	fits          bool
 	discount      int64 // discount on the order
 	missingAmount int64 // additional order amount needed; 0 if that would not help
@@ -71,12 +79,12 @@ type qualified struct {
 // independently, with the same checks as a redemption.
 func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
-	r, err := svc.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
+	r, err := svc.redemption.NewQualifier(ctx, &c, &req.Cart, redemption.Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
 	if err != nil {
 		return nil, err
 	}
 	defer r.Release()
-	q := &Qualification{Qualifier: r, Scenario: scenario}
+	q := svc.Begin(r, scenario)
 	if q.ignoresCustomer {
 		r.Customer = customers.CustomerRef{}
 	}
@@ -98,7 +106,7 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 		candidate.discount, candidate.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
 		switch {
 		case !candidate.fits:
-			candidate.missingAmount = ev.missingAmount()
+			candidate.missingAmount = ev.MissingAmount()
 		case len(offers) <= wire.QualificationsDefault:
 			if candidate.shown, err = q.render(candidate.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
@@ -115,52 +123,16 @@ func (q *Qualification) matchesScenario() bool {
 	if !q.aboutLines && !q.discountsLines {
 		return true
 	}
-	for _, step := range q.Evaluation.ownSteps() {
-		if step.Items != 0 {
-			return true
-		}
+	if q.Evaluation.DiscountsLines() {
+		return true
 	}
-	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
-}
-
-// TotalDiscount returns the total discount, excluding gift card payments.
-func (ev *Evaluation) TotalDiscount() (sum int64) {
-	for _, p := range ev.chosen {
-		sum += p.use.Applied
-	}
-	return sum
-}
-
-// missingAmount returns the additional order amount that the offer needs, or 0 if anything else prevents
-// it.
-func (ev *Evaluation) missingAmount() (more int64) {
-	p := &ev.Parts[0]
-	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.violation.outcome != coupon.OrderRules || p.closed || p.missingIdentifier != "" || p.wrongStore {
-		return 0
-	}
-	facts := p.facts
-	facts.Evaluated = coupon.OK
-	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.adjustedCounters, nil); check.Refuses {
-		return 0
-	}
-	for i := range p.Rules {
-		if p.Rules[i].Rules == nil {
-			return 0
-		}
-		q := ev.RuleRequest(p, &p.Rules[i])
-		unmet, ok := p.Rules[i].Rules.Lacking(&q)
-		if !ok {
-			return 0
-		}
-		more = max(more, unmet)
-	}
-	return more
+	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(rule redemption.PartRule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
 }
 
 // sort orders the offers by rule, which defaults to best deal first.
 func (q *Qualification) sort(rule string) {
 	slices.SortStableFunc(q.found, func(a, b qualified) int {
-		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.requested[0].ID, b.requested[0].ID))
+		newest := cmp.Or(cmp.Compare(b.Created(), a.Created()), strings.Compare(a.ID(), b.ID()))
 		switch rule {
 		case wire.SortNewest:
 			return newest
@@ -174,7 +146,7 @@ func (q *Qualification) sort(rule string) {
 // respond renders the requested page.
 func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
 	out := &wire.Qualification{Redeemables: wire.QualifiedList{Object: "list", DataRef: wire.ListData, Data: []wire.Qualified{}},
-		TrackingID: q.trackingID(), StackingRules: domain.StackingRules(q.Project), Near: q.nearMisses()}
+		TrackingID: q.TrackingID(), StackingRules: domain.StackingRules(q.Project), Near: q.nearMisses()}
 	list, limit := &out.Redeemables, int(min(max(o.Limit.Or(0), 0), wire.QualificationsMax))
 	limit = cmp.Or(limit, wire.QualificationsDefault)
 	from, err := q.after(o)
@@ -213,16 +185,9 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 		list.MoreStartingAfter = ""
 	}
 	if out.AsOf = q.walletAsOf; out.AsOf == 0 {
-		out.AsOf = wire.Time(max(q.Now, q.Service.core.Clock.UnixMilli()))
+		out.AsOf = wire.Time(max(q.Now, q.svc.core.Clock.UnixMilli()))
 	}
-	if q.Evaluation == nil { // no offer was tried
-		q.setEvaluation(NewEvaluation(&q.Input))
-		q.Evaluation.Order = q.effectiveOrder()
-	}
-	q.Evaluation.Cart.Fill(q.Project, q.Evaluation.Order)
-	q.Evaluation.Price()
-	q.Evaluation.replayPriorSteps()
-	if out.Order, err = q.Evaluation.steps().RenderFinal(); err != nil {
+	if out.Order, err = q.RenderOrder(); err != nil {
 		return nil, core.AsWire(q.Call, err)
 	}
 	return out, nil
@@ -230,8 +195,8 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 
 // cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
 // ties.
-func (o *Offer) cursor() string {
-	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.requested[0].ID))%999_999))
+func (o *qualified) cursor() string {
+	at := time.UnixMilli(o.Created()).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.ID()))%999_999))
 	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
 }
 
@@ -248,7 +213,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	}
 	timeOnly := at.Nanosecond()%int(time.Millisecond) == 0
 	for i := range q.found {
-		if candidate := &q.found[i]; candidate.created == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
+		if candidate := &q.found[i]; candidate.Created() == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
 			if candidate.fits || o.SortingRule == wire.SortNewest {
 				return i + 1, nil
 			}
@@ -258,27 +223,9 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	return 0, core.Field(q.Call, wire.KeyInvalidPayload, "options.starting_after", "refers to an offer that no longer exists; start from the first page")
 }
 
-// nearMisses lists the offers that a larger order would get.
-func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
-	var nearest []qualified
-	for _, candidate := range q.found {
-		if candidate.missingAmount > 0 {
-			nearest = append(nearest, candidate)
-		}
-	}
-	slices.SortStableFunc(nearest, func(a, b qualified) int { return cmp.Compare(a.missingAmount, b.missingAmount) })
-	for _, candidate := range nearest[:min(len(nearest), nearMax)] {
-		shown := q.describe(candidate.Offer)
-		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
-			MissingAmount: candidate.missingAmount, Message: q.Evaluation.Cart.Currency.Decimal(candidate.missingAmount) + " more"}
-		if candidate.tier != nil {
-			if t, ok := q.Service.domain.Tiers.Of(candidate.tier); ok {
-				near.Discount = t.CompiledDiscount.Shown()
-			}
-		} else if d, ok := q.Service.domain.Discounts.Of(q.View.Campaign(candidate.Campaign), new(shard.CodeView)); ok {
-			near.Discount = d.Shown()
-		}
-		out = append(out, near)
-	}
-	return out
+// isStackingError reports whether stacking rules or sharding reject a promotion stack. Such a stack is
+// skipped.
+func isStackingError(err error) bool {
+	var e *wire.Error
+	return errors.As(err, &e) && strings.HasPrefix(e.Field, "redeemables")
 }

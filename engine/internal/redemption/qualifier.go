@@ -74,16 +74,24 @@ func (q Qualifier) Attempt(ctx context.Context) (Action, error) {
 
 // Try evaluates one offer. The result is valid until the next call.
 func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
-	var err error
 	if o.Stack != nil {
-		q.req.Redeemables = o.requested[:]
-		err = q.resolveCodes()
-	} else {
-		err = q.setOffers(o.requested[:], o)
+		return q.TryTogether(ctx, o.requested[:])
 	}
-	if err != nil {
+
+	if err := q.setOffers(o.requested[:], o); err != nil {
 		return nil, err
 	}
+
+	return q.evaluateOffers(ctx)
+}
+
+// TryTogether evaluates redeemables as one request.
+func (q Qualifier) TryTogether(ctx context.Context, redeemables []wire.Redeemable) (*Evaluation, error) {
+	q.req.Redeemables = redeemables
+	if err := q.resolveCodes(); err != nil {
+		return nil, err
+	}
+
 	return q.evaluateOffers(ctx)
 }
 

@@ -1,21 +1,13 @@
 package redemption
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"slices"
-	"strings"
 	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// Qualification validates each offer alone against the original order, with the same limits, dates
-// and rules as a redemption.
 
 // Offer is a candidate for qualification: a promotion tier or stack, a code, or a code that a
 // campaign could issue.
@@ -29,6 +21,30 @@ type Offer struct {
 }
 
 func (o *Offer) Object() string { return o.requested[0].Object }
+
+// ID returns the code, or the ID of the tier, stack or campaign.
+func (o *Offer) ID() string { return o.requested[0].ID }
+
+// Tier returns the promotion tier, or nil for other offers.
+func (o *Offer) Tier() *catalog.Document { return o.tier }
+
+// Created returns the creation time in Unix milliseconds.
+func (o *Offer) Created() int64 { return o.created }
+
+// OfferOfCode returns the offer of an existing code.
+func (q Qualifier) OfferOfCode(v *shard.CodeView) Offer {
+	code := string(v.Code)
+
+	return Offer{
+		requested: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}},
+		Ref:       q.Service.domain.ResolveText(q.Project, code, nil),
+		Campaign:  v.Campaign,
+		created:   v.Created,
+	}
+}
+
+// Offers returns the project's enabled, unexpired offers. The slice must not be modified.
+func (q Qualifier) Offers() []Offer { return q.Service.offers.of(q.Service, q.View, q.Project) }
 
 // offerCache caches each project's offers per catalog version.
 type offerCache struct {
@@ -94,67 +110,4 @@ func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Proj
 func (svc *Service) offerOf(c *catalog.Campaign) Offer {
 	return Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: domain.CodeRef{Hypothetical: c, Group: svc.core.Shards[0]},
 		Campaign: c.Ordinal, created: c.Created}
-}
-
-// isStackingError reports whether stacking rules or sharding reject a promotion stack. Such a stack is
-// skipped.
-func isStackingError(err error) bool {
-	var e *wire.Error
-	return errors.As(err, &e) && strings.HasPrefix(e.Field, "redeemables")
-}
-
-// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
-// independently.
-func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	q, err := svc.NewQualifier(ctx, &c, req, Assumptions{})
-	if err != nil {
-		return nil, err
-	}
-	defer q.Release()
-	return q.applicableTiers(ctx, func(*catalog.Campaign) bool { return true })
-}
-
-// applicableTiers evaluates each tier of the included campaigns alone.
-func (q Qualifier) applicableTiers(ctx context.Context, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
-	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: q.req.TrackingID}
-	offers := q.Service.offers.of(q.Service, q.View, q.Project)
-	for i := range offers {
-		if offers[i].tier == nil || !include(q.View.Campaign(offers[i].Campaign)) {
-			continue
-		}
-		ev, err := q.Try(ctx, &offers[i])
-		if err != nil {
-			return nil, err
-		}
-		if !ev.Applies() {
-			continue
-		}
-		offer, err := ev.promotionOffer()
-		if err != nil {
-			return nil, core.AsWire(q.Call, err)
-		}
-		out.Promotions = append(out.Promotions, *offer)
-	}
-	slices.SortStableFunc(out.Promotions, func(a, b wire.PromotionOffer) int {
-		return cmp.Or(cmp.Compare(b.AppliedDiscountAmount, a.AppliedDiscountAmount), cmp.Compare(a.Hierarchy, b.Hierarchy))
-	})
-	out.Valid, out.AsOf = len(out.Promotions) > 0, wire.Time(max(q.Now, q.Service.core.Clock.UnixMilli()))
-	return out, nil
-}
-
-// promotionOffer renders the evaluated tier.
-func (ev *Evaluation) promotionOffer() (*wire.PromotionOffer, error) {
-	p := ev.chosen[0]
-	order, err := ev.steps().RenderFinal()
-	if err != nil {
-		return nil, err
-	}
-	t, d := p.promotion, p.tier
-	out := &wire.PromotionOffer{Valid: true, ID: d.ID, Name: t.Name, Banner: t.Banner, Discount: t.CompiledDiscount.Shown(), Order: order,
-		Hierarchy: t.Hierarchy, CampaignID: p.Campaign.ID, Category: p.category(), Metadata: domain.MetadataOr(t.Metadata),
-		StartDate: wire.Time(t.Start), ExpirationDate: wire.Time(t.End), Object: wire.ObjectPromotionTier}
-	if order != nil {
-		out.DiscountAmount, out.AppliedDiscountAmount = order.TotalDiscountAmount, order.TotalAppliedDiscountAmount
-	}
-	return out, nil
 }

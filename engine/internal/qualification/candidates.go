@@ -1,0 +1,124 @@
+package qualification
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Candidates returns the offers that match the scenario and filters.
+func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []redemption.Offer, err error) {
+	if q.filter, err = readFilter(q.Call, o); err != nil {
+		return nil, err
+	}
+
+	if q.Wallet {
+		if out, err = q.ownedCodes(); err != nil {
+			return nil, err
+		}
+	}
+
+	open, err := q.standalone()
+	if err != nil {
+		return nil, err
+	}
+
+	out = slices.Concat(out, open, q.Offers())
+
+	return slices.DeleteFunc(out, func(offer redemption.Offer) bool { return !q.considers(&offer) }), nil
+}
+
+// considers reports whether the scenario and the filters admit an offer.
+func (q *Qualification) considers(o *redemption.Offer) bool {
+	switch o.Object() {
+	case wire.ObjectCampaign:
+		return q.canIssue(o.Campaign) && q.meetsFilter(o)
+	case wire.ObjectPromotionTier:
+		return q.tiers && q.meetsFilter(o)
+	case wire.ObjectPromotionStack:
+		return q.stacks && q.meetsFilter(o)
+	}
+
+	return q.meetsFilter(o)
+}
+
+// canIssue reports whether a campaign generates codes on demand or has a free one on the customer's
+// shard.
+func (q *Qualification) canIssue(campaign uint32) bool {
+	c := q.View.Campaign(campaign)
+	if !q.Campaigns || c == nil || !redemption.MayJoin(q.Call, q.Project, c) {
+		return false
+	}
+	if shopper := core.AsShopper(q.Call); c.Voucher.Type != wire.VoucherDiscount && (shopper == nil || !shopper.InPortal) {
+		return false // cards are claimed only in the customer portal
+	}
+	home := q.Customer.Shard(q.svc.customers)
+	return c.Type == wire.CampaignAutoUpdate || q.svc.domain.CountCodes(c) > 0 && slices.ContainsFunc(q.svc.core.Shards, func(g *core.ShardGroup) bool {
+		return (home == nil || g == home) && q.Service.CodePools.HasFree(g, campaign, domain.IsShared(c), q.svc.domain.ReservedSpans(q.View, c))
+	})
+}
+
+// ownedCodes returns the customer's codes.
+func (q *Qualification) ownedCodes() ([]redemption.Offer, error) {
+	if q.Customer.ID == (coupon.ID{}) || redemption.IsAnonymous(q.Call) {
+		return nil, nil
+	}
+	if shopper := core.AsShopper(q.Call); shopper == nil || !shopper.InPortal {
+		return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: walletMax}, func(*shard.CodeView) bool { return true })
+	}
+	taken := 0
+	return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: portalScanMax}, func(v *shard.CodeView) bool {
+		if taken >= walletMax+olderMax || taken >= walletMax && q.isSpent(v) {
+			q.Truncated = true
+			return false
+		}
+		taken++
+		return true
+	})
+}
+
+// isSpent reports whether a code has no remaining value. Expired cards with money or points still
+// count.
+func (q *Qualification) isSpent(v *shard.CodeView) bool {
+	if v.IsGift {
+		return v.Balance == 0 && !v.InPoints()
+	}
+	c := q.View.Campaign(v.Campaign)
+	return v.Limit != shard.Unlimited && v.Used >= v.Limit || q.Now >= v.Until || c != nil && c.End != 0 && q.Now >= c.End
+}
+
+// standalone returns unowned discount codes without a campaign, if the project offers them. Knowing
+// such a code is enough to use it, so the caller must be allowed to list codes.
+func (q *Qualification) standalone() ([]redemption.Offer, error) {
+	if !q.tiers || !domain.DefaultsOf(q.Project).OffersStandalone || core.AsShopper(q.Call) != nil || !q.Call.Caller.May(staff.Codes, staff.Read) {
+		return nil, nil
+	}
+	return q.newest(views.CodeQuery{Standalone: true, Limit: walletMax}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
+}
+
+// newest returns the newest codes of a list that match wanted.
+func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []redemption.Offer, err error) {
+	list.Project, list.Descending = q.Project.Ordinal, true
+	page, err := q.svc.domain.Views.Codes(list)
+	if err != nil {
+		return nil, domain.ViewError(q.Call, err)
+	}
+	if q.Truncated = q.Truncated || page.More; page.Behind {
+		q.walletAsOf = wire.Time(page.AsOf)
+	}
+	var l shard.Look
+	for _, ref := range page.Codes {
+		if q.svc.domain.LookupRef(q.Project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
+			continue
+		}
+		out = append(out, q.OfferOfCode(&l.View))
+	}
+	return out, nil
+}

@@ -1,0 +1,108 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// TotalDiscount returns the total discount, excluding gift card payments.
+func (ev *Evaluation) TotalDiscount() (sum int64) {
+	for _, p := range ev.chosen {
+		sum += p.use.Applied
+	}
+	return sum
+}
+
+// MissingAmount returns the additional order amount that the offer needs, or 0 if anything else prevents
+// it.
+func (ev *Evaluation) MissingAmount() (more int64) {
+	p := &ev.Parts[0]
+	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.violation.outcome != coupon.OrderRules || p.closed || p.missingIdentifier != "" || p.wrongStore {
+		return 0
+	}
+	facts := p.facts
+	facts.Evaluated = coupon.OK
+	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.adjustedCounters, nil); check.Refuses {
+		return 0
+	}
+	for i := range p.Rules {
+		if p.Rules[i].Rules == nil {
+			return 0
+		}
+		q := ev.RuleRequest(p, &p.Rules[i])
+		unmet, ok := p.Rules[i].Rules.Lacking(&q)
+		if !ok {
+			return 0
+		}
+		more = max(more, unmet)
+	}
+	return more
+}
+
+// PromotionOffer renders the evaluated tier.
+func (ev *Evaluation) PromotionOffer() (*wire.PromotionOffer, error) {
+	p := ev.chosen[0]
+	order, err := ev.steps().RenderFinal()
+	if err != nil {
+		return nil, err
+	}
+	t, d := p.promotion, p.tier
+	out := &wire.PromotionOffer{Valid: true, ID: d.ID, Name: t.Name, Banner: t.Banner, Discount: t.CompiledDiscount.Shown(), Order: order,
+		Hierarchy: t.Hierarchy, CampaignID: p.Campaign.ID, Category: p.category(), Metadata: domain.MetadataOr(t.Metadata),
+		StartDate: wire.Time(t.Start), ExpirationDate: wire.Time(t.End), Object: wire.ObjectPromotionTier}
+	if order != nil {
+		out.DiscountAmount, out.AppliedDiscountAmount = order.TotalDiscountAmount, order.TotalAppliedDiscountAmount
+	}
+	return out, nil
+}
+
+// DiscountsLines reports whether the evaluated offer discounts individual lines.
+func (ev *Evaluation) DiscountsLines() bool {
+	return slices.ContainsFunc(ev.ownSteps(), func(step promo.Step) bool { return step.Items != 0 })
+}
+
+// AcceptedTiersAndCards counts the tiers and cards that apply, including cards that have nothing left
+// to pay.
+func (ev *Evaluation) AcceptedTiersAndCards() (count int) {
+	for _, p := range ev.sorted {
+		applied, isCard := slices.Contains(ev.chosen, p), p.paymentRank() != 0
+		if applied && (isCard || p.tier != nil) || isCard && p.skip == wire.SkipNoEffect {
+			count++
+		}
+	}
+
+	return count
+}
+
+// RenderEffect sets the order and result of the evaluated offer.
+func (ev *Evaluation) RenderEffect(out *wire.Qualified) (err error) {
+	if len(ev.Parts) == 1 {
+		out.Result = ev.renderResult(&ev.Parts[0])
+	}
+
+	out.Order, err = ev.steps().RenderFinal()
+
+	return err
+}
+
+// RenderOrder renders the order without any offer. It invalidates the last evaluation.
+func (q Qualifier) RenderOrder() (*wire.OrderCalculated, error) {
+	if q.Evaluation == nil { // no offer was tried
+		q.setEvaluation(NewEvaluation(&q.Input))
+		q.Evaluation.Order = q.effectiveOrder()
+	}
+
+	q.Evaluation.Cart.Fill(q.Project, q.Evaluation.Order)
+	q.Evaluation.Price()
+	q.Evaluation.replayPriorSteps()
+
+	return q.Evaluation.steps().RenderFinal()
+}
+
+// TrackingID returns the tracking ID of the response.
+func (q Qualifier) TrackingID() string { return q.trackingID() }
