@@ -138,7 +138,7 @@ func (c *lineSelector) counts(i int) verdict {
 	case c.price == anyPrice:
 	case !c.known:
 		v = min(v, isUnknown)
-	case c.q.comparePrices(i, c.best) != 0:
+	case c.best < 0 || c.q.comparePrices(i, c.best) != 0:
 		v = isNotMet
 	}
 	if c.meet != nil && v != isNotMet {
