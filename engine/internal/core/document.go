@@ -2,10 +2,8 @@ package core
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
-	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -160,38 +158,6 @@ func (k *DocumentCache[T]) Of(d *catalog.Document) (*T, bool) {
 // EditAttemptsMax bounds optimistic retries on a customer profile, campaign or code metadata. That
 // many concurrent edits all succeed.
 const EditAttemptsMax = 100
-
-// Decoded caches values decoded from catalog objects. Objects are immutable, so entries never go
-// stale. The cache is cleared when full.
-type Decoded[O, T any] struct {
-	Most    int // 0 is decodedMax
-	mu      sync.RWMutex
-	entries map[*O]*T
-}
-
-// decodedMax bounds the cache: some hundred bytes each.
-const decodedMax = 10_000
-
-// Find returns the cached value or decodes it. It returns false if decoding fails.
-func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
-	k.mu.RLock()
-	known := k.entries[o]
-	k.mu.RUnlock()
-	if known != nil {
-		return known, true
-	}
-	fresh, err := decode()
-	if err != nil {
-		return nil, false
-	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.entries == nil || len(k.entries) >= cmp.Or(k.Most, decodedMax) {
-		k.entries = map[*O]*T{}
-	}
-	k.entries[o] = &fresh
-	return &fresh, true
-}
 
 // PutSystemDocument writes an internal document, replacing old if non-nil. IsWriteConflict identifies a
 // conflicting write.

@@ -56,9 +56,6 @@ type setCache struct {
 	core.Decoded[catalog.Document, MemberSet]
 }
 
-// setsDecodedMax bounds the cache: a full list takes 160 KiB.
-const setsDecodedMax = 200
-
 // Of decodes a set. It returns false if a newer version wrote it.
 func (k *setCache) Of(v catalog.View, d *catalog.Document) (*MemberSet, bool) {
 	return k.Find(d, func() (set MemberSet, err error) {
