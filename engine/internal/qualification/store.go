@@ -25,27 +25,59 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 	if err != nil || !out.Valid {
 		return out, err
 	}
-	best, err := tryCombination(ctx, q, req.Redeemables)
+
+	evaluate := func(together []wire.Redeemable) (storeCombination, error) { return tryCombination(ctx, q, together) }
+
+	out.Promotions, err = selectTiers(out.Promotions, req.Redeemables, len(q.Evaluation.Cart.Order.Items), evaluate)
 	if err != nil {
 		return nil, err
 	}
-	selected := []wire.PromotionOffer{}
-	for _, tier := range out.Promotions {
+
+	out.Valid = len(out.Promotions) > 0
+
+	return out, nil
+}
+
+// storeStepsMax bounds the search for a combination. A step is one redeemable on one line. Selecting
+// 30 tiers for 500 lines takes 232,500 steps if each fits at the first attempt.
+const storeStepsMax = 300_000
+
+// selectTiers adds tiers to the codes, in the given order. When it runs out of steps, it returns the
+// selection so far, which is valid.
+func selectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int,
+	evaluate func([]wire.Redeemable) (storeCombination, error)) ([]wire.PromotionOffer, error) {
+	best, err := evaluate(codes)
+	if err != nil {
+		return nil, err
+	}
+
+	selected, steps := []wire.PromotionOffer{}, 0
+
+	for _, tier := range tiers {
 		if slices.ContainsFunc(selected, func(o wire.PromotionOffer) bool { return o.CampaignID == tier.CampaignID }) {
 			continue
 		}
+
 		added := wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.ID}
-		next, err := tryCombination(ctx, q, slices.Insert(slices.Clone(best.redeemables), len(selected), added))
+		together := slices.Insert(slices.Clone(best.redeemables), len(selected), added)
+
+		steps += len(together) * max(lines, 1)
+		if steps > storeStepsMax {
+			break
+		}
+
+		next, err := evaluate(together)
 		if err != nil {
 			return nil, err
 		}
+
 		if next.accepted > best.accepted && next.discount > best.discount {
 			best = next
 			selected = append(selected, tier)
 		}
 	}
-	out.Promotions, out.Valid = selected, len(selected) > 0
-	return out, nil
+
+	return selected, nil
 }
 
 // storeCombination is the result of evaluating redeemables together.

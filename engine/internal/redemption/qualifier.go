@@ -58,8 +58,12 @@ func (q Qualifier) begin(ctx context.Context) error {
 	return q.checkStoredSize()
 }
 
-// Attempt loads and evaluates the current offers once.
+// Attempt loads and evaluates the current offers once. It fails after the request's deadline, which
+// ends every loop over offers.
 func (q Qualifier) Attempt(ctx context.Context) (Action, error) {
+	if ctx.Err() != nil {
+		return 0, core.Fail(q.Call, wire.KeyUnavailable, "The request timed out while the offers were being evaluated")
+	}
 	if err := q.load(ctx); err != nil {
 		return 0, err
 	}

@@ -106,5 +106,6 @@ export const counter: Record<string, string> = {
   'is not a consent: define it as a boolean in the customer metadata schema': 'ist keine Einwilligung, die dieses Projekt kennt',
   'The points were deducted and the reward will be issued later: {}': 'Die Punkte sind ausgegeben, und die Prämie folgt: {1}',
   'The reward could not be issued, so the points were refunded. {}': 'Die Prämie lässt sich nicht geben, und die Punkte sind wieder auf der Karte. {1}',
+  'The request timed out while the offers were being evaluated': 'Die Prüfung der Angebote hat zu lange gedauert',
   'The card was modified concurrently; the order will be processed again': 'Die Karte wurde gleichzeitig geändert; die Bestellung wird noch einmal geprüft',
 }
