@@ -26,7 +26,7 @@ var layers = [][]string{
 	{"engine/internal/core", "engine/internal/selection", "web"},
 	{"engine/internal/node"},
 	{"engine/internal/domain"},
-	{"engine/internal/render"},
+	{"engine/internal/render", "engine/internal/offerindex"},
 	{"engine/internal/lists"},
 	{"engine/internal/customers"},
 	{"engine/internal/orderstate"},

@@ -13,7 +13,7 @@ import (
 var parts = []string{"engine/internal/core", "engine/internal/node",
 	"engine/internal/domain", "engine/internal/render", "engine/internal/lists", "engine/internal/customers", "engine/internal/orderstate",
 	"engine/internal/redemption", "engine/internal/orders", "engine/internal/vouchers", "engine/internal/campaigns", "engine/internal/reports",
-	"engine/internal/bootstrap", "engine/internal/publications", "engine/internal/qualification",
+	"engine/internal/bootstrap", "engine/internal/publications", "engine/internal/qualification", "engine/internal/offerindex",
 	"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"}
 
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or

@@ -19,8 +19,8 @@ import (
 const (
 	// tiersMax bounds the tiers of a campaign, which are listed on one page.
 	tiersMax = 200
-	// projectTiersMax bounds the work of one promotion validation.
-	projectTiersMax = 5_000
+	// projectTiersMax bounds the offer index, and the work for a cart that matches every tier.
+	projectTiersMax = 10_000
 	// tierLimitsMax leaves capacity for the campaign's limits, which also apply.
 	tierLimitsMax      = 6
 	promotionLimitsMax = shard.TakesMax - len(domain.TierCounters) - tierLimitsMax

@@ -2,10 +2,12 @@ package qualification
 
 import (
 	"slices"
+	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
@@ -13,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Candidates returns the offers that match the scenario and filters.
+// Candidates returns the offers that match the scenario and filters, and may apply to the order.
 func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []redemption.Offer, err error) {
 	if q.filter, err = readFilter(q.Call, o); err != nil {
 		return nil, err
@@ -30,20 +32,37 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []redempti
 		return nil, err
 	}
 
-	out = slices.Concat(out, open, q.Offers())
+	query := offerindex.Query{Kinds: q.kinds(), NearMisses: true}
+	if cursor, err := time.Parse(time.RFC3339Nano, o.StartingAfter); err == nil { // see after
+		query.CreatedAt = cursor.UnixMilli()
+	}
+
+	out = slices.Concat(out, open, q.Offers(query))
 
 	return slices.DeleteFunc(out, func(offer redemption.Offer) bool { return !q.considers(&offer) }), nil
 }
 
-// considers reports whether the scenario and the filters admit an offer.
+// kinds returns the catalog's offers that the scenario includes.
+func (s Scenario) kinds() (kinds []offerindex.Kind) {
+	if s.tiers {
+		kinds = append(kinds, offerindex.AutomaticTier, offerindex.ManualTier)
+	}
+
+	if s.stacks {
+		kinds = append(kinds, offerindex.Stack)
+	}
+
+	if s.Campaigns {
+		kinds = append(kinds, offerindex.Campaign)
+	}
+
+	return kinds
+}
+
+// considers reports whether an offer is available and meets the filters.
 func (q *Qualification) considers(o *redemption.Offer) bool {
-	switch o.Object() {
-	case wire.ObjectCampaign:
-		return q.canIssue(o.Campaign) && q.meetsFilter(o)
-	case wire.ObjectPromotionTier:
-		return q.tiers && q.meetsFilter(o)
-	case wire.ObjectPromotionStack:
-		return q.stacks && q.meetsFilter(o)
+	if o.Object() == wire.ObjectCampaign && !q.canIssue(o.Campaign) {
+		return false
 	}
 
 	return q.meetsFilter(o)
@@ -53,7 +72,7 @@ func (q *Qualification) considers(o *redemption.Offer) bool {
 // shard.
 func (q *Qualification) canIssue(campaign uint32) bool {
 	c := q.View.Campaign(campaign)
-	if !q.Campaigns || c == nil || !redemption.MayJoin(q.Call, q.Project, c) {
+	if c == nil || !redemption.MayJoin(q.Call, q.Project, c) {
 		return false
 	}
 	if shopper := core.AsShopper(q.Call); c.Voucher.Type != wire.VoucherDiscount && (shopper == nil || !shopper.InPortal) {

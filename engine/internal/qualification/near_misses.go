@@ -2,8 +2,11 @@ package qualification
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,4 +34,102 @@ func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 		out = append(out, near)
 	}
 	return out
+}
+
+// findUnmatchedNearMisses adds the nearest misses among the offers that are not candidates, because
+// their discount matches no line.
+func (q *Qualification) findUnmatchedNearMisses(ctx context.Context, candidates []redemption.Offer) error {
+	index := q.Index()
+	if !q.SelectsByLines() || len(index.Ladders()) == 0 {
+		return nil
+	}
+
+	isCandidate := make(map[string]bool, len(candidates))
+	for i := range candidates {
+		isCandidate[candidates[i].ID()] = true
+	}
+
+	for _, ladder := range index.Ladders() {
+		if !slices.Contains(q.kinds(), ladder.Kind) {
+			continue
+		}
+
+		if err := (ladderSearch{q, index, ladder, isCandidate}).run(ctx); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
+// ladderSearch finds up to nearMax near misses on one ladder.
+type ladderSearch struct {
+	q           *Qualification
+	index       *offerindex.Index
+	ladder      offerindex.Ladder
+	isCandidate map[string]bool // by ID; these are evaluated anyway
+}
+
+func (s ladderSearch) run(ctx context.Context) error {
+	amount, known, err := s.orderAmount(ctx)
+	if err != nil || !known {
+		return err
+	}
+
+	enough := len(s.q.found) + nearMax
+
+	for entry := range s.index.Above(s.ladder, amount) {
+		offer := s.offerOf(entry)
+		if offer == nil {
+			continue
+		}
+
+		ev, err := s.q.Try(ctx, offer)
+		if err != nil {
+			return err
+		}
+
+		if missing := ev.MissingAmount(); missing > 0 {
+			s.q.found = append(s.q.found, qualified{Offer: offer, missingAmount: missing})
+		}
+
+		if len(s.q.found) == enough {
+			break
+		}
+	}
+
+	return nil
+}
+
+// orderAmount evaluates one offer to learn the amount that all of them test.
+func (s ladderSearch) orderAmount(ctx context.Context) (amount int64, known bool, err error) {
+	var offer *redemption.Offer
+	for entry := range s.index.Above(s.ladder, 0) {
+		if offer = s.offerOf(entry); offer != nil {
+			break
+		}
+	}
+
+	if offer == nil {
+		return 0, false, nil
+	}
+
+	ev, err := s.q.Try(ctx, offer)
+	if err != nil {
+		return 0, false, err
+	}
+
+	amount, known = ev.TestedAmount(s.ladder.Basis)
+
+	return amount, known, nil
+}
+
+// offerOf returns nil for an entry that the search skips.
+func (s ladderSearch) offerOf(entry *offerindex.Entry) *redemption.Offer {
+	offer := s.q.OfferOfEntry(entry)
+	if s.isCandidate[offer.ID()] || !s.q.considers(&offer) {
+		return nil
+	}
+
+	return &offer
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,9 +26,9 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 // applicableTiers evaluates each tier of the included campaigns alone.
 func (svc *Service) applicableTiers(ctx context.Context, q redemption.Qualifier, trackingID string, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
 	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: trackingID}
-	offers := q.Offers()
+	offers := q.Offers(offerindex.Query{Kinds: Scenario{tiers: true}.kinds()})
 	for i := range offers {
-		if offers[i].Tier() == nil || !include(q.View.Campaign(offers[i].Campaign)) {
+		if !include(q.View.Campaign(offers[i].Campaign)) {
 			continue
 		}
 		ev, err := q.Try(ctx, &offers[i])

@@ -93,6 +93,9 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 		return nil, err
 	}
 	q.found = make([]qualified, 0, len(offers))
+	if err := q.findUnmatchedNearMisses(ctx, offers); err != nil {
+		return nil, err
+	}
 	for i := range offers {
 		candidate := qualified{Offer: &offers[i]}
 		ev, err := q.Try(ctx, candidate.Offer)

@@ -1,14 +1,26 @@
 package redemption
 
-// matchingTiers returns the tiers of automatic campaigns that may apply to the order.
-func (ld *loader) matchingTiers() (tiers []*Offer) {
-	offers := ld.Service.offers.of(ld.Service, ld.View, ld.Project)
+import (
+	"slices"
 
-	for i := range offers {
-		if offers[i].tier != nil && ld.View.Campaign(offers[i].Campaign).Automatic {
-			tiers = append(tiers, &offers[i])
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+)
+
+// matchingTiers returns the tiers of automatic campaigns that may apply to the order, including those
+// that only miss a minimum amount.
+func (ld *loader) matchingTiers() ([]Offer, error) {
+	items := ld.effectiveItems()
+
+	// The request may yet turn out to refer to the redeemed lines; see resolveIntendedOrder.
+	if ld.isRedeemedOrder() && ld.replaces == nil {
+		bought, err := ld.priorOrder.order.Purchase()
+		if err != nil {
+			return nil, domain.WireError(ld.Call, err)
 		}
+
+		items = slices.Concat(items, bought.Order.Items)
 	}
 
-	return tiers
+	return ld.matchingOffers(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}), nil
 }

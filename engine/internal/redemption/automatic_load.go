@@ -108,7 +108,12 @@ func (ld *loader) loadCandidates() error {
 	}
 
 	if ld.automatic.selects {
-		for _, offer := range ld.matchingTiers() {
+		offers, err := ld.matchingTiers()
+		if err != nil {
+			return err
+		}
+
+		for _, offer := range offers {
 			if ld.isSelectable(ld.View.Campaign(offer.Campaign)) {
 				add(offer.requested[0].ID, offer.Ref)
 			}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,9 +24,9 @@ func (q Qualifier) FindOverlaps(ctx context.Context, own *Offer, out *wire.Prefl
 		gain int64
 	}
 	var others []found
-	all := q.Service.offers.of(q.Service, q.View, q.Project)
+	all := q.Offers(offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier, offerindex.Campaign}})
 	for i := range all {
-		if all[i].Campaign == own.Campaign || all[i].Stack != nil {
+		if all[i].Campaign == own.Campaign {
 			continue
 		}
 		ev, err := q.Try(ctx, &all[i])

@@ -16,8 +16,11 @@ type ruleCache struct {
 	core.Decoded[catalog.ValidationRule, promo.Rules]
 }
 
-// rulesDecodedMax bounds the cache. The largest rule takes about 20 KiB.
-const rulesDecodedMax = 1_000
+// rulesBytesMax bounds the cache, with room for 10,000 typical rules.
+const rulesBytesMax = 22 << 20
+
+// ruleBytes estimates the size of a compiled rule.
+func ruleBytes(rule *catalog.ValidationRule, _ *promo.Rules) int { return 256 + 8*len(rule.Definition) }
 
 // Of returns a compiled rule, or false if it is unreadable.
 func (k *ruleCache) Of(rule *catalog.ValidationRule) (*promo.Rules, bool) {

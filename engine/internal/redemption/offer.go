@@ -1,10 +1,9 @@
 package redemption
 
 import (
-	"sync"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,65 +42,25 @@ func (q Qualifier) OfferOfCode(v *shard.CodeView) Offer {
 	}
 }
 
-// Offers returns the project's enabled, unexpired offers. The slice must not be modified.
-func (q Qualifier) Offers() []Offer { return q.Service.offers.of(q.Service, q.View, q.Project) }
-
-// offerCache caches each project's offers per catalog version.
-type offerCache struct {
-	mu    sync.Mutex
-	lists map[uint32]offerList // guarded by mu; by project
-}
-
-type offerList struct {
-	index  uint64 // of the catalog
-	offers []Offer
-}
-
-// of returns a project's enabled, unexpired offers. The slice is shared and must not be modified.
-func (k *offerCache) of(e *Service, v catalog.View, p *catalog.Project) []Offer {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if l, ok := k.lists[p.Ordinal]; ok && l.index == v.Index() {
-		return l.offers
-	}
-	l := offerList{index: v.Index()}
-	for q := (catalog.Query[catalog.Campaign]{Project: p.Ordinal, Limit: catalog.PageMax}); ; {
-		page := v.ListCampaigns(q)
-		for _, c := range page.Items {
-			l.offers = e.AppendOffers(l.offers, v, p, c)
-			q.After = c.Ordinal
-		}
-		if !page.More {
-			break
-		}
-	}
-	if k.lists == nil {
-		k.lists = map[uint32]offerList{}
-	}
-	k.lists[p.Ordinal] = l
-	return l.offers
-}
-
+// AppendOffers appends the enabled, unexpired offers of a campaign, which may differ from the stored one.
 func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Project, c *catalog.Campaign) []Offer {
 	expired := func(end int64) bool { return end != 0 && end <= v.Time() }
 	if !c.Active || expired(c.End) {
 		return offers
 	}
 	if !domain.IsPromotion(c) {
-		// other cards are sold, not offered
-		if c.Voucher.Type != wire.VoucherDiscount && (c.Voucher.Type != wire.VoucherGift || !c.Claimable) {
+		if !offerindex.IsOffered(c) {
 			return offers
 		}
 		return append(offers, svc.offerOf(c))
 	}
 	for _, d := range svc.domain.TiersOf(v, c.Ordinal) {
 		if t, ok := svc.domain.Tiers.Of(d); ok && !t.Off && !expired(t.End) {
-			offers = append(offers, Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: d.ID}}, Ref: svc.domain.RefByText(p, []byte(d.ID)),
-				Campaign: c.Ordinal, tier: d, created: d.Created})
+			offers = append(offers, svc.offerOfDocument(p, d))
 		}
 	}
 	for _, d := range svc.domain.StacksOf(v, c.Ordinal) {
-		offers = append(offers, Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectPromotionStack, ID: d.ID}}, Campaign: c.Ordinal, Stack: d, created: d.Created})
+		offers = append(offers, svc.offerOfDocument(p, d))
 	}
 	return offers
 }
@@ -110,4 +69,21 @@ func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Proj
 func (svc *Service) offerOf(c *catalog.Campaign) Offer {
 	return Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: domain.CodeRef{Hypothetical: c, Group: svc.core.Shards[0]},
 		Campaign: c.Ordinal, created: c.Created}
+}
+
+// offerOfDocument returns the offer of a promotion tier or stack.
+func (svc *Service) offerOfDocument(p *catalog.Project, d *catalog.Document) Offer {
+	offer := Offer{Campaign: d.Campaign, created: d.Created}
+
+	if d.Kind == catalog.DocumentStack {
+		offer.requested[0] = wire.Redeemable{Object: wire.ObjectPromotionStack, ID: d.ID}
+		offer.Stack = d
+
+		return offer
+	}
+
+	offer.requested[0] = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: d.ID}
+	offer.tier, offer.Ref = d, svc.domain.RefByText(p, []byte(d.ID))
+
+	return offer
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,30 +17,14 @@ func (ev *Evaluation) TotalDiscount() (sum int64) {
 	return sum
 }
 
-// MissingAmount returns the additional order amount that the offer needs, or 0 if anything else prevents
-// it.
-func (ev *Evaluation) MissingAmount() (more int64) {
-	p := &ev.Parts[0]
-	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.violation.outcome != coupon.OrderRules || p.closed || p.missingIdentifier != "" || p.wrongStore {
+// MissingAmount returns the additional order amount that the offer needs, or 0 if anything else
+// prevents it.
+func (ev *Evaluation) MissingAmount() int64 {
+	if len(ev.Parts) != 1 {
 		return 0
 	}
-	facts := p.facts
-	facts.Evaluated = coupon.OK
-	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.adjustedCounters, nil); check.Refuses {
-		return 0
-	}
-	for i := range p.Rules {
-		if p.Rules[i].Rules == nil {
-			return 0
-		}
-		q := ev.RuleRequest(p, &p.Rules[i])
-		unmet, ok := p.Rules[i].Rules.Lacking(&q)
-		if !ok {
-			return 0
-		}
-		more = max(more, unmet)
-	}
-	return more
+
+	return ev.shortfall(&ev.Parts[0])
 }
 
 // PromotionOffer renders the evaluated tier.
@@ -59,6 +42,15 @@ func (ev *Evaluation) PromotionOffer() (*wire.PromotionOffer, error) {
 		out.DiscountAmount, out.AppliedDiscountAmount = order.TotalDiscountAmount, order.TotalAppliedDiscountAmount
 	}
 	return out, nil
+}
+
+// TestedAmount returns an order amount as the rules of the evaluated offer saw it. It returns false
+// if the order has no amount in the project's currency.
+func (ev *Evaluation) TestedAmount(basis promo.AmountBasis) (int64, bool) {
+	before := ev.Parts[0].before
+	amount := basis.Of(&promo.RuleRequest{Amount: before.amount, InitialAmount: before.initial, TotalAmount: before.total})
+
+	return amount, ev.Cart.HasOrder && ev.priced == coupon.OK && !ev.Cart.IsForeign()
 }
 
 // DiscountsLines reports whether the evaluated offer discounts individual lines.
@@ -94,7 +86,6 @@ func (ev *Evaluation) RenderEffect(out *wire.Qualified) (err error) {
 func (q Qualifier) RenderOrder() (*wire.OrderCalculated, error) {
 	if q.Evaluation == nil { // no offer was tried
 		q.setEvaluation(NewEvaluation(&q.Input))
-		q.Evaluation.Order = q.effectiveOrder()
 	}
 
 	q.Evaluation.Cart.Fill(q.Project, q.Evaluation.Order)

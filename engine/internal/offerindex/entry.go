@@ -1,0 +1,188 @@
+package offerindex
+
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Kind classifies offers, so that a query does not visit those that it cannot use.
+type Kind uint8
+
+// Values of Kind.
+const (
+	AutomaticTier Kind = iota // a tier of an automatic campaign
+	ManualTier                // any other tier
+	Stack                     // a promotion stack
+	Campaign                  // a code that a campaign could issue
+	kinds
+)
+
+// campaignBit distinguishes campaign ordinals from document ordinals in the ID of an entry.
+const campaignBit = 1 << 31
+
+// Entry is an enabled offer. It must not be modified.
+type Entry struct {
+	Campaign *catalog.Campaign
+	Document *catalog.Document // the tier or stack; nil for a campaign of codes
+
+	id        uint32
+	kind      Kind
+	hierarchy int64 // of a tier
+	end       int64 // of a tier; 0 means never
+
+	discountNeeds []need // of the discount, within the scopes of the rules
+	ruleNeeds     []need // of the rules' conditions
+
+	// The entry's places in the tables.
+	posted     need
+	postedNear need
+	links      []key
+	rung       *rung
+}
+
+// IsOffered reports whether a campaign of codes is an offer. Other cards are sold, not offered.
+func IsOffered(c *catalog.Campaign) bool {
+	return c.Voucher.Type == wire.VoucherDiscount || c.Voucher.Type == wire.VoucherGift && c.Claimable
+}
+
+func isEnabled(c *catalog.Campaign) bool { return c != nil && c.Active && c.Deleted == 0 }
+
+// newEntry returns nil if there is no such offer. Stacks and cards have no discount.
+func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
+	if id&campaignBit != 0 {
+		c := ix.view.Campaign(id &^ campaignBit)
+		if !isEnabled(c) || domain.IsPromotion(c) || !IsOffered(c) {
+			return nil, nil
+		}
+
+		discount, _ := ix.cache.domain.Discounts.Of(c, new(shard.CodeView))
+
+		return &Entry{Campaign: c, id: id, kind: Campaign}, discount
+	}
+
+	d := ix.view.Document(id)
+	if d == nil || !isEnabled(ix.view.Campaign(d.Campaign)) {
+		return nil, nil
+	}
+
+	e := &Entry{Campaign: ix.view.Campaign(d.Campaign), Document: d, id: id, kind: Stack}
+	if d.Kind == catalog.DocumentStack {
+		return e, nil
+	}
+
+	tier, ok := ix.cache.domain.Tiers.Of(d)
+	if !ok || tier.Off {
+		return nil, nil
+	}
+
+	e.kind, e.hierarchy, e.end = ManualTier, tier.Hierarchy, tier.End
+	if e.Campaign.Automatic {
+		e.kind = AutomaticTier
+	}
+
+	return e, &tier.CompiledDiscount
+}
+
+// linkRules returns the readable rules of an offer, and records that the entry depends on them.
+func (ix *Index) linkRules(e *Entry) (rules []*promo.Rules) {
+	link := func(id string) {
+		e.links = append(e.links, nameKey(id))
+
+		rule, _ := ix.view.ValidationRuleByID(ix.project, id)
+		if compiled, ok := ix.cache.compile(rule); ok {
+			rules = append(rules, compiled)
+		}
+	}
+
+	for _, assigned := range e.Campaign.Rules {
+		link(ix.view.ValidationRule(assigned.Rule).ID)
+	}
+
+	if e.Document == nil {
+		return rules
+	}
+
+	termsKey := ix.cache.domain.TermsKey(ix.view.Project(ix.project), []byte(e.Document.ID))
+	e.links = append(e.links, nameKey(termsKey)) // also without terms, which may be added later
+
+	if d, ok := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, termsKey); ok {
+		if terms, ok := ix.cache.domain.Terms.Of(d); ok && terms.Rule != "" {
+			link(terms.Rule)
+		}
+	}
+
+	return rules
+}
+
+func (ix *Index) setNeeds(e *Entry, discount *promo.Discount, rules []*promo.Rules) {
+	own, _ := hashNeeds(discount.LineNeeds())
+	e.discountNeeds = ix.admit(nil, own...)
+
+	for _, r := range rules {
+		conditions, fields := hashNeeds(r.LineNeeds())
+		e.ruleNeeds = ix.admit(e.ruleNeeds, conditions...)
+		e.links = append(e.links, fields...)
+
+		if discount.Kind == promo.Unit {
+			continue // free items ignore scopes
+		}
+
+		// A scope without lines does not decline the offer. It only leaves it without effect.
+		scope, _ := hashNeeds(r.Scope().LineNeeds())
+		for _, n := range scope {
+			e.discountNeeds = ix.admit(e.discountNeeds, append(n, noEffectCart))
+		}
+	}
+}
+
+const (
+	// needKeysMax bounds the keys in a project's needs, at about 24 bytes each.
+	needKeysMax = 400_000
+	// Needs of more than shortNeedMax keys can take only half of that.
+	shortNeedMax = 20
+)
+
+// admit appends the needs that fit. Omitting one only makes its offer a candidate more often.
+func (t *tables) admit(dst []need, needs ...need) []need {
+	for _, n := range needs {
+		limit := needKeysMax
+		if len(n) > shortNeedMax {
+			limit /= 2
+		}
+
+		if t.needKeys+len(n) <= limit {
+			t.needKeys += len(n)
+			dst = append(dst, n)
+		}
+	}
+
+	return dst
+}
+
+func (e *Entry) isExpired(now int64) bool {
+	return e.end != 0 && e.end <= now || e.Campaign.End != 0 && e.Campaign.End <= now
+}
+
+// identity returns the offer's public ID and creation time.
+func (e *Entry) identity() (id string, created int64) {
+	if e.Document == nil {
+		return e.Campaign.ID, e.Campaign.Created
+	}
+
+	return e.Document.ID, e.Document.Created
+}
+
+// compareEntries orders by campaign, and within one lists the tiers by hierarchy, then the stacks.
+func compareEntries(a, b *Entry) int {
+	return cmp.Or(
+		cmp.Compare(a.Campaign.Ordinal, b.Campaign.Ordinal),
+		cmp.Compare(a.kind, b.kind),
+		cmp.Compare(a.hierarchy, b.hierarchy),
+		cmp.Compare(a.id, b.id),
+	)
+}

@@ -1,0 +1,96 @@
+package redemption
+
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Offers returns the enabled, unexpired offers of the catalog that may apply to the order.
+func (q Qualifier) Offers(query offerindex.Query) []Offer {
+	if !q.SelectsByLines() {
+		return q.offersOf(q.Index().All(query.Kinds))
+	}
+
+	query.NoEffect = q.rules.NoEffectRule != wire.NoEffectSkip
+
+	return q.matchingOffers(q.effectiveItems(), query)
+}
+
+// SelectsByLines reports whether Offers leaves out what the order's lines do not match. It cannot for
+// an order with redemptions, whose lines and amounts depend on the offer; see resolveIntendedOrder.
+func (q Qualifier) SelectsByLines() bool { return !q.assume.AnyOrder && !q.isRedeemedOrder() }
+
+func (in *Input) isRedeemedOrder() bool {
+	return in.priorOrder.order != nil && len(in.priorOrder.order.Redemptions) > 0
+}
+
+func (in *Input) effectiveItems() []wire.OrderItem {
+	if o := in.effectiveOrder(); o != nil {
+		return o.Items
+	}
+
+	return nil
+}
+
+// Index returns the offer index for the qualifier's catalog view.
+func (q Qualifier) Index() *offerindex.Index { return q.Service.offers.At(q.View, q.Project.Ordinal) }
+
+func (in *Input) matchingOffers(items []wire.OrderItem, query offerindex.Query) []Offer {
+	index := in.Service.offers.At(in.View, in.Project.Ordinal)
+
+	return in.offersOf(index.Match(in.indexLines(items), query))
+}
+
+func (in *Input) offersOf(entries []*offerindex.Entry) []Offer {
+	offers := make([]Offer, len(entries))
+	for i, e := range entries {
+		offers[i] = in.OfferOfEntry(e)
+	}
+
+	return offers
+}
+
+// OfferOfEntry returns the offer of an index entry.
+func (in *Input) OfferOfEntry(e *offerindex.Entry) Offer {
+	if e.Document == nil {
+		return in.Service.offerOf(e.Campaign)
+	}
+
+	return in.Service.offerOfDocument(in.Project, e.Document)
+}
+
+func (in *Input) indexLines(items []wire.OrderItem) []offerindex.Line {
+	ev := in.Service.catalogEvaluation(in.View, in.Project)
+	ev.Now = cmp.Or(in.SimulatedTime(), max(in.Now, in.View.Time(), in.Service.core.Clock.UnixMilli()))
+
+	lines := make([]offerindex.Line, len(items))
+	for i := range items {
+		item := &items[i]
+		product := in.Service.domain.LineProduct(in.View, in.Project.Ordinal, item)
+		lines[i] = &indexLine{resolvedLine{ev: ev, CatalogItem: product, item: item}}
+	}
+
+	return lines
+}
+
+// indexLine implements offerindex.Line.
+type indexLine struct{ resolvedLine }
+
+func (l *indexLine) Resolved() (*wire.OrderItem, *domain.CatalogItem) { return l.item, &l.CatalogItem }
+
+func (l *indexLine) FilterField(name string) []byte { return l.field(name) }
+
+func (l *indexLine) MayBeIn(collectionID string) bool {
+	for _, purchasedOnly := range [...]bool{true, false} {
+		l.ev.PurchasedOnly = purchasedOnly
+		if l.In(collectionID) == promo.Yes {
+			return true
+		}
+	}
+
+	return false
+}
