@@ -55,6 +55,63 @@ func Example() {
 	// order-18 declined: quantity_exceeded
 }
 
+// Price a cart with automatic promotions, and redeem it only at the expected total.
+func ExampleForCart() {
+	url, stop := startServer()
+	defer stop()
+
+	c, err := client.New(client.Config{URL: url, AppID: "app", AppToken: "token"})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer c.Close()
+
+	ctx := context.Background()
+	discount := &wire.Discount{Type: wire.DiscountAmount, AmountOff: wire.Some[int64](500)}
+	tier := wire.PromotionTierCreate{Name: "Autumn sale", Action: &wire.PromotionAction{Discount: discount}}
+
+	campaign := &wire.CampaignCreate{
+		Name:         "Autumn",
+		CampaignType: wire.CampaignPromotion,
+		Promotion:    &wire.PromotionTiers{Tiers: []wire.PromotionTierCreate{tier}},
+	}
+	campaign.Automatic = wire.Some(true)
+
+	if _, err := c.CreateCampaign(ctx, campaign); err != nil {
+		log.Fatal(err)
+	}
+
+	req := client.ForCart("customer-1", &wire.Order{SourceID: "order-17", Amount: wire.Some[int64](2000)})
+
+	priced, err := c.Validate(ctx, req)
+	if err != nil {
+		log.Fatal(err)
+	}
+
+	for _, offer := range priced.Order.Offers {
+		fmt.Println(offer.Name, "saves", offer.Amount)
+	}
+
+	for _, total := range []int64{1400, priced.Order.TotalAmount} {
+		req.ExpectedTotal = wire.Some(total)
+
+		_, err := c.Redeem(ctx, req)
+		if failure, ok := errors.AsType[*wire.Error](err); ok {
+			fmt.Println(total, failure.Key)
+			continue
+		}
+		if err != nil {
+			log.Fatal(err)
+		}
+
+		fmt.Println(total, "redeemed")
+	}
+	// Output:
+	// Autumn sale saves 500
+	// 1400 outdated_copy
+	// 1500 redeemed
+}
+
 // startServer runs an in-memory server. In production, connect to `scrip serve` instead.
 func startServer() (url string, stop func()) {
 	logger := slog.New(slog.DiscardHandler)

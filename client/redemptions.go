@@ -41,6 +41,24 @@ func ForCode(code, customer string, order *wire.Order) *wire.RedeemRequest {
 	return req
 }
 
+// ForCart builds a request that applies automatic promotions and any codes to an order. customer, a
+// source ID, is optional. To redeem it, the order needs a SourceID; set ExpectedTotal to reject a
+// price that has changed since validation.
+func ForCart(customer string, order *wire.Order, codes ...string) *wire.RedeemRequest {
+	req := &wire.RedeemRequest{Order: order}
+	req.Options.AutomaticPromotions = true
+
+	for _, code := range codes {
+		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: code})
+	}
+
+	if customer != "" {
+		req.Customer = &wire.Customer{SourceID: customer}
+	}
+
+	return req
+}
+
 // RedeemBatch redeems up to wire.BatchMax independent items and returns results in order. It first
 // fills in missing idempotency keys in req; reuse them to retry unknown outcomes. Options: Minimal.
 func (c *Client) RedeemBatch(ctx context.Context, req *wire.BatchRequest, opts ...Option) (*wire.BatchResponse, error) {
