@@ -8,6 +8,7 @@ import { orders } from './orders.mts'
 import { outages } from './outages.mts'
 import { pages } from './pages.mts'
 import { payments } from './payments.mts'
+import { promotions } from './promotions.mts'
 import { scrip, startServers, stopServers, until } from './servers.mts'
 import { agreed, compared, figures, openShop, order, staff } from './shop.mts'
 import { situations } from './situations.mts'
@@ -24,6 +25,7 @@ describe('carts', carts)
 describe('moved promotions', moved)
 describe('orders', orders)
 describe('payments', payments)
+describe('automatic promotions', promotions)
 describe('outages', outages)
 describe('pages', pages)
 

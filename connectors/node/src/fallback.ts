@@ -18,7 +18,8 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   // Keep the original basis, so a line that shrinks and grows again regains its discount.
   const basis = known ? { ...known.basis, reserved: [...known.basis.reserved], given: known.basis.given ?? known.discounts } : { ...basisOf(cart, 0), reserved: last?.basis.reserved ?? [] }
   const quote: Quote = { source: 'last', discounts: [], gifts: [], refused: [], basis }
-  for (const code of cart.codes) {
+  const promotions = cart.automaticPromotions ? promotionIds(known?.discounts) : []
+  for (const code of [...promotions, ...cart.codes]) {
     const had = withCode(known?.discounts, code) && withCode(basis.given, code)
     if (withCode(quote.discounts, code)) {
       quote.refused.push(refusal(code, { key: 'duplicate' }, language))
@@ -33,7 +34,11 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   return quote
 }
 
-/** Sums the discounts of all codes. */
+export function promotionIds(discounts: readonly Discount[] = []): string[] {
+  return discounts.filter(({ promotion }) => promotion).map(({ code }) => code)
+}
+
+/** Sums the discounts of all codes and promotions. */
 export function totals(discounts: readonly Discount[]): { amount: Minor; lines: Record<string, Minor>; shipping: Minor } {
   const lines: Record<string, Minor> = {}
   for (const discount of discounts) {

@@ -2,7 +2,7 @@
 //
 //   shapes    platform-independent carts and orders
 //   money     minor units, rounding and proration
-//   scrip     the checkout API; quote parses responses, fallback covers outages, circuit-breaker bounds the wait
+//   scrip     the checkout API; quote and allocation parse responses, fallback covers outages, circuit-breaker bounds the wait
 //   reasons   decline messages for shoppers
 //   outbox    order scheduling; store is its table, and delivery sends one order
 //   settle    an order's next request, from sale (its current state) and note (its acknowledged state)

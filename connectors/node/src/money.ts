@@ -1,6 +1,6 @@
 // Amounts are integers, and each is rounded once.
 
-import type { Minor, Order } from './shapes'
+import type { Discount, Minor, Order } from './shapes'
 
 // The server's decimal places. Intl has fewer for some currencies, such as HUF.
 const unusualDigits: Readonly<Record<string, number>> = {
@@ -46,6 +46,24 @@ export function split(amount: Minor, weights: readonly number[]): Minor[] {
 /** Prorates `amount` to `some` of `all` units, capped at `amount`. */
 export function portion(amount: Minor, some: number, all: number): Minor {
   return some >= all ? amount : split(amount, [some, all - some])[0] ?? 0
+}
+
+/**
+ * Scales each line's total discount and splits the result among the discounts. Rounded separately, half of 40 discounts of one cent
+ * would be 40 cents instead of 20.
+ */
+export function scaleDiscounts(discounts: readonly Discount[], scale: (total: Minor, lineId: string) => Minor): Discount[] {
+  const scaled = discounts.map((discount) => ({ ...discount, lines: { ...discount.lines } }))
+
+  for (const id of new Set(discounts.flatMap(({ lines }) => Object.keys(lines)))) {
+    const onLine = scaled.filter(({ lines }) => id in lines)
+    const before = onLine.map(({ lines }) => lines[id] ?? 0)
+    const after = split(scale(sum(before), id), before)
+
+    for (const [at, { lines }] of onLine.entries()) lines[id] = after[at] ?? 0
+  }
+
+  return scaled.map((discount) => ({ ...discount, amount: sum(Object.values(discount.lines)) + discount.shipping }))
 }
 
 /**

@@ -1,7 +1,7 @@
 // The order state that Scrip has acknowledged, stored in the order's outbox row.
 
-import type { Minor } from './shapes'
-import { type Body, type Request, sameCode } from './wire'
+import type { Minor, Promotion } from './shapes'
+import { type Body, codeOf, type Request, sameCode } from './wire'
 
 export interface Note {
   orderId?: string
@@ -47,6 +47,7 @@ export interface Basket {
 
 export interface Taken {
   code: string
+  promotion?: Promotion
   /** The amount that the shop reported. */
   said: Minor
   /** The amount redeemed, net of refunds and of any part over the limit. */
@@ -57,6 +58,7 @@ export interface Taken {
 
 export interface Reported {
   code: string
+  promotion?: Promotion
   amount: Minor
 }
 
@@ -107,16 +109,18 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
   const { redemptions, beyond_limit: beyond = [] } = body
   if (!Array.isArray(redemptions)) throw new Error('the response has no redemptions field')
   // A voucher requested by ID is returned with its code. Results are in request order.
-  const unnamed = redemptions.filter((r) => ![...effect.codes, ...effect.cards].some((reported) => sameCode(r.voucher?.code ?? '', reported.code)))
+  const unnamed = redemptions.filter((r) => ![...effect.codes, ...effect.cards].some((reported) => sameCode(codeOf(r), reported.code)))
   const taken = (reported: Reported): Taken => {
     const isBeyond = beyond.some((entry) => sameCode(entry.code, reported.code))
-    const redemption = redemptions.find((r) => sameCode(r.voucher?.code ?? '', reported.code)) ?? (isBeyond ? undefined : unnamed.shift())
-    return { code: reported.code, said: reported.amount, amount: redemption ? redemption.gift?.amount ?? reported.amount : 0, redemption: redemption?.id }
+    const redemption = redemptions.find((r) => sameCode(codeOf(r), reported.code)) ?? (isBeyond ? undefined : unnamed.shift())
+    return { ...reported, said: reported.amount, amount: redemption ? redemption.gift?.amount ?? reported.amount : 0, redemption: redemption?.id }
   }
   const merged = (old: Taken[], reported: Reported[]) => (
     [...old.filter((t) => !(effect.kind === 'change' && t.redemption) && !reported.some((s) => sameCode(s.code, t.code))), ...reported.map(taken)])
   const messages = beyond.map((entry) => {
-    const what = effect.cards.some((card) => sameCode(card.code, entry.code)) ? `The gift card …${entry.code.slice(-4)}` : `The code ${entry.code}`
+    const promotion = effect.codes.find(({ code }) => code === entry.code)?.promotion
+    const offer = promotion ? `The promotion ${promotion.name}` : `The code ${entry.code}`
+    const what = effect.cards.some((card) => sameCode(card.code, entry.code)) ? `The gift card …${entry.code.slice(-4)}` : offer
     return `${what} was sold beyond its limit: ${entry.message ?? entry.key}`
   })
   // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.

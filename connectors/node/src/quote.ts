@@ -1,16 +1,30 @@
 // Builds a cart's validation request, and converts the response to discounts per line.
 
+import { allocate } from './allocation'
 import { basisOf, withGifts } from './fallback'
 import { whole } from './money'
 import { refusal, tagOf } from './reasons'
 import type { Cart, Discount, Gift, Line, Quote, Refusal } from './shapes'
 import {
   type Body, customerOf, type Item, itemOf, type Request, sameCode, session, shippingItem, shippingProduct, type Terms, type CodeResult, voucher,
+  codeOf, type Offer, tierObject, withCode,
 } from './wire'
 
 // The server's limits. More codes would fail the whole request, including the valid ones.
 const codesMax = 30
 const codePointsMax = 128
+
+interface AcceptedCode {
+  code: string
+  terms: Terms
+  items: Item[]
+}
+
+/** What one code or promotion grants. */
+interface Benefit {
+  discount: Omit<Discount, 'amount'>
+  gifts: Gift[]
+}
 
 /** Separates the codes to validate from those declined locally. */
 export function partitionCodes(codes: readonly string[], language: string | undefined): { asked: string[]; refused: Refusal[] } {
@@ -29,13 +43,18 @@ export function mayBeCode(code: string): boolean {
   return code.trim() !== '' && [...code.trim()].length <= codePointsMax && !/[\p{Cc}\p{Cs}]/u.test(code.trim())
 }
 
+/** A cart without purchased items gets no promotions. */
+export function selectsPromotions(cart: Cart): boolean {
+  return Boolean(cart.automaticPromotions) && boughtLines(cart).length > 0
+}
+
 export function validation(cart: Cart, codes: readonly string[], language: string | undefined): Request {
   return {
     method: 'POST',
     path: '/v1/validations',
     language: tagOf(language),
     body: {
-      options: { application_mode: 'PARTIAL' },
+      options: { application_mode: 'PARTIAL', automatic_promotions: selectsPromotions(cart) || undefined },
       redeemables: codes.map((code) => voucher(code)),
       customer: customerOf(cart.customer),
       session: cart.placed ? undefined : session(cart.id, cart.paying),
@@ -50,17 +69,21 @@ export function dryChange(cart: Cart, orderId: string, codes: readonly string[],
     method: 'POST',
     path: `/v1/orders/${encodeURIComponent(orderId)}/changes`,
     language: tagOf(language),
-    body: { dry: true, redeemables: codes.map((code) => voucher(code)), order: orderOf(cart) },
+    body: {
+      dry: true,
+      options: selectsPromotions(cart) ? { automatic_promotions: true } : undefined,
+      redeemables: codes.map((code) => voucher(code)),
+      order: orderOf(cart),
+    },
   }
 }
 
 /** Throws if the response does not match the cart. */
 export function readQuote(cart: Cart, codes: readonly string[], body: Body, language: string | undefined, now: number): Quote {
   const quote: Quote = { source: 'scrip', discounts: [], gifts: [], refused: [], basis: basisOf(cart, now) }
-  const codeResults = codeResultsOf(body)
-  const added: number[] = []
+  const codeResults = codeResultsOf(body).filter(({ object }) => object !== tierObject)
+  const accepted: AcceptedCode[] = []
   const open = [...codes]
-  // Iterate in application order: each result includes the lines added by earlier codes.
   for (const codeResult of codeResults) {
     const at = open.findIndex((code) => sameCode(code, codeResult.id))
     const [code] = at < 0 ? [] : open.splice(at, 1)
@@ -75,18 +98,59 @@ export function readQuote(cart: Cart, codes: readonly string[], body: Body, lang
       quote.refused.push(refusal(code, { key: result?.gift ? 'gift_card' : 'not_supported' }, language))
       continue
     }
-    const items = codeResult.order?.items ?? []
-    const gifts = giftsOf(code, items.slice(itemsOf(cart).length), added)
-    quote.gifts.push(...gifts)
-    quote.discounts.push(withGifts(cart, discountOf(cart, code, result.discount, items), gifts))
+    accepted.push({ code, terms: result.discount, items: codeResult.order?.items ?? [] })
   }
   if (open.length > 0) throw new Error('the response has no result for one of the codes')
+
+  const benefits = selectsPromotions(cart) ? benefitsOfOffers(cart, accepted, body) : benefitsOfCodes(cart, accepted)
+  const reservesPromotions = cart.paying && !cart.placed
+
+  for (const { discount, gifts } of benefits) {
+    quote.gifts.push(...gifts)
+    quote.discounts.push(withGifts(cart, discount, gifts))
+    if (discount.promotion && reservesPromotions) quote.basis.reserved.push(discount.code)
+  }
+
   return quote
 }
 
+/** `accepted` is in order of application: each result includes the lines added by earlier codes. */
+function benefitsOfCodes(cart: Cart, accepted: readonly AcceptedCode[]): Benefit[] {
+  const added: number[] = []
+
+  return accepted.map(({ code, terms, items }) => ({
+    discount: discountOf(cart, code, terms, items.map((item) => item.total_applied_discount_amount ?? 0)),
+    gifts: giftsOf(code, items.slice(itemsOf(cart).length), added),
+  }))
+}
+
+function benefitsOfOffers(cart: Cart, accepted: readonly AcceptedCode[], body: Body): Benefit[] {
+  const tiers = new Map(codeResultsOf(body).filter(({ object }) => object === tierObject).map(({ id, result }) => [id, result?.discount]))
+  const termsOf = ({ id, object }: Offer) => (object === tierObject ? tiers.get(id) : withCode(accepted, id)?.terms) ?? {}
+
+  const allocations = allocate(body.order ?? {}, itemsOf(cart), (offer) => termsOf(offer).type === 'UNIT')
+  const codes = allocations.filter(({ offer }) => offer.object !== tierObject)
+  if (codes.length !== accepted.length) throw new Error("the response's offers do not match the codes")
+
+  return allocations.map(({ offer, shares, added }) => {
+    const isPromotion = offer.object === tierObject
+    const code = isPromotion ? offer.id : withCode(accepted, offer.id)?.code ?? offer.id
+
+    const discount = discountOf(cart, code, termsOf(offer), shares)
+    if (isPromotion) discount.promotion = { name: offer.name || offer.id }
+
+    return { discount, gifts: (body.order?.items ?? []).flatMap((item, at) => giftOf(code, item, added[at] ?? 0)) }
+  })
+}
+
 export function codeResultsOf(body: Body): CodeResult[] {
-  const redeemed = (body.redemptions ?? []).map((r): CodeResult => (
-    { id: r.voucher?.code ?? '', status: 'APPLICABLE', order: r.order, result: { discount: r.voucher?.discount } }))
+  const redeemed = (body.redemptions ?? []).map((r): CodeResult => ({
+    id: codeOf(r),
+    object: r.promotion_tier ? tierObject : 'voucher',
+    status: 'APPLICABLE',
+    order: r.order,
+    result: { discount: r.promotion_tier?.action?.discount ?? r.voucher?.discount },
+  }))
   return [...redeemed, ...body.redeemables ?? [], ...body.inapplicable_redeemables ?? [], ...body.skipped_redeemables ?? []]
 }
 
@@ -103,11 +167,10 @@ function boughtLines(cart: Omit<Cart, 'codes'>): Line[] {
   return cart.lines.filter((line) => !line.giftOf && line.quantity > 0)
 }
 
-function discountOf(cart: Cart, code: string, terms: Terms, items: readonly Item[]): Omit<Discount, 'amount'> {
+function discountOf(cart: Cart, code: string, terms: Terms, itemShares: readonly number[]): Omit<Discount, 'amount'> {
   const shareOf = (at: number, most: number) => {
-    const item = items[at]
-    const share = whole(item?.total_applied_discount_amount ?? 0, 'a share')
-    if (!item || share < 0 || share > most) throw new Error(`line ${at} of the response does not match the cart`)
+    const share = whole(itemShares[at] ?? 0, 'a share')
+    if (at >= itemShares.length || share < 0 || share > most) throw new Error(`line ${at} of the response does not match the cart`)
     return share
   }
   const bought = boughtLines(cart)
@@ -124,10 +187,15 @@ function discountOf(cart: Cart, code: string, terms: Terms, items: readonly Item
 /** Updates `added`, the free units of each added line so far. */
 function giftsOf(code: string, items: readonly Item[], added: number[]): Gift[] {
   return items.flatMap((item, at) => {
-    const quantity = (item.discount_quantity ?? 0) - (added[at] ?? 0)
-    const id = item.sku?.source_id ?? item.product?.source_id ?? item.source_id ?? item.sku_id ?? item.product_id
-    if (quantity <= 0 || id === undefined || item.product_id === shippingProduct) return []
-    added[at] = item.discount_quantity ?? 0
-    return [{ code, id, quantity }]
+    const gifts = giftOf(code, item, (item.discount_quantity ?? 0) - (added[at] ?? 0))
+    if (gifts.length > 0) added[at] = item.discount_quantity ?? 0
+    return gifts
   })
+}
+
+function giftOf(code: string, item: Item, quantity: number): Gift[] {
+  const id = item.sku?.source_id ?? item.product?.source_id ?? item.source_id ?? item.sku_id ?? item.product_id
+  if (quantity <= 0 || id === undefined || item.product_id === shippingProduct) return []
+
+  return [{ code, id, quantity }]
 }

@@ -1,8 +1,8 @@
 // An order in Scrip's format: undiscounted lines, and each code's discount.
 
-import { portion, sum, whole } from './money'
-import type { Minor, Order, OrderLine } from './shapes'
-import { type Item, itemOf, shippingItem } from './wire'
+import { portion, scaleDiscounts, sum, whole } from './money'
+import type { Minor, Order, OrderLine, Promotion } from './shapes'
+import { type Item, itemOf, shippingItem, tierObject, voucher } from './wire'
 
 export interface Sale {
   /** The IDs of the leading `items`. Shipping follows them. */
@@ -10,7 +10,28 @@ export interface Sale {
   items: Item[]
   /** The total before codes and cards, including charges without a line, such as fees. */
   amount: Minor
-  given: { code: string; amount: Minor; items: Minor[] }[]
+  given: Given[]
+}
+
+/** The discount of one code or promotion, with its share of each item. */
+export interface Given {
+  code: string
+  promotion?: Promotion
+  amount: Minor
+  items: Minor[]
+}
+
+// In JSON, an entry of `given.lines` is about as long as ten zeros of `given.items`.
+const sparseEntryCost = 10
+
+/** Promotions use the shorter form, so that 128 of them on 500 lines fit into a request. */
+export function redeemableOf({ code, promotion, amount, items }: Given): object {
+  if (!promotion) return voucher(code, { given: { amount, items } })
+
+  const lines = items.flatMap((share, line) => (share > 0 ? [{ line, amount: share }] : []))
+  const isSparse = lines.length * sparseEntryCost < items.length
+
+  return { object: tierObject, id: code, given: isSparse ? { amount, lines } : { amount, items } }
 }
 
 /** The order as sold, ignoring returns. */
@@ -28,9 +49,14 @@ export function saleOf(order: Order): Sale {
   const shipping = order.restReturned ? 0 : order.shipping ?? 0
   // Scrip treats an empty item list as unchanged.
   const shippingItems = shipping > 0 || lines.length === 0 ? [shippingItem(shipping)] : []
-  const given = order.discounts.map((discount) => {
-    const items = [...lines.map((line) => kept(line, discount.lines[line.id] ?? 0)), ...shippingItems.map(() => Math.min(discount.shipping, shipping))]
-    return { code: discount.code, amount: sum(items), items }
+  const byId = new Map(lines.map((line) => [line.id, line]))
+  const remaining = scaleDiscounts(order.discounts, (total, id) => {
+    const line = byId.get(id)
+    return line ? kept(line, total) : 0
+  })
+  const given = remaining.map((discount) => {
+    const items = [...lines.map((line) => discount.lines[line.id] ?? 0), ...shippingItems.map(() => Math.min(discount.shipping, shipping))]
+    return { code: discount.code, promotion: discount.promotion, amount: sum(items), items }
   })
   // Round the paid amount, then add the discounts. Rounded independently, they could exceed the line.
   const paid = (line: OrderLine) => line.amount + (line.tax ?? 0) - sum(order.discounts.map((d) => d.lines[line.id] ?? 0))

@@ -2,10 +2,10 @@
 
 import { checkConnection, type Connection } from './check'
 import { type Address, httpTransport, type Transport } from './http'
-import { basisOf, keptQuote } from './fallback'
+import { basisOf, keptQuote, promotionIds } from './fallback'
 import { whole } from './money'
 import { type Log, CircuitBreaker } from './circuit-breaker'
-import { dryChange, mayBeCode, orderOf, readQuote, partitionCodes, validation, codeResultsOf } from './quote'
+import { dryChange, mayBeCode, orderOf, readQuote, partitionCodes, selectsPromotions, validation, codeResultsOf } from './quote'
 import { refusal, tagOf } from './reasons'
 import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
 import { type Reservation, UnconfirmedReservations } from './unconfirmed'
@@ -19,7 +19,7 @@ export interface Options extends Address {
   timeoutMs?: number
   /** The circuit breaker's longest pause: 30,000. It starts at one second after three consecutive failures, and doubles. */
   pauseMs?: number
-  /** During an outage, these codes apply only while they are reserved. Others apply for up to 24 hours. Default: none. */
+  /** During an outage, these codes apply only while they are reserved. Others, and promotions, apply for up to 24 hours. Default: none. */
   requireReservation?: boolean | ((code: string) => boolean)
   /**
    * Returns the codes and gift cards that a stored cart or its order uses. If set, any other code that a timed-out request may
@@ -83,20 +83,21 @@ export class Scrip {
     this.connection = (shop) => checkConnection(options, this.send, shop, settings)
   }
 
-  /** Calculates the discounts and reserves the codes. A cart that never had codes sends no request. */
+  /** Calculates the discounts and reserves the codes. Without `automaticPromotions`, a cart that never had codes sends no request. */
   async quote(cart: Cart, callOptions: Asking & { last?: Quote | null } = {}): Promise<Quote> {
     const scoped = { ...callOptions, scope: callOptions.scope ?? {} }
     const { asked, refused: unasked } = partitionCodes(cart.codes, callOptions.language)
     const responded = await this.guarded('a cart', () => this.responded(cart, asked, scoped))
     const quote = responded ?? this.kept({ ...cart, codes: asked }, callOptions)
     // The request may have arrived. The next quote releases what the cart no longer has.
-    if (!responded && !cart.placed) quote.basis.reserved = [...new Set([...quote.basis.reserved, ...asked])].slice(-reservedMax)
+    const promotions = cart.paying ? promotionIds(quote.discounts) : []
+    if (!responded && !cart.placed) quote.basis.reserved = [...new Set([...quote.basis.reserved, ...promotions, ...asked])].slice(-reservedMax)
     return { ...quote, refused: [...quote.refused, ...unasked], ...!responded && cart.placed ? { unanswered: true } : {} }
   }
 
   /** Releases the reservations of a merged, deleted or abandoned cart. */
-  async release(cart: { id: string; codes: string[] }, callOptions: Asking = {}): Promise<void> {
-    if (cart.codes.length > 0) await this.guarded('a cart', () => this.breaker.request(endSession(cart.id), cart.id, callOptions.scope ?? {}))
+  async release(cart: { id: string; codes: string[]; automaticPromotions?: boolean }, callOptions: Asking = {}): Promise<void> {
+    if (cart.codes.length > 0 || cart.automaticPromotions) await this.guarded('a cart', () => this.breaker.request(endSession(cart.id), cart.id, callOptions.scope ?? {}))
   }
 
   /**
@@ -121,13 +122,26 @@ export class Scrip {
   private async responded(cart: Cart, codes: string[], callOptions: Asking & { scope: object; last?: Quote | null }): Promise<Quote | undefined> {
     const request = (request: Request, subject = cart.id) => this.breaker.request(request, subject, callOptions.scope)
     let quote: Quote = { source: 'scrip', discounts: [], gifts: [], refused: [], basis: basisOf(cart, this.now()) }
-    if (codes.length > 0) {
+    const automatic = selectsPromotions(cart)
+    const needsRequest = codes.length > 0 || automatic
+    if (needsRequest) {
       const sentAt = this.now()
       const reservations = cart.placed ? [] : codes.map((code) => ({ cartId: cart.id, session: cart.id, code }))
       let response = cart.placed && cart.orderId ? await request(dryChange(cart, cart.orderId, codes, callOptions.language), `${cart.id}:change`) : undefined
       // An order without redemptions cannot be changed, and a change reports only one declined code.
-      if (!response || refused(response) || response.status === 423) response = await this.reserve(reservations, () => request(validation(cart, codes, callOptions.language)))
-      if (!this.usable(response)) return undefined
+      if (!response || refused(response) || response.status === 423) {
+        if (cart.placed && automatic) return this.withSoldPromotions(cart, codes, callOptions)
+
+        response = await this.reserve(reservations, () => request(validation(cart, codes, callOptions.language)))
+      }
+
+      if (!this.usable(response)) {
+        // Codes still work on a server that cannot select promotions.
+        const cannotSelect = automatic && response.body.key === 'not_supported'
+
+        return cannotSelect ? this.responded({ ...cart, automaticPromotions: false }, codes, callOptions) : undefined
+      }
+
       quote = readQuote(cart, codes, response.body, callOptions.language, this.now())
       quote.basis.reservedUntil = reservationEnd(response.body, sentAt)
     }
@@ -135,8 +149,9 @@ export class Scrip {
 
     // Only a successful validation replaces the reservation; otherwise it must be released.
     const before = callOptions.last?.basis.reserved ?? []
-    if (quote.discounts.length === 0 && before.length + quote.basis.reserved.length > 0) {
-      const ended = succeeded(await request(endSession(cart.id), codes.length > 0 ? `${cart.id}:end` : cart.id))
+    const keepsReservation = quote.discounts.some(({ code }) => quote.basis.reserved.includes(code))
+    if (!keepsReservation && before.length + quote.basis.reserved.length > 0) {
+      const ended = succeeded(await request(endSession(cart.id), needsRequest ? `${cart.id}:end` : cart.id))
       quote.basis.reserved = ended ? [] : [...new Set([...before, ...quote.basis.reserved])]
       return quote
     }
@@ -160,14 +175,25 @@ export class Scrip {
   /** A placed order keeps the codes that it was sold with, even those over their limit. */
   private asSold(cart: Cart, codes: string[], quote: Quote, callOptions: Asking & { last?: Quote | null }): Quote {
     if (!quote.refused.some((r) => withCode(callOptions.last?.discounts, r.code))) return quote
-    const kept = this.kept({ ...cart, codes }, callOptions)
-    return { ...kept, refused: kept.refused.map((r) => quote.refused.find((reported) => reported.code === r.code) ?? r) }
+    return this.keptWithReasons({ ...cart, codes }, quote.refused, callOptions)
+  }
+
+  /** A validation would select today's promotions, so it only provides the reasons for declined codes. */
+  private async withSoldPromotions(cart: Cart, codes: string[], callOptions: Asking & { scope: object; last?: Quote | null }): Promise<Quote | undefined> {
+    const ofCodes = await this.responded({ ...cart, automaticPromotions: false }, codes, callOptions)
+
+    return ofCodes && this.keptWithReasons({ ...cart, codes }, ofCodes.refused, callOptions)
+  }
+
+  private keptWithReasons(cart: Cart, reasons: readonly Refusal[], callOptions: Asking & { last?: Quote | null }): Quote {
+    const kept = this.kept(cart, callOptions)
+    return { ...kept, refused: kept.refused.map((r) => reasons.find((reported) => reported.code === r.code) ?? r) }
   }
 
   private kept(cart: Cart, { last, language }: Asking & { last?: Quote | null }): Quote {
     try {
       const expired = last && !cart.placed && this.now() >= (last.basis.reservedUntil ?? 0)
-      const usable = expired ? { ...last, discounts: last.discounts.filter(({ code }) => !this.requiresReservation(code)) } : last
+      const usable = expired ? { ...last, discounts: last.discounts.filter(({ code, promotion }) => promotion || !this.requiresReservation(code)) } : last
       return keptQuote(cart, usable, language, this.now())
     } catch (error) {
       this.log('error', `Scrip: the last quote for cart ${cart.id} cannot be used: ${messageOf(error)}.`)

@@ -2,7 +2,7 @@
 
 import { sum } from './money'
 import type { Basket, Note, Reported, Step, Taken } from './note'
-import { checkFigures, keptOf, needsRounding, type Sale, saleOf, soldOf } from './sale'
+import { checkFigures, keptOf, needsRounding, redeemableOf, type Sale, saleOf, soldOf } from './sale'
 import type { Minor, Order } from './shapes'
 import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
@@ -119,14 +119,14 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
 
   const report = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Reported[], key: string | undefined): Step => {
     const redeemables = [
-      ...discounts.map((d) => voucher(d.code, { given: { amount: d.amount, items: d.items } })),
+      ...discounts.map(redeemableOf),
       ...payments.map((card) => voucher(card.code, { gift: { credits: card.amount } })),
     ]
     const body = { sold: true, redeemables, session: session(key), order: { ...orderBody(order, sale), amount } }
     const customer = kind === 'redeem' ? customerOf(order.customer) : undefined
     const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
       : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body, note)
-    const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, amount: entry.amount }))
+    const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, promotion: entry.promotion, amount: entry.amount }))
     const reportsCodes = discounts.length > 0 || (kind === 'change' && live(note.codes).length > 0)
     return { request, effect: { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key, named: customer !== undefined } }
   }
@@ -137,7 +137,7 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
     const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
     // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code discounts
     // nothing.
-    const idle = leaving(order, note).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
+    const idle = leaving(order, note).map(({ code, promotion }) => ({ code, promotion, amount: 0, items: sale.items.map(() => 0) }))
     // An order that had no codes gets them below, with their reservation.
     yield report('change', hasCodes ? [...codes, ...idle] : [], paying, topUp?.session)
     return

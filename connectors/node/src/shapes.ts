@@ -58,11 +58,22 @@ export interface Cart extends Basket {
   paying?: boolean
   /** The cart is an edit of the placed order `orderId`. Codes keep their terms at the time of sale, and nothing is reserved. */
   placed?: boolean
+  /** Scrip also selects automatic promotions. For a `placed` order, set it only if the order was sold with one. */
+  automaticPromotions?: boolean
 }
 
-/** One code's discount. `amount` is the sum of `shipping` and `lines`. */
+/** An automatic promotion. */
+export interface Promotion {
+  /** The tier's name, for display. It need not be unique. */
+  name: string
+}
+
+/** The discount of one code or promotion. `amount` is the sum of `shipping` and `lines`. */
 export interface Discount {
+  /** The code, or the ID of the promotion's tier. */
   code: string
+  /** Absent for a code. Keep it in `Order.discounts`. */
+  promotion?: Promotion
   amount: Minor
   /** By `Line.id`. Undiscounted lines are omitted. */
   lines: Record<string, Minor>
@@ -112,7 +123,7 @@ export interface QuoteBasis {
   at: number
   /** Quantity and amount of each line. */
   lines: Record<string, [number, Minor]>
-  /** The codes that the cart may have reserved. */
+  /** The codes and promotions that the cart may have reserved. */
   reserved: string[]
   /** When the reservation of the accepted codes expires, by the shop's clock. */
   reservedUntil?: number
@@ -158,7 +169,7 @@ export interface Order extends Basket {
   /** ISO 8601. Orders that predate the connector are recorded as historical. */
   placedAt?: string
   lines: OrderLine[]
-  /** The discount that the shop applied for each Scrip code, by line ID. Include codes without an amount, such as gifts. */
+  /** The discount that the shop applied for each Scrip code and promotion, by line ID. Include codes without an amount, such as gifts. */
   discounts: Discount[]
   /** The total after discounts, including shipping, fees and tax. Gift cards and returns do not reduce it. */
   total: Minor

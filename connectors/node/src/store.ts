@@ -1,7 +1,7 @@
 // The outbox's storage: one row per order, and a small key-value table.
 
 import type { Note } from './note'
-import type { Minor } from './shapes'
+import type { Minor, Promotion } from './shapes'
 
 export interface Row {
   /** The primary key, passed to `Shop.readOrder`. */
@@ -45,7 +45,7 @@ export interface Description {
   state: 'waiting' | 'settled' | 'attention'
   problem: string | null
   orderId?: string
-  codes: { code: string; amount: Minor; redeemed: boolean }[]
+  codes: { code: string; promotion?: Promotion; amount: Minor; redeemed: boolean }[]
   cards: { id: string; last4: string; charged: Minor }[]
 }
 
@@ -56,7 +56,7 @@ export function describe(row: Row): Description {
     state: row.marks > row.done ? 'waiting' : row.problem ? 'attention' : 'settled',
     problem: row.problem,
     orderId: note?.orderId,
-    codes: (note?.codes ?? []).map((taken) => ({ code: taken.code, amount: taken.said, redeemed: taken.redemption !== undefined })),
+    codes: (note?.codes ?? []).map(({ code, promotion, said, redemption }) => ({ code, ...promotion && { promotion }, amount: said, redeemed: redemption !== undefined })),
     cards: (note?.cards ?? []).map((taken, at) => ({ id: taken.redemption ?? `beyond-${at}`, last4: taken.code.slice(-4), charged: taken.amount })),
   }
 }

@@ -37,6 +37,7 @@ export interface Body extends Fault {
   inapplicable_redeemables?: CodeResult[]
   skipped_redeemables?: CodeResult[]
   redemptions?: Redemption[]
+  order?: { items?: Item[]; offers?: Offer[] }
   session?: { ttl: number; ttl_unit: string }
   beyond_limit?: (Fault & { code: string; amount: Minor })[]
   [field: string]: unknown
@@ -48,8 +49,18 @@ export interface Terms {
   units?: { unit_type?: string }[]
 }
 
+/** A promotion, code or card that applies to an order. */
+export interface Offer {
+  id: string
+  object: string
+  name?: string
+  level: 'ITEM' | 'ORDER' | 'PAYMENT'
+  amount: Minor
+}
+
 export interface CodeResult {
   id: string
+  object?: string
   status: string
   order?: { items?: Item[] }
   result?: { discount?: Terms; gift?: { credits: Minor; balance: Minor }; error?: Fault; details?: Fault }
@@ -60,6 +71,7 @@ export interface Redemption {
   order?: { items?: Item[] }
   gift?: { amount: Minor }
   voucher?: { code: string; discount?: Terms }
+  promotion_tier?: { id: string; action?: { discount?: Terms } }
 }
 
 export interface Item {
@@ -73,7 +85,11 @@ export interface Item {
   metadata?: Record<string, unknown>
   discount_quantity?: number
   total_applied_discount_amount?: Minor
+  applied_payment_amount?: Minor
+  adjustments?: { offer: string; quantity: number; amount: Minor }[]
 }
+
+export const tierObject = 'promotion_tier'
 
 /** The built-in shipping product. */
 export const shippingProduct = 'prod_5h1pp1ng'
@@ -110,6 +126,11 @@ export function customerOf(customer: Customer | undefined): object | undefined {
 
 export function voucher(code: string, more?: object): object {
   return { object: 'voucher', id: code, ...more }
+}
+
+/** The code or tier ID that was redeemed. */
+export function codeOf(redemption: Redemption): string {
+  return redemption.promotion_tier?.id ?? redemption.voucher?.code ?? ''
 }
 
 export function session(key: string | undefined, paying?: boolean): object | undefined {

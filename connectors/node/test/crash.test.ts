@@ -130,9 +130,8 @@ async function compare(server: Server, order: Order): Promise<void> {
   const off = totals(order.discounts)
   const kept = sum(order.lines.map((l) => portion(l.amount + (l.tax ?? 0) - (off.lines[l.id] ?? 0), l.quantity - (l.returned ?? 0), l.quantity)))
   const total = kept + (order.restReturned ? 0 : 490 + 104 - off.shipping)
-  const codes = sum(order.discounts.flatMap((d) => [
-    ...order.lines.map((l) => portion(d.lines[l.id] ?? 0, l.quantity - (l.returned ?? 0), l.quantity)), order.restReturned ? 0 : d.shipping,
-  ]))
+  const onLines = sum(order.lines.map((l) => portion(off.lines[l.id] ?? 0, l.quantity - (l.returned ?? 0), l.quantity)))
+  const codes = onLines + (order.restReturned ? 0 : off.shipping)
   assert.deepEqual(
     { toPay: Number(there.total_amount) - Number(there.returned_amount ?? 0), off: there.total_discount_amount ?? 0 },
     { toPay: Math.max(0, total - paidByCards(order)), off: codes + Math.min(total, paidByCards(order)) },

@@ -16,7 +16,7 @@ final class Input
 {
     /** Field types. "?" marks an optional field, and "[]" a list. */
     private const BASKET = ['id' => 'name', 'currency' => 'currency', 'lines' => 'line[]', 'shipping' => '?count', 'customer' => '?customer', 'metadata' => '?map'];
-    private const CART = ['orderId' => '?name', 'paying' => '?flag', 'placed' => '?flag'];
+    private const CART = ['orderId' => '?name', 'paying' => '?flag', 'placed' => '?flag', 'automaticPromotions' => '?flag'];
     private const ORDER = ['total' => 'count', 'cards' => '?payment[]', 'discounts' => '?discount[]', 'restReturned' => '?flag'];
     private const ANY_ORDER = ['id' => 'name', 'status' => 'status', 'cartId' => '?name', 'placedAt' => '?text', 'cards' => '?map[]', 'discounts' => '?map'];
     private const PARTS = [
@@ -25,7 +25,8 @@ final class Input
             'skuId' => '?text', 'name' => '?text', 'giftOf' => '?text', 'metadata' => '?map', 'returned' => '?count', 'tax' => '?whole',
         ],
         'customer' => ['id' => '?text', 'email' => '?text', 'phone' => '?text', 'name' => '?text', 'metadata' => '?map'],
-        'discount' => ['code' => 'name', 'amount' => 'count', 'lines' => 'shares', 'shipping' => 'count'],
+        'discount' => ['code' => 'name', 'amount' => 'count', 'lines' => 'shares', 'shipping' => 'count', 'promotion' => '?promotion'],
+        'promotion' => ['name' => 'text'],
         'payment' => ['code' => 'name', 'amount' => 'count', 'id' => '?name', 'session' => '?text', 'refunded' => '?count'],
         'product' => ['id' => 'name', 'name' => 'name', 'metadata' => '?map', 'skus' => '?sku[]'],
         'sku' => ['id' => 'name', 'name' => '?text', 'price' => '?count'],

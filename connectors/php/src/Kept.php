@@ -22,7 +22,8 @@ final class Kept
         // Keep the original basis, so a line that shrinks and grows again regains its discount.
         $basis = $known['basis'] + ['given' => $known['discounts']];
         $quote = ['source' => 'last', 'discounts' => [], 'gifts' => [], 'refused' => [], 'basis' => $basis];
-        foreach ($cart['codes'] as $code) {
+        $promotions = empty($cart['automaticPromotions']) ? [] : Wire::promotionIds($known['discounts']);
+        foreach ([...$promotions, ...$cart['codes']] as $code) {
             $had = Wire::withCode($known['discounts'], $code) ? Wire::withCode($basis['given'], $code) : null;
             if ($had === null || Wire::withCode($quote['discounts'], $code)) {
                 $quote['refused'][] = Reasons::refusal($code, ['key' => $had ? 'duplicate' : 'unchecked'], $language);
@@ -37,7 +38,7 @@ final class Kept
     }
 
     /**
-     * Sums the discounts of all codes.
+     * Sums the discounts of all codes and promotions.
      *
      * @return array{amount: int, lines: array<string, int>, shipping: int}
      */

@@ -102,7 +102,9 @@ final class Note
         $this->cards = [...array_filter($this->cards, $stays), ...array_slice($taken, count($effect['codes']))];
         $this->given = $effect['given'] ?? $this->given;
         foreach ($beyond as $entry) {
-            $what = Wire::withCode($effect['cards'], $entry['code']) ? 'The gift card …' . mb_substr($entry['code'], -4) : "The code {$entry['code']}";
+            $promotion = Wire::withCode($effect['codes'], $entry['code'])['promotion'] ?? null;
+            $offer = $promotion ? "The promotion {$promotion['name']}" : "The code {$entry['code']}";
+            $what = Wire::withCode($effect['cards'], $entry['code']) ? 'The gift card …' . mb_substr($entry['code'], -4) : $offer;
             $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
         }
         // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.
@@ -115,14 +117,15 @@ final class Note
 
     private static function taken(array $said, array $redemptions, array $beyond): array
     {
-        $redemptions = array_map(static fn (array $redemption): array => ['code' => $redemption['voucher']['code'] ?? ''] + $redemption, $redemptions);
+        $redemptions = array_map(static fn (array $redemption): array => ['code' => Wire::codeOf($redemption)] + $redemption, $redemptions);
         // A voucher requested by ID is returned with its code. Results are in request order.
         $unnamed = array_filter($redemptions, static fn (array $redemption): bool => !Wire::withCode($said, $redemption['code']));
         $taken = [];
-        foreach ($said as ['code' => $code, 'amount' => $amount]) {
+        foreach ($said as $reported) {
+            ['code' => $code, 'amount' => $amount] = $reported;
             $redemption = Wire::withCode($redemptions, $code) ?? (Wire::withCode($beyond, $code) ? null : array_shift($unnamed));
             $charged = $redemption ? $redemption['gift']['amount'] ?? $amount : 0;
-            $taken[] = ['code' => $code, 'said' => $amount, 'amount' => $charged, 'redemption' => $redemption['id'] ?? null];
+            $taken[] = Wire::identity($reported) + ['said' => $amount, 'amount' => $charged, 'redemption' => $redemption['id'] ?? null];
         }
         return $taken;
     }

@@ -66,10 +66,32 @@ final class QuoteRequest
         return $this->cart['placed'] ?? false;
     }
 
+    /** A cart without purchased items gets no promotions. */
+    public function selectsPromotions(): bool
+    {
+        return ($this->cart['automaticPromotions'] ?? false) && $this->bought() !== [];
+    }
+
+    public function needsRequest(): bool
+    {
+        return $this->codes !== [] || $this->selectsPromotions();
+    }
+
+    public function withoutPromotions(): self
+    {
+        return new self(['automaticPromotions' => false] + $this->cart, $this->language);
+    }
+
+    /** @return list<string> the promotions among the discounts that this request reserves */
+    public function reservedPromotions(array $discounts): array
+    {
+        return ($this->cart['paying'] ?? false) && !$this->placed() ? Wire::promotionIds($discounts) : [];
+    }
+
     public function validation(): array
     {
         return $this->post('/v1/validations', [
-            'options' => ['application_mode' => 'PARTIAL'],
+            'options' => ['application_mode' => 'PARTIAL'] + $this->selection(),
             'redeemables' => array_map(Wire::voucher(...), $this->codes),
             'customer' => Wire::customer($this->cart),
             'session' => $this->placed() ? null : Wire::session($this->cart['id'], $this->cart['paying'] ?? null),
@@ -80,7 +102,7 @@ final class QuoteRequest
     /** Previews a change to a placed order. Unlike a validation, it uses the terms at the time of sale. */
     public function dryChange(): array
     {
-        $body = ['dry' => true, 'redeemables' => array_map(Wire::voucher(...), $this->codes), 'order' => $this->order()];
+        $body = ['dry' => true, 'options' => $this->selection() ?: null, 'redeemables' => array_map(Wire::voucher(...), $this->codes), 'order' => $this->order()];
         return $this->post('/v1/orders/' . rawurlencode($this->cart['orderId']) . '/changes', $body);
     }
 
@@ -100,28 +122,42 @@ final class QuoteRequest
     {
         $quote = ['source' => 'scrip', 'discounts' => [], 'gifts' => [], 'refused' => [], 'basis' => Kept::basis($this->cart, $now)];
         $open = array_combine(array_map(Wire::folded(...), $this->codes), $this->codes);
-        $added = [];
-        // Iterate in application order: each result includes the lines added by earlier codes.
+        $accepted = [];
+        $tiers = [];
         foreach (self::verdicts($body) as $verdict) {
+            if (($verdict['object'] ?? '') === Wire::TIER) {
+                $tiers[$verdict['id']] = $verdict['result']['discount'] ?? [];
+                continue;
+            }
+
             $code = $open[Wire::folded($verdict['id'])] ?? null;
             unset($open[Wire::folded($verdict['id'])]);
             if ($code !== null) {
-                $quote = $this->withVerdict($quote, $code, $verdict, $added);
+                $quote = $this->withVerdict($quote, $code, $verdict, $accepted);
             }
         }
         if ($open !== []) {
             throw new UnexpectedValueException('the response has no result for one of the codes');
         }
+
+        $benefits = $this->selectsPromotions() ? $this->benefitsOfOffers($accepted, $tiers, $body['order'] ?? []) : $this->benefitsOfCodes($accepted);
+        foreach ($benefits as [$discount, $gifts]) {
+            array_push($quote['gifts'], ...$gifts);
+            $quote['discounts'][] = Kept::withGifts($this->cart, $discount, $gifts);
+        }
+        array_push($quote['basis']['reserved'], ...$this->reservedPromotions($quote['discounts']));
+
         return $quote;
     }
 
     public static function verdicts(array $body): array
     {
         $redeemed = array_map(static fn (array $redemption): array => [
-            'id' => $redemption['voucher']['code'] ?? '',
+            'id' => Wire::codeOf($redemption),
+            'object' => isset($redemption['promotion_tier']) ? Wire::TIER : 'voucher',
             'status' => 'APPLICABLE',
             'order' => $redemption['order'] ?? [],
-            'result' => ['discount' => $redemption['voucher']['discount'] ?? null],
+            'result' => ['discount' => $redemption['promotion_tier']['action']['discount'] ?? $redemption['voucher']['discount'] ?? null],
         ], $body['redemptions'] ?? []);
         return array_merge($redeemed, $body['redeemables'] ?? [], $body['inapplicable_redeemables'] ?? [], $body['skipped_redeemables'] ?? []);
     }
@@ -131,8 +167,8 @@ final class QuoteRequest
         return Reasons::refusal($code, $verdict['result']['error'] ?? $verdict['result']['details'] ?? [], $this->language);
     }
 
-    /** @param array<int, int> $added the free units of each added line so far */
-    private function withVerdict(array $quote, string $code, array $verdict, array &$added): array
+    /** @param list<array{code: string, terms: array, items: array}> $accepted the discount codes so far */
+    private function withVerdict(array $quote, string $code, array $verdict, array &$accepted): array
     {
         if ($verdict['status'] !== 'APPLICABLE') {
             $quote['refused'][] = $this->refusal($code, $verdict);
@@ -145,18 +181,58 @@ final class QuoteRequest
             $quote['refused'][] = Reasons::refusal($code, ['key' => isset($verdict['result']['gift']) ? 'gift_card' : 'not_supported'], $this->language);
             return $quote;
         }
-        $items = $verdict['order']['items'] ?? [];
-        $gifts = self::gifts($code, array_slice($items, count($this->order()['items'])), $added);
-        array_push($quote['gifts'], ...$gifts);
-        $quote['discounts'][] = Kept::withGifts($this->cart, $this->discount($code, $verdict['result']['discount'], $items), $gifts);
+        $accepted[] = ['code' => $code, 'terms' => $verdict['result']['discount'], 'items' => $verdict['order']['items'] ?? []];
         return $quote;
     }
 
-    private function discount(string $code, array $terms, array $items): array
+    /** Yields each code's discount and gifts. Each result includes the lines added by earlier codes. */
+    private function benefitsOfCodes(array $accepted): iterable
     {
-        $share = static function (int $at, int $most) use ($items): int {
-            $share = Money::whole($items[$at]['total_applied_discount_amount'] ?? 0, 'a share');
-            return isset($items[$at]) && $share >= 0 && $share <= $most ? $share : throw new UnexpectedValueException("line $at of the response does not match the cart");
+        $added = [];
+
+        foreach ($accepted as $one) {
+            $shares = array_map(static fn (array $item): mixed => $item['total_applied_discount_amount'] ?? 0, $one['items']);
+            $gifts = self::gifts($one['code'], array_slice($one['items'], count($this->order()['items'])), $added);
+
+            yield [$this->discount($one['code'], $one['terms'], $shares), $gifts];
+        }
+    }
+
+    /** Yields the discount and gifts of each promotion and code. $tiers has the promotions' terms by ID. */
+    private function benefitsOfOffers(array $accepted, array $tiers, array $order): iterable
+    {
+        $termsOf = static fn (array $offer): array => $tiers[$offer['id']] ?? Wire::withCode($accepted, $offer['id'])['terms'] ?? [];
+
+        $allocations = Allocation::all($order, $this->order()['items'], $termsOf);
+        $codes = array_filter($allocations, static fn (Allocation $allocation): bool => $allocation->offer['object'] !== Wire::TIER);
+        if (count($codes) !== count($accepted)) {
+            throw new UnexpectedValueException("the response's offers do not match the codes");
+        }
+
+        foreach ($allocations as $allocation) {
+            $offer = $allocation->offer;
+            $isPromotion = $offer['object'] === Wire::TIER;
+            $code = $isPromotion ? $offer['id'] : Wire::withCode($accepted, $offer['id'])['code'] ?? $offer['id'];
+
+            $discount = $this->discount($code, $allocation->terms, $allocation->shares + array_fill(0, count($order['items']), 0));
+            if ($isPromotion) {
+                $discount['promotion'] = ['name' => $offer['name'] ?? $offer['id']];
+            }
+
+            $gifts = [];
+            foreach ($allocation->added as $at => $quantity) {
+                array_push($gifts, ...self::gift($code, $order['items'][$at], $quantity));
+            }
+
+            yield [$discount, $gifts];
+        }
+    }
+
+    private function discount(string $code, array $terms, array $shares): array
+    {
+        $share = static function (int $at, int $most) use ($shares): int {
+            $share = Money::whole($shares[$at] ?? 0, 'a share');
+            return isset($shares[$at]) && $share >= 0 && $share <= $most ? $share : throw new UnexpectedValueException("line $at of the response does not match the cart");
         };
         $lines = [];
         foreach ($this->bought() as $at => $line) {
@@ -172,14 +248,26 @@ final class QuoteRequest
     {
         $gifts = [];
         foreach ($items as $at => $item) {
-            $quantity = ($item['discount_quantity'] ?? 0) - ($added[$at] ?? 0);
-            $id = $item['sku']['source_id'] ?? $item['product']['source_id'] ?? $item['source_id'] ?? $item['sku_id'] ?? $item['product_id'] ?? null;
-            if ($quantity > 0 && $id !== null && ($item['product_id'] ?? null) !== Wire::SHIPPING) {
+            foreach (self::gift($code, $item, ($item['discount_quantity'] ?? 0) - ($added[$at] ?? 0)) as $gift) {
                 $added[$at] = $item['discount_quantity'];
-                $gifts[] = ['code' => $code, 'id' => $id, 'quantity' => $quantity];
+                $gifts[] = $gift;
             }
         }
         return $gifts;
+    }
+
+    /** Returns one gift, or none. */
+    private static function gift(string $code, array $item, int $quantity): array
+    {
+        $id = $item['sku']['source_id'] ?? $item['product']['source_id'] ?? $item['source_id'] ?? $item['sku_id'] ?? $item['product_id'] ?? null;
+        $isGift = $quantity > 0 && $id !== null && ($item['product_id'] ?? null) !== Wire::SHIPPING;
+
+        return $isGift ? [['code' => $code, 'id' => $id, 'quantity' => $quantity]] : [];
+    }
+
+    private function selection(): array
+    {
+        return $this->selectsPromotions() ? ['automatic_promotions' => true] : [];
     }
 
     private function order(): array

@@ -126,17 +126,16 @@ final class Redemptions
         // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code
         // discounts nothing.
         $nothing = ['amount' => 0, 'items' => array_fill(0, count($this->sale->items), 0)];
-        $idle = array_map(static fn (array $taken): array => ['code' => $taken['code']] + $nothing, $this->leaving());
+        $idle = array_map(static fn (array $taken): array => Wire::identity($taken) + $nothing, $this->leaving());
         return $this->report('change', Note::live($this->note->codes) === [] ? [] : [...$codes, ...$idle], $paying, $topUp['session'] ?? null);
     }
 
     private function report(string $kind, array $discounts, array $payments, ?string $session): array
     {
-        $discount = static fn (array $given): array => Wire::voucher($given['code'], ['given' => ['amount' => $given['amount'], 'items' => $given['items']]]);
         $payment = static fn (array $card): array => Wire::voucher($card['code'], ['gift' => ['credits' => $card['amount']]]);
         $body = [
             'sold' => true,
-            'redeemables' => [...array_map($discount, $discounts), ...array_map($payment, $payments)],
+            'redeemables' => [...array_map(Wire::given(...), $discounts), ...array_map($payment, $payments)],
             'session' => Wire::session($session),
             'order' => ['amount' => $this->amount] + $this->orderBody(),
         ];

@@ -36,7 +36,7 @@ final class Row
     public function describe(): array
     {
         $note = Note::read($this->note);
-        $code = static fn (array $taken): array => ['code' => $taken['code'], 'amount' => $taken['said'], 'redeemed' => isset($taken['redemption'])];
+        $code = static fn (array $taken): array => Wire::identity($taken) + ['amount' => $taken['said'], 'redeemed' => isset($taken['redemption'])];
         $card = static fn (array $taken): array => ['last4' => mb_substr($taken['code'], -4), 'charged' => $taken['amount']];
         return [
             'state' => $this->marks > $this->done ? 'waiting' : ($this->problem === null ? 'settled' : 'attention'),

@@ -47,11 +47,17 @@ final class Sale
         $restReturned = $order['restReturned'] ?? false;
         // Scrip treats an empty item list as unchanged.
         $shipping = Wire::shipping($restReturned ? 0 : $order['shipping'] ?? 0) ?: ($lines === [] ? [Wire::NO_SHIPPING] : []);
+        // Prorate a line's discounts together, or their rounding errors would add up.
+        $remaining = [];
+        foreach ($lines as $line) {
+            $sold = array_map(static fn (array $discount): int => $discount['lines'][$line['id']] ?? 0, $order['discounts']);
+            $remaining[] = Money::split($kept($line, array_sum($sold)), $sold);
+        }
         $given = [];
-        foreach ($order['discounts'] as $discount) {
-            $shares = array_map(static fn (array $line): int => $kept($line, $discount['lines'][$line['id']] ?? 0), $lines);
+        foreach ($order['discounts'] as $place => $discount) {
+            $shares = array_column($remaining, $place);
             $shares = $shipping ? [...$shares, min($discount['shipping'], $shipping[0]['amount'])] : $shares;
-            $given[] = ['code' => $discount['code'], 'amount' => array_sum($shares), 'items' => $shares];
+            $given[] = Wire::identity($discount) + ['amount' => array_sum($shares), 'items' => $shares];
         }
         // Round the paid amount, then add the discounts. Rounded independently, they could exceed the line.
         $paid = static fn (array $line): int => $line['amount'] + ($line['tax'] ?? 0) - ($off['lines'][$line['id']] ?? 0);

@@ -89,21 +89,35 @@ final class Scrip
     private function freshQuote(QuoteRequest $query, ?array $last): ?array
     {
         $sentAt = ($this->now)();
-        $body = $query->codes === [] ? [] : $this->usable($this->responseTo($query));
-        if ($body === null) {
-            return null;
+        $response = $query->needsRequest() ? $this->responseTo($query) : new Answer(200, []);
+        if ($response === null) {
+            return $this->withSoldPromotions($query, $last);
         }
+
+        $body = $this->usable($response);
+        if ($body === null) {
+            // Codes still work on a server that cannot select promotions.
+            $cannotSelect = $query->selectsPromotions() && ($response->body['key'] ?? '') === 'not_supported';
+
+            return $cannotSelect ? $this->freshQuote($query->withoutPromotions(), $last) : null;
+        }
+
         $quote = $query->read($body, ($this->now)());
         $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
         return $query->placed() ? $this->asSold($query, $quote, $last) : $this->released($query, $quote, $last['basis']['reserved'] ?? []);
     }
 
-    private function responseTo(QuoteRequest $query): Answer
+    /** Returns null if a placed order has promotions and cannot be changed. */
+    private function responseTo(QuoteRequest $query): ?Answer
     {
         $id = $query->cart['id'];
         $response = $query->placed() && isset($query->cart['orderId']) ? $this->breaker->request($query->dryChange(), "$id:change") : null;
+        if ($response !== null && !$response->refused() && $response->status !== 423) {
+            return $response;
+        }
+
         // An order without redemptions cannot be changed, and a change reports only one declined code.
-        return $response === null || $response->refused() || $response->status === 423 ? $this->breaker->request($query->validation(), $id) : $response;
+        return $query->placed() && $query->selectsPromotions() ? null : $this->breaker->request($query->validation(), $id);
     }
 
     /** Only a successful validation replaces the reservation; otherwise it must be released. */
@@ -111,8 +125,9 @@ final class Scrip
     {
         $id = $query->cart['id'];
         $reserved = array_values(array_unique([...$before, ...$quote['basis']['reserved']]));
-        if ($quote['discounts'] === [] && $reserved !== []) {
-            $ended = $this->breaker->request(Wire::endSession($id), $query->codes === [] ? $id : "$id:end")->succeeded();
+        $keepsReservation = array_intersect(array_column($quote['discounts'], 'code'), $quote['basis']['reserved']) !== [];
+        if (!$keepsReservation && $reserved !== []) {
+            $ended = $this->breaker->request(Wire::endSession($id), $query->needsRequest() ? "$id:end" : $id)->succeeded();
             $quote['basis']['reserved'] = $ended ? [] : $reserved;
             return $quote;
         }
@@ -129,8 +144,21 @@ final class Scrip
         if (!array_filter($quote['refused'], static fn (array $refusal): bool => Wire::withCode($last['discounts'] ?? [], $refusal['code']) !== null)) {
             return $quote;
         }
+        return $this->keptWithReasons($query, $quote['refused'], $last);
+    }
+
+    /** A validation would select today's promotions, so it only provides the reasons for declined codes. */
+    private function withSoldPromotions(QuoteRequest $query, ?array $last): ?array
+    {
+        $ofCodes = $this->freshQuote($query->withoutPromotions(), $last);
+
+        return $ofCodes === null ? null : $this->keptWithReasons($query, $ofCodes['refused'], $last);
+    }
+
+    private function keptWithReasons(QuoteRequest $query, array $reasons, ?array $last): array
+    {
         $kept = $this->fallback($query, $last);
-        $said = static fn (array $refusal): array => Wire::withCode($quote['refused'], $refusal['code']) ?? $refusal;
+        $said = static fn (array $refusal): array => Wire::withCode($reasons, $refusal['code']) ?? $refusal;
         return ['refused' => array_map($said, $kept['refused'])] + $kept;
     }
 
@@ -145,13 +173,14 @@ final class Scrip
         $now = ($this->now)();
         if ($last !== null && !$query->placed() && $now >= ($last['basis']['reservedUntil'] ?? 0)) {
             $required = $this->requireReservation;
-            $survives = static fn (array $discount): bool => !(is_bool($required) ? $required : $required($discount['code']));
+            $survives = static fn (array $discount): bool => isset($discount['promotion']) || !(is_bool($required) ? $required : $required($discount['code']));
             $last['discounts'] = array_values(array_filter($last['discounts'], $survives));
         }
         $quote = Kept::quote(['codes' => $query->codes] + $query->cart, $last, $query->language, $now);
         if (!$query->placed()) {
             // The request may have arrived. The next quote releases what the cart no longer has.
-            $quote['basis']['reserved'] = array_slice(array_unique([...$quote['basis']['reserved'], ...$query->codes]), -self::RESERVED_MAX);
+            $reserved = [...$quote['basis']['reserved'], ...$query->reservedPromotions($quote['discounts']), ...$query->codes];
+            $quote['basis']['reserved'] = array_slice(array_unique($reserved), -self::RESERVED_MAX);
         }
         return $quote;
     }

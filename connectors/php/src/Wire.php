@@ -14,6 +14,9 @@ final class Wire
     /** The built-in shipping product. */
     public const SHIPPING = 'prod_5h1pp1ng';
     public const NO_SHIPPING = ['product_id' => self::SHIPPING, 'quantity' => 1, 'amount' => 0];
+    public const TIER = 'promotion_tier';
+    /** In JSON, an entry of given.lines is about as long as ten zeros of given.items. */
+    private const SPARSE_ENTRY_COST = 10;
     private const AS_TYPED = [
         '/[\t-\r\x{85}\p{Z}\x{115f}\x{1160}\x{2800}\x{3164}\x{ffa0}]/u' => ' ',
         '/[\p{Pd}\x{2d7}\x{2043}\x{2212}\x{2500}\x{2501}\x{2796}]|(?<![\p{Hiragana}\p{Katakana}ーｰ])[ーｰ]/u' => '-',
@@ -60,6 +63,41 @@ final class Wire
     public static function voucher(string $code, array $more = []): array
     {
         return ['object' => 'voucher', 'id' => $code] + self::omitNulls($more);
+    }
+
+    /** A discount of a completed sale. Promotions use the shorter form, so that 128 of them on 500 lines fit into a request. */
+    public static function given(array $given): array
+    {
+        $dense = ['amount' => $given['amount'], 'items' => $given['items']];
+        if (!isset($given['promotion'])) {
+            return self::voucher($given['code'], ['given' => $dense]);
+        }
+
+        $lines = [];
+        foreach (array_filter($given['items']) as $line => $amount) {
+            $lines[] = ['line' => $line, 'amount' => $amount];
+        }
+        $isSparse = count($lines) * self::SPARSE_ENTRY_COST < count($given['items']);
+
+        return ['object' => self::TIER, 'id' => $given['code'], 'given' => $isSparse ? ['amount' => $given['amount'], 'lines' => $lines] : $dense];
+    }
+
+    /** The fields that identify a discount: its code and, if it has one, its promotion. */
+    public static function identity(array $discount): array
+    {
+        return self::omitNulls(['code' => $discount['code'], 'promotion' => $discount['promotion'] ?? null]);
+    }
+
+    /** @return list<string> */
+    public static function promotionIds(array $discounts): array
+    {
+        return array_column(array_filter($discounts, static fn (array $discount): bool => isset($discount['promotion'])), 'code');
+    }
+
+    /** The code or tier ID that was redeemed. */
+    public static function codeOf(array $redemption): string
+    {
+        return $redemption['promotion_tier']['id'] ?? $redemption['voucher']['code'] ?? '';
     }
 
     public static function session(?string $key, ?bool $paying = null): ?array

@@ -27,6 +27,7 @@ set_error_handler(static function (int $level, string $text, string $file, int $
 $cases = json_decode(file_get_contents(__DIR__ . '/../../cases.json'), true, flags: JSON_THROW_ON_ERROR);
 $tests = (require __DIR__ . '/cases.php')($cases) + (require __DIR__ . '/faults.php')($cases) + (require __DIR__ . '/input.php') + (require __DIR__ . '/staff.php');
 $tests += require __DIR__ . '/reservations.php';
+$tests += require __DIR__ . '/promotions.php';
 foreach ($tests as $name => $test) {
     try {
         $test();

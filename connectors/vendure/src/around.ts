@@ -25,6 +25,8 @@ export interface Step {
   added?: readonly string[]
   /** A placed order is being edited. An outage aborts the edit, since nothing would correct the discount later. */
   editing?: boolean
+  /** The cart is about to be merged into another, and gives up its promotions. */
+  merging?: boolean
 }
 
 const steps = new AsyncLocalStorage<{ step?: Step }>()

@@ -15,6 +15,16 @@ export const hasCode = (codes: readonly string[], code: string): boolean => code
 /** Scrip's codes that the order has now. */
 export const codesOf = (order: Order, state?: CartState): string[] => order.couponCodes.filter((code) => hasCode(state?.codes ?? [], code))
 
+/** The automatic promotions that discount the order's remaining items or its shipping. */
+export function promotionsOf(order: Order): Pick<Discount, 'code' | 'promotion'>[] {
+  const lines = [...order.lines.filter(({ quantity }) => quantity > 0), ...order.shippingLines]
+  const adjustments = lines.flatMap((line) => line.adjustments ?? []).filter(({ data }) => data?.scripPromotion)
+  const names = new Map(adjustments.map(({ adjustmentSource, description }) => [adjustmentSource.slice(SOURCE.length), description]))
+
+  // Sorted, or a different database order would look like an edit.
+  return [...names].sort(([a], [b]) => (a < b ? -1 : 1)).map(([code, name]) => ({ code, promotion: { name } }))
+}
+
 export const skuOf = (variant: ProductVariant): string => variant.sku || `variant-${variant.id}`
 
 /** Guests have an ID too: Vendure keeps one customer per email address, even after registration. */
@@ -51,9 +61,10 @@ export class Baskets {
     }
   }
 
-  /** The discount actually applied for each code. Vendure scales adjustments when a line is partly cancelled. */
+  /** The discount actually applied for each promotion and code. Vendure scales adjustments when a line is partly cancelled. */
   discounts(order: Order, state?: CartState): Discount[] {
-    const discounts = codesOf(order, state).map((code): Discount => ({ code, amount: 0, lines: {}, shipping: 0 }))
+    const offers = [...promotionsOf(order), ...codesOf(order, state).map((code) => ({ code }))]
+    const discounts = offers.map((offer): Discount => ({ ...offer, amount: 0, lines: {}, shipping: 0 }))
     const shares = (line: OrderLine | ShippingLine, off: number) => {
       // A scaled adjustment may be fractional.
       const weights = discounts.map(({ code }) => Math.ceil(-sum(line.adjustments.filter((a) => a.adjustmentSource === SOURCE + code).map((a) => a.amount))))
@@ -84,9 +95,10 @@ export class Baskets {
   /** Replaces Scrip's adjustments. Vendure then calculates tax on the discounted lines. */
   write(order: Order, discounts: readonly Discount[]): void {
     for (const line of [...order.lines, ...order.shippingLines]) line.adjustments = withoutScrip(line).adjustments
-    for (const { code, lines, shipping } of discounts) {
+    for (const { code, promotion, lines, shipping } of discounts) {
+      const label = promotion ? { description: promotion.name, data: { scripPromotion: true } } : { description: code, data: {} }
       const adjustment = (off: number): Adjustment => (
-        { adjustmentSource: SOURCE + code, type: AdjustmentType.PROMOTION, description: code, amount: -off, data: {} }
+        { adjustmentSource: SOURCE + code, type: AdjustmentType.PROMOTION, amount: -off, ...label }
       )
       for (const line of order.lines) {
         const off = sum(Object.entries(lines).filter(([id]) => id.split('/')[0] === String(line.id)).map(([, share]) => share))
@@ -102,7 +114,7 @@ export class Baskets {
   /** Vendure has one line per variant. For Scrip, gift units are separate lines with IDs such as `7/0` and `7/1`. */
   private parts(order: Order, state?: CartState): { line: OrderLine; parts: Line[] }[] {
     const codes = codesOf(order, state)
-    const open = new Map((state?.gifts ?? []).filter((gift) => codes.includes(gift.code)).map((gift) => [gift, gift.quantity]))
+    const open = new Map((state?.gifts ?? []).filter((gift) => gift.automatic || codes.includes(gift.code)).map((gift) => [gift, gift.quantity]))
     const lines = order.lines.filter((line) => line.quantity > 0)
     lines.sort((a, b) => String(a.id).localeCompare(String(b.id), 'en', { numeric: true }))
     return lines.map((line) => {

@@ -4,6 +4,7 @@ import { Injectable } from '@nestjs/common'
 import { Order, OrderCalculator, OrderLine, OrderModifier, type RequestContext, TransactionalConnection } from '@vendure/core'
 import { around } from './around'
 import { Baskets } from './basket'
+import { scaleDiscounts } from './connector/money'
 import type { CartState } from './entities'
 import { Pricing } from './pricing'
 
@@ -32,11 +33,9 @@ export class Cancellations {
     const discounts = this.baskets.discounts(before, state)
     const order = discounts.length > 0 && (await this.pricing.load(ctx, before.id))
     if (!order) return
-    for (const { lines } of discounts) {
-      // Round half down, like Vendure 3.8.
-      for (const [part, off] of Object.entries(lines)) lines[part] = Math.ceil((off * quantityOf(order, part)) / quantityOf(before, part) - 0.5)
-    }
-    this.baskets.write(order, discounts)
+    // Round half down, like Vendure 3.8.
+    const remaining = scaleDiscounts(discounts, (off, part) => Math.ceil((off * quantityOf(order, part)) / quantityOf(before, part) - 0.5))
+    this.baskets.write(order, remaining)
     this.calculator.calculateOrderTotals(order)
     for (const { id, adjustments } of order.lines) await this.connection.getRepository(ctx, OrderLine).update(id, { adjustments })
     await this.connection.getRepository(ctx, Order).update(order.id, { subTotal: order.subTotal, subTotalWithTax: order.subTotalWithTax })

@@ -6,7 +6,7 @@ import {
 } from '@vendure/core'
 import { CouponRemovedDuringCheckoutError, PaymentDeclinedError } from '@vendure/core/dist/common/error/generated-graphql-shop-errors'
 import { around, within } from './around'
-import { Baskets, codesOf } from './basket'
+import { Baskets, codesOf, promotionsOf } from './basket'
 import { type Discount, type Refusal, totals } from './connector'
 import type { CartState } from './entities'
 import { GiftCards } from './gift-cards'
@@ -22,10 +22,11 @@ export function totalChanged(ctx: RequestContext): string {
     : 'Your total has changed. Please review it before you pay.'
 }
 
-/** Returns a key that is equal for equal discounts per line. */
+/** Returns a key that is equal for equal discounts per line from the same promotions. */
 function textOf(discounts: readonly Discount[]): string {
   const { lines, shipping } = totals(discounts)
-  return JSON.stringify([shipping, Object.entries(lines).filter(([, off]) => off > 0).map(String).sort()])
+  const promotions = discounts.filter(({ promotion, amount }) => promotion && amount > 0).map(({ code }) => code)
+  return JSON.stringify([promotions.sort(), shipping, Object.entries(lines).filter(([, off]) => off > 0).map(String).sort()])
 }
 
 @Injectable()
@@ -89,8 +90,9 @@ export class Checkout {
     if (!this.orders.getNextOrderStates(order).includes(to)) return original(ctx, id, to)
     return within({ paying: true }, async () => {
       const refused = await this.review(ctx, order, state)
-      if (refused.length === 0) return original(ctx, id, to)
-      return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: messageFor(refused) })
+      const problem = refused.length > 0 ? messageFor(refused) : await this.priceIncrease(ctx, order)
+      if (!problem) return original(ctx, id, to)
+      return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: problem })
     })
   }
 
@@ -122,9 +124,19 @@ export class Checkout {
     })
   }
 
+  /** A promotion ends without a decline, so only the total reveals it. Returns a message for the customer. */
+  private async priceIncrease(ctx: RequestContext, shown: Order): Promise<string | undefined> {
+    if (promotionsOf(shown).length === 0) return undefined
+
+    const current = await this.pricing.load(ctx, shown.id)
+
+    return current && current.totalWithTax > shown.totalWithTax ? totalChanged(ctx) : undefined
+  }
+
   /** Renews the reservation and reprices the order, removing declined codes. */
   private async review(ctx: RequestContext, order: Order, state: CartState): Promise<Refusal[]> {
-    if (codesOf(order, state).length === 0) return []
+    const hasOffers = codesOf(order, state).length + promotionsOf(order).length > 0
+    if (!hasOffers && !this.pricing.usesPromotions(order)) return []
     const quote = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)
     await this.store.changeCart(ctx, order, (newest) => (newest.quote = quote))
     const { refused, discounts } = quote

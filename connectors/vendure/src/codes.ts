@@ -71,17 +71,20 @@ export class Codes {
     const order = await within({ vouched }, () => original(ctx, given, customer))
     // Keep the total on the payment page; revalidation before payment reports any change.
     const open = order.state === 'AddingItems' || order.state === 'Draft'
-    return (vouched.length > 0 && open && (await this.pricing.reprice(ctx, order.id))) || order
+    const hasOffers = vouched.length > 0 || this.pricing.usesPromotions(order)
+    return (hasOffers && open && (await this.pricing.reprice(ctx, order.id))) || order
   }
 
   /** Vendure deletes the guest cart if the customer has an older one. Move its codes to the surviving cart. */
   private async merge(original: OrderService['mergeOrders'], ...[ctx, user, guest, existing]: Parameters<typeof original>) {
     const ours = guest && !guest.customer ? await this.pricing.loadLocked(ctx, guest.id) : undefined
     const codes = ours ? codesOf(ours.order, ours.state) : []
-    if (!guest || codes.length === 0) return original(ctx, user, guest, existing)
+    const automatic = ours !== undefined && this.pricing.usesPromotions(ours.order)
+    if (!guest || (codes.length === 0 && !automatic)) return original(ctx, user, guest, existing)
     if (existing?.lines.length || guest.lines.length === 0) {
       // Releases the reservations and removes the gifts, which would otherwise be merged as paid items.
       for (const code of codes) await this.orders.removeCouponCode(ctx, guest.id, code)
+      if (automatic) await within({ merging: true }, () => this.pricing.reprice(ctx, guest.id))
     }
     const merged = await original(ctx, user, guest, existing)
     if (!merged) return merged

@@ -3,13 +3,15 @@ import type { RequestContext } from '@vendure/core'
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm'
 import type { CardPayment, Quote, Row } from './connector'
 
-/** Units of a variant that a code grants, added by the plugin or by staff. */
+/** Units of a variant that a code or promotion grants, added by the plugin or by staff. */
 export interface AddedGift {
   code: string
   /** The ID used in the discount. */
   id: string
   variantId: string
   quantity: number
+  /** `code` is the tier ID of an automatic promotion. */
+  automatic?: boolean
 }
 
 export interface HeldCard extends CardPayment {
@@ -32,7 +34,7 @@ export interface CartState {
 
 export const emptyCart = (ctx: RequestContext): CartState => ({ codes: [], channel: ctx.channel.code, gifts: [], cards: {} })
 
-/** The plugin's state for a cart with a code or card. It is retained for the order. */
+/** The plugin's state for a cart with a code, a card or automatic promotions. It is retained for the order. */
 @Entity('scrip_cart')
 export class ScripCart {
   @PrimaryColumn('varchar', { length: 191 })

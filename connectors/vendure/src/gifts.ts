@@ -52,7 +52,8 @@ export class Gifts {
         const line = await this.add(ctx, order, gift)
         if (!line) continue
         lines.push(line)
-        gifts.push({ ...gift, variantId: String(line.productVariant.id) })
+        const automatic = state.quote.discounts.some(({ code, promotion }) => promotion && code === gift.code)
+        gifts.push({ ...gift, automatic, variantId: String(line.productVariant.id) })
       }
       if (gone.length === 0 && lines.length === 0) return priced
       await this.store.changeCart(ctx, order, (newest) => (newest.gifts = gifts))

@@ -7,6 +7,8 @@ export interface ScripPluginOptions {
   appId?: string
   /** By default `SCRIP_APP_TOKEN`. */
   token?: string
+  /** Applies Scrip's automatic promotions to every cart. By default only codes apply. */
+  automaticPromotions?: boolean
   /** The total timeout per shop request. By default 300. */
   timeoutMs?: number
   /** The circuit breaker's longest pause. By default 30,000. */

@@ -1,13 +1,14 @@
 // Applies Scrip's discounts in every order calculation, after the shop's own promotions.
-import { Injectable } from '@nestjs/common'
+import { Inject, Injectable } from '@nestjs/common'
+import { OrderType } from '@vendure/common/lib/generated-types'
 import { type ID, type Order, OrderCalculator, OrderService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
 import { Baskets, codesOf, hasCode } from './basket'
 import type { Cart, Discount, Gift, Quote, Refusal } from './connector'
-import type { CartState } from './entities'
+import { type CartState, emptyCart } from './entities'
 import { giftsAmongBought, lacks } from './gifts'
 import { Link } from './link'
-import { callOptionsOf } from './options'
+import { callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
 import { ScripStore } from './store'
 
 /** A private method. It runs before tax is recalculated and shipping is priced, which may depend on the discounted total. */
@@ -41,6 +42,7 @@ export class Pricing {
     private readonly baskets: Baskets,
     private readonly store: ScripStore,
     private readonly link: Link,
+    @Inject(OPTIONS) private readonly options: ScripPluginOptions,
   ) {}
 
   install(): void {
@@ -50,7 +52,7 @@ export class Pricing {
     })
     around(this.calculator, 'applyPriceAdjustments', async (original, ctx, order, ...rest) => {
       // Test orders for shipping methods have no code.
-      const state = order.code ? await this.store.cart(ctx, order) : undefined
+      const state = order.code ? await this.stateOf(ctx, order) : undefined
       if (!state) return original(ctx, order, ...rest)
       const frozen = step().frozen ? this.baskets.discounts(order, state) : undefined
       const discount = () => this.discount(ctx, order, state, frozen)
@@ -84,17 +86,32 @@ export class Pricing {
   cart(order: Order, state?: CartState): Cart {
     const paying = step().paying ?? order.state === 'ArrangingPayment'
     const stage = order.orderPlacedAt ? { placed: true } : { paying }
-    return { ...this.baskets.read(order, state), ...stage, id: order.code, orderId: order.code, codes: codesOf(order, state) }
+    const offers = { codes: codesOf(order, state), automaticPromotions: this.usesPromotions(order, state) }
+    return { ...this.baskets.read(order, state), ...stage, ...offers, id: order.code, orderId: order.code }
+  }
+
+  /** The setting applies to carts. A placed order uses promotions if it was sold with one. */
+  usesPromotions(order: Order, state?: CartState): boolean {
+    if (order.orderPlacedAt) return state?.quote?.discounts.some(({ promotion }) => promotion) ?? false
+
+    return Boolean(this.options.automaticPromotions) && order.type !== OrderType.Seller && !step().merging
   }
 
   quote(ctx: RequestContext, cart: Cart, state?: CartState): Promise<Quote> {
     return this.link.scrip.quote(cart, { ...callOptionsOf(ctx), last: state?.quote })
   }
 
+  /** Undefined for an order that Scrip does not price. */
+  private async stateOf(ctx: RequestContext, order: Order): Promise<CartState | undefined> {
+    const stored = await this.store.cart(ctx, order)
+
+    return stored ?? (this.usesPromotions(order) ? emptyCart(ctx) : undefined)
+  }
+
   private async discount(ctx: RequestContext, order: Order, state: CartState, frozen?: Discount[]): Promise<Quote | undefined> {
     const quote = frozen ? undefined : await (step().editing ? this.quoteEdit(ctx, order, state) : this.quote(ctx, this.cart(order, state), state))
     const codes = codesOf(order, state)
-    this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code }) => codes.includes(code)) ?? [])
+    this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code, promotion }) => promotion || codes.includes(code)) ?? [])
     this.calculator.calculateOrderTotals(order)
     return quote
   }
@@ -106,7 +123,8 @@ export class Pricing {
     const quote = await this.quote(ctx, cart, state)
     const refusal = quote.refused.find(isNew)
     if (refusal) throw new RefusedInEdit(refusal)
-    if (quote.unanswered && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: NO_RESPONSE })
+    const hasOffers = cart.codes.length > 0 || cart.automaticPromotions
+    if (quote.unanswered && hasOffers) throw new RefusedInEdit({ code: cart.codes[0] ?? '', message: NO_RESPONSE })
     const gifts = quote.gifts.filter(isNew)
     const found = giftsAmongBought(order, cart, gifts, state.gifts)
     if (found.length > 0) {

@@ -8,10 +8,11 @@ import { installation } from './installation.mjs'
 import { january } from './january.mjs'
 import { orders } from './orders.mjs'
 import { payments } from './payments.mjs'
+import { promotions } from './promotions.mjs'
 import { close, open } from './rig/world.mjs'
 
 describe('a Vendure shop with Scrip', () => {
   before(open)
   after(close)
-  for (const part of [installation, carts, cards, payments, orders, january, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
+  for (const part of [installation, carts, cards, payments, orders, january, promotions, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
 })

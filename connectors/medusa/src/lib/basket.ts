@@ -3,11 +3,13 @@
 import type { BigNumberInput } from '@medusajs/framework/types'
 import { MathBN } from '@medusajs/framework/utils'
 import { type Basket, type Discount, type Line, type Minor, split, toMajor, toMinor } from '../connector'
+import type { Applied } from '../modules/scrip/tables'
 
 export type Exact = ReturnType<typeof MathBN.convert>
 
 export interface Adjustment {
   code?: string | null
+  description?: string | null
   amount: BigNumberInput
   is_tax_inclusive?: boolean
   promotion_id?: string | null
@@ -90,7 +92,20 @@ export function asPrepared<T extends Priced>(priced: T, prepared: Prepared): T {
   }
 }
 
-export function without<T extends Priced>(priced: T, codes: string[]): T {
+export function offersOf({ codes, promotions = [] }: Applied): Pick<Discount, 'code' | 'promotion'>[] {
+  return [...promotions, ...codes.map((code) => ({ code }))]
+}
+
+/** Adds the promotions among `discounts` that `applied` lacks. */
+export function withPromotions<T extends Applied>(applied: T, discounts: Discount[]): T {
+  const known = applied.promotions ?? []
+  const added = discounts.filter(({ code, promotion }) => promotion && !known.some((other) => other.code === code))
+
+  return { ...applied, promotions: [...known, ...added.map(({ code, promotion }) => ({ code, promotion }))] }
+}
+
+export function without<T extends Priced>(priced: T, applied: Applied): T {
+  const codes = offersOf(applied).map(({ code }) => code)
   const own = <C extends Charge>(charge: C): C => ({ ...charge, adjustments: charge.adjustments?.filter((a) => !codes.includes(a.code ?? '')) })
   return { ...priced, items: priced.items.map(own), shipping_methods: priced.shipping_methods.map(own) }
 }
@@ -123,13 +138,13 @@ export function lineOf(item: Item, currency: string): Line {
   }
 }
 
-/** Converts the adjustments of these codes to discounts. */
-export function discountsIn(priced: Priced, codes: string[]): Discount[] {
-  return codes.map((code) => {
+/** Converts the adjustments of these codes and promotions to discounts. */
+export function discountsIn(priced: Priced, applied: Applied): Discount[] {
+  return offersOf(applied).map(({ code, promotion }) => {
     const off = (charge: Charge) => minor(adjusted(charge, charge.adjustments?.filter((a) => a.code === code)), priced.currency_code)
     const lines = Object.fromEntries(priced.items.map((item) => [item.id, off(item)] as const).filter(([, share]) => share > 0))
     const shipping = sum(priced.shipping_methods.map(off))
-    return { code, lines, shipping, amount: sum(Object.values(lines)) + shipping }
+    return { code, promotion, lines, shipping, amount: sum(Object.values(lines)) + shipping }
   })
 }
 
@@ -143,8 +158,8 @@ export function prepare(prepared: Prepared, priced: Priced, discounts: Discount[
     rest.set(charge.id, restOf(charge).minus(amount))
     return amount
   }
-  for (const { code, lines, shipping } of discounts) {
-    const named = { code, promotion_id: promotionIds.get(code) }
+  for (const { code, promotion, lines, shipping } of discounts) {
+    const named = { code, description: promotion?.name, promotion_id: promotionIds.get(code) }
     for (const item of priced.items) {
       const share = lines[item.id]
       if (share) prepared.lineItemAdjustmentsToCreate.push({ ...named, item_id: item.id, is_tax_inclusive: item.is_tax_inclusive, amount: take(item, share).toFixed() })

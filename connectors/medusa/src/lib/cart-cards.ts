@@ -4,7 +4,7 @@
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { MathBN, Modules } from '@medusajs/framework/utils'
 import type { Refusal } from '../connector'
-import type { HeldCard } from '../modules/scrip/tables'
+import type { Held, HeldCard } from '../modules/scrip/tables'
 import { basketOf, type Exact, minor, upTo, without } from './basket'
 import type { Cart, CreditLine } from './cart'
 import { callOptionsOf, scripOf } from './plugin'
@@ -24,11 +24,11 @@ export function totalBeforeCards(cart: Cart): Exact {
  * outage a card pays only until its reservation expires.
  */
 export async function holdCards(
-  container: MedusaContainer, cart: Cart, { codes, cards }: { codes: string[]; cards: HeldCard[] }, { typed = [], paying = false }: { typed?: string[]; paying?: boolean },
+  container: MedusaContainer, cart: Cart, { cards, ...applied }: Held, { typed = [], paying = false }: { typed?: string[]; paying?: boolean },
 ): Promise<{ cards: HeldCard[]; refused: Refusal[] }> {
   const { client } = scripOf(container)
   const callOptions = callOptionsOf(container, cart.locale)
-  const query = { ...basketOf(without(cart, codes)), id: cart.id, paying }
+  const query = { ...basketOf(without(cart, applied)), id: cart.id, paying }
   const held: HeldCard[] = []
   const refused: Refusal[] = []
   let rest = minor(totalBeforeCards(cart), cart.currency_code)

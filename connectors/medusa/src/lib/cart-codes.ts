@@ -5,7 +5,7 @@ import type { MedusaContainer } from '@medusajs/framework/types'
 import { ContainerRegistrationKeys, Modules, PromotionActions } from '@medusajs/framework/utils'
 import { type Gift, type Refusal, sameCode } from '../connector'
 import type { Held, HeldCard } from '../modules/scrip/tables'
-import { asPrepared, minor, prepare, type Prepared } from './basket'
+import { asPrepared, minor, offersOf, prepare, type Prepared, withPromotions } from './basket'
 import { type CreditLine, type Notice, noticesOf, offerFor, readCart, report } from './cart'
 import { cardLines, holdCards, replaceCardLines, totalBeforeCards, writeCards } from './cart-cards'
 import { addGifts } from './cart-gifts'
@@ -58,7 +58,8 @@ async function takeCodes({ container, input }: Step<Input>): Promise<void> {
   const before = await scripOf(container).tables.held(id) ?? { codes: [], cards: [] }
   const { own, foreign } = await classifyCodes(container, input.promo_codes ?? [], [...before.codes, ...before.cards.map(({ code }) => cardLabel(code))])
   input.promo_codes &&= own
-  if (foreign.length + before.codes.length + before.cards.length === 0) return
+  const usesScrip = foreign.length + offersOf(before).length + before.cards.length > 0
+  if (!usesScrip && !scripOf(container).settings.automaticPromotions) return
   // The shop may have created a promotion with that code since.
   const codes = before.codes.filter((code) => !own.some((other) => sameCode(code, other)))
   const { held, typed } = wanted({ ...before, codes }, foreign, input.action)
@@ -118,11 +119,13 @@ async function addAdjustments({ container, input, output }: Step<Input>): Promis
   if (!visit) return
   const prepared = output<Prepared>()
   const cart = asPrepared(await readCart(container, cartIdOf(input)), prepared)
-  const { quote, discounts, missing, stale } = await offerFor(container, cart, visit.held)
+  const { automaticPromotions } = scripOf(container).settings
+  const { quote, discounts, missing, stale } = await offerFor(container, cart, visit.held, { automaticPromotions })
   const isCard = ({ key }: Refusal) => key === 'gift_card' || key === 'pin_required'
   note(visit, quote.refused.filter((refusal) => !isCard(refusal)))
   const cards = [...visit.held.cards, ...quote.refused.filter(isCard).map(({ code }) => ({ code }))]
-  visit.held = { ...visit.held, codes: discounts.map(({ code }) => code), cards, quote }
+  const codes = discounts.filter(({ promotion }) => !promotion).map(({ code }) => code)
+  visit.held = withPromotions<Held>({ ...visit.held, codes, promotions: [], cards, quote }, discounts)
   visit.missing = missing
 
   if (stale.length > 0) await container.resolve(Modules.CART).softDeleteLineItems(stale.map(({ id }) => id))
@@ -151,7 +154,8 @@ async function finish(step: Step<Input>): Promise<void> {
   await writeCards(container, cart, cards)
   await unlist(step, id, refused.map(({ code }) => cardLabel(code)).filter((label) => !cards.some(({ code }) => cardLabel(code) === label)))
 
-  const unavailable = await addGifts(step, id, visit.missing)
+  // The customer did not ask for a promotion's gift, so its absence is only logged.
+  const unavailable = (await addGifts(step, id, visit.missing)).filter(({ code }) => visit.held.codes.includes(code))
   visit.notices.push(...unavailable.map(({ code }) => ({ code, ...messageFor('gift_unavailable', callOptions.language) })))
   // Keep a notice until the next code is entered: a storefront may change the cart several times before showing it.
   if (visit.notices.length + visit.typed.length > 0) await report(container, cart, [...visit.typed.length > 0 ? [] : noticesOf(cart), ...visit.notices])

@@ -43,8 +43,10 @@ export async function readCart(container: MedusaContainer, id: string): Promise<
 }
 
 /** Quotes and reserves the codes. `cart` excludes their adjustments. */
-export async function offerFor(container: MedusaContainer, cart: Priced, held: Held, paying = false): Promise<Offer> {
-  const query = { ...basketOf(cart), id: cart.id, codes: held.codes, paying }
+export async function offerFor(
+  container: MedusaContainer, cart: Priced, held: Held, options: { paying?: boolean; automaticPromotions?: boolean },
+): Promise<Offer> {
+  const query = { ...basketOf(cart), id: cart.id, codes: held.codes, ...options }
   const quote = await scripOf(container).client.quote(query, { ...callOptionsOf(container, cart.locale), last: held.quote })
   const discounts = quote.discounts.map((discount) => ({ ...discount, lines: { ...discount.lines } }))
   const missing = [...quote.gifts]

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { updateCartPromotionsWorkflow } from '@medusajs/medusa/core-flows'
 import type { MedusaContainer } from '@medusajs/framework/types'
 import type { Discount, Refusal } from '../connector'
-import { discountsIn, minor, without } from './basket'
+import { discountsIn, minor, offersOf, without, withPromotions } from './basket'
 import { offerFor, readCart } from './cart'
 import { cardLines, holdCards } from './cart-cards'
 import { isPaid, isPaidAtProvider, type Session } from './payment-status'
@@ -48,18 +48,20 @@ async function beforeCompleting({ container, input, output, nested }: Step<{ id:
 }
 
 async function revalidate(container: MedusaContainer, id: string, fits: (offered: Discount, given: Discount) => boolean): Promise<Outdated | undefined> {
-  const { tables } = scripOf(container)
+  const { tables, settings: { automaticPromotions } } = scripOf(container)
   const held = await tables.held(id)
-  if (!held || held.codes.length + held.cards.length === 0) return undefined
+  if (!held) return undefined
+  if (!automaticPromotions && offersOf(held).length + held.cards.length === 0) return undefined
   const cart = await readCart(container, id)
-  const { quote, discounts } = await offerFor(container, without(cart, held.codes), held, true)
+  const { quote, discounts } = await offerFor(container, without(cart, held), held, { paying: true, automaticPromotions })
   const { cards, refused } = await holdCards(container, cart, held, { paying: true })
 
   const reserved = cards.flatMap(({ payment }) => (payment ? [[payment.id, payment.amount]] : []))
   const credited = cardLines(cart.credit_lines).map((line) => [line.reference_id, minor(line.amount, cart.currency_code)])
   const sameCards = isDeepStrictEqual(Object.fromEntries(reserved), Object.fromEntries(credited))
   const holds = (given: Discount) => discounts.some((offered) => offered.code === given.code && fits(offered, given))
-  if (!sameCards || !discountsIn(cart, held.codes).every(holds)) {
+  // A promotion that is new to the cart is compared with a discount of zero.
+  if (!sameCards || !discountsIn(cart, withPromotions(held, discounts)).every(holds)) {
     return { id, language: callOptionsOf(container, cart.locale).language, refused: [...quote.refused, ...refused] }
   }
   // The renewed expiry times decide what stays valid during an outage.

@@ -24,7 +24,7 @@ async function acceptCodes({ container, input }: Step<{ order_id: string; promo_
   const preview = await container.resolve(Modules.ORDER).previewOrderChange(input.order_id) as unknown as Priced
   const had = codesOf(read.order)
   const codes = [...had, ...typed.filter((code) => !had.includes(code))]
-  const { quote } = await offer(container, without({ ...read.order, items: preview.items, shipping_methods: preview.shipping_methods }, codes), codes)
+  const { quote } = await offer(container, without({ ...read.order, items: preview.items, shipping_methods: preview.shipping_methods }, { codes }), codes)
   const refusal = quote.refused.find(({ code }) => typed.some((other) => sameCode(code, other)))
   if (refusal) throw refuse(refusal)
   await placeholders(container, typed)
@@ -44,7 +44,7 @@ async function addAdjustments({ container, input, output }: Step<{ order_id: str
 async function confirm({ container, input }: Step<{ id: string }>): Promise<void> {
   const read = await readOrder(container, input.id)
   if (!read || read.held.codes.length === 0) return
-  const { quote } = await offer(container, without(read.order, read.held.codes), read.held.codes, true)
+  const { quote } = await offer(container, without(read.order, read.held), read.held.codes, true)
   const refusal = quote.refused.find(({ code, key }) => key !== 'unchecked' || scripOf(container).client.requiresReservation(code))
   if (refusal) throw refuse({ ...refusal, message: `${refusal.code}: ${refusal.message}` })
 }
@@ -52,7 +52,7 @@ async function confirm({ container, input }: Step<{ id: string }>): Promise<void
 async function offer(container: MedusaContainer, draft: Priced, codes: string[], paying = false): Promise<Offer> {
   const { tables } = scripOf(container)
   const held = await tables.held(draft.id) ?? nothingHeld
-  const created = await offerFor(container, draft, { ...held, codes }, paying)
+  const created = await offerFor(container, draft, { ...held, codes }, { paying })
   await tables.hold(draft.id, { ...held, quote: created.quote, codes: [...new Set([...held.codes, ...created.discounts.map(({ code }) => code)])] })
   return created
 }

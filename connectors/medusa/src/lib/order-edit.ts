@@ -3,24 +3,34 @@
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { ChangeActionType, Modules } from '@medusajs/framework/utils'
 import type { Discount } from '../connector'
-import { portion } from '../connector/money'
-import { asPrepared, basketOf, count, discountsIn, lineOf, prepare, type Prepared, type Priced, without } from './basket'
-import { numberOf, readOrder, returnedOf, type ShopOrder } from './order'
+import { portion, scaleDiscounts } from '../connector/money'
+import type { Applied } from '../modules/scrip/tables'
+import { asPrepared, basketOf, count, discountsIn, lineOf, offersOf, prepare, type Prepared, type Priced, without, withPromotions } from './basket'
+import { heldIdOf, numberOf, readOrder, returnedOf, type ShopOrder } from './order'
 import { callOptionsOf, scripOf } from './plugin'
 import { placeholders } from './placeholders'
 import type { Extension, Step } from './steps'
 
 interface Input {
-  order: { id: string }
-  orderChange: { id: string; version: number }
+  order: { id: string; promotions?: object[] }
+  orderChange: { id: string; version: number; carry_over_promotions?: boolean | null }
 }
 
 const workflows = ['compute-adjustments-for-preview']
 
 export const orderEdits: Extension<Input>[] = [
+  { workflows, step: 'preview-order-change', before: enableCarryOver },
   { workflows, step: 'prepare-adjustments-from-promotion-actions', after: carryOver },
   { workflows, step: 'delete-order-change-actions', after: shrink },
 ]
+
+/** Medusa recalculates only orders that list a promotion, and automatic ones have no placeholder. It ignores an entry without a code. */
+async function enableCarryOver({ container, input }: Step<Input>): Promise<void> {
+  if (!input.orderChange.carry_over_promotions || input.order.promotions?.length) return
+
+  const read = await readOrder(container, input.order.id)
+  if (read?.held.promotions?.length) input.order.promotions = [{}]
+}
 
 /** Carries promotions over. Scrip recalculates the codes with their terms at the time of sale. */
 async function carryOver(step: Step<Input>): Promise<void> {
@@ -29,16 +39,26 @@ async function carryOver(step: Step<Input>): Promise<void> {
   if (!edit) return
   const prepared = step.output<Prepared>()
   const preview = asPrepared(edit.preview, prepared)
-  const kept = proratedDiscounts(edit.order, preview, edit.codes)
-  prepare(prepared, preview, await recalculate(container, edit.order, preview, kept), await placeholders(container, edit.codes))
+  const kept = proratedDiscounts(edit.order, preview, edit.applied)
+  const discounts = await recalculate(container, edit.order, preview, kept)
+  await rememberPromotions(container, heldIdOf(edit.order), discounts)
+  prepare(prepared, preview, discounts, await placeholders(container, edit.applied.codes))
+}
+
+/** Added items may get new promotions. The earlier ones stay stored, since the edit may be cancelled. */
+async function rememberPromotions(container: MedusaContainer, id: string, discounts: Discount[]): Promise<void> {
+  const { tables } = scripOf(container)
+  const held = await tables.held(id)
+
+  if (held?.promotions?.length) await tables.hold(id, withPromotions(held, discounts))
 }
 
 /** Prorates adjustments. Without carry-over, Medusa keeps a line's full adjustment when its quantity drops. */
 async function shrink(step: Step<Input>): Promise<void> {
   const edit = await editOf(step)
   if (!edit) return
-  const { order, codes } = edit
-  const own = without(order, codes)
+  const { order, applied } = edit
+  const own = without(order, applied)
   const items = edit.preview.items.flatMap((item) => {
     const was = own.items.find(({ id }) => id === item.id)
     const now = { ...item, adjustments: was?.adjustments }
@@ -47,7 +67,7 @@ async function shrink(step: Step<Input>): Promise<void> {
   if (items.length === 0) return
   const shrunk = { ...order, items, shipping_methods: [] }
   const prepared: Prepared = { lineItemAdjustmentsToCreate: [], shippingMethodAdjustmentsToCreate: [], computedPromotionCodes: [] }
-  prepare(prepared, shrunk, proratedDiscounts(order, shrunk, codes), await placeholders(step.container, codes))
+  prepare(prepared, shrunk, proratedDiscounts(order, shrunk, applied), await placeholders(step.container, applied.codes))
   await step.container.resolve(Modules.ORDER).addOrderAction(items.map(({ id, adjustments = [] }) => ({
     order_id: order.id,
     order_change_id: step.input.orderChange.id,
@@ -57,22 +77,21 @@ async function shrink(step: Step<Input>): Promise<void> {
   })))
 }
 
-async function editOf({ container, input, output }: Step<Input>): Promise<{ order: ShopOrder; preview: Priced; codes: string[] } | undefined> {
+async function editOf({ container, input, output }: Step<Input>): Promise<{ order: ShopOrder; preview: Priced; applied: Applied } | undefined> {
   const read = await readOrder(container, input.order.id)
-  if (!read || read.held.codes.length === 0) return undefined
+  if (!read || offersOf(read.held).length === 0) return undefined
   const { items, shipping_methods } = output<Priced>('preview-order-change')
-  return { order: read.order, preview: { ...read.order, items, shipping_methods }, codes: read.held.codes }
+  return { order: read.order, preview: { ...read.order, items, shipping_methods }, applied: read.held }
 }
 
 /** Lines keep their discounts, prorated if they have shrunk. New lines get none. */
-function proratedDiscounts(order: ShopOrder, preview: Priced, codes: string[]): Discount[] {
+function proratedDiscounts(order: ShopOrder, preview: Priced, applied: Applied): Discount[] {
   const amounts = (priced: Priced) => new Map(priced.items.map((item) => [item.id, lineOf(item, order.currency_code).amount]))
-  const [before, after] = [amounts(without(order, codes)), amounts(preview)]
-  return discountsIn(order, codes).map((discount) => ({
-    ...discount,
-    lines: Object.fromEntries(Object.entries(discount.lines).map(([id, share]) => [id, portion(share, after.get(id) ?? 0, before.get(id) ?? 0)])),
-    shipping: Math.min(discount.shipping, basketOf(preview).shipping ?? 0),
-  }))
+  const [before, after] = [amounts(without(order, applied)), amounts(preview)]
+  const { shipping = 0 } = basketOf(preview)
+  const sold = discountsIn(order, applied).map((discount) => ({ ...discount, shipping: Math.min(discount.shipping, shipping) }))
+
+  return scaleDiscounts(sold, (total, id) => portion(total, after.get(id) ?? 0, before.get(id) ?? 0))
 }
 
 /** Quotes only the unreturned units. Medusa spreads an adjustment over all units, including returned ones. */
@@ -83,11 +102,21 @@ async function recalculate(container: MedusaContainer, order: ShopOrder, preview
     const quantity = line.quantity - (leaving.get(line.id) ?? 0)
     return quantity > 0 ? [{ ...line, quantity, amount: portion(line.amount, quantity, line.quantity), units: line.quantity }] : []
   })
-  const query = { ...basket, lines, id: order.id, orderId: numberOf(container, order), placed: true, codes: kept.map(({ code }) => code) }
+
+  const codes = kept.filter(({ promotion }) => !promotion).map(({ code }) => code)
+  const automaticPromotions = kept.some(({ promotion }) => promotion)
+  const query = { ...basket, lines, id: order.id, orderId: numberOf(container, order), placed: true, codes, automaticPromotions }
   const quote = await scripOf(container).client.quote(query, callOptionsOf(container))
-  if (quote.refused.length > 0) return kept
-  return quote.discounts.map((discount) => {
-    const recalculated = lines.map(({ id, quantity, units }) => [id, Math.round((discount.lines[id] ?? 0) * units / quantity)] as const)
-    return { ...discount, lines: { ...kept.find(({ code }) => code === discount.code)?.lines, ...Object.fromEntries(recalculated) } }
+  if (quote.source === 'last' || quote.refused.length > 0) return kept
+
+  const quoted = new Map(lines.map((line) => [line.id, line]))
+  const recalculated = scaleDiscounts(quote.discounts, (total, id) => {
+    const line = quoted.get(id)
+    return line ? Math.round(total * line.units / line.quantity) : 0
   })
+
+  // Gifts and returned lines were not quoted. They keep their discounts, even from a promotion that no longer applies to the rest.
+  const unquoted = scaleDiscounts(kept.map((discount) => ({ ...discount, shipping: 0 })), (total, id) => (quoted.has(id) ? 0 : total))
+
+  return [...recalculated, ...unquoted]
 }

@@ -33,7 +33,8 @@ export async function readOrder(container: MedusaContainer, id: string): Promise
   const held = await scripOf(container).tables.held(heldIdOf(order)) ?? nothingHeld
   // A draft retains every code that it had, since the edit that removed one may be cancelled.
   const named = [...order.promotions ?? [], ...[...order.items, ...order.shipping_methods].flatMap((charge) => charge.adjustments ?? [])]
-  return { order, held: { ...held, codes: held.codes.filter((code) => named.some((one) => one?.code === code)) } }
+  const isNamed = (code: string) => named.some((one) => one?.code === code)
+  return { order, held: { ...held, codes: held.codes.filter(isNamed), promotions: held.promotions?.filter(({ code }) => isNamed(code)) } }
 }
 
 /** An order without a cart reserves under its own ID. */
@@ -47,7 +48,7 @@ export function numberOf(container: MedusaContainer, order: Pick<ShopOrder, 'dis
 
 export function orderOf(number: string, order: ShopOrder, held: Held): Order {
   const currency = order.currency_code
-  const undiscounted = without(order, held.codes)
+  const undiscounted = without(order, held)
   const lines = order.items.map((item, at): OrderLine => ({
     ...lineOf(undiscounted.items[at] ?? item, currency),
     giftOf: giftCodeOf(item),
@@ -61,7 +62,7 @@ export function orderOf(number: string, order: ShopOrder, held: Held): Order {
     status: statusOf(order),
     placedAt: new Date(order.created_at).toISOString(),
     lines,
-    discounts: discountsIn(order, held.codes),
+    discounts: discountsIn(order, held),
     total: totalOf(order),
     cards: cardsOf(order, held),
   }

@@ -69,13 +69,20 @@ async function webhook(app, { orderId, cancel, fail }) {
   })
 }
 
+/** Changes the plugin's options, which saves a restart. */
+async function configure(options) {
+  Object.assign(ScripPlugin.options, options)
+  return 'configured'
+}
+
 async function main() {
   if (role === 'worker') return (await core.bootstrapWorker(config)).startJobQueue()
   if (role === 'first') return require('@vendure/core/cli').populate(() => core.bootstrap(config), initial, 'products.csv')
   await core.runMigrations(config)
   const app = await core.bootstrap(config)
   app.get(core.EventBus).ofType(ScripBeyondLimitEvent).subscribe(({ sale }) => console.log('event', sale.orderId, sale.code, sale.amount, sale.key))
-  process.on('message', (call) => webhook(app, call).catch((error) => error.message).then((said) => process.send(said)))
+  const handle = (call) => (call.options ? configure(call.options) : webhook(app, call))
+  process.on('message', (call) => handle(call).catch((error) => error.message).then((said) => process.send(said)))
 }
 
 main().then(() => process.send('ready'), (error) => {

@@ -65,6 +65,11 @@ export function webhook(call) {
   return wordOf(world.server)
 }
 
+export async function configure(options) {
+  world.server.send({ options })
+  assert.equal(await wordOf(world.server), 'configured')
+}
+
 /** Returns when the outbox has sent all. */
 export async function settled() {
   await until('the outbox', async () => {

@@ -18,7 +18,9 @@ export default function OrderWidget({ data: order }: { data: { id: string } }) {
   const [color, label] = states[data.state]
   return (
     <Section title="Scrip" beside={<StatusBadge color={color}>{label}</StatusBadge>}>
-      {data.codes.map(({ code, amount, redeemed }) => <Row key={code} beside={money(amount, data.currency)}>{code}{!redeemed && ', beyond its limit'}</Row>)}
+      {data.codes.map(({ code, promotion, amount, redeemed }) => (
+        <Row key={code} beside={money(amount, data.currency)}>{promotion?.name ?? code}{!redeemed && ', beyond its limit'}</Row>
+      ))}
       {data.cards.map(({ id, last4, charged }) => <Row key={id} beside={money(charged, data.currency)}>Gift card …{last4}</Row>)}
       {data.problem && <Row beside={<Action path={path}>Retry or dismiss</Action>}>{data.problem}</Row>}
     </Section>

@@ -1,11 +1,16 @@
 // The module's tables. They use SQL because the generated methods lack atomic increment and compare-and-set.
 
 import type { Knex } from '@medusajs/framework/mikro-orm/knex'
-import type { CardPayment, Minor, Quote, Row, Store } from '../../connector'
+import type { CardPayment, Discount, Minor, Quote, Row, Store } from '../../connector'
+
+/** Identifies Scrip's adjustments. Those of an automatic promotion have its tier ID as their code. */
+export interface Applied {
+  codes: string[]
+  promotions?: Pick<Discount, 'code' | 'promotion'>[]
+}
 
 /** Scrip's state for a cart or draft order. */
-export interface Held {
-  codes: string[]
+export interface Held extends Applied {
   cards: HeldCard[]
   quote?: Quote
   /** The cart's total before gift cards, when they were reserved. */
