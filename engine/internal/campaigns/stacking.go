@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,8 +47,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 		}
 	}
 	if w.ProductsMode == wire.ProductsOnce && domain.EvaluationOf(p) < wire.Evaluation3 {
-		return catalog.StackingPatch{}, core.Field(c, wire.KeyNotSupported, "stacking_rules.redeemables_products_application_mode",
-			"ONCE needs evaluation 3: set it in the project first")
+		return catalog.StackingPatch{}, core.FieldWith(c, wire.KeyNotSupported, "stacking_rules.redeemables_products_application_mode", messages.OnceNeedsEvaluation)
 	}
 	w.ExclusiveCategories, w.JointCategories = categoryNames(c, v, w.ExclusiveCategories), categoryNames(c, v, w.JointCategories)
 	w.CategoryHierarchy = categoryNames(c, v, w.CategoryHierarchy)

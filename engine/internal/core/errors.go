@@ -36,6 +36,14 @@ func FailWith(c *Call, key string, message messages.Key, params ...string) *wire
 	return e
 }
 
+// FieldWith is FailWith with a field path.
+func FieldWith(c *Call, key, field string, message messages.Key, params ...string) *wire.Error {
+	e := FailWith(c, key, message, params...)
+	e.Field = field
+
+	return e
+}
+
 // Field is Fail with a field path. Details starting in lower case are prefixed with the field name.
 func Field(c *Call, key, field, details string) *wire.Error {
 	e := Fail(c, key, wire.AfterField(field, details))

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,7 +59,7 @@ func (ld *loader) enableAutomatic(ctx context.Context) error {
 
 func (ld *loader) checkAutomaticAvailable() error {
 	if len(ld.Service.core.Shards) > 1 {
-		return core.Field(ld.Call, wire.KeyNotSupported, automaticOption, "needs a data directory with one log: take a backup, and restore it into a new directory")
+		return core.FieldWith(ld.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsNeedOneLog)
 	}
 
 	if !ld.Service.core.AllowsVersion(catalog.Format5) {
@@ -158,15 +159,14 @@ func (ld *loader) markNamedTiers(required []string) map[string]bool {
 // evaluateCart is evaluateInput for a request with automatic promotions.
 func (co *Checkout) evaluateCart(ctx context.Context) error {
 	if !co.pricesByUnit() {
-		return cmp.Or[error](co.confirm(ctx), core.Field(co.Call, wire.KeyNotSupported, automaticOption,
-			"is not available for an order that already has a discount of an older release or evaluation: name the promotions instead"))
+		return cmp.Or[error](co.confirm(ctx), core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder))
 	}
 
 	co.automatic.cancelled = ctx.Err
 	co.setEvaluation(evaluate(&co.Input))
 
 	if ctx.Err() != nil {
-		return core.Fail(co.Call, wire.KeyUnavailable, "The cart was not priced before the deadline; try again")
+		return core.FailWith(co.Call, wire.KeyUnavailable, messages.CartDeadline)
 	}
 
 	return co.checkCart()

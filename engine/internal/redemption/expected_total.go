@@ -2,9 +2,9 @@ package redemption
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,6 +38,7 @@ func (r *Redemption) checkExpectedTotal(ctx context.Context) error {
 		return errReload
 	}
 
-	return core.Field(r.Call, wire.KeyOutdatedCopy, "expected_total",
-		fmt.Sprintf("The order's total is now %d, not %d. Nothing was redeemed: validate the cart again", total, expected))
+	currency := r.Evaluation.Cart.Currency
+
+	return core.FieldWith(r.Call, wire.KeyOutdatedCopy, "expected_total", messages.UnexpectedTotal, currency.Decimal(total), currency.Decimal(expected))
 }

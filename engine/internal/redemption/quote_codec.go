@@ -60,8 +60,8 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 	r := binread.New(src)
 	text := func() []byte { return r.Bytes(len(src)) }
 
-	if r.U8() != quoteVersion {
-		r.Fail("unknown version")
+	if version := r.U8(); version != quoteVersion {
+		return nil, fmt.Errorf("decode quote: unknown version %d", version)
 	}
 
 	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint(), omittedPromotions: int(r.Uvarint())}

@@ -13,6 +13,14 @@ export const en: Messages = {
   management_key_project: (project: string) => `Management keys must belong to the project ${project}`,
   set_needs_approval: (name: string, campaign: string) =>
     `Approval is required to change ${name}, because the active campaign ${campaign} uses it`,
+  cart_deadline: 'The cart was not priced before the deadline; try again',
+  once_needs_evaluation: 'One item discount per unit needs evaluation 3: set it in the project first',
+  promotions_need_one_log:
+    'Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory',
+  promotions_on_older_order:
+    'Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead',
+  unexpected_total: (total: string, expected: string) =>
+    `The total is now ${total}, not ${expected}. Nothing was redeemed`,
 }
 
 export const de: Messages = {
@@ -27,4 +35,13 @@ export const de: Messages = {
   management_key_project: (project: string) => `Verwaltungsschlüssel müssen zum Projekt ${project} gehören`,
   set_needs_approval: (name: string, campaign: string) =>
     `Änderungen an ${name} brauchen eine Freigabe, weil die aktive Kampagne ${campaign} davon abhängt`,
+  cart_deadline: 'Der Warenkorb wurde nicht rechtzeitig berechnet. Versuchen Sie es erneut',
+  once_needs_evaluation:
+    'Ein Artikelrabatt pro Stück setzt Berechnung 3 voraus. Stellen Sie diese zuerst im Projekt ein',
+  promotions_need_one_log:
+    'Automatische Aktionen setzen ein Datenverzeichnis mit einem Log voraus. Stellen Sie eine Sicherung in einem neuen Verzeichnis wieder her',
+  promotions_on_older_order:
+    'Für eine Bestellung mit einem Rabatt aus einer älteren Version oder Berechnung gibt es keine automatischen Aktionen. Geben Sie die Aktionen einzeln an',
+  unexpected_total: (total: string, expected: string) =>
+    `Die Summe beträgt jetzt ${total} statt ${expected}. Es wurde nichts eingelöst`,
 }
