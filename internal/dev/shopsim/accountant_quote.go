@@ -2,18 +2,16 @@ package shopsim
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
 // reservationTTL is the default lifetime of a reservation.
 const reservationTTL = 15 * time.Minute
 
-// quoteBreakers are the declines that a quote does not prevent: disabling, expiry, the customer's
-// order history, and points that a refund has revoked.
-var quoteBreakers = []string{
-	"voucher_disabled", "promotion_inactive", "voucher_expired", "customer_rules_violated",
-	"loyalty_card_points_exceeded",
-}
+// quoteBreakers are the declines that a quote does not prevent: disabling, expiry and the customer's
+// order history.
+var quoteBreakers = []string{"voucher_disabled", "promotion_inactive", "voucher_expired", "customer_rules_violated"}
 
 // quote is a paying reservation that awaits its redemption.
 type quote struct {
@@ -46,7 +44,7 @@ func (b *orderBook) checkQuote(x *exchange, now time.Time) {
 
 func (q *quote) binds(x *exchange, now time.Time) bool {
 	sameRequest := x.sent.Session == q.sent.Session && slices.Equal(x.sent.Redeemables, q.sent.Redeemables)
-	if !sameRequest || !now.Before(q.until) {
+	if !sameRequest || !now.Before(q.until) || q.reservesPoints() {
 		return false
 	}
 
@@ -54,4 +52,19 @@ func (q *quote) binds(x *exchange, now time.Time) bool {
 	savesNothing := q.deducted() == 0 && x.reply.Key == "no_effect"
 
 	return !savesNothing && !slices.Contains(quoteBreakers, x.reply.Key)
+}
+
+// reservesPoints reports whether the quote can end unseen. Revoking another order's points releases
+// the card's reservations in the background.
+func (q *quote) reservesPoints() bool {
+	omitted := slices.Concat(q.reply.Inapplicable, q.reply.Skipped)
+
+	for _, named := range q.sent.Redeemables {
+		isOmitted := slices.ContainsFunc(omitted, func(o omission) bool { return o.ID == named.ID })
+		if strings.HasPrefix(named.ID, memberCardPrefix) && !isOmitted {
+			return true
+		}
+	}
+
+	return false
 }

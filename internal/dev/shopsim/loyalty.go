@@ -3,8 +3,9 @@ package shopsim
 import "strings"
 
 const (
-	membersPerShop = 3
-	referralCode   = "FRIEND"
+	membersPerShop   = 3
+	memberCardPrefix = "CLUB-"
+	referralCode     = "FRIEND"
 
 	// Barriers have their own customer and cards, which no order uses.
 	barrierCustomer = "barrier"
@@ -32,7 +33,7 @@ func (s *shop) addLoyaltyProgram() {
 	s.setUp(post("/v1/loyalties/Club/rewards", []object{{"reward": reward}}))
 
 	for _, member := range customers[:membersPerShop] {
-		code := "CLUB-" + strings.ToUpper(member)
+		code := memberCardPrefix + strings.ToUpper(member)
 		s.assignCode("Club", code, member)
 
 		points := voucher(code, featurePoints)
