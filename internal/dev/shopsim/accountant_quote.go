@@ -48,8 +48,10 @@ func (q *quote) binds(x *exchange, now time.Time) bool {
 		return false
 	}
 
-	// Free shipping is valid before the cart has shipping, but is not used up without it.
-	savesNothing := q.deducted() == 0 && x.reply.Key == "no_effect"
+	// Free shipping is valid before the cart has shipping, but is not used up without it. The request
+	// then fails with the first code's reason.
+	wasQuoted := slices.ContainsFunc(q.reply.Inapplicable, func(o omission) bool { return o.key() == x.reply.Key })
+	savesNothing := q.deducted() == 0 && (x.reply.Key == "no_effect" || wasQuoted)
 
 	return !savesNothing && !slices.Contains(quoteBreakers, x.reply.Key)
 }
