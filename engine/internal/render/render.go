@@ -254,6 +254,7 @@ func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
 // clients add themselves. Its total includes it.
 func FillItem(out *wire.OrderItemCalculated, it *wire.OrderItem, l *promo.Line) {
 	out.OrderItem = *it
+	out.Adjustments = nil // out may be reused from another response
 	out.Object, out.AppliedPaymentAmount = "order_item", wire.Opt[int64]{}
 	named := &out.Product
 	if it.RelatedObject == "sku" {
