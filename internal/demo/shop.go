@@ -52,7 +52,7 @@ type demoShop struct {
 	products  []demoProduct
 	customers []*demoPerson
 	leaflets  []string // example codes available to simulated customers
-	tier      string   // promotion tier ID
+	tier      string   // ID of the tier of big-tour
 	reward    string   // loyalty reward ID
 	orders    int
 }
@@ -186,7 +186,7 @@ func (s *demoShop) createCampaigns(ctx context.Context, rules *strings.Replacer)
 		if err != nil {
 			return fmt.Errorf("%s: %w", campaign.Name, err)
 		}
-		if created.Promotion != nil {
+		if campaign.Name == "big-tour" {
 			s.tier = created.Promotion.Tiers[0].ID
 		}
 		if code := s.Codes[campaign.Name]; code != "" {
