@@ -22,6 +22,9 @@ func (c *Client) CreateBacktest(ctx context.Context, campaign string, req *wire.
 	set(v, "from", req.From.String())
 	set(v, "to", req.To.String())
 	set(v, "dates", req.Dates)
+	if req.AutomaticPromotions {
+		v.Set("automatic_promotions", "true")
+	}
 	if uptake, ok := req.UptakePercent.Get(); ok {
 		v.Set("uptake_percent", string(wire.AppendPercent(nil, uptake)))
 	}

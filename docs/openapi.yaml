@@ -1033,6 +1033,7 @@ paths:
                 order: {$ref: '#/components/schemas/Order'}
                 customer: {$ref: '#/components/schemas/CustomerRequest'}
                 redeemables: {type: array, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The scanned codes, if any.'}
+                options: {$ref: '#/components/schemas/Options'}
       responses:
         '200':
           description: Success.
@@ -1550,6 +1551,7 @@ paths:
         - {name: uptake_percent, in: query, schema: {type: number, exclusiveMinimum: 0, maximum: 100}, description: 'The share of orders that enter a code. Defaults to 100.'}
         - {name: seed, in: query, schema: {type: integer, minimum: 0}, description: 'Selects the orders that enter a code. Defaults to 1.'}
         - {name: with, in: query, schema: {type: array, maxItems: 10, items: {type: string}}, description: 'Names or IDs of competing campaigns.'}
+        - {name: automatic_promotions, in: query, schema: {type: boolean}, description: 'Prices orders as a checkout with this option does, so that the running automatic promotions compete too.'}
         - {name: vouchers_count, in: query, schema: {type: integer, minimum: 0}, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
         - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if an uploaded file is ambiguous.'}
         - {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'The column mapping of an uploaded file, as in an order import: `InvoiceNo=source_id`. It is not saved for later files.'}
@@ -8412,6 +8414,7 @@ components:
         expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}, description: 'Accepted for compatibility. It does not change the response.'}
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
         automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
+        in_store: {type: boolean, description: 'With `automatic_promotions`, selects only from `in_store` campaigns. A caller with a store always does. *Scrip extension.*'}
         near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
     Session:
       description: 'A reservation. A validation creates it, and a redemption with the same `key` consumes it. Validating again with that key replaces the reservation.'
@@ -10031,6 +10034,7 @@ components:
         reason: {type: string, enum: [ineligible, exhausted, better_tier, outbid, excluded, limit, no_effect], description: 'Why it was not selected.'}
         key: {type: string, description: 'The error key of an ineligible promotion.'}
         details: {type: string, description: 'The details of that error.'}
+        lacks: {$ref: '#/components/schemas/Lacks'}
         lines: {type: array, items: {type: integer}, description: 'The indexes of the lines that an item promotion matches.'}
         lost_to: {type: array, items: {type: string}, description: 'The IDs of the tiers that applied in its place.'}
     NearRedeemable:
@@ -10064,6 +10068,7 @@ components:
         promotions: {type: array, items: {$ref: '#/components/schemas/PromotionOffer'}}
         tracking_id: {type: string}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
+        automatic_promotions: {type: boolean, description: 'Set by `POST /v1/till/promotions` if the request has this option and an `automatic` campaign is eligible. `promotions` then omits such campaigns: validate and redeem with the options `automatic_promotions` and `in_store`. *Scrip extension.*'}
     TierValidation:
       description: 'Whether a tier applies. If it does not, `order` is omitted and `error` has the reason.'
       type: object
@@ -10970,6 +10975,7 @@ components:
         uptake_percent: {type: number, exclusiveMinimum: 0, maximum: 100, description: 'The share of orders that enter a code. Defaults to 100.'}
         seed: {type: integer, minimum: 0, description: 'Selects the orders that enter a code. Defaults to 1.'}
         with: {type: array, maxItems: 10, items: {type: string}, description: 'Names or IDs of competing campaigns.'}
+        automatic_promotions: {type: boolean, description: 'Prices orders as a checkout with this option does, so that the running automatic promotions compete too.'}
         vouchers_count: {type: integer, minimum: 0, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
         dates: {type: string, enum: [dmy, mdy], description: 'The order of day and month, if an uploaded file is ambiguous.'}
         map: {type: array, items: {type: string}, description: 'The column mapping of an uploaded file, as in an order import: `InvoiceNo=source_id`. It is not saved for later files.'}

@@ -66,6 +66,7 @@ func uploadBacktest(x *exchange) error {
 	q := x.query()
 	req := &wire.BacktestRequest{From: dateOr(q.text("from"), q.instant("from")), To: dateOr(q.text("to"), q.instant("to")), Map: q.texts("map"),
 		With: q.texts("with"), Seed: wire.Some(q.number("seed", 0, coupon.IntMax, 1)), Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY)}
+	req.AutomaticPromotions = q.oneOf("automatic_promotions", "true", "false") == "true"
 	if count := q.number("vouchers_count", 0, coupon.IntMax, -1); count >= 0 {
 		req.VouchersCount = wire.Some(count)
 	}

@@ -12,6 +12,9 @@ type BacktestRequest struct {
 	Seed Opt[int64] `json:"seed,omitzero"`
 	// With lists competing campaigns by name or ID.
 	With []string `json:"with,omitempty" max:"255"`
+	// AutomaticPromotions prices each order as a checkout with that option does, so that the running
+	// automatic promotions compete too.
+	AutomaticPromotions bool `json:"automatic_promotions,omitempty"`
 	// VouchersCount is the planned number of codes. It defaults to the campaign's; 0 is unlimited.
 	VouchersCount Opt[int64] `json:"vouchers_count,omitzero"`
 	// Dates is the date order of an uploaded file, if that is ambiguous.

@@ -25,6 +25,8 @@ type backtestCmd struct {
 	With     []string `help:"Include a competing campaign. Repeat for several." sep:"none" placeholder:"CAMPAIGN"`
 	Codes    *int64   `help:"Planned number of codes, or 0 for no limit. Defaults to the campaign's." placeholder:"COUNT"`
 	Results  string   `help:"Write each order's result to this CSV file, escaped for spreadsheets. Use - for unescaped standard output." placeholder:"FILE"`
+
+	AutomaticPromotions bool `help:"Price orders with the running automatic promotions, as checkout does."`
 }
 
 // Run starts a backtest, waits for it and prints the report. An interrupt cancels the job.
@@ -67,6 +69,7 @@ func (c *backtestCmd) start(a *app, cl *client.Client) (*wire.Backtest, error) {
 		return nil, err
 	}
 	req := &wire.BacktestRequest{From: wire.Time(c.From), To: wire.Time(c.To), UptakePercent: wire.Some(uptake), Seed: wire.Some(c.Seed), With: c.With, Dates: c.Dates, Map: mapping.Map}
+	req.AutomaticPromotions = c.AutomaticPromotions
 	if c.Codes != nil {
 		req.VouchersCount = wire.Some(*c.Codes)
 	}

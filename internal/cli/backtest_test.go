@@ -17,6 +17,7 @@ func TestBacktest(t *testing.T) {
 		{"--from 2025-06-01 --to 2025-08-01 --uptake 2.5% --seed 7 --with a,b --with c --codes 0", finished,
 			`{"from":"2025-06-01","to":"2025-08-01","uptake_percent":2.5,"seed":7,"with":["a,b","c"],"vouchers_count":0}`, "12.34 GBP", true},
 		{"", finished, defaults, "2025-07-01 10:00 BST", true},
+		{"--automatic-promotions", finished, `{"uptake_percent":100,"seed":1,"automatic_promotions":true}`, "12.34 GBP", true},
 		{"-o json", finished, defaults, `"net_cost": 1234`, true},
 		{"--results -", finished, defaults, "order_id", true},
 		{"", failed, defaults, "invalid_payload", false},

@@ -18,6 +18,7 @@ type campaign struct {
 	tiers [][]string // a promotion's offers, as tier IDs; nil for a campaign with codes
 	needs orderData  // of its discounts
 	rules []*catalog.ValidationRule
+	live  bool // a running automatic promotion that the request does not name
 
 	codes      int64 // 0 is unlimited
 	usesEach   int64 // of a code, or shard.Unlimited

@@ -35,7 +35,7 @@ type job struct {
 	Error    *wire.Error          `json:"error,omitempty"`
 	Upload   fileRef              `json:"upload,omitzero"`
 	Results  fileRef              `json:"results,omitzero"`
-	Terms    string               `json:"terms,omitempty"`    // termsDigest at the time of the run
+	Terms    string               `json:"terms,omitempty"`    // digest at the time of the run
 	Personal bool                 `json:"personal,omitempty"` // a rule of the run tested personal data
 
 	document *catalog.Document
@@ -150,7 +150,7 @@ func render(v catalog.View, d *catalog.Document) wire.Backtest {
 	if j.Upload.Name != "" {
 		out.Source = "file"
 	}
-	out.Outdated = j.Status == wire.AsyncDone && (!exist || j.Terms != termsDigest(v, campaigns))
+	out.Outdated = j.Status == wire.AsyncDone && (!exist || j.Terms != j.digest(v, campaigns))
 	return out
 }
 

@@ -66,9 +66,9 @@ func (f *fileSource) preview(ctx context.Context) (*wire.ImportReport, error) {
 	return report, err
 }
 
-// checkMappingFormat rejects a mapping that an older node could not apply once it leads.
-func (s *Service) checkMappingFormat(ctx context.Context, c *core.Call, entries []string) error {
-	if !slices.ContainsFunc(entries, mapping.IsCartEntry) {
+// checkFormat rejects a request that an older node could not apply once it leads.
+func (s *Service) checkFormat(ctx context.Context, c *core.Call, req *wire.BacktestRequest) error {
+	if !req.AutomaticPromotions && !slices.ContainsFunc(req.Map, mapping.IsCartEntry) {
 		return nil
 	}
 

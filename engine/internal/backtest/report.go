@@ -139,9 +139,22 @@ func (t *tally) finish() (*wire.BacktestReport, error) {
 	r.Coverage.Offered = t.exposureOf(t.campaigns[0]).orders
 	slices.SortStableFunc(r.Declines, func(a, b wire.BacktestDecline) int { return cmp.Compare(b.Orders, a.Orders) })
 	for _, c := range t.campaigns {
-		r.Caveats = append(r.Caveats, t.caveatsOf(c, t.exposureOf(c))...)
+		t.addCaveats(c)
 	}
 	return r, nil
+}
+
+// addCaveats lists each caveat of the live promotions once, since there can be thousands of them.
+func (t *tally) addCaveats(c *campaign) {
+	for _, caveat := range t.caveatsOf(c, t.exposureOf(c)) {
+		isListed := slices.ContainsFunc(t.report.Caveats, func(other wire.BacktestCaveat) bool {
+			return other.Kind == caveat.Kind && other.Condition == caveat.Condition && other.Orders >= caveat.Orders
+		})
+
+		if !c.live || !isListed {
+			t.report.Caveats = append(t.report.Caveats, caveat)
+		}
+	}
 }
 
 func (t *tally) exposureOf(c *campaign) *exposure {

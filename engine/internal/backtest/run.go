@@ -23,7 +23,7 @@ type run struct {
 
 	project   *catalog.Project
 	zone      *time.Location
-	campaigns []*campaign // the tested one first
+	campaigns []*campaign // the tested one, those that the request names, then the live promotions
 	terms     string
 
 	progress                 atomic.Int64 // percent
@@ -40,7 +40,7 @@ func (r *run) execute(ctx context.Context) (*wire.BacktestReport, error) {
 	if err := r.base.Customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	r.project, r.terms = r.view.Project(stored[0].Project), termsDigest(r.view, stored)
+	r.project, r.terms = r.view.Project(stored[0].Project), r.job.digest(r.view, stored)
 	r.zone = r.base.Domain.ZoneOf(r.project, new(catalog.Campaign))
 	for _, c := range stored {
 		loaded, err := r.loadCampaign(c)
@@ -49,6 +49,7 @@ func (r *run) execute(ctx context.Context) (*wire.BacktestReport, error) {
 		}
 		r.campaigns = append(r.campaigns, loaded)
 	}
+	r.loadLivePromotions()
 	r.campaigns[0].codes = r.job.Request.VouchersCount.Or(r.campaigns[0].codes)
 	if r.job.Upload.Name == "" {
 		return r.replay(ctx, r.sorted(r.projectOrders))

@@ -15,8 +15,12 @@ import (
 type scenario struct {
 	ledger    *ledger
 	evaluator *redemption.Replayer
-	entrants  []*entrant
-	codesMax  int // per request
+	entrants  []*entrant // the campaigns that the request names
+	codesMax  int        // per request
+
+	automatic bool // checkouts select automatic promotions
+	live      []*entrant
+	liveTiers map[string]candidate // by ID
 
 	// Buffers for one order.
 	ranked    []*entrant
@@ -45,12 +49,12 @@ type outcome struct {
 // open registers the campaigns and issues their first codes.
 func (s *scenario) open(r *run, campaigns []*campaign) (err error) {
 	s.codesMax = int(domain.StackingRules(r.project).RedeemablesLimit)
+	s.automatic, s.liveTiers = r.job.Request.AutomaticPromotions, map[string]candidate{}
 	if s.evaluator, err = r.base.Redemption.NewReplayer(r.view, r.project.Ordinal, s.ledger.Shard); err != nil {
 		return err
 	}
 	for _, c := range campaigns {
 		e := &entrant{campaign: c}
-		s.entrants = append(s.entrants, e)
 		if err := s.ledger.addCampaign(c.Campaign); err != nil {
 			return err
 		}
@@ -63,6 +67,7 @@ func (s *scenario) open(r *run, campaigns []*campaign) (err error) {
 		if err != nil {
 			return err
 		}
+		s.enroll(e)
 	}
 	return nil
 }
@@ -115,6 +120,10 @@ func (s *scenario) checkout(entersCode bool) (discount, redemptions int64, err e
 			s.ranked = append(s.ranked, e)
 		}
 	}
+	slices.SortStableFunc(s.ranked, func(a, b *entrant) int { return cmp.Compare(b.outcome.Discount, a.outcome.Discount) })
+	if s.automatic {
+		return s.redeemSelection()
+	}
 	if len(s.ranked) == 0 {
 		return 0, 0, nil
 	}
@@ -150,7 +159,6 @@ func (s *scenario) chooseOffer(e *entrant) {
 // combine presents the applicable offers together, best first, so that the stacking rules decide.
 // If those would leave less than the best offer alone, the order takes only that.
 func (s *scenario) combine() []redemption.ReplayResult {
-	slices.SortStableFunc(s.ranked, func(a, b *entrant) int { return cmp.Compare(b.outcome.Discount, a.outcome.Discount) })
 	s.combined = s.combined[:0]
 	for _, e := range s.ranked {
 		s.combined = append(s.combined, e.best...)

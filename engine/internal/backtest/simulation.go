@@ -174,9 +174,21 @@ func (s *simulation) finish() (*wire.BacktestReport, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i, e := range s.scenarios[0].entrants[1:] {
-		report.Competitors = append(report.Competitors,
-			wire.BacktestCompetitor{CampaignID: e.ID, Name: e.Name, CostWith: e.cost, CostWithout: s.scenarios[1].entrants[i].cost})
+
+	if len(s.scenarios) > 1 {
+		with, without := s.scenarios[0], s.scenarios[1]
+		report.Competitors = append(report.Competitors, compareCosts(with.entrants[1:], without.entrants)...)
+		report.Competitors = append(report.Competitors, mostAffected(compareCosts(with.live, without.live))...)
 	}
+
 	return report, nil
+}
+
+// compareCosts pairs the same campaigns in the two scenarios.
+func compareCosts(with, without []*entrant) (costs []wire.BacktestCompetitor) {
+	for i, e := range with {
+		costs = append(costs, wire.BacktestCompetitor{CampaignID: e.ID, Name: e.Name, CostWith: e.cost, CostWithout: without[i].cost})
+	}
+
+	return costs
 }

@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"sync"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -8,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,6 +21,8 @@ type Replayer struct {
 	co      Checkout
 	request wire.RedeemRequest
 	results []ReplayResult
+
+	index func() *offerindex.Index // of the fixed catalog version
 }
 
 // ReplayCode is a code or promotion tier in the private shard.
@@ -33,6 +37,7 @@ type ReplayCode struct {
 type ReplayResult struct {
 	Applied  bool
 	Discount int64
+	Outbid   bool // other automatic promotions won its units
 	ReplayDecline
 }
 
@@ -55,6 +60,7 @@ func (svc *Service) NewReplayer(v catalog.View, project uint32, state *shard.Sha
 		customers: svc.customers, orderState: svc.orderState, Metrics: newMetrics(nil)}
 	call := core.SystemCall(project)
 	r := new(Replayer)
+	r.index = sync.OnceValue(func() *offerindex.Index { return svc.offers.At(v, project) })
 	r.request.Options.ApplicationMode = wire.ModePartial
 	r.co.init(private, &call, &r.request)
 	r.co.readOnly = true // skips the tier counters that only reports read
@@ -81,6 +87,17 @@ func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer 
 	r.co.orderHistory = customerHistory{loaded: true, Past: past}
 }
 
+// MatchingTiers returns the IDs of the enabled automatic tiers that may apply to the order.
+func (r *Replayer) MatchingTiers() (ids []string) {
+	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}
+
+	for _, entry := range r.index().Match(r.co.indexLines(r.request.Order.Items), query) {
+		ids = append(ids, entry.Document.ID)
+	}
+
+	return ids
+}
+
 // Evaluate applies codes to the order under the project's stacking rules, omitting declined ones.
 // It returns a result per code, valid until the next call.
 func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
@@ -104,7 +121,9 @@ func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 
 	r.results = r.results[:0]
 	for i := range co.Evaluation.Parts {
-		r.results = append(r.results, ReplayResult{ReplayDecline: co.Evaluation.Parts[i].replayDecline()})
+		p := &co.Evaluation.Parts[i]
+		outbid := p.selection != nil && p.selection.lost == wire.LostOutbid
+		r.results = append(r.results, ReplayResult{Outbid: outbid, ReplayDecline: p.replayDecline()})
 	}
 	for _, p := range co.Evaluation.chosen {
 		r.results[p.index] = ReplayResult{Applied: true, Discount: p.use.Applied}

@@ -9,6 +9,7 @@ export const en = {
   lastDay: 'Orders through (optional)',
   uptake: 'Orders that enter the code',
   competitors: 'Competing campaigns',
+  automatic: 'Compete with active automatic discounts',
   file: {
     label: 'Order file',
     choose: 'Upload order export…',
@@ -70,6 +71,7 @@ export const de: typeof en = {
   lastDay: 'Bestellungen bis (optional)',
   uptake: 'Bestellungen mit Code-Eingabe',
   competitors: 'Konkurrierende Kampagnen',
+  automatic: 'Aktive automatische Rabatte einbeziehen',
   file: {
     label: 'Bestelldatei',
     choose: 'Bestellexport hochladen …',

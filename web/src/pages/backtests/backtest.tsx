@@ -1,4 +1,4 @@
-import { Button, MultiSelect, NativeSelect, Progress } from '@mantine/core'
+import { Button, Checkbox, MultiSelect, NativeSelect, Progress } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as backtests from '../../api/backtests'
@@ -18,7 +18,7 @@ import { BacktestReport } from './report'
 import '../offers/offers.css'
 import './backtest.css'
 
-type Options = { from: string; lastDay: string; uptake: number; competitors: string[] }
+type Options = { from: string; lastDay: string; uptake: number; competitors: string[]; automatic: boolean }
 
 const defaultDays = 90
 const uptakes = [100, 75, 50, 30, 20, 10, 5, 2, 1]
@@ -42,7 +42,7 @@ function Runner({ campaign, codes }: { campaign: Campaign; codes: number }) {
   const fileIsReady = !orders || (!preview.isFetching && preview.data?.refused.length === 0)
   const [recently] = useState(() => dayAfter(dayOf(Date.now(), f.zone), -defaultDays))
   const [chosen, setOptions] = useState<Partial<Options>>({})
-  const options: Options = { from: orders ? '' : recently, lastDay: '', uptake: 100, competitors: [], ...chosen }
+  const options: Options = { from: orders ? '' : recently, lastDay: '', uptake: 100, competitors: [], automatic: campaign.automatic ?? false, ...chosen }
   const [expanded, setExpanded] = useState(false)
   const { data: job, error: readError } = useQuery(backtests.latest(campaign.id, false))
   const start = useMutation(backtests.start(campaign.id))
@@ -52,9 +52,9 @@ function Runner({ campaign, codes }: { campaign: Campaign; codes: number }) {
   const press = () => {
     if (start.isPending || cancel.isPending) return
     if (job && running) return cancel.mutate(job.id)
-    const { from, lastDay, uptake, competitors } = options
+    const { from, lastDay, uptake, competitors, automatic } = options
     cancel.reset()
-    start.mutate({ ...(from && { from }), ...(lastDay && { to: dayAfter(lastDay, 1) }), uptake_percent: uptake, with: competitors, vouchers_count: codes, orders })
+    start.mutate({ ...(from && { from }), ...(lastDay && { to: dayAfter(lastDay, 1) }), uptake_percent: uptake, with: competitors, ...(automatic && { automatic_promotions: true }), vouchers_count: codes, orders })
   }
   return (
     <Section title={t.backtest.title}>
@@ -91,6 +91,7 @@ function OptionFields({ campaign, options, set }: { campaign: Campaign; options:
         <NativeSelect label={t.backtest.uptake} value={options.uptake} data={uptakes.map((n) => ({ value: String(n), label: f.percent(n) }))} onChange={(e) => set({ uptake: Number(e.currentTarget.value) })} />
       )}
       <MultiSelect label={t.backtest.competitors} searchable maxValues={competitorsMax} value={options.competitors} data={others.map((c) => ({ value: c.id, label: c.name }))} onChange={(competitors) => set({ competitors })} />
+      <Checkbox label={t.backtest.automatic} checked={options.automatic} onChange={(e) => set({ automatic: e.currentTarget.checked })} />
     </div>
   )
 }
