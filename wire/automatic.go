@@ -50,11 +50,12 @@ type ExplainedPromotion struct {
 	Applied    bool   `json:"applied"`
 	Amount     int64  `json:"amount"`
 
-	// Reason is set if it was not applied. With LostIneligible, Key and Details are those of the
-	// decline.
+	// Reason is set if it was not applied. With LostIneligible, Key, Details and Lacks are those of
+	// the decline.
 	Reason  string `json:"reason,omitempty"`
 	Key     string `json:"key,omitempty"`
 	Details string `json:"details,omitempty"`
+	Lacks   *Lacks `json:"lacks,omitempty"`
 
 	Lines  []int    `json:"lines,omitempty"`   // indexes of the lines that an item promotion matches
 	LostTo []string `json:"lost_to,omitempty"` // the tiers that applied in its place

@@ -51,7 +51,7 @@ type grammar struct {
 
 	Redeem   redeemCmd   `cmd:"" group:"checkout" help:"Redeem a code."`
 	Rollback rollbackCmd `cmd:"" group:"checkout" help:"Roll back a redemption, restoring its uses and card balances."`
-	Explain  explainCmd  `cmd:"" group:"checkout" help:"Explain why a code would be accepted or declined, without redeeming it."`
+	Explain  explainCmd  `cmd:"" group:"checkout" help:"Explain why a code or automatic promotion would apply or not, without redeeming it."`
 	Offers   offersCmd   `cmd:"" group:"checkout" help:"List a customer's eligible offers for a cart, best first."`
 	Order    orderCmd    `cmd:"" group:"checkout" help:"Show an order's items and redemptions."`
 

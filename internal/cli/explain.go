@@ -1,23 +1,46 @@
 package cli
 
 import (
+	"errors"
+
 	"github.com/scrip-engine/scrip/wire"
 )
 
 type explainCmd struct {
 	connection
 	cart
-	Code string   `arg:"" help:"Code, or ID of a promotion tier or stack."`
+	Code string   `arg:"" optional:"" help:"Code, or ID of a promotion tier or stack. Omit it to explain a cart's automatic promotions."`
 	Now  timeFlag `help:"Evaluate at this time, or at the start of this date, instead of now." placeholder:"TIME"`
+
+	AutomaticPromotions bool `help:"Apply automatic promotions with the code, and show which won and why the others lost."`
+}
+
+func (c *explainCmd) explainRequest() (*wire.ExplainRequest, error) {
+	req, err := c.request(c.Code)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Now = wire.Time(c.Now)
+	req.Options.AutomaticPromotions = c.AutomaticPromotions || c.Code == ""
+
+	if req.Options.AutomaticPromotions && req.Order == nil {
+		return nil, usage(errors.New("specify a <code>, or a cart with --item or --amount; automatic promotions need a cart"))
+	}
+
+	if c.Code == "" {
+		req.Redeemables = nil
+	}
+
+	return req, nil
 }
 
 // Run prints the checks. It succeeds even if the code would be declined.
 func (c *explainCmd) Run(a *app) error {
-	req, err := c.request(c.Code)
+	req, err := c.explainRequest()
 	if err != nil {
 		return err
 	}
-	req.Now = wire.Time(c.Now)
 	cl, err := c.client(a)
 	if err != nil {
 		return err
@@ -27,7 +50,13 @@ func (c *explainCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	return a.show(resp, func(t *table) { showExplanation(t, resp) })
+	return a.show(resp, func(t *table) {
+		showExplanation(t, resp)
+
+		if req.Options.AutomaticPromotions {
+			showPromotions(t, resp)
+		}
+	})
 }
 
 func showExplanation(t *table, e *wire.ExplainResponse) {
@@ -47,6 +76,9 @@ func showExplanation(t *table, e *wire.ExplainResponse) {
 		t.field("Taken", money(e.Gift.Credits, currency))
 	}
 	showPoints(t, e.LoyaltyCard)
+	if len(e.Checks)+len(e.Redeemables) == 0 {
+		return
+	}
 	t.blank()
 	t.row("CHECK", "", "DECLINED WITH", "FOUND", "WANTED")
 	showChecks(t, e.Checks)

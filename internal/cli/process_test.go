@@ -288,6 +288,7 @@ func verbs(t *testing.T, dir string) {
 	f(exitDeclined, wire.KeyVoucherExpired, "redeem", "EARLYBIRD-2025")
 	f(exitNotFound, wire.KeyNotFound, "redeem", "no-such-code")
 	f(exitOK, "voucher_expired", "explain", "EARLYBIRD-2025")
+	f(exitOK, "on its items: 25 % off bottles", "explain", "--item", "bottle:1:1900")
 	f(exitOK, "1 of 10000 uses", "voucher", "SUMMER15")
 	f(exitOK, "redemption.succeeded", "events", "--limit", "0")
 	f(exitOK, "shard-0", "status")

@@ -300,6 +300,32 @@ async function tryACode(olga) {
   }
 }
 
+/** The demo's two item promotions overlap on the bottle. */
+async function tryPromotions(olga) {
+  const row = (list, text) => olga.getByRole('list', { name: list }).getByRole('listitem').filter({ hasText: text }).waitFor()
+  const check = () => olga.getByRole('button', { name: 'Check cart' }).click()
+
+  await olga.goto(`${address}/console/promotions`)
+  await olga.getByRole('link', { name: 'Try with a cart' }).click()
+  await check()
+  await olga.getByText('Enter an amount or add a product.').waitFor()
+
+  await put(olga, 'Steel', 'Steel bottle')
+  await check()
+  await olga.getByRole('heading', { name: /4\.75 off automatically$/ }).waitFor()
+  await row('Not applied', /^10 % off holiday gear.*Applied instead: 25 % off bottles/)
+  await row('Not applied', /^8 % from.*requires .*\d more/)
+
+  await put(olga, 'Waterproof', 'Waterproof pannier')
+  await olga.getByRole('textbox', { name: /^Code/ }).fill('CARD-3TVA')
+  await check()
+  await row('Discounts by item', /^Steel bottle.*25 % off bottles.*4\.75.*not applied here: 10 % off holiday gear/)
+  await row('Discounts by item', /^Waterproof pannier.*10 % off holiday gear.*9\.90/)
+  await row('Discounts by item', /^Payment.*CARD-3TVA.*18\.40/)
+  await examine(olga, 'try: automatic discounts')
+  if (process.env.PICTURES) await olga.screenshot({ path: `${process.env.PICTURES}/promotions.png`, fullPage: true })
+}
+
 /** One of two customers with the same name asks about a scheduled, once-per-customer campaign. */
 async function tooEarly(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
@@ -395,6 +421,8 @@ await test(async () => {
   const olga = await owner()
   await stock(olga)
   await till(olga)
+  await tryPromotions(olga)
+  await go(olga, 'Home')
   await tryACode(olga)
   await tooEarly(olga)
   await tooLarge(olga)

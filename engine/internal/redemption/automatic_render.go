@@ -110,6 +110,7 @@ func (ev *Evaluation) explainPromotions() (all []wire.ExplainedPromotion) {
 		case p.selection.lost == wire.LostIneligible && p.check.Refuses:
 			decline := ev.renderDecline(p, &p.check)
 			one.Reason, one.Key, one.Details = wire.LostIneligible, decline.Key, cmp.Or(decline.Details, decline.Message)
+			one.Lacks = ev.UnmetRequirements(p, p.check.Outcome)
 		default:
 			one.Reason, one.LostTo = p.selection.lost, ev.winnersOver(p, one.Lines)
 		}

@@ -18,9 +18,13 @@ type Tier = components['schemas']['PromotionTier']
 /** Lists automatic discounts in priority order. */
 export function Promotions() {
   const { t } = useText()
+  const may = usePermission()
   return (
     <>
-      <PageHead title={t.promotions} lead={t.p.lead}><Button variant="default" component={Link} to="/combinations">{t.p.together}</Button></PageHead>
+      <PageHead title={t.promotions} lead={t.p.lead}>
+        {may('try') && <Button variant="default" renderRoot={(props) => <Link to="/try" state={{ tryAutomatic: true }} {...props} />}>{t.tried.onACart}</Button>}
+        <Button variant="default" component={Link} to="/combinations">{t.p.together}</Button>
+      </PageHead>
       <Tiers />
     </>
   )

@@ -1,4 +1,4 @@
-import { ActionIcon, Button, NativeSelect, TextInput } from '@mantine/core'
+import { ActionIcon, Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { IconPlus, IconX } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useRouterState } from '@tanstack/react-router'
@@ -26,27 +26,31 @@ declare module '@tanstack/react-router' {
   interface HistoryState {
     /** The initial code, passed in history state to keep it out of the URL. */
     tryCode?: string
+    /** Starts with automatic discounts included. */
+    tryAutomatic?: boolean
   }
 }
 
-const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', date: '', time: '', currency: '', sum: '', lines: [] as Line[] }
+const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', date: '', time: '', currency: '', sum: '', automatic: false, lines: [] as Line[] }
 
 export function Try() {
   const code = useRouterState({ select: (s) => s.location.state.tryCode }) ?? ''
-  return <Form key={code} code={code} />
+  const automatic = useRouterState({ select: (s) => s.location.state.tryAutomatic }) ?? false
+  return <Form key={code} code={code} automatic={automatic} />
 }
 
-function Form({ code: first }: { code: string }) {
+function Form({ code: first, automatic }: { code: string; automatic: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
   const { member } = useSession()
   const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? `${member.id} ${location.state.key}` : undefined) }) ?? ''
-  const [form, setForm] = useState(() => ({ ...blank, code: first, ...loadTry<typeof blank>(visit) }))
+  const [form, setForm] = useState(() => ({ ...blank, code: first, automatic, ...loadTry<typeof blank>(visit) }))
   useEffect(() => {
     if (visit) saveTry(visit, form)
   }, [visit, form])
   const [unfolded] = useState(form.date + form.time + form.currency !== '')
+  const [lacksCart, setLacksCart] = useState(false)
   const cart = useRef<Editor>(null)
   const result = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
@@ -65,6 +69,7 @@ function Form({ code: first }: { code: string }) {
   /** Any edit clears the result. */
   const set = (changed: Partial<typeof blank>) => {
     if (tried.data?.is !== 'several customers' || 'customer' in changed) tried.reset()
+    setLacksCart(false)
     setForm({ ...form, ...changed })
   }
   const field = (name: 'code' | 'customer' | 'pin' | 'date' | 'time') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
@@ -75,7 +80,8 @@ function Form({ code: first }: { code: string }) {
     const all = cart.current?.finish()
     if (!all) return
     const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
-    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, finds: may('customers') })
+    if (form.automatic && !order) return setLacksCart(true)
+    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, automatic: form.automatic, finds: may('customers') })
   }
   const choose = (customer: string) => {
     button.current?.focus() // the pressed button is removed
@@ -85,13 +91,14 @@ function Form({ code: first }: { code: string }) {
     e.preventDefault()
     tryFor(form.customer)
   }
+  const check = form.automatic ? t.tried.automatic.check : t.tryIt
   const mono = { classNames: { input: 'mono' }, spellCheck: false }
   return (
     <>
       <PageHead title={t.tryCode} lead={t.tryLead} />
       <div className="try">
         <form onSubmit={submit}>
-          <TextInput label={t.code} description={form.code.startsWith('v_') ? t.tried.byItsId : t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
+          <TextInput label={t.code} description={form.code.startsWith('v_') ? t.tried.byItsId : t.tried.codeHelp} {...field('code')} {...mono} required={!form.automatic} autoFocus />
           <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
           {tried.data?.is === 'several customers' && <CustomerMatches people={tried.data.people} choose={choose} />}
           {open.length > 0 && (
@@ -108,6 +115,8 @@ function Form({ code: first }: { code: string }) {
             ))}
           </CartEditor>
           <Button className="with-code" variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} onClick={() => set({ others: [...others, ''] })}>{t.tried.addCode}</Button>
+          <Checkbox label={t.tried.automatic.include} description={t.tried.automatic.includeHelp} checked={form.automatic} onChange={(e) => set({ automatic: e.currentTarget.checked })}
+            error={lacksCart && <span role="alert">{t.tried.automatic.needsCart}</span>} />
           <details open={unfolded}>
             <summary>{t.tried.moreFields}</summary>
             <div>
@@ -117,7 +126,7 @@ function Form({ code: first }: { code: string }) {
               <TextInput label={t.currency} value={form.currency} placeholder={f.currency} onChange={(e) => set({ currency: e.currentTarget.value.toUpperCase() })} maxLength={3} autoComplete="off" />
             </div>
           </details>
-          <Button ref={button} type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : t.tryIt}</Button>
+          <Button ref={button} type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : check}</Button>
         </form>
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}

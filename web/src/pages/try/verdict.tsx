@@ -11,6 +11,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useReplacement } from '../support/replaced'
 import { Checks } from './checks'
+import { Promotions } from './promotions'
 import { Remedies } from './remedies'
 import { MissingSpelling, Spelling } from './spelling'
 import { decisive, lacksRest, periodOf, restOfBudget, useDeclineExplanation } from './decline-reason'
@@ -24,7 +25,7 @@ const refuses = (result: Explained) => result.checks?.some((c) => c.passed === f
 const failed = (result: Explained, check: string) => result.checks?.find((c) => c.name === check && c.passed === false)
 
 /** Returns the blocking code, if any, and its explanation for the user and (tell) the customer. */
-function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, offers, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useServerMessage()
@@ -39,7 +40,7 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   const needsBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
   const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: needsBudget }).data?.data
   const spent = needsBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
-  const several = codes.length > 1
+  const several = codes.length > 1 || Boolean(offers?.some((offer) => offer.automatic))
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.end(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
@@ -48,7 +49,8 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
-    return verdict('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
+    const cartTitle = offers?.length ? t.tried.automatic.total(f.money(order?.total_applied_discount_amount, currency)) : t.tried.automatic.none
+    return verdict('ok', codes.length > 0 ? title : cartTitle, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
   if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // no items were entered
@@ -87,7 +89,7 @@ export function Headline(props: Props) {
 export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const { t } = useText()
   const f = useFormat()
-  const { answer: { whole: { order }, codes, caller, misspelt }, currency } = props
+  const { answer: { whole: { order, promotions = [] }, offers, codes, caller, misspelt }, currency } = props
   const { stops, terms, needs, replaced, tell } = useVerdict(props)
   const spelling = (needs ? misspelt : []).map(({ written }) => (written ? t.tried.typeItSo(written) : t.tried.typeItAsPrinted))
   const conditions = terms ? cartLabels(t.cart, f, currency).conditions(terms) : []
@@ -98,10 +100,11 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   return (
     <>
       {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}<MissingSpelling misspelt={misspelt} /></ul></Section>}
-      {!stops && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
+      {offers && order && <Promotions order={order} offers={offers} promotions={promotions} lines={lines} currency={currency} />}
+      {!stops && !offers && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
       {!needs && conditions.length > 0 && (stops || codes.length === 1) && <Section title={t.tried.isFor}><ul className="facts"><li>{conditions.join(' · ')}</li></ul></Section>}
       {stops && <Remedies caller={caller} sentence={tell && [tell, ...new Set(spelling)].join(' ')} makesUp={stops.key !== 'not_found' && !replaced} beside={terms?.campaign} />}
-      <Checks codes={codes} currency={currency} />
+      {codes.length > 0 && <Checks codes={codes} currency={currency} />}
     </>
   )
 }
