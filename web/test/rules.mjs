@@ -86,9 +86,12 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Enter a whole number from 1 to 30.').waitFor()
   await olga.getByLabel('Maximum codes per order').fill('3')
+  for (const option of ['Product discounts first', 'One per item']) await olga.getByRole('radio', { name: option }).check()
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Saved.').waitFor()
   expect('the order of codes is not saved', (await asks(olga, 'GET', '/v1/project')).stacking_rules.applicable_redeemables_limit === 3)
+  const { stacking_rules: stacking } = await asks(olga, 'GET', '/v1/project')
+  expect('the item rules are not saved', stacking.redeemables_sorting_rule === 'ITEMS_FIRST' && stacking.redeemables_products_application_mode === 'ONCE')
   await examine(olga, 'combinations')
 
   // The month of a campaign, and who has changed it.

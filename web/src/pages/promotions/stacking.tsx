@@ -16,11 +16,12 @@ import { readCount } from '../offers/form'
 import '../offers/offers.css'
 
 type Rules = Project['stacking_rules']
-type Form = { conflict: NonNullable<Rules['conflict_rule']>; mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; cards: 'LAST' | 'REQUESTED_ORDER' }
+type Form = { conflict: NonNullable<Rules['conflict_rule']>; mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; cards: 'LAST' | 'REQUESTED_ORDER'; units: Rules['redeemables_products_application_mode'] }
 
 const formOf = (r: Rules): Form => ({
   mode: r.redeemables_application_mode, sort: r.redeemables_sorting_rule, order: r.category_hierarchy ?? [], most: String(r.applicable_redeemables_limit), each: String(r.applicable_redeemables_per_category_limit),
   exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, cards: r.gift_cards ?? 'REQUESTED_ORDER', conflict: r.conflict_rule ?? 'FIRST',
+  units: r.redeemables_products_application_mode,
 })
 
 function readLimit(typed: string) {
@@ -54,6 +55,7 @@ function Edit({ rules }: { rules: Rules }) {
       redeemables_application_mode: form.mode, redeemables_sorting_rule: form.sort, category_hierarchy: form.order, applicable_redeemables_limit: most, applicable_redeemables_per_category_limit: each,
       exclusive_categories: form.exclusive, joint_categories: form.joint, redeemables_no_effect_rule: form.effect, gift_cards: form.cards,
       ...(form.conflict !== formOf(rules).conflict && { conflict_rule: form.conflict }), // older clusters reject the field
+      ...(form.units !== formOf(rules).units && { redeemables_products_application_mode: form.units }),
     } })
   }
   const summary = <Sentences form={form} most={most ?? rules.applicable_redeemables_limit} />
@@ -70,12 +72,18 @@ function Edit({ rules }: { rules: Rules }) {
       <SettingsSection id="conflicts" title={t.p.sections.conflicts}>
         <Choice label={t.p.conflict} value={form.conflict} onChange={(conflict) => set({ conflict })}
           options={[{ value: 'BEST_DEAL', label: t.p.conflictBest, help: t.p.conflictBestHelp }, { value: 'FIRST', label: t.p.conflictFirst }]} />
+        <Choice label={t.p.units} value={form.units} onChange={(units) => set({ units })}
+          options={[{ value: 'STACK', label: t.p.unitsStack, help: t.p.unitsStackHelp }, { value: 'ONCE', label: t.p.unitsOnce, help: t.p.unitsOnceHelp }]} />
         <Choice label={t.p.refused} value={form.mode} onChange={(mode) => set({ mode })} options={[{ value: 'ALL', label: t.p.refusedAll }, { value: 'PARTIAL', label: t.p.refusedSome }]} />
         <Choice label={t.p.effect} value={form.effect} onChange={(effect) => set({ effect })} options={[{ value: 'SKIP', label: t.p.effectSkip }, { value: 'REDEEM_ANYWAY', label: t.p.effectUse }]} />
       </SettingsSection>
       <SettingsSection id="sequence" title={t.p.sections.sequence}>
         <Choice label={t.p.order} value={form.sort} onChange={(sort) => set({ sort })}
-          options={[{ value: 'REQUESTED_ORDER', label: t.p.orderAsked, help: t.p.orderHelp }, { value: 'CATEGORY_HIERARCHY', label: t.p.orderCategory, more: <Order names={form.order} onChange={(order) => set({ order })} /> }]} />
+          options={[
+            { value: 'REQUESTED_ORDER', label: t.p.orderAsked, help: t.p.orderHelp },
+            { value: 'ITEMS_FIRST', label: t.p.orderItems, help: t.p.orderItemsHelp },
+            { value: 'CATEGORY_HIERARCHY', label: t.p.orderCategory, more: <Order names={form.order} onChange={(order) => set({ order })} /> },
+          ]} />
         <Choice label={t.p.cards} value={form.cards} onChange={(cards) => set({ cards })} options={[{ value: 'LAST', label: t.p.cardsLast, help: t.p.cardsLastHelp }, { value: 'REQUESTED_ORDER', label: t.p.cardsAsked }]} />
       </SettingsSection>
       {save.error && <Failed error={save.error} />}
@@ -120,11 +128,13 @@ function Sentences({ form, most }: { form: Form; most: number }) {
   const list = new Intl.ListFormat(locale)
   const s = t.p.s
   const exclusive = list.format(form.exclusive)
+  const sequence = { REQUESTED_ORDER: s.asked, ITEMS_FIRST: s.items, CATEGORY_HIERARCHY: form.order.length > 0 ? s.category(form.order.join(', ')) : s.asked }
   return (
     <ul className="plain">
       <li>{s.most(most)}</li>
       <li>{form.mode === 'ALL' ? s.all : s.some}</li>
-      <li>{form.sort === 'CATEGORY_HIERARCHY' && form.order.length > 0 ? s.category(form.order.join(', ')) : s.asked}</li>
+      <li>{sequence[form.sort]}</li>
+      {form.units === 'ONCE' && <li>{s.once}</li>}
       {form.conflict === 'BEST_DEAL' && <li>{s.best}</li>}
       {exclusive && <li>{form.joint.length > 0 ? s.exclusiveBut(exclusive, list.format(form.joint)) : s.exclusive(exclusive)}</li>}
     </ul>
