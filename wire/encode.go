@@ -1685,6 +1685,9 @@ func (v *Options) append(w *writer) {
 	if v.NearMisses {
 		b = appendBool(append(b, `,"near_misses":`...), v.NearMisses)
 	}
+	if v.InStore {
+		b = appendBool(append(b, `,"in_store":`...), v.InStore)
+	}
 	w.buf = closeObject(b, start)
 }
 

@@ -22,15 +22,18 @@ type Options struct {
 	// extensions.
 	AutomaticPromotions bool `json:"automatic_promotions,omitempty"`
 	NearMisses          bool `json:"near_misses,omitempty"`
+	// InStore limits AutomaticPromotions to in_store campaigns, as for a caller with a store. Scrip
+	// extension.
+	InStore bool `json:"in_store,omitempty"`
 }
 
 // IsZero reports whether no option is set.
 func (o Options) IsZero() bool {
-	return len(o.Expand) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses
+	return len(o.Expand) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses && !o.InStore
 }
 
 var (
-	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses"}
+	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses", "in_store"}
 	expandOptions    = []string{"order", "redeemable", "redemption", "category", "validation_rules"}
 	applicationModes = []string{ModeAll, ModePartial}
 )
@@ -52,6 +55,8 @@ func (o *Options) decode(r *reader) *FieldError {
 			f.done(r.bool(&o.AutomaticPromotions))
 		case 3:
 			f.done(r.bool(&o.NearMisses))
+		case 4:
+			f.done(r.bool(&o.InStore))
 		}
 	}
 	return f.err

@@ -138,6 +138,9 @@ type PromotionValidation struct {
 	TrackingID string           `json:"tracking_id,omitempty"`
 	// AsOf is the evaluation time. Scrip extension.
 	AsOf Time `json:"as_of,omitzero"`
+	// AutomaticPromotions is set by POST /v1/till/promotions if the request has that option and an
+	// automatic campaign is eligible. Promotions then omits such campaigns. Scrip extension.
+	AutomaticPromotions bool `json:"automatic_promotions,omitempty"`
 }
 
 // PromotionOffer is an applicable tier, and the order with only that tier applied.

@@ -1,6 +1,6 @@
 // Creates each offer type in the console, redeems it and checks the total. See also programs.mjs.
 import assert from 'node:assert/strict'
-import { address, asks, issuedCode, opened, owner, person, scan, test } from './browser.mjs'
+import { address, asks, issuedCode, opened, owner, person, provoked, scan, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
 const prices = { camera: 40000, lens: 10000, film: 500 }
@@ -197,6 +197,40 @@ async function pointOfSale(card) {
   await till.close()
 }
 
+/** A cashier without a store gets the best automatic promotion, other store promotions on top, and no online one. */
+async function overlapAtTill() {
+  const promotion = (name, discount, automatic) => api('POST', 'campaigns', { name, campaign_type: 'PROMOTION', in_store: true, automatic, promotion: { tiers: [{ name, action: { discount } }] } })
+  await promotion('Clearance', { type: 'PERCENT', percent_off: 30, effect: 'APPLY_TO_ITEMS', applicable_to: [{ source_id: 'camera' }] }, true)
+  await promotion('Walk-in', { type: 'AMOUNT', amount_off: 500 }, false)
+
+  const { token } = await asks(page, 'POST', '/staff/v1/members', { email: 'cashier@shop.example', name: 'Cashier', role: 'till' })
+  const till = await person()
+  const due = (amount) => till.locator('#to-pay').getByText(amount).waitFor()
+  await till.goto(`${address}/console/welcome#${token}`)
+  await till.getByLabel('New password').fill('another good password')
+  await press('Set password and sign in', till)
+  await press('Continue without a scanner', till)
+  await till.locator('form.code input').fill('Test camera')
+  await till.keyboard.press('Enter')
+  await due('275.00')
+  assert.match(await till.locator('.rows').innerText(), /Clearance\s.*120\.00\s+Walk-in\s.*5\.00$/)
+
+  await api('POST', 'campaigns/Clearance/disable')
+  await press(/^Redeem/, till)
+  await till.getByText('The total has changed').waitFor()
+  provoked(409)
+  await press(/^Recalculate/, till)
+  await due('315.00')
+  await press(/^Redeem/, till)
+  await till.locator('.result.done').waitFor()
+  await till.locator('.lines .off').getByText('80.00').waitFor()
+  await press(/^Undo/, till)
+  await due('400.00')
+
+  await api('POST', 'campaigns/Walk-in/disable')
+  await till.close()
+}
+
 async function lifecycle() {
   await act('Rename', (dialog) => fill('Campaign name', 'Old cameras', dialog))
   await act('End now')
@@ -233,6 +267,7 @@ await test(async () => {
   for (const [id, price] of Object.entries(prices)) await api('POST', 'products', { source_id: id, name: `Test ${id}`, price })
   await page.reload()
   await pointOfSale(await giftCards())
+  await overlapAtTill()
   await lifecycle()
   await discounts()
   await approval()

@@ -16,6 +16,7 @@ import (
 func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	sale := *req
 	sale.Options.ApplicationMode = wire.ModePartial
+	sale.Options.AutomaticPromotions = false
 	q, err := svc.redemption.NewQualifier(ctx, &c, &sale, redemption.Assumptions{})
 	if err != nil {
 		return nil, err
@@ -24,6 +25,10 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 	out, err := svc.applicableTiers(ctx, q, req.TrackingID, func(m *catalog.Campaign) bool { return m.InStore })
 	if err != nil || !out.Valid {
 		return out, err
+	}
+
+	if req.Options.AutomaticPromotions {
+		leaveToSelection(q, out)
 	}
 
 	evaluate := func(together []wire.Redeemable) (storeCombination, error) { return tryCombination(ctx, q, together) }

@@ -69,6 +69,9 @@ func (ld *loader) checkAutomaticAvailable() error {
 	return nil
 }
 
+// SupportsAutomatic reports whether the server accepts requests with automatic promotions.
+func (q Qualifier) SupportsAutomatic() bool { return q.checkAutomaticAvailable() == nil }
+
 // isSelectable reports whether a tier of the campaign may join the order. A store sale gets only
 // promotions that are meant for stores.
 func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
@@ -76,7 +79,7 @@ func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
 		return false
 	}
 
-	atStore := ld.location != shard.Spot{}
+	atStore := ld.req.Options.InStore || ld.location != shard.Spot{}
 
 	return (campaign.InStore || !atStore) && !slices.Contains(ld.automatic.onOrder.campaigns, campaign.Ordinal)
 }

@@ -70,6 +70,7 @@ func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
 
 	addInts(int64(ev.Customer.Source.Hi), int64(ev.Customer.Source.Lo))
 	f.AddString(ev.branch)
+	f.AddString(strconv.FormatBool(ev.req.Options.InStore))
 
 	for _, name := range slices.Sorted(maps.Keys(ev.req.Identifiers)) {
 		f.AddString(name)

@@ -1,13 +1,9 @@
-import { api, ignoreNotFound, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
-import type { components } from '../api/schema'
+import { api, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
 import { isFreeShipping, type Requirement } from '../cart/labels'
 import type { Customer } from './customer'
 import { decisive, isOfCustomer, isVague, own } from './decisive'
 import { isFinal } from './failure'
-
-type Schemas = components['schemas']
-type Request = Schemas['RedeemRequest']
-type Verdict = Schemas['ValidationResponse']['redeemables'][number]
+import { offOf, validateSale, type SaleRequest, type Verdict } from './pricing'
 
 /** A code's effect on a sale. It has no discount until the total is known. */
 export type Use = { code: string; voucher: Voucher; off?: number | undefined }
@@ -16,7 +12,7 @@ export type Valuation = {
   uses: Use[]
   /** The automatic discounts that the server has added. */
   promotions: { name: string; off: number }[]
-  body: Request
+  body: SaleRequest
   /** The total discount and amount due. */
   off?: number | undefined
   toPay?: number | undefined
@@ -53,7 +49,7 @@ export async function resolveCode(text: string): Promise<string | undefined> {
 }
 
 /** Validates one or more codes without redeeming them. */
-export async function lookUp(codes: Held[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
+export async function lookUp(codes: Held[], order: SaleRequest['order'], customer: Customer | undefined): Promise<LookupResult> {
   const known: Known[] = []
   let code = ''
   try {
@@ -77,7 +73,7 @@ export async function lookUp(codes: Held[], order: Request['order'], customer: C
  * While an earlier code needs input, the latest is not evaluated, but a permanent decline is shown
  * immediately.
  */
-async function refusedBehind(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined) {
+async function refusedBehind(answer: LookupResult, known: Known[], order: SaleRequest['order'], customer: Customer | undefined) {
   const last = known.slice(-1)
   if ((answer.is !== 'needs' && answer.is !== 'lacks') || answer.code === last[0]?.code) return undefined
   const alone = await together(last, order, saleCustomer(known, customer))
@@ -85,7 +81,7 @@ async function refusedBehind(answer: LookupResult, known: Known[], order: Reques
 }
 
 /** Handles a valid code when the others cover the total. This reveals its balance, so the PIN is checked first. */
-async function notNeeded(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult | undefined> {
+async function notNeeded(answer: LookupResult, known: Known[], order: SaleRequest['order'], customer: Customer | undefined): Promise<LookupResult | undefined> {
   if (answer.is !== 'refused' || answer.error?.key !== 'no_effect' || known.length === 1) return undefined
   const who = saleCustomer(known, customer)
   const [alone, others] = await Promise.all([together(known.filter((k) => k.code === answer.code), order, who), together(known.filter((k) => k.code !== answer.code), order, who)])
@@ -123,31 +119,16 @@ async function beforeTheSum(known: Known[], customer: Customer | undefined): Pro
   return last.is === 'worth' ? { is: 'needs', what: 'sum', code: last.code, voucher: last.voucher, needs: [] } : last
 }
 
-/** Validates a sale together with the automatic discounts that the server selects for it. */
-async function validateSale(sale: Request) {
-  // A node that has not been upgraded lacks this route, and then no campaign can be enabled for stores.
-  const selected = sale.order && (await unwrap(api.POST('/v1/till/promotions', { body: sale })).catch(ignoreNotFound))
-  const tiers = selected?.promotions ?? []
-  const redeemables = [...tiers.map(({ id }) => ({ object: 'promotion_tier' as const, id })), ...sale.redeemables]
-  const body: Request = { ...sale, redeemables, ...(redeemables.length > 1 && { options: { application_mode: 'ALL' } }) }
-  const answer = redeemables.length > 0 ? await unwrap(api.POST('/v1/validations', { body })) : undefined
-  const [results, order] = [answer?.redeemables ?? [], answer?.order]
-  const promotions = tiers.map(({ id, name }) => ({ name, off: offOf(results.find((v) => v.id === id)) }))
-  const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : undefined
-  const items = order && 'items' in order ? (order as Schemas['OrderCalculated']).items : undefined
-  return { results, totals: { promotions, body, off, toPay: order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
-}
-
 /** Prices a cart without codes. It returns undefined if no automatic discount applies. */
-export async function lookUpAutomatic(order: NonNullable<Request['order']>, customer: Customer | undefined): Promise<Valuation | undefined> {
+export async function lookUpAutomatic(order: NonNullable<SaleRequest['order']>, customer: Customer | undefined): Promise<Valuation | undefined> {
   const { totals } = await validateSale({ redeemables: [], order, ...(customer && { customer }) })
-  return totals.toPay === undefined ? undefined : { ...totals, uses: [] }
+  return totals.toPay === undefined || totals.promotions.length === 0 ? undefined : { ...totals, uses: [] }
 }
 
-async function together(known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
+async function together(known: Known[], order: SaleRequest['order'], customer: Customer | undefined): Promise<LookupResult> {
   const who = saleCustomer(known, customer)
   const { results, totals } = await validateSale({ redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: who }) })
-  const verdicts = known.map((k, i) => ({ ...k, verdict: results.find((v) => v.id === k.voucher.code) ?? results[totals.promotions.length + i] }))
+  const verdicts = known.map((k, i) => ({ ...k, verdict: results.find((v) => v.id === k.voucher.code) ?? results[i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
   if (stops) {
     const no = await refusal(stops, stops.verdict, totals.body)
@@ -162,23 +143,17 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   return { is: 'worth', code, voucher, worth: { ...totals, uses } }
 }
 
-/** Returns the saving, excluding items that the code adds. */
-function offOf(verdict: Verdict | undefined) {
-  const order = verdict?.order
-  const added = order && verdict.result.discount?.type === 'UNIT' ? order.amount - (order.initial_amount ?? order.amount) : 0
-  return verdict?.result.gift?.credits ?? Math.max(0, (order?.total_applied_discount_amount ?? 0) - added)
-}
-
-const explain = (one: Known, { order, customer }: Partial<Request> = {}) => unwrap(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }), ...(customer && { customer }) } }))
+const explain = (one: Known, { order, customer }: Partial<SaleRequest> = {}) => unwrap(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }), ...(customer && { customer }) } }))
 
 /** The server reveals a first-order condition to the POS only when no customer is given. */
 const firstOrderOf = async (one: Known) => (await explain(one)).terms?.needs?.filter((n) => n.kind === 'first_order') ?? []
 
-async function refusal(one: Known, verdict: Verdict | undefined, body: Request): Promise<LookupResult> {
+async function refusal(one: Known, verdict: Verdict | undefined, body: SaleRequest): Promise<LookupResult> {
   const { code, voucher } = one
   const [hasOrder, hasCustomer] = [body.order !== undefined, body.customer !== undefined]
   const error = verdict?.result.error
-  const conflict = body.redeemables.some((r) => r.object === 'promotion_tier') ? 'not_with_discounts' : 'not_together'
+  const hasPromotions = body.options?.automatic_promotions || body.redeemables.some((r) => r.object === 'promotion_tier')
+  const conflict = hasPromotions ? 'not_with_discounts' : 'not_together'
   if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : conflict) }
   const pin = lacksPIN(one, error)
   if (pin) return pin
@@ -201,7 +176,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
 }
 
 /** Finds an underlying decline that applies to any cart. */
-async function behind(one: Known, error: ApiError, body: Request) {
+async function behind(one: Known, error: ApiError, body: SaleRequest) {
   if (!isVague(error)) return undefined
   const [{ checks = [] }, first] = await Promise.all([explain(one, body), body.customer ? firstOrderOf(one) : []])
   return decisive(checks, first.length > 0)

@@ -2,6 +2,7 @@ import { api, unwrap, RequestError, type ApiError } from '../api/client'
 import type { components } from '../api/schema'
 import type { EntryMethod, Reward } from './lookup'
 import { isFinal } from './failure'
+import type { SaleRequest } from './pricing'
 
 /** A sale's project and currency. */
 export type Place = { project: string; currency: string }
@@ -25,7 +26,7 @@ export type Operation = {
   /** For an undo: the card payments, and the total without codes. */
   cards?: Paid[] | undefined
   cost?: number | undefined
-  body?: components['schemas']['RedeemRequest']
+  body?: SaleRequest
   /** The reward bought with a card's points. */
   reward?: (Reward & { card: string }) | undefined
   given?: EntryMethod | undefined
@@ -141,7 +142,9 @@ export async function attempt(act: Operation): Promise<Outcome> {
     }
     const answer = await unwrap(api.POST('/v1/redemptions', { body: act.body ?? { redeemables: [] }, headers, signal, middleware }))
     forget(act)
-    const whole = answer.parent_redemption ?? answer.redemptions[0]
+    // With automatic promotions, only the top-level order has the lines.
+    const parent = answer.parent_redemption
+    const whole = parent && act.body?.options?.automatic_promotions && 'order' in answer ? { ...parent, order: answer.order } : (parent ?? answer.redemptions[0])
     const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount, left: 'gift' in r.voucher ? r.voucher.gift?.balance : undefined }] : []))
     return { is: 'done', redemption: whole && cards.length > 0 ? { ...whole, cards } : whole }
   } catch (e) {

@@ -12,6 +12,7 @@ import { saveBasket, loadBasket } from './storage'
 import { afterReturn, type LastSale, type Return } from './last-sale'
 import { useAbandoned } from './abandoned'
 import { lookUp, lookUpAutomatic, resolveCode, type Reward, type Valuation } from './lookup'
+import { toRedeem } from './pricing'
 import type { Settle } from './scanner'
 import { play } from './sound'
 import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
@@ -120,7 +121,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     } else if (outcome.is === 'refused') {
       play('refused')
       const ofPromotion = act.body?.redeemables.some((r) => r.object === 'promotion_tier' && r.id === outcome.error?.resource_id)
-      const code = ofPromotion ? '' : act.also?.find((one) => one.toUpperCase() === outcome.error?.resource_id?.toUpperCase()) ?? act.code
+      const isRepriced = outcome.error?.key === 'outdated_copy'
+      const code = ofPromotion || isRepriced ? '' : act.also?.find((one) => one.toUpperCase() === outcome.error?.resource_id?.toUpperCase()) ?? act.code
       setStep({ at: 'answer', fresh: true, answer: { is: 'refused', code, error: outcome.error } })
     } else if (act.kind === 'undo') {
       play('valid')
@@ -312,10 +314,12 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const cartLacks = pricing ? t.priceFirst(pricing.name) : basket.unread?.length ? t.unreadFirst : undefined
   /** Reports whether a sale belongs to the current project. */
   const isHere = (one: LastSale) => one.place?.project === place.project
-  const redeemSale = ({ uses, body, off }: Valuation, code = '', discount?: Operation['discount']) => {
+  const redeemSale = ({ uses, body, off, toPay }: Valuation, code = '', discount?: Operation['discount']) => {
     if (cartLacks) return
     const also = uses.map((u) => u.code).filter((one) => one !== code)
-    void run({ kind: 'redeem', place, key: newKey(), code, ...(body.redeemables.length > 1 && { also }), off: off ?? 0, ...(off === undefined && { discount }), body, at: Date.now() })
+    const hasParent = body.redeemables.length > 1 || body.options?.automatic_promotions
+    const key = newKey()
+    void run({ kind: 'redeem', place, key, code, ...(hasParent && { also }), off: off ?? 0, ...(off === undefined && { discount }), body: toRedeem(body, key, toPay), at: Date.now() })
   }
   return {
     warning: warnings.warning, sumNow: () => basketNow.current.sum?.text ?? '',

@@ -1,0 +1,25 @@
+package qualification
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// leaveToSelection removes the tiers of automatic campaigns, which the sale's validation selects
+// itself. They stay where that is unavailable, so that the customer still gets them.
+func leaveToSelection(q redemption.Qualifier, out *wire.PromotionValidation) {
+	if !q.SupportsAutomatic() {
+		return
+	}
+
+	eligible := len(out.Promotions)
+
+	out.Promotions = slices.DeleteFunc(out.Promotions, func(offer wire.PromotionOffer) bool {
+		campaign, exists := q.View.CampaignByRef(q.Project.Ordinal, offer.CampaignID)
+		return exists && campaign.Automatic
+	})
+
+	out.AutomaticPromotions = len(out.Promotions) < eligible
+}
