@@ -64,4 +64,14 @@ await test(async () => {
   expect('requesting approval outdated the result', (await approver.getByText('may be out of date').count()) === 0)
   await examine(approver, 'a backtest on the approval page')
   if (process.env.PICTURES) await approver.screenshot({ path: `${process.env.PICTURES}/backtest-approval.png`, fullPage: true })
+
+  // An automatic promotion takes a bottle from the demo's 25%, so 30% costs only 5% more.
+  const discount = { type: 'PERCENT', percent_off: 30, effect: 'APPLY_TO_ITEMS', applicable_to: [{ object: 'product', id: (await asks(marketer, 'GET', '/v1/products/bottle')).id }] }
+  const bottles = await asks(marketer, 'POST', '/v1/campaigns', { name: 'Bottles', draft: true, campaign_type: 'PROMOTION', automatic: true, promotion: { tiers: [{ name: 'Bottles', action: { discount } }] } })
+  await marketer.goto(`${address}/console/campaigns/new?draft=${bottles.id}&step=9`)
+  await marketer.getByLabel('Order file').setInputFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer: Buffer.from('Order,Date,SKU,Quantity,Unit price\n1,2024-03-02,bottle,1,20.00\n') })
+  await marketer.getByRole('button', { name: 'Use stored orders' }).waitFor()
+  await marketer.getByRole('button', { name: 'Run backtest' }).click()
+  const costs = await marketer.locator('.backtest-figures').innerText()
+  expect(`the live promotions did not compete: ${costs}`, /\$6\.00/.test(costs) && /\$1\.00/.test(costs))
 })
