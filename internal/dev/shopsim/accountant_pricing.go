@@ -3,8 +3,6 @@ package shopsim
 import (
 	"fmt"
 	"slices"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -31,36 +29,20 @@ func (a *Accountant) validate(o *order, offers ...redeemable) *exchange {
 	return a.try(kindValidate, post("/v1/validations", body))
 }
 
-// isPerLine reports whether a discount is defined in terms of lines: an amount off each line, or a
-// discount on the most expensive one.
-func (d discountTerms) isPerLine() bool {
-	amountPerLine := d.Type == wire.DiscountAmount && d.Effect == wire.EffectApplyToItems
-
-	return amountPerLine || d.Effect == wire.EffectApplyToMostExpensive
-}
-
 func (a *Accountant) checkLayout(o *order) {
 	s := a.shop
 	evidence := a.newTrail()
 
 	var offers []redeemable
 	for _, i := range s.Perm(len(s.offers))[:s.between(2, 5)] {
-		if terms := a.terms[s.campaigns[i].name]; !terms.sent.discount().isPerLine() {
-			offers = append(offers, s.offers[i])
-			evidence.note(terms.Request)
-		}
-	}
-	if len(offers) == 0 {
-		return
+		offers = append(offers, s.offers[i])
+		evidence.note(a.terms[s.campaigns[i].name].Request)
 	}
 
-	isPerLine := func(c campaign) bool { return a.terms[c.name].sent.discount().isPerLine() }
-	if !slices.ContainsFunc(s.automatic, isPerLine) {
-		o.maybeSelectAutomatically()
+	o.maybeSelectAutomatically()
 
-		for _, c := range s.automatic {
-			evidence.note(a.terms[c.name].Request)
-		}
+	for _, c := range s.automatic {
+		evidence.note(a.terms[c.name].Request)
 	}
 
 	original, rearranged := a.validate(o, offers...), a.validate(o.rearranged(), offers...)
