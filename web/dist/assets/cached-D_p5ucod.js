@@ -1,1 +1,0 @@
-import{Hr as e}from"./index-W5VIvJRj.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

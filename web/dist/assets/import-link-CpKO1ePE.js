@@ -1,1 +1,0 @@
-import{Si as e,dr as t,kr as n,ni as r}from"./index-W5VIvJRj.js";import{ot as i}from"./labels-D4GBHQUY.js";var a=i();function o({of:i}){let{t:o}=n();return t()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(r,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

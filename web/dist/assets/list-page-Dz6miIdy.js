@@ -1,1 +1,0 @@
-import{ii as e,ri as t}from"./index-W5VIvJRj.js";function n(n){let r=e({strict:!1})[n]??``,i=t();return[r,e=>void i({to:`.`,search:t=>({...t,[n]:e||void 0}),resetScroll:!1})]}export{n as t};

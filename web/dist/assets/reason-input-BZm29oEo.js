@@ -1,1 +1,0 @@
-import{gi as e,kr as t}from"./index-W5VIvJRj.js";import{ot as n}from"./labels-D4GBHQUY.js";var r=n();function i(n){let{t:i}=t();return r.jsx(e,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{kr as e}from"./index-W5VIvJRj.js";function t(){let{language:t}=e();return e=>e.display_names?.[t]||e.display_name||e.name}export{t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-CNFYVm3u.js";import{Dr as t,Qr as n,kr as r}from"./index-W5VIvJRj.js";function i(){let{t:i}=r();return(r,a)=>n(e(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
