@@ -156,6 +156,9 @@ func fixOrder(o *OrderCalculated) {
 		return
 	}
 	o.Object = "order"
+	for i := range o.Offers {
+		o.Offers[i].Object, o.Offers[i].Level = ObjectVoucher, LevelItem
+	}
 	if o.Customer != nil {
 		o.Customer.Object = "customer"
 	}
