@@ -19,6 +19,7 @@ package httpapi
 
 import (
 	"context"
+	"io"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
