@@ -45,12 +45,12 @@ func TestSignUpConditionsDoNotApplyToRenewals(t *testing.T) {
 				s.buy(saleCart("new", 1, 2000), 1000)
 				s.OK(s.Customers.AwaitViews(t.Context()))
 
-				s.Declined("SALE", saleCart("new", 1, 500), wire.KeyOrderRulesViolated)
-				s.Declined("SALE", saleCart("regular", 1, 2000), wire.KeyCustomerRulesViolated)
+				_ = s.Declined("SALE", saleCart("new", 1, 500), wire.KeyOrderRulesViolated)
+				_ = s.Declined("SALE", saleCart("regular", 1, 2000), wire.KeyCustomerRulesViolated)
 				s.Advance(billingMonth)
 			}
 
-			s.Declined("SALE", saleCart("new", 1, 2000), wire.KeyVoucherExpired)
+			_ = s.Declined("SALE", saleCart("new", 1, 2000), wire.KeyVoucherExpired)
 		})
 	}
 }
@@ -70,7 +70,7 @@ func TestRenewalsMeetOtherCustomerConditions(t *testing.T) {
 			s.buy(saleCart("a", 1, 2000), 1000)
 
 			s.Customer(`{"source_id":"a","metadata":{"plan":"standard"}}`)
-			s.Declined("SALE", saleCart("a", 1, 2000), wire.KeyCustomerRulesViolated)
+			_ = s.Declined("SALE", saleCart("a", 1, 2000), wire.KeyCustomerRulesViolated)
 		})
 	}
 }
@@ -80,7 +80,7 @@ func TestCustomerLimitAloneHasNoRenewals(t *testing.T) {
 	s.requireRules(`"1":{"name":"customer.first_order","conditions":{"$is":[true]}}`)
 
 	s.buy(saleCart("a", 1, 2000), 1000)
-	s.Declined("SALE", saleCart("a", 1, 2000), wire.KeyCustomerRulesViolated)
+	_ = s.Declined("SALE", saleCart("a", 1, 2000), wire.KeyCustomerRulesViolated)
 }
 
 func TestJoinByEndsSignUpsOnly(t *testing.T) {
@@ -92,7 +92,7 @@ func TestJoinByEndsSignUpsOnly(t *testing.T) {
 		return saleCart("late", 1, 2000) + `,"dry":true,"now":"` + at.String() + `"`
 	}
 	s.buy(dryRunAt(deadline-1), 1000)
-	s.Declined("SALE", dryRunAt(deadline), wire.KeyVoucherExpired)
+	_ = s.Declined("SALE", dryRunAt(deadline), wire.KeyVoucherExpired)
 
 	first := s.buy(saleCart("early", 1, 2000), 1000)
 	canceled := s.buy(saleCart("canceled", 1, 2000), 1000)
@@ -100,9 +100,9 @@ func TestJoinByEndsSignUpsOnly(t *testing.T) {
 
 	s.change(first, 2000, 2, 2000)
 	s.buy(saleCart("early", 1, 2000), 1000)
-	s.Declined("SALE", saleCart("late", 1, 2000), wire.KeyVoucherExpired)
-	s.Declined("SALE", `,"order":{"amount":2000}`, wire.KeyMissingCustomer)
+	_ = s.Declined("SALE", saleCart("late", 1, 2000), wire.KeyVoucherExpired)
+	_ = s.Declined("SALE", `,"order":{"amount":2000}`, wire.KeyMissingCustomer)
 
 	s.rollBack(canceled)
-	s.Declined("SALE", saleCart("canceled", 1, 2000), wire.KeyVoucherExpired)
+	_ = s.Declined("SALE", saleCart("canceled", 1, 2000), wire.KeyVoucherExpired)
 }
