@@ -36,6 +36,7 @@ func TestAppendEqualsTheStandardEncoder(t *testing.T) {
 	sameAsPlain[Rollback](t)
 	sameAsPlain[RollbacksResponse](t)
 	sameAsPlain[ValidationResponse](t)
+	sameAsPlain[OrderCalculated](t)
 	sameAsPlain[VoucherValidation](t)
 	sameAsPlain[Qualification](t)
 	sameAsPlain[QualifiedList](t)

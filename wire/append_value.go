@@ -2,6 +2,7 @@ package wire
 
 import (
 	"encoding/binary"
+	"math/bits"
 	"slices"
 	"strconv"
 	"unicode/utf8"
@@ -9,22 +10,29 @@ import (
 
 // The functions in this file append one JSON value each.
 
+// appendInt converts up to eight digits at once, one in each byte of a word. The lengths of amounts
+// vary, so a loop over the digits would mispredict its exit.
 func appendInt(dst []byte, v int64) []byte {
-	if v < 0 {
+	u := uint64(v)
+
+	switch {
+	case u < 10:
+		return append(dst, byte('0'+u))
+	case u >= 1e8: // or negative
 		return strconv.AppendInt(dst, v, 10)
 	}
-	// Amounts have few digits; writing them in place avoids strconv's temporary buffer.
-	u, n := uint64(v), 1
-	for limit := uint64(10); u >= limit; limit *= 10 {
-		n++
-	}
-	out := slices.Grow(dst, n)[:len(dst)+n]
-	digits := out[len(dst):]
-	for i := len(digits) - 1; i >= 0; i-- {
-		digits[i] = byte('0' + u%10)
-		u /= 10
-	}
-	return out
+
+	// Each multiplication divides all lanes of the word: by 100, then by 10.
+	fours := u/1e4 | u%1e4<<32
+	hundreds := fours * 10486 >> 20 & 0x7f_0000007f
+	pairs := hundreds | (fours-100*hundreds)<<16
+	tens := pairs * 103 >> 10 & 0xf_000f_000f_000f
+	digits := tens | (pairs-10*tens)<<8
+
+	leadingZeros := bits.TrailingZeros64(digits) / 8
+	dst = binary.LittleEndian.AppendUint64(dst, (digits|0x3030303030303030)>>(8*leadingZeros))
+
+	return dst[:len(dst)-leadingZeros]
 }
 
 func appendOptInt(dst []byte, v Opt[int64]) []byte {

@@ -669,12 +669,12 @@ func (v *Discount) append(w *writer) {
 	if v.UnitType != "" {
 		b = appendString(append(b, `,"unit_type":`...), v.UnitType)
 	}
-	if !v.Product.IsZero() {
+	if !v.Product.isEmpty() {
 		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
 		b = w.buf
 	}
-	if !v.SKU.IsZero() {
+	if !v.SKU.isEmpty() {
 		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
 		b = w.buf
@@ -963,6 +963,13 @@ func (v *Order) append(w *writer) {
 	w.buf = closeObject(b, start)
 }
 
+// AppendJSON appends v as JSON.
+func (v *OrderCalculated) AppendJSON(dst []byte) []byte {
+	w := writer{buf: dst}
+	v.append(&w)
+	return w.buf
+}
+
 func (v *OrderCalculated) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	if v.ID != "" {
@@ -1129,6 +1136,89 @@ func (v *LoyaltyCard) append(w *writer) {
 	}
 	if v.Debt != 0 {
 		b = appendInt(append(b, `,"debt":`...), v.Debt)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionTier) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"name":`...), v.Name)
+	b = appendString(append(b, `,"banner":`...), v.Banner)
+	w.buf = append(b, `,"action":`...)
+	v.Action.append(w)
+	b = w.buf
+	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	b = appendInt(append(b, `,"hierarchy":`...), v.Hierarchy)
+	b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	if v.Campaign != nil {
+		w.buf = append(b, `,"campaign":`...)
+		v.Campaign.append(w)
+		b = w.buf
+	}
+	if v.Category != "" {
+		b = appendString(append(b, `,"category":`...), v.Category)
+	}
+	b = appendNullable(append(b, `,"category_id":`...), v.CategoryID)
+	b = appendBool(append(b, `,"active":`...), v.Active)
+	if v.StartDate != 0 {
+		b = appendQuotedTime(append(b, `,"start_date":`...), v.StartDate)
+	}
+	if v.ExpirationDate != 0 {
+		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
+	}
+	if v.ValidityTimeframe != nil {
+		w.buf = append(b, `,"validity_timeframe":`...)
+		v.ValidityTimeframe.append(w)
+		b = w.buf
+	}
+	if len(v.ValidityDayOfWeek) > 0 {
+		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
+	}
+	if v.ValidityHours != nil {
+		w.buf = append(b, `,"validity_hours":`...)
+		v.ValidityHours.append(w)
+		b = w.buf
+	}
+	if len(v.Limits) > 0 {
+		w.buf = append(b, `,"limits":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Limits {
+			w.comma()
+			v.Limits[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
+	if v.Summary != nil {
+		w.buf = append(b, `,"summary":`...)
+		v.Summary.append(w)
+		b = w.buf
+	}
+	if v.ValidationAssignment != nil {
+		w.buf = append(b, `,"validation_rule_assignments":`...)
+		v.ValidationAssignment.append(w)
+		b = w.buf
+	}
+	if v.CreatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	}
+	if v.UpdatedAt != 0 {
+		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Categories != nil {
+		w.buf = append(b, `,"categories":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Categories {
+			w.comma()
+			v.Categories[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
+	if len(v.Notices) > 0 {
+		b = appendStrings(append(b, `,"notices":`...), v.Notices)
 	}
 	w.buf = closeObject(b, start)
 }
@@ -1513,12 +1603,12 @@ func (v *DiscountUnits) append(w *writer) {
 	if v.Effect != "" {
 		b = appendString(append(b, `,"effect":`...), v.Effect)
 	}
-	if !v.Product.IsZero() {
+	if !v.Product.isEmpty() {
 		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
 		b = w.buf
 	}
-	if !v.SKU.IsZero() {
+	if !v.SKU.isEmpty() {
 		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
 		b = w.buf
@@ -1771,12 +1861,12 @@ func (v *OrderItem) append(w *writer) {
 	if v.DiscountAmount.Set {
 		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
 	}
-	if !v.Product.IsZero() {
+	if !v.Product.isEmpty() {
 		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
 		b = w.buf
 	}
-	if !v.SKU.IsZero() {
+	if !v.SKU.isEmpty() {
 		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
 		b = w.buf
@@ -1828,12 +1918,12 @@ func (v *OrderItemCalculated) append(w *writer) {
 	if v.DiscountAmount.Set {
 		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
 	}
-	if !v.Product.IsZero() {
+	if !v.Product.isEmpty() {
 		w.buf = append(b, `,"product":`...)
 		v.Product.append(w)
 		b = w.buf
 	}
-	if !v.SKU.IsZero() {
+	if !v.SKU.isEmpty() {
 		w.buf = append(b, `,"sku":`...)
 		v.SKU.append(w)
 		b = w.buf
@@ -1860,7 +1950,7 @@ func (v *OrderItemCalculated) append(w *writer) {
 	if v.AppliedPaymentAmount.Set {
 		b = appendOptInt(append(b, `,"applied_payment_amount":`...), v.AppliedPaymentAmount)
 	}
-	if len(v.Adjustments) > 0 {
+	if v.Adjustments != nil {
 		w.buf = append(b, `,"adjustments":`...)
 		w.buf = append(w.buf, '[')
 		for i := range v.Adjustments {
@@ -1934,6 +2024,92 @@ func (v *PointsExpiration) append(w *writer) {
 	}
 	if v.FixedDay.Set {
 		b = appendOptInt(append(b, `,"fixed_day":`...), v.FixedDay)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionAction) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	if v.Discount != nil {
+		w.buf = append(b, `,"discount":`...)
+		v.Discount.append(w)
+		b = w.buf
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionCampaign) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	if v.StartDate != 0 {
+		b = appendQuotedTime(append(b, `,"start_date":`...), v.StartDate)
+	}
+	if v.ExpirationDate != 0 {
+		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
+	}
+	b = appendBool(append(b, `,"active":`...), v.Active)
+	if v.ValidityTimeframe != nil {
+		w.buf = append(b, `,"validity_timeframe":`...)
+		v.ValidityTimeframe.append(w)
+		b = w.buf
+	}
+	if len(v.ValidityDayOfWeek) > 0 {
+		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
+	}
+	if v.ValidityHours != nil {
+		w.buf = append(b, `,"validity_hours":`...)
+		v.ValidityHours.append(w)
+		b = w.buf
+	}
+	b = appendString(append(b, `,"object":`...), v.Object)
+	w.buf = closeObject(b, start)
+}
+
+func (v *CampaignLimit) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"scope":`...), v.Scope)
+	if v.Identifier != "" {
+		b = appendString(append(b, `,"identifier":`...), v.Identifier)
+	}
+	if v.Period != "" {
+		b = appendString(append(b, `,"period":`...), v.Period)
+	}
+	if v.Redemptions.Set {
+		b = appendOptInt(append(b, `,"redemptions":`...), v.Redemptions)
+	}
+	if v.DiscountAmount.Set {
+		b = appendOptInt(append(b, `,"discount_amount":`...), v.DiscountAmount)
+	}
+	if v.GiftAmount.Set {
+		b = appendOptInt(append(b, `,"gift_amount":`...), v.GiftAmount)
+	}
+	if v.OrderAmount.Set {
+		b = appendOptInt(append(b, `,"order_amount":`...), v.OrderAmount)
+	}
+	if v.Units.Set {
+		b = appendOptInt(append(b, `,"units":`...), v.Units)
+	}
+	if v.Customers.Set {
+		b = appendOptInt(append(b, `,"customers":`...), v.Customers)
+	}
+	if v.DurationInMonths.Set {
+		b = appendOptInt(append(b, `,"duration_in_months":`...), v.DurationInMonths)
+	}
+	if v.BranchID != "" {
+		b = appendString(append(b, `,"branch_id":`...), v.BranchID)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionSummary) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	w.buf = append(b, `,"redemptions":`...)
+	v.Redemptions.append(w)
+	b = w.buf
+	if v.Orders != nil {
+		w.buf = append(b, `,"orders":`...)
+		v.Orders.append(w)
+		b = w.buf
 	}
 	w.buf = closeObject(b, start)
 }
@@ -2093,6 +2269,18 @@ func (v *Adjustment) append(w *writer) {
 	b = appendString(append(b, `,"offer":`...), v.Offer)
 	b = appendInt(append(b, `,"quantity":`...), v.Quantity)
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionRedemptions) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"total_redeemed":`...), v.Total)
+	w.buf = closeObject(b, start)
+}
+
+func (v *PromotionOrders) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"total_discount_amount":`...), v.DiscountAmount)
 	w.buf = closeObject(b, start)
 }
 

@@ -40,6 +40,9 @@ func (o Opt[T]) MarshalJSON() ([]byte, error) {
 	if !o.Set || o.Null {
 		return []byte("null"), nil
 	}
+	if amount, ok := any(o.Value).(int64); ok {
+		return appendInt(nil, amount), nil
+	}
 	return marshalPlain(o.Value)
 }
 

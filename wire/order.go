@@ -67,7 +67,10 @@ type ItemProduct struct {
 }
 
 // IsZero reports whether p is empty.
-func (p ItemProduct) IsZero() bool {
+func (p ItemProduct) IsZero() bool { return p.isEmpty() }
+
+// isEmpty is IsZero without the copy.
+func (p *ItemProduct) isEmpty() bool {
 	return p.ID == "" && p.SourceID == "" && p.Name == "" && p.SKU == "" &&
 		!p.Price.Set && !p.Override.Set && len(p.Metadata) == 0
 }
@@ -136,6 +139,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
 	f.loose = true // shops add custom fields to lines
+	t.decodePlainFields(&f)
 	var units, price, returned jx.Raw
 	for f.next() {
 		switch f.index {

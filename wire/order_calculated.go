@@ -71,8 +71,9 @@ type OrderItemCalculated struct {
 	Object                     string     `json:"object"` // order_item
 	// AppliedPaymentAmount is as in OrderCalculated. Scrip extension.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
-	// Adjustments lists the item discounts of OrderCalculated.Offers. Scrip extension.
-	Adjustments []Adjustment `json:"adjustments,omitempty"`
+	// Adjustments lists the item discounts of OrderCalculated.Offers. With
+	// Options.AutomaticPromotions every line has the list, even if it is empty. Scrip extension.
+	Adjustments []Adjustment `json:"adjustments,omitzero" none:"absent"`
 }
 
 func (o *OrderCalculated) appendMinimal(w *writer) {

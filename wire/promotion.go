@@ -36,7 +36,7 @@ type PromotionTier struct {
 	CreatedAt            Time              `json:"created_at,omitzero"`
 	UpdatedAt            Time              `json:"updated_at,omitzero"`
 	Object               string            `json:"object"` // promotion_tier
-	Categories           []Category        `json:"categories,omitzero"`
+	Categories           []Category        `json:"categories,omitzero" none:"absent"`
 	// Notices warn about the request that produced this response. They are not stored.
 	Notices []string `json:"notices,omitempty"`
 }
@@ -171,15 +171,6 @@ type TierValidation struct {
 	InapplicableTo DiscountTargets `json:"inapplicable_to,omitzero"`
 	Reason         string          `json:"reason,omitempty"`
 	Error          *Error          `json:"error,omitempty"`
-}
-
-// append uses encoding/json, since tier redemptions are rare.
-func (v *PromotionTier) append(w *writer) {
-	text, err := marshalPlain(v)
-	if err != nil {
-		panic("encode promotion tier: " + err.Error())
-	}
-	w.buf = append(w.buf, text...)
 }
 
 // HierarchyManual applies a stack's tiers in listed order.

@@ -206,6 +206,8 @@ func (g *generator) present(v, typ string) string {
 		return v + " != nil"
 	case typ[0] == '[' || strings.HasPrefix(typ, "map[") || g.structs[typ] == nil:
 		return "len(" + v + ") > 0"
+	case g.methods[typ+".isEmpty"]:
+		return "!" + v + ".isEmpty()"
 	case g.methods[typ+".IsZero"]:
 		return "!" + v + ".IsZero()"
 	}
