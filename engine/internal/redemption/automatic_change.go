@@ -11,7 +11,8 @@ import (
 )
 
 // In an order change, the promotions on the order keep their terms and compete for its units again.
-// New ones apply only to the added units, and only item promotions join an order that is paid.
+// New ones apply only to the added units, and only item promotions join an order that is paid. The
+// other tiers of a campaign on the order are not new: one of them may replace its tier.
 
 func (w *activeRedemption) isAutomatic() bool { return w.discount.Use().Automatic }
 
@@ -78,13 +79,39 @@ func (c *cartChange) allButLast(counts []int64) units.Set {
 	return units.Union(spans)
 }
 
-// restrictNew limits an eligible promotion that is not on the order yet.
-func (c *cartChange) restrictNew(p *Part) {
+// admitNew limits the eligible tiers that are not on the order yet. All tiers must be screened.
+func (c *cartChange) admitNew(tiers []*Part) {
+	if c == nil {
+		return
+	}
+
+	retained := map[uint32]*Part{} // by campaign
+
+	for _, p := range tiers {
+		if p.previous != nil {
+			retained[p.Look.View.Campaign] = p
+		}
+	}
+
+	for _, p := range tiers {
+		if p.previous == nil && p.selection.offer.Discount != nil {
+			c.admit(p, retained[p.Look.View.Campaign])
+		}
+	}
+}
+
+// admit limits one tier. sibling is its campaign's tier on the order, or nil.
+func (c *cartChange) admit(p, sibling *Part) {
 	offer := &p.selection.offer
 
-	switch {
-	case c == nil || offer.Discount == nil:
-	case p.stage() == promo.StageItems:
+	switch isItemOffer := p.stage() == promo.StageItems; {
+	case sibling != nil && c.mayReplace(p, sibling):
+		offer.Role = selection.Retained // so that the larger saving decides
+
+		if c.wasPaid && !isItemOffer {
+			offer.Budget = min(offer.Budget, sibling.previous.remaining)
+		}
+	case isItemOffer:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
 		offer.Discount = offer.Discount.WithUse(use)
@@ -93,10 +120,41 @@ func (c *cartChange) restrictNew(p *Part) {
 	}
 }
 
+// mayReplace reports whether p may take the place of its campaign's tier on the order. With 5.00 off
+// from 50.00 and 15.00 off from 100.00, an unpaid order moves both ways. A paid one only moves down, to
+// a tier that it could have had at the sale.
+func (c *cartChange) mayReplace(p, sibling *Part) bool {
+	if p.class() != sibling.class() || sibling.previous.discount.Use().Late {
+		return false
+	}
+
+	predatesSale := max(p.tier.Created, p.tier.Updated) <= sibling.previous.since
+	hasLapsed := sibling.selection.offer.Discount == nil
+
+	if c.wasPaid {
+		return predatesSale && hasLapsed
+	}
+
+	return predatesSale || p.stage() != promo.StageItems
+}
+
+// staysIdle reports whether a retained tier that was not picked stays on the order. One that another
+// tier replaces leaves it, so that the campaign's limits count the order once.
+func (p *Part) staysIdle(picked []*Part) bool {
+	if p.previous == nil || p.selection.lost == "" {
+		return false
+	}
+
+	return !slices.ContainsFunc(picked, func(other *Part) bool { return other.Look.View.Campaign == p.Look.View.Campaign })
+}
+
 // heldOrAdded returns, per line, the added units and those that took part in a redemption before.
 func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
-	counts := slices.Clone(c.added)
+	return c.addHeld(slices.Clone(c.added), redemption)
+}
 
+// addHeld adds to counts the units of each line that took part in a redemption.
+func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 	for _, sale := range c.sales {
 		step := sale.IndexOf(redemption)
 		if step < 0 {
@@ -132,10 +190,8 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.previous.rec.ID))
 	}
 
-	// A promotion that cannot grow leaves the added units to others, unless they replace its own.
-	isExchange := slices.ContainsFunc(change.removedUnits(p.previous.lines, change.items), func(r removedUnits) bool { return r.units > 0 })
-	if use.Competes && !ev.mayGrow(p) && !isExchange {
-		use.Excluded = units.Union(use.Excluded, ev.Stack.Runs().NotIn(change.allButLast(change.added)).Set())
+	if use.Competes && !ev.mayGrow(p) {
+		use.Excluded = units.Union(use.Excluded, change.growthOf(p))
 	}
 
 	p.selection.offer = selection.Offer{
@@ -145,6 +201,53 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		Campaign: p.Look.View.Campaign,
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
+}
+
+// growthOf returns the units that a promotion leaves to others if it cannot grow: the added ones,
+// unless they replace its own, and those that later promotions got in earlier changes.
+func (c *cartChange) growthOf(p *Part) units.Set {
+	isExchange := slices.ContainsFunc(c.removedUnits(p.previous.lines, c.items), func(r removedUnits) bool { return r.units > 0 })
+	if isExchange {
+		return nil
+	}
+
+	counts := slices.Clone(c.added)
+
+	for i := range c.previous {
+		other := &c.previous[i]
+
+		joinedLater := !p.previous.discount.Use().Late || other.since > p.previous.since
+		if other.discount.Use().Late && joinedLater {
+			counts = c.addHeld(counts, other.rec.ID)
+		}
+	}
+
+	spans := make([]units.Span, len(c.items))
+	for line, count := range counts {
+		spans[line] = units.Span{Line: line, First: c.items[line].Quantity - count, Count: count}
+	}
+
+	return units.Union(spans)
+}
+
+// releaseUnfundedUnits takes the added units from the retained promotions that won them, but whose
+// limits then allowed no more discount. It reports whether selection must run again.
+func (ev *Evaluation) releaseUnfundedUnits(picked []*Part) (released bool) {
+	for _, p := range picked {
+		if p.previous == nil || !p.previous.atLimit || !p.selection.use.Competes {
+			continue
+		}
+
+		offer := &p.selection.offer
+		use := offer.Discount.Use()
+
+		if excluded := units.Union(use.Excluded, ev.newCartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
+			use.Excluded, released = excluded, true
+			offer.Discount = offer.Discount.WithUse(use)
+		}
+	}
+
+	return released
 }
 
 // mayGrow reports whether a retained promotion is still running and has budget left.

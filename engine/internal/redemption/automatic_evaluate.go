@@ -55,7 +55,7 @@ func evaluateAutomatic(in *Input) *Evaluation {
 		ev.applySorted()
 
 		failed := slices.ContainsFunc(picked, func(p *Part) bool { return p.selection.offer.Discount == nil })
-		if !failed || !work.AllowsRepeat() {
+		if released := ev.releaseUnfundedUnits(picked); !failed && !released || !work.AllowsRepeat() {
 			break
 		}
 	}
@@ -110,9 +110,10 @@ func (ev *Evaluation) screenTiers() []*Part {
 			ev.screenRetained(p, change)
 		case p.isAutomaticTier():
 			ev.screenCandidate(p)
-			change.restrictNew(p)
 		}
 	}
+
+	change.admitNew(tiers)
 
 	return tiers
 }
@@ -240,7 +241,7 @@ func (ev *Evaluation) arrange(named []*Part, skips []string, picked, tiers []*Pa
 	ev.sorted = append(ev.sorted[:0], picked...)
 
 	for _, p := range tiers {
-		if p.previous != nil && p.selection.lost != "" {
+		if p.staysIdle(picked) {
 			ev.sorted = append(ev.sorted, p) // it stays on the order, and deducts nothing
 		}
 	}

@@ -31,6 +31,7 @@ type activeRedemption struct {
 	lines       []lineDiscount
 	countsOrder bool // a limit counts the order amount, so budgets are checked again
 	capped      bool // the original terms are unknown, so the amount cannot grow
+	atLimit     bool // the change would have raised the amount, but a check declined that
 	imported    bool // so are all of the order's redemptions of this code
 }
 

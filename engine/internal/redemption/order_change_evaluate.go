@@ -208,7 +208,7 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && asksMore || p.check.Outcome.OfPIN() && (asksMore || p.requested.PIN != "") {
 		return
 	}
-	p.facts.Evaluated = coupon.OK
+	p.facts.Evaluated, p.previous.atLimit = coupon.OK, true
 	if hasStep {
 		ev.Stack.Undo()
 	}
