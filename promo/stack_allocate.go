@@ -100,7 +100,7 @@ func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 		itemized += r.Lines[i].Amount
 	}
 
-	if len(r.Lines) == 0 || o.lacksPrices() {
+	if len(o.Items) == 0 || o.lacksPrices() {
 		unitemized = r.unitemized()
 	}
 
