@@ -135,3 +135,15 @@ func amountWithoutAdded(o *wire.Order) int64 {
 	}
 	return o.Amount.Value - (all - bought)
 }
+
+// AsOrdered returns a copy of an echoed order without the free units that the response added.
+func AsOrdered(echoed *wire.Order) *wire.Order {
+	order := *echoed
+	order.Items = WithoutAdded(echoed.Items)
+
+	if order.Amount.Set {
+		order.Amount.Value = amountWithoutAdded(echoed)
+	}
+
+	return &order
+}

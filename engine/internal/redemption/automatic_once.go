@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,10 +18,13 @@ import (
 // and a request under any other key replays, or adds only the codes that are not on the order yet.
 // The command carries shard.FlagPaid, so of two concurrent first requests one is evaluated again.
 
-// redeemedOffers lists the discounts that earlier requests put on the order.
+// redeemedOffers lists the discounts and cards that earlier requests put on the order.
 type redeemedOffers struct {
 	named     []string // as this request names them
-	campaigns []uint32
+	campaigns []uint32 // of the discounts
+
+	latest      coupon.ID     // the newest parent of a named one, or zero
+	otherAmount *shard.Record // a card's payment that differs from what this request asks of it
 }
 
 // automaticIdentity is identifyRedemption for a request with automatic promotions.
@@ -85,11 +89,15 @@ func (ld *loader) loadSelection(ctx context.Context) error {
 		return errReload
 	}
 
-	if selection == nil || ld.quote {
-		return nil
+	if selection == nil {
+		return ld.checkPayments(&onOrder)
 	}
 
-	return ld.findRepeated(order, &selection.Rec)
+	if err := ld.findRepeated(order); err != nil || mode.replays {
+		return err
+	}
+
+	return ld.continueSale(order, &selection.Rec, &onOrder)
 }
 
 // selectionOrder returns the request's order, which is empty if it is new.
@@ -112,27 +120,57 @@ func (ld *loader) selectionOrder(ctx context.Context) (order *orderstate.ShopOrd
 	return new(orderstate.ShopOrder), nil
 }
 
-// redeemedOn lists the order's active discounts.
-func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (found redeemedOffers, err error) {
+// redeemedOn lists the order's active discounts and payments.
+func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (redeemedOffers, error) {
+	var found redeemedOffers
 	if len(order.Redemptions) == 0 {
 		return found, nil
 	}
 
-	type place struct {
-		slot    uint16
-		ordinal uint32
-	}
+	requested := ld.requestedByPlace()
 
-	active := map[place]bool{}
+	err := order.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
+		if !isActive {
+			return nil
+		}
 
-	err = order.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
-		if isActive && red.Flags&shard.RecordIsGift == 0 {
-			active[place{red.ID.Slot, red.Ordinal}] = true
+		isCard := red.Flags&shard.RecordIsGift != 0
+		if !isCard {
 			found.campaigns = append(found.campaigns, red.Campaign)
+		}
+
+		entry := requested[shard.CodePlace{Slot: red.ID.Slot, Ordinal: red.Ordinal}]
+		if entry == nil || isCard && ld.isFurtherPayment(entry, red) {
+			return nil
+		}
+
+		if isFirst := !slices.Contains(found.named, entry.ID); isFirst {
+			found.add(entry, red)
 		}
 
 		return nil
 	})
+
+	return found, err
+}
+
+// add lists the redemption that an entry of the request repeats.
+func (o *redeemedOffers) add(entry *wire.Redeemable, red *shard.Record) {
+	o.named = append(o.named, entry.ID)
+
+	if red.Flags&shard.RecordChild != 0 {
+		o.latest = red.Ref
+	}
+
+	asked := entry.Gift.Credits.Or(entry.Reward.Points.Or(red.Gift))
+	if red.Flags&shard.RecordIsGift != 0 && asked != red.Gift {
+		o.otherAmount = red
+	}
+}
+
+// requestedByPlace returns the request's entries for the codes that exist.
+func (ld *loader) requestedByPlace() map[shard.CodePlace]*wire.Redeemable {
+	entries := map[shard.CodePlace]*wire.Redeemable{}
 
 	var look shard.Look
 
@@ -140,12 +178,41 @@ func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (found redeemedOffers,
 		ref := ld.Service.refOf(ld.Project, &ld.expanded[i], nil)
 		ref.Lookup(&look)
 
-		if ref.Known && look.View.Found && active[place{look.View.Slot, look.View.Ordinal}] {
-			found.named = append(found.named, ld.expanded[i].ID)
+		if ref.Known && look.View.Found {
+			entries[shard.CodePlace{Slot: look.View.Slot, Ordinal: look.View.Ordinal}] = &ld.expanded[i]
 		}
 	}
 
-	return found, err
+	return entries
+}
+
+// isFurtherPayment reports whether a card that paid red is meant to pay again: for another parcel, or
+// for another reward.
+func (ld *loader) isFurtherPayment(entry *wire.Redeemable, red *shard.Record) bool {
+	if red.Currency != coupon.Points.Numeric() {
+		return ld.isCapture() || ld.session.requested != nil && ld.session.requested.MultiCapture
+	}
+
+	_, reward := render.RewardFor(ld.View, red)
+	if reward == nil {
+		return entry.Reward.ID != ""
+	}
+
+	return entry.Reward.ID != reward.ID
+}
+
+func (ld *loader) isCapture() bool {
+	return !ld.session.name.IsZero() && ld.Group.State.MultiCaptureUntil(ld.session.name) > ld.Now
+}
+
+// checkPayments rejects another amount for a card that has paid, unless the order needed no more. The
+// shop would take a success for a charge of that amount.
+func (ld *loader) checkPayments(onOrder *redeemedOffers) error {
+	if isCovered := ld.paid.taken >= ld.paid.amount; onOrder.otherAmount == nil || isCovered {
+		return nil
+	}
+
+	return ld.errKeyConflict(onOrder.otherAmount, "The card already paid another amount for this order. Send a further payment without automatic_promotions")
 }
 
 // withoutRedeemed returns the redeemables that are not on the order yet.
@@ -155,51 +222,4 @@ func (m *automaticMode) withoutRedeemed(requested []wire.Redeemable) []wire.Rede
 	}
 
 	return slices.DeleteFunc(slices.Clone(requested), func(r wire.Redeemable) bool { return slices.Contains(m.onOrder.named, r.ID) })
-}
-
-// findRepeated sets the receipt if the request repeats an earlier one on the order, or names nothing
-// new. A capture is never taken for a repetition, since two parcels can cost the same.
-func (ld *loader) findRepeated(order *orderstate.ShopOrder, selection *shard.Record) error {
-	isCapture := !ld.session.name.IsZero() && ld.Group.State.MultiCaptureUntil(ld.session.name) > ld.Now
-
-	for i := len(order.Redemptions) - 1; i >= 0 && !isCapture; i-- {
-		rec := &order.Redemptions[i].Rec
-		if rec.Kind != shard.KindOrder || rec.Fingerprint != ld.id.Fingerprint {
-			continue
-		}
-
-		current, err := CurrentSale(ld.Group, rec.ID)
-		if err != nil {
-			return domain.HistoryError(ld.Call, err)
-		}
-
-		active, err := allActive(ld.Group, current)
-		if err != nil {
-			return domain.HistoryError(ld.Call, err)
-		}
-
-		if active {
-			return ld.repeat(rec, true)
-		}
-	}
-
-	if len(ld.Codes) > 0 {
-		return nil
-	}
-
-	cart := NewEvaluation(&ld.Input)
-	defer cart.Release()
-
-	return ld.repeat(selection, orderstate.OrderAmount(cart.Order) == selection.Order)
-}
-
-// repeat makes rec the request's receipt, unless it is for another cart or customer.
-func (ld *loader) repeat(rec *shard.Record, sameAmount bool) error {
-	if !sameAmount || !ld.sameCustomer(rec) {
-		return ld.errKeyConflict(rec, "")
-	}
-
-	ld.receipt, ld.automatic.replays = rec, true
-
-	return nil
 }

@@ -27,11 +27,11 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 		line, bought := &cart.Items[i], int64(0)
 		sentBack := !onlyPriced(&requested[i]) || line.IsShipping() || !hasQuantities(requested) || !ev.isFreeItemLine(i, false)
 		if sentBack {
-			initial, ok := requested[i].InitialQuantity.Get()
-			if !ok || initial < 0 || initial >= line.Quantity || !ev.isFreeItemLine(i, true) {
+			// The promotion that added the units may have ended, and is then not among the candidates.
+			if !hasAddedUnits(&requested[i]) || !ev.automatic.enabled && !ev.isFreeItemLine(i, true) {
 				continue
 			}
-			bought = initial
+			bought = requested[i].InitialQuantity.Value
 		}
 		if items == nil {
 			items = slices.Clone(ev.Order.Items) // do not modify the request
@@ -56,7 +56,21 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 	ev.Order = &order
 	if given > 0 && cart.HasAmount {
 		cart.Amount = amountWithoutFreeUnits(cart, given)
+		order.Amount = wire.Some(cart.Amount)
 	}
+
+	// The amount of an order without lines is merchandise. Beside an empty line it would count as tax.
+	hadNoLines := cart.Amount > 0 && len(orderstate.WithoutAdded(requested)) == 0
+	if hadNoLines && ev.pricesByUnit() {
+		order.Items, cart.Items, ev.lines = nil, cart.Items[:0], ev.lines[:0]
+	}
+}
+
+// hasAddedUnits reports whether a line is echoed from a response that added free units to it.
+func hasAddedUnits(it *wire.OrderItem) bool {
+	initial, ok := it.InitialQuantity.Get()
+
+	return ok && initial >= 0 && initial < it.Quantity.Or(1)
 }
 
 // amountWithoutFreeUnits returns the order amount excluding free units, which o.Amount may or may not

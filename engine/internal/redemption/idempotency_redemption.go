@@ -33,6 +33,10 @@ func (co *Checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, er
 		return reply, true, co.errKeyConflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
 	case !co.paid.repeated && !co.sameRequest(rec):
 		return reply, true, co.errKeyConflict(rec, "")
+	case co.automatic.enabled:
+		if err := co.checkSameGoods(rec); err != nil {
+			return reply, true, err
+		}
 	}
 	if rec.Flags&shard.RecordChild != 0 { // found by order; respond with the parent
 		if ok, err := domain.Event(co.Group, rec.Ref, &co.buf.record); !ok {

@@ -19,6 +19,7 @@ import (
 type priceQuote struct {
 	at      int64       // Unix milliseconds
 	binding uint64      // see Evaluation.binding
+	lines   int         // in the cart, before offers added any
 	inputs  []ruleInput // the values that rules read
 	codes   []quotedCode
 
@@ -88,7 +89,7 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 }
 
 func (ev *Evaluation) newQuote() *priceQuote {
-	quote := &priceQuote{at: ev.Now, inputs: ev.ruleInputs(), omittedPromotions: ev.omittedPromotions}
+	quote := &priceQuote{at: ev.Now, lines: len(ev.Cart.Order.Items), inputs: ev.ruleInputs(), omittedPromotions: ev.omittedPromotions}
 	quote.binding = ev.binding(quote.inputs)
 
 	for _, p := range ev.sorted {
@@ -122,9 +123,8 @@ func evaluateQuoted(in *Input) *Evaluation {
 		return nil
 	}
 
-	ev := prepareEvaluation(in, nil)
-	if ev.binding(quote.inputs) != quote.binding {
-		ev.Release()
+	ev := quote.match(in)
+	if ev == nil {
 		return nil
 	}
 

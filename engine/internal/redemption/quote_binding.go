@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"cmp"
 	"encoding/binary"
 	"maps"
 	"slices"
@@ -48,14 +49,23 @@ func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
 	cart := &ev.Cart.Order
 	addInts(int64(len(cart.Items)), orderstate.OrderAmount(ev.Order), int64(ev.Cart.Currency))
 
-	for i, requested := range ev.effectiveOrder().Items {
-		item, line := &cart.Items[i], resolvedLine{item: &requested}
+	requested := ev.effectiveOrder().Items
+
+	for i := range cart.Items {
+		item, line := &cart.Items[i], &requested[i]
 
 		f.AddString(item.ProductID)
 		f.AddString(item.SKUID)
 		f.AddString(item.SourceID)
-		f.AddString(line.Attributes())
+		f.Add(line.Metadata)
+		f.Add(line.SKU.Metadata)
+		f.Add(line.Product.Metadata)
 		addInts(item.Quantity, orderstate.CostOf(item))
+
+		// Filters read a line's own name only if the catalog lacks its product.
+		if len(ev.lines) == 0 || ev.lines[i].Product == nil && ev.lines[i].Sku == nil {
+			f.AddString(cmp.Or(line.SKU.SKU, line.Product.Name))
+		}
 	}
 
 	f.AddString(strconv.FormatBool(ev.automatic.selects))

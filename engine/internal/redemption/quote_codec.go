@@ -11,7 +11,7 @@ import (
 
 // Quote encoding, which needs data format 5. Numbers are uvarints, and texts are length-prefixed:
 //
-//	version u8 = 1, time, binding, omitted promotions
+//	version u8 = 1, time, binding, lines, omitted promotions
 //	inputs: count, then object, key
 //	codes:  count, then index, response index, tier, skip key, outcome, units, points, step, allocation
 //
@@ -19,7 +19,7 @@ import (
 const quoteVersion = 1
 
 func (q *priceQuote) append(dst []byte) []byte {
-	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(q.omittedPromotions), uint64(len(q.inputs)))
+	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(q.lines), uint64(q.omittedPromotions), uint64(len(q.inputs)))
 
 	for _, input := range q.inputs {
 		dst = appendText(appendText(dst, input.object), input.key)
@@ -64,7 +64,7 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 		return nil, fmt.Errorf("decode quote: unknown version %d", version)
 	}
 
-	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint(), omittedPromotions: int(r.Uvarint())}
+	q := &priceQuote{at: int64(r.Uvarint()), binding: r.Uvarint(), lines: int(r.Uvarint()), omittedPromotions: int(r.Uvarint())}
 
 	for range r.Count(len(src)) {
 		q.inputs = append(q.inputs, ruleInput{object: string(text()), key: string(text())})
