@@ -1,8 +1,7 @@
 package promo
 
 import (
-	"cmp"
-	"slices"
+	"sort"
 
 	"github.com/scrip-engine/scrip/internal/units"
 )
@@ -40,10 +39,12 @@ func sharesOf(runs units.Runs) (shares []share) {
 
 // onLine returns the discounted units of one line.
 func (a *allocation) onLine(line int) []share {
-	byLine := func(s share, line int) int { return cmp.Compare(s.Line, line) }
+	start := sort.Search(len(a.discounted), func(i int) bool { return a.discounted[i].Line >= line })
 
-	start, _ := slices.BinarySearchFunc(a.discounted, line, byLine)
-	end, _ := slices.BinarySearchFunc(a.discounted, line+1, byLine)
+	end := start
+	for end < len(a.discounted) && a.discounted[end].Line == line {
+		end++
+	}
 
 	return a.discounted[start:end]
 }

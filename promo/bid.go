@@ -48,13 +48,24 @@ func (g *grant) count() int64 {
 }
 
 // involved returns the discounted and required units.
-func (g *grant) involved() units.Set { return units.Union(g.discounted.Set(), g.required.Set()) }
+func (g *grant) involved() units.Set {
+	if len(g.required) == 0 {
+		return g.discounted.Set()
+	}
+
+	return units.Union(g.discounted.Set(), g.required.Set())
+}
 
 // Bid matches a discount against the order as the next step. The stack must price by unit.
-func (s *Stack) Bid(d *Discount) *Bid {
-	b := &Bid{discount: d, stack: s, use: d.Use(), coin: s.coin()}
+func (s *Stack) Bid(d *Discount) *Bid { return s.BidWith(d, d.Use()) }
 
-	b.matchLines()
+// BidWith is Bid for another use of the discount.
+func (s *Stack) BidWith(d *Discount, use Use) *Bid {
+	b := &Bid{discount: d, stack: s, use: use, coin: s.coin()}
+
+	if !b.reuseMatches() {
+		b.matchLines()
+	}
 
 	if !b.use.Competes { // selection excludes the units of gifts itself
 		b.promised = s.promised(func(line int) int64 { return s.order.Items[line].Given }).Set()
@@ -69,6 +80,31 @@ func (s *Stack) Bid(d *Discount) *Bid {
 	return b
 }
 
+// Use returns the use of the bid. With it, the same discount on the same stack and order does not
+// match the lines again, which is slow for collections.
+func (b *Bid) Use() Use {
+	use := b.use
+	use.matched = b
+
+	return use
+}
+
+// reuseMatches takes the matches of an earlier bid, unless a step has added lines for either.
+func (b *Bid) reuseMatches() bool {
+	earlier, ordered := b.use.matched, len(b.stack.order.Items)
+	if earlier == nil || earlier.stack != b.stack {
+		return false
+	}
+
+	if len(earlier.lines) != ordered || len(b.stack.result.Lines) != ordered {
+		return false
+	}
+
+	b.lines, b.declined = earlier.lines, earlier.declined
+
+	return true
+}
+
 func (b *Bid) matchLines() {
 	d, result := b.discount, &b.stack.result
 	b.lines = make([]lineMatch, len(result.Lines))
@@ -77,6 +113,8 @@ func (b *Bid) matchLines() {
 	if d.Kind == Unit {
 		gifts = d.free(new([1]FreeUnits))
 	}
+
+	filter, hasFilter := newTargetFilter(d.ApplicableTo)
 
 	for i := range b.lines {
 		match, item := &b.lines[i], result.item(b.stack.order, i)
@@ -88,6 +126,7 @@ func (b *Bid) matchLines() {
 		case len(d.bundle) > 0:
 			match.fits = uint8(d.bundleFits(item))
 			match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
+		case hasFilter && filter.excludes(item):
 		default:
 			match.discountable = d.inScope(item)
 		}
@@ -183,6 +222,10 @@ func (b *Bid) Involves(line int) bool { return b.lines[line].discountable || b.l
 
 // qualifying returns the units that count toward Discount.Buy.
 func (b *Bid) qualifying(pool units.Runs) units.Runs {
+	if b.discount.Buy.Quantity == 0 {
+		return nil
+	}
+
 	return pool.Where(func(run *units.Run) bool {
 		return b.lines[run.Line].qualifies && !run.Is(units.Unpaid) && !run.RequiredBy.Intersects(b.sameBenefit)
 	}).NotIn(b.promised)

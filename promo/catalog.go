@@ -43,7 +43,7 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	if d.OfGoods {
 		roles = rolesOf(o)
 	}
-	if slices.Equal(to, d.ApplicableTo) && slices.Equal(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes)+len(d.bundle) == 0 {
+	if sameTargets(to, d.ApplicableTo) && sameTargets(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes)+len(d.bundle) == 0 {
 		return d
 	}
 	clone := *d
@@ -52,14 +52,22 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	return &clone
 }
 
+// sameTargets is slices.Equal, but skips the elements of a list that resolveTargets left alone.
+func sameTargets(a, b []Target) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
+}
+
 // resolveTargets adds a target for each line that matches only through the catalog.
 func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
 	targets = withoutPositional(targets, items)
 	input := targets
 	for i := range items {
 		it := &items[i]
+		if it.Known == nil || len(input) == 0 {
+			continue
+		}
 		plain := *it
-		if plain.Known = nil; it.Known == nil || len(input) == 0 || anyMatches(targets, &plain) || !anyMatches(input, it) {
+		if plain.Known = nil; anyMatches(targets, &plain) || !anyMatches(input, it) {
 			continue
 		}
 		targets = append(targets[:len(targets):len(targets)], d.targetAmong(items, i, func(it *Item) bool { return anyMatches(input, it) }))

@@ -1,5 +1,7 @@
 package promo
 
+import "slices"
+
 // Format 2 extends format 1. ADD_MANY_ITEMS stores a count and, per product, its effect followed by
 // the Unit fields.
 //
@@ -156,7 +158,7 @@ func (r *reader) targets() (targets []Target) {
 		if sort > 2 {
 			r.Fail("neither a product, an SKU nor a collection")
 		}
-		targets = append(targets, Target{SKU: sort == 1, Collection: sort == 2, ID: r.text(), SourceID: r.text()})
+		targets = append(slices.Grow(targets, n), Target{SKU: sort == 1, Collection: sort == 2, ID: r.text(), SourceID: r.text()})
 	}
 	return targets
 }

@@ -1,6 +1,9 @@
 package promo
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // Step encoding, format 1. Numbers and strings are encoded as in discounts:
 //
@@ -57,7 +60,7 @@ func DecodeStep(src []byte) (s Step, rest []byte, err error) {
 	}
 	s.Base, s.Order, s.Items, s.GiftMaximum = r.number(), r.number(), r.number(), r.number()
 	for n := r.count(); n > 0 && r.Ok(); n-- {
-		s.Lines = append(s.Lines, r.number())
+		s.Lines = append(slices.Grow(s.Lines, n), r.number())
 	}
 	for n := r.count(); n > 0 && r.Ok(); n-- {
 		u := StepUnits{Line: int(r.number()), Free: r.number(), Added: r.number(), Cost: r.number()}

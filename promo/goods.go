@@ -1,7 +1,6 @@
 package promo
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -117,9 +116,14 @@ func (s *Stack) Goods(g *Goods, given []int64) {
 // lacksPrices reports whether any merchandise line is unpriced. The unitemized amount then counts
 // as merchandise.
 func (o *Order) lacksPrices() bool {
-	return slices.ContainsFunc(o.Items, func(it Item) bool {
-		return it.role() == RoleGoods && it.Quantity > 0 && !it.HasAmount && !it.HasPrice
-	})
+	for i := range o.Items {
+		it := &o.Items[i]
+		if priced := it.HasAmount || it.HasPrice; !priced && it.Quantity > 0 && it.IsGoods() {
+			return true
+		}
+	}
+
+	return false
 }
 
 // unitemized returns the remaining unitemized amount.
@@ -171,7 +175,20 @@ func (d *Discount) discountMerchandise(o *Order, r *Result) {
 }
 
 func compareNames(a, b *Item) int {
-	return cmp.Or(strings.Compare(a.SKUID, b.SKUID), strings.Compare(a.ProductID, b.ProductID), strings.Compare(a.SourceID, b.SourceID))
+	switch {
+	case !sameID(a.SKUID, b.SKUID):
+		return strings.Compare(a.SKUID, b.SKUID)
+	case !sameID(a.ProductID, b.ProductID):
+		return strings.Compare(a.ProductID, b.ProductID)
+	}
+
+	return strings.Compare(a.SourceID, b.SourceID)
+}
+
+// sameID is a == b. A shop's IDs tend to have one length and differ at the end, so that is checked
+// first, without a call.
+func sameID(a, b string) bool {
+	return len(a) == len(b) && (a == "" || a[len(a)-1] == b[len(b)-1] && a == b)
 }
 
 // targets reports whether an item effect targets the line.

@@ -118,11 +118,11 @@ func (s *Stack) withheldEntries() map[int]*ledgerEntry {
 	}
 
 	for i := range s.steps {
-		for _, run := range s.runs.after[i].In(withheld) {
+		for _, run := range s.runsAfter(i).In(withheld) {
 			entries[run.Line].steps[i] += run.Count * run.Price
 		}
 
-		for _, run := range s.runs.after[i+1].In(withheld) {
+		for _, run := range s.runsAfter(i + 1).In(withheld) {
 			entries[run.Line].steps[i] -= run.Count * run.Price
 		}
 

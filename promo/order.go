@@ -2,6 +2,7 @@ package promo
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -109,6 +110,8 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	}
 	var sum int64
 	allKnown := len(o.Items) > 0
+	r.Lines = slices.Grow(r.Lines, len(o.Items))[:len(o.Items)]
+	clear(r.Lines)
 	for i := range o.Items {
 		it := &o.Items[i]
 		if !it.inRange() {
@@ -119,10 +122,9 @@ func (o *Order) price(r *Result) coupon.Outcome {
 			return coupon.InvalidAmount
 		}
 		allKnown = allKnown && known
-		r.Lines = append(r.Lines, Line{
-			Quantity: it.Quantity, InitialQuantity: it.Quantity,
-			Amount: amount, InitialAmount: amount,
-		})
+		line := &r.Lines[i]
+		line.Quantity, line.InitialQuantity = it.Quantity, it.Quantity
+		line.Amount, line.InitialAmount = amount, amount
 	}
 	switch {
 	case o.HasAmount:
@@ -135,14 +137,19 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	if o.Currency != coupon.NoCurrency && o.Expected != coupon.NoCurrency && o.Currency != o.Expected {
 		return coupon.CurrencyMismatch
 	}
+	r.start(o, r.Amount)
+	return coupon.OK
+}
+
+// start sets the totals of an undiscounted order.
+func (r *Result) start(o *Order, amount int64) {
 	r.HasOrder = true
-	r.InitialAmount = r.Amount
+	r.Amount, r.InitialAmount = amount, amount
 	// Earlier discounts can exceed an order that has shrunk. They must not apply to units added
 	// now.
 	r.DiscountAmount = min(o.AlreadyDiscounted, r.Amount)
 	r.TotalDiscountAmount = r.DiscountAmount
 	r.TotalAmount = r.Amount - r.DiscountAmount
-	return coupon.OK
 }
 
 // comparePrices compares amount ÷ quantity of two lines without dividing.

@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -95,7 +96,12 @@ func readRef(w *wire.ItemProduct, name string) Ref {
 // Shown returns the response form. It fills in the shipping product, by which clients recognize
 // free shipping.
 func (d *Discount) Shown() *wire.Discount {
-	out := d.Wire()
+	return d.ShownIn(new(wire.Discount))
+}
+
+// ShownIn is Shown in the memory of out, including that of its targets.
+func (d *Discount) ShownIn(out *wire.Discount) *wire.Discount {
+	d.renderInto(out)
 	if d.UnitType == ShippingUnit && out.Product.IsZero() {
 		out.Product = wire.ItemProduct{ID: ShippingUnit, SourceID: ShippingSource, Name: ShippingName}
 	}
@@ -103,10 +109,12 @@ func (d *Discount) Shown() *wire.Discount {
 }
 
 // Wire returns the request form, the inverse of FromRequest.
-func (d *Discount) Wire() *wire.Discount {
-	out := &wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
+func (d *Discount) Wire() *wire.Discount { return d.renderInto(new(wire.Discount)) }
+
+func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
+	*out = wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
 		AmountLimit: renderLimit(d.AmountLimit), AggregatedAmountLimit: renderLimit(d.AggregatedAmountLimit),
-		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
+		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: appendShownTargets(out.ApplicableTo[:0], d.ApplicableTo)}
 	d.renderValue(out)
 	d.renderBundle(out)
 	if d.Buy.Quantity > 0 {
@@ -139,6 +147,11 @@ func renderLimit(limit int64) wire.Opt[int64] {
 
 // ShownTargets converts targets to their response form.
 func ShownTargets(targets []Target) (out []wire.DiscountTarget) {
+	return appendShownTargets(nil, targets)
+}
+
+func appendShownTargets(out []wire.DiscountTarget, targets []Target) []wire.DiscountTarget {
+	out = slices.Grow(out, len(targets))
 	for i := range targets {
 		t := &targets[i]
 		out = append(out, wire.DiscountTarget{Object: t.Object(), ID: t.ID, SourceID: t.SourceID})

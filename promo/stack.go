@@ -37,9 +37,7 @@ func (s *Stack) Start(o *Order) coupon.Outcome {
 	if s.outcome != coupon.OK {
 		s.result.reset()
 	}
-	if s.byUnit() {
-		s.startRuns()
-	}
+	s.runs.computed = 0
 	return s.outcome
 }
 
@@ -159,6 +157,7 @@ func (s *Stack) record(d *Discount, before *Result) *Step {
 	} else {
 		s.steps = append(s.steps, Step{})
 	}
+	s.runs.computed = min(s.runs.computed, len(s.steps))
 	step := &s.steps[len(s.steps)-1]
 	step.Discount, step.GiftMaximum = d, 0
 	if d == nil {

@@ -1,7 +1,6 @@
 package promo
 
 import (
-	"math"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -27,10 +26,10 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	}
 
 	before := s.begin()
-	deductions := g.discounted
+	isOrderLevel := d.coversWholeOrder()
 
-	if d.coversWholeOrder() {
-		deductions = s.discountWholeOrder(d)
+	if isOrderLevel {
+		s.discountWholeOrder(d)
 	} else if !s.discountLines(d, &g) {
 		s.restore(&before)
 		return coupon.InvalidAmount
@@ -40,13 +39,16 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	if s.result.TotalAmount < s.order.AlreadyPaid && s.result.Amount == before.Amount {
 		s.restore(&before)
 		before = s.begin()
-		deductions = s.pay(max(before.TotalAmount-s.order.AlreadyPaid, 0), 1)
-		marks.discounted = nil
+		s.pay(max(before.TotalAmount-s.order.AlreadyPaid, 0), 1)
+		marks.discounted, isOrderLevel = nil, true
 	}
 
 	step := s.record(s.storable(d, &marks), &before)
 	step.allocation = marks
-	s.advance(step, deductions)
+
+	if !isOrderLevel {
+		s.advance(len(s.steps)-1, g.discounted)
+	}
 
 	return coupon.OK
 }
@@ -75,25 +77,20 @@ func (s *Stack) discountLines(d *Discount, g *grant) bool {
 	return true
 }
 
-// discountWholeOrder books a discount on all merchandise, and returns each run's share.
-func (s *Stack) discountWholeOrder(d *Discount) units.Runs {
+// discountWholeOrder books a discount on all merchandise.
+func (s *Stack) discountWholeOrder(d *Discount) {
 	goods, unitemized, base := s.merchandise()
 	coin := s.coin()
 
-	return s.deductFromOrder(d.amountOff(&Result{coin: coin}, base), goods, unitemized, coin)
+	s.deductFromOrder(d.amountOff(&Result{coin: coin}, base), goods, unitemized, coin)
 }
 
-// merchandise returns what an order-level discount applies to, in scratch memory. If the order amount
-// is below the sum of its lines, the difference reduces the base.
+// merchandise returns what an order-level discount applies to. If the order amount is below the sum of
+// its lines, the difference reduces the base.
 func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 	o, r := s.order, &s.result
 
-	runs, goods := s.Runs(), s.runs.scratch[:0]
-	for i := range runs {
-		if o.Items[runs[i].Line].IsGoods() {
-			goods = append(goods, runs[i])
-		}
-	}
+	goods = s.goodsRuns()
 
 	var itemized int64
 	for i := range r.Lines {
@@ -107,6 +104,20 @@ func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 	base = goods.Cost() + unitemized - max(itemized-r.Amount, 0) - o.priorDiscount(r)
 
 	return goods, unitemized, min(max(base, 0), r.TotalAmount)
+}
+
+// goodsRuns returns the units that are neither shipping nor fees. The stack owns the result.
+func (s *Stack) goodsRuns() units.Runs {
+	runs := s.Runs()
+
+	for i := range s.order.Items {
+		if !s.order.Items[i].IsGoods() {
+			s.runs.scratch = append(s.runs.scratch[:0], runs...)
+			return slices.DeleteFunc(s.runs.scratch, func(run units.Run) bool { return !s.order.Items[run.Line].IsGoods() })
+		}
+	}
+
+	return runs
 }
 
 // giftByUnit is Gift for a stack that prices by unit.
@@ -123,47 +134,42 @@ func (s *Stack) giftByUnit(g Gift) coupon.Outcome {
 
 	before := s.begin()
 	s.result.GiftMaximum = maximum
-	deductions := s.pay(min(g.Balance, maximum), coin)
-	s.advance(s.record(nil, &before), deductions)
+	s.pay(min(g.Balance, maximum), coin)
+	s.record(nil, &before)
 
 	return coupon.OK
 }
 
-// pay books a payment for the whole order, and returns each run's share.
-func (s *Stack) pay(amount, coin int64) units.Runs {
-	return s.deductFromOrder(amount, append(s.runs.scratch[:0], s.Runs()...), s.result.unitemized(), coin)
+// pay books a payment for the whole order.
+func (s *Stack) pay(amount, coin int64) {
+	s.deductFromOrder(amount, s.Runs(), s.result.unitemized(), coin)
 }
 
-// deductFromOrder divides an order-level amount among runs and the unitemized amount, in proportion
-// to what they still cost (M2). It takes over the memory of runs.
-func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin int64) units.Runs {
-	const last = math.MaxInt
+// deductFromOrder divides an order-level amount among the lines of runs and the unitemized amount, in
+// proportion to what they still cost (M2).
+func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin int64) {
+	r, lines := &s.result, len(s.order.Items)
 
-	r := &s.result
-
+	// The unitemized amount takes part as one more line.
 	if unitemized > 0 {
-		runs = append(runs, units.Run{Span: units.Span{Line: last, Count: 1}, Product: last, Article: last, Price: unitemized})
+		rest := units.Run{Span: units.Span{Line: lines, Count: 1}, Product: lines, Article: lines, Price: unitemized}
+		s.runs.scratch = append(append(s.runs.scratch[:0], runs...), rest)
+		runs = s.runs.scratch
 	}
 
-	runs = runs.Spread(amount, coin).Sort(units.ByPosition)
-	s.runs.scratch = runs
-
-	if unitemized > 0 {
-		r.UnitemisedDiscount += runs[len(runs)-1].Off
-		runs = runs[:len(runs)-1]
+	shares := s.runs.divider.Divide(runs, lines+1, amount, coin)
+	for line := range lines {
+		r.Lines[line].OrderShare += shares[line]
 	}
 
-	for i := range runs {
-		r.Lines[runs[i].Line].OrderShare += runs[i].Count * runs[i].Off
-	}
-
+	r.UnitemisedDiscount += shares[lines]
 	r.addDiscount(amount, 0)
-
-	return runs
 }
 
-// advance computes the runs after the last step from its deductions, which are in order of position.
-func (s *Stack) advance(step *Step, deductions units.Runs) {
+// advance computes the runs after a step from its deductions, which are in order of position.
+func (s *Stack) advance(index int, deductions units.Runs) {
+	step, before := &s.steps[index], s.runsAfter(index)
+
 	var claim units.State
 	if step.Discount.Use().Competes {
 		claim = units.Claimed
@@ -174,8 +180,8 @@ func (s *Stack) advance(step *Step, deductions units.Runs) {
 		state = claim | step.stateOfDiscounted()
 	}
 
-	next := s.resetRuns()
-	*next = s.runs.after[len(s.steps)-1].AppendUpdated(*next, step.deduct(deductions, state))
+	next := s.resetRuns(index + 1)
+	*next = before.AppendUpdated(*next, step.deduct(deductions, state))
 
 	if len(step.allocation.required) == 0 {
 		return
@@ -184,7 +190,7 @@ func (s *Stack) advance(step *Step, deductions units.Runs) {
 	required := next.In(step.allocation.required)
 	for i := range required {
 		required[i].State |= claim
-		required[i].RequiredBy = required[i].RequiredBy.With(len(s.steps) - 1)
+		required[i].RequiredBy = required[i].RequiredBy.With(index)
 	}
 
 	*next = next.AppendUpdated(nil, required)

@@ -11,30 +11,31 @@ import (
 // recorded, capped, reported by a shop, or priced by an older evaluation. The amounts go to the units
 // that planned names as far as they fit, and otherwise to all units of their line.
 func (s *Stack) follow(step *Step, planned allocation) {
-	before := s.runs.after[len(s.steps)-1]
+	step.allocation = allocation{required: planned.required, withheld: planned.withheld}
 
-	coin := int64(1)
-	if s.order.Coin > 1 && step.Base%s.order.Coin == 0 {
-		coin = s.order.Coin
+	if step.Items == 0 && len(step.Units) == 0 {
+		return // see runsAfter
 	}
+
+	last := len(s.steps) - 1
+	before, coin := s.runsAfter(last), s.coinFor(step.Base)
 
 	amounts := slices.Clone(step.Lines)
 	for _, u := range step.Units {
 		amounts[u.Line] -= u.Cost
 	}
 
-	step.allocation = allocation{required: planned.required, withheld: planned.withheld}
-
-	if step.Items == 0 && len(step.Units) == 0 {
-		s.advance(step, spreadOverArticles(before, amounts, coin))
-		return
-	}
-
 	var discounted units.Runs
 
 	for line := range before.Groups(units.SameLine) {
 		index := line[0].Line
-		own := step.discountedOf(line, planned.onLine(index), amounts[index])
+
+		shares := planned.onLine(index)
+		if amounts[index] == 0 && len(shares)+len(step.Units) == 0 {
+			continue
+		}
+
+		own := step.discountedOf(line, shares, amounts[index])
 		if amounts[index] == 0 && own.Off() > 0 && len(step.Units) == 0 {
 			continue // the line did not get its planned discount
 		}
@@ -45,7 +46,7 @@ func (s *Stack) follow(step *Step, planned allocation) {
 	}
 
 	step.allocation.discounted = sharesOf(discounted)
-	s.advance(step, discounted)
+	s.advance(last, discounted)
 
 	if slices.ContainsFunc(amounts, func(rest int64) bool { return rest > 0 }) {
 		rest := step.deduct(spreadOverArticles(s.Runs(), amounts, coin), 0)
@@ -78,7 +79,7 @@ func (s *Step) discountedOf(line units.Runs, planned []share, amount int64) (run
 }
 
 // spreadOverArticles divides each line's amount among its units, and returns them in order of
-// position. It reproduces the shares of deductFromOrder, so an order-level step need not store them.
+// position. An order-level step therefore stores only the amounts of its lines.
 func spreadOverArticles(runs units.Runs, amounts []int64, coin int64) units.Runs {
 	spread := make(units.Runs, 0, len(runs))
 

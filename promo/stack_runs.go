@@ -10,34 +10,64 @@ import (
 
 // runHistory holds the runs of a stack that prices by unit. Units that a discount adds have no
 // price, and therefore no run.
+//
+// The runs of the undiscounted order and those after an order-level step follow from the lines, and
+// often nothing reads them. They are computed on demand.
 type runHistory struct {
-	after   []units.Runs // after[n] lists the runs after n steps, in order of position
+	after    []units.Runs // after[n] lists the runs after n steps, in order of position
+	computed int          // the leading entries of after that are current
+
 	scratch units.Runs
-	ranked  []int // line indexes in canonical order
+	divider units.LineDivider
+	ranked  []int  // line indexes in canonical order
+	ranks   []rank // by line
 }
+
+// rank is the position of a line in canonical order; see units.Run.
+type rank struct{ product, article int }
 
 // byUnit reports whether the stack prices by unit.
 func (s *Stack) byUnit() bool { return s.order != nil && s.order.ByUnit && s.outcome == coupon.OK }
 
 // Runs returns the units after all steps, in order of position. The stack must price by unit, and
 // owns the result.
-func (s *Stack) Runs() units.Runs { return s.runs.after[len(s.steps)] }
+func (s *Stack) Runs() units.Runs { return s.runsAfter(len(s.steps)) }
 
-// resetRuns empties the runs after the current step, and returns their memory.
-func (s *Stack) resetRuns() *units.Runs {
-	for len(s.runs.after) <= len(s.steps) {
+// runsAfter returns the units after n steps.
+func (s *Stack) runsAfter(n int) units.Runs {
+	if s.runs.computed == 0 {
+		s.startRuns()
+	}
+
+	for s.runs.computed <= n {
+		index := s.runs.computed - 1
+		step := &s.steps[index]
+		s.advance(index, spreadOverArticles(s.runs.after[index], step.Lines, s.coinFor(step.Base)))
+	}
+
+	return s.runs.after[n]
+}
+
+// resetRuns empties the runs after n steps, and returns their memory for the caller to fill.
+func (s *Stack) resetRuns(n int) *units.Runs {
+	if len(s.runs.after) == n {
 		s.runs.after = append(s.runs.after, nil)
 	}
 
-	runs := &s.runs.after[len(s.steps)]
+	s.runs.computed = n + 1
+
+	runs := &s.runs.after[n]
 	*runs = (*runs)[:0]
 
 	return runs
 }
 
 // coin returns the rounding unit of the next step; see coin.go.
-func (s *Stack) coin() int64 {
-	if s.order.Coin > 1 && s.result.TotalAmount%s.order.Coin == 0 {
+func (s *Stack) coin() int64 { return s.coinFor(s.result.TotalAmount) }
+
+// coinFor returns the rounding unit of a step that starts with the given total.
+func (s *Stack) coinFor(total int64) int64 {
+	if s.order.Coin > 1 && total%s.order.Coin == 0 {
 		return s.order.Coin
 	}
 
@@ -46,34 +76,51 @@ func (s *Stack) coin() int64 {
 
 // startRuns creates the runs of the undiscounted order.
 func (s *Stack) startRuns() {
-	items := s.order.Items
-
-	ranked := s.runs.ranked[:0]
-	for line := range items {
-		ranked = append(ranked, line)
+	coin := s.coin()
+	if len(s.steps) > 0 {
+		coin = s.coinFor(s.steps[0].Base)
 	}
 
-	slices.SortFunc(ranked, s.compareArticles)
-	s.runs.ranked = ranked
+	runs := s.resetRuns(0)
+	*runs = slices.Grow(*runs, len(s.order.Items))
 
-	runs := s.resetRuns()
+	for line, position := range s.rankLines() {
+		*runs = s.appendLine(*runs, line, position, coin)
+	}
+}
 
-	var run units.Run
-	for i, line := range ranked {
+// rankLines returns the rank of each line.
+func (s *Stack) rankLines() []rank {
+	items, history := s.order.Items, &s.runs
+
+	// A stack often restarts with the same order, for which the last result is already sorted.
+	if len(history.ranked) != len(items) {
+		history.ranks = append(history.ranks[:0], make([]rank, len(items))...)
+		history.ranked = slices.Grow(history.ranked[:0], len(items))
+
+		for line := range items {
+			history.ranked = append(history.ranked, line)
+		}
+	}
+
+	slices.SortFunc(history.ranked, s.compareArticles)
+
+	var position rank
+
+	for i, line := range history.ranked {
 		switch {
 		case i == 0:
-		case compareNames(&items[ranked[i-1]], &items[line]) != 0:
-			run.Product++
-			run.Article++
-		case s.compareArticles(ranked[i-1], line) != 0:
-			run.Article++
+		case compareNames(&items[history.ranked[i-1]], &items[line]) != 0:
+			position.product++
+			position.article++
+		case s.compareArticles(history.ranked[i-1], line) != 0:
+			position.article++
 		}
 
-		run.Line = line
-		*runs = s.appendLine(*runs, run)
+		history.ranks[line] = position
 	}
 
-	runs.Sort(units.ByPosition)
+	return history.ranks
 }
 
 // attributed is implemented by a Known whose collections depend on more than a line's IDs and price.
@@ -86,7 +133,9 @@ func (s *Stack) compareArticles(a, b int) int {
 		return order
 	}
 
-	listPrice := func(line *Line) *Line { return &Line{Amount: line.Amount, Quantity: unitsOf(line)} }
+	listPrice := func(line *Line) *Line {
+		return &Line{Amount: line.InitialAmount, Quantity: max(line.InitialQuantity, 1)}
+	}
 	if order := comparePrices(listPrice(&s.result.Lines[a]), listPrice(&s.result.Lines[b])); order != 0 {
 		return order
 	}
@@ -102,36 +151,38 @@ func (it *Item) attributes() string {
 	return ""
 }
 
-// appendLine appends the units of run.Line. An amount that does not divide evenly yields two prices,
-// one coin apart.
-func (s *Stack) appendLine(runs units.Runs, run units.Run) units.Runs {
-	line := &s.result.Lines[run.Line]
-	quantity := unitsOf(line)
+// appendLine appends the units of a line as ordered. An amount that does not divide evenly yields two
+// prices, one coin apart.
+func (s *Stack) appendLine(runs units.Runs, index int, position rank, coin int64) units.Runs {
+	line := &s.result.Lines[index]
+	amount, quantity := line.InitialAmount, max(line.InitialQuantity, 1)
+
+	runs = append(runs, units.Run{})
+	run := &runs[len(runs)-1]
+	run.Line, run.Product, run.Article = index, position.product, position.article
 
 	switch {
-	case line.Quantity == 0:
+	case line.InitialQuantity == 0:
 		run.State = units.Uncounted
-	case line.Amount == 0 && s.order.Items[run.Line].isFree():
+	case amount == 0 && s.order.Items[index].isFree():
 		run.State = units.ListedFree
 	}
 
-	run.Count, run.Price = quantity, line.Amount/quantity
-	if run.Count*run.Price == line.Amount {
-		return append(runs, run)
+	run.Count, run.Price = quantity, amount/quantity
+	if run.Count*run.Price == amount {
+		return runs
 	}
 
-	coin := s.coin()
-	if line.Amount%coin != 0 {
+	if amount%coin != 0 {
 		coin = 1
 	}
 
-	dearer := run
-	dearer.Count = line.Amount / coin % quantity
-	dearer.Price = (line.Amount/coin/quantity + 1) * coin
+	run.Count, run.Price = amount/coin%quantity, (amount/coin/quantity+1)*coin
 
-	run.First, run.Count, run.Price = dearer.Count, quantity-dearer.Count, dearer.Price-coin
+	cheaper := *run
+	cheaper.First, cheaper.Count, cheaper.Price = run.Count, quantity-run.Count, run.Price-coin
 
-	return append(runs, dearer, run)
+	return append(runs, cheaper)
 }
 
 // promised returns the units that are still to become free, where given reports how many units of a

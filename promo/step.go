@@ -42,11 +42,12 @@ func (s *Step) record(before, r *Result, lines []Line) {
 	s.Base = before.TotalAmount
 	s.Order = r.AppliedDiscountAmount - before.AppliedDiscountAmount
 	s.Items = r.ItemsAppliedDiscountAmount - before.ItemsAppliedDiscountAmount
-	s.Lines, s.Units = s.Lines[:0], s.Units[:0]
+	s.Lines, s.Units = slices.Grow(s.Lines[:0], len(r.Lines)), s.Units[:0]
+	var absent Line
 	for i := range r.Lines {
-		line, previous := &r.Lines[i], Line{}
+		line, previous := &r.Lines[i], &absent
 		if i < len(lines) {
-			previous = lines[i]
+			previous = &lines[i]
 		}
 		s.Lines = append(s.Lines, line.TotalDiscountAmount()-previous.TotalDiscountAmount())
 		if line.DiscountQuantity == previous.DiscountQuantity {
@@ -80,6 +81,32 @@ func Replay(o *Order, steps []Step, r *Result) coupon.Outcome {
 		r.reset()
 	}
 	return outcome
+}
+
+// Totals is Replay without the lines, for steps that are known to match the order.
+func Totals(o *Order, steps []Step) Result {
+	amount := o.Amount
+	if !o.HasAmount {
+		amount = 0
+
+		for i := range o.Items {
+			cost, _, _ := o.Items[i].amount()
+			amount += cost
+		}
+	}
+
+	var r Result
+	r.start(o, amount)
+
+	for i := range steps {
+		for k := range steps[i].Units {
+			r.Amount += steps[i].Units[k].Cost
+		}
+
+		r.addDiscount(steps[i].Order, steps[i].Items)
+	}
+
+	return r
 }
 
 // MovedStep is a step remapped to another order.

@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -86,7 +87,9 @@ func targetAt(place int) Target { return Target{SourceID: linePositionPrefix + s
 
 func (t *Target) isPositional() bool { return strings.HasPrefix(t.SourceID, linePositionPrefix) }
 
-func (t *Target) names(id string) bool { return id != "" && (id == t.ID || id == t.SourceID) }
+func (t *Target) names(id string) bool {
+	return id != "" && (sameID(id, t.ID) || sameID(id, t.SourceID))
+}
 
 // anyMatches reports whether any target matches the line. An empty list matches all.
 func anyMatches(targets []Target, it *Item) bool {
@@ -100,18 +103,21 @@ func anyMatches(targets []Target, it *Item) bool {
 
 func validateTargets(path string, targets []Target) error {
 	for i := range targets {
-		t, at := &targets[i], path+"["+strconv.Itoa(i)+"]"
-		if t.ID == "" && t.SourceID == "" {
-			return invalid(at+".id", "is required unless source_id identifies the product or SKU")
-		}
-		if err := validateText(at+".id", t.ID); err != nil {
-			return err
-		}
-		if err := validateText(at+".source_id", t.SourceID); err != nil {
-			return err
+		// Every stored discount is validated when it is read, so only an error builds its path.
+		if t := &targets[i]; t.validate("") != nil {
+			return t.validate(path + "[" + strconv.Itoa(i) + "]")
 		}
 	}
+
 	return nil
+}
+
+func (t *Target) validate(path string) error {
+	if t.ID == "" && t.SourceID == "" {
+		return invalid(path+".id", "is required unless source_id identifies the product or SKU")
+	}
+
+	return cmp.Or(validateText(path+".id", t.ID), validateText(path+".source_id", t.SourceID))
 }
 
 // describeTargets formats targets for a message.

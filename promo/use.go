@@ -29,6 +29,9 @@ type Use struct {
 
 	// Trial skips the preparation of the step for storage.
 	Trial bool
+
+	// matched is an earlier bid of the same discount; see Bid.Use.
+	matched *Bid
 }
 
 // Benefit identifies what a purchase condition earns. A paid unit qualifies once for each benefit.
@@ -58,10 +61,13 @@ func (b Benefit) Is(other Benefit) bool {
 
 // WithUse returns a copy of d for the given use.
 func (d *Discount) WithUse(use Use) *Discount {
-	clone := *d
-	clone.use = &use
+	both := &struct { // one allocation
+		discount Discount
+		use      Use
+	}{*d, use}
+	both.discount.use = &both.use
 
-	return &clone
+	return &both.discount
 }
 
 // Use returns the argument of WithUse, or the zero value. d may be nil.

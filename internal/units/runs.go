@@ -47,7 +47,7 @@ func (rs Runs) Set() Set {
 		spans[i] = rs[i].Span
 	}
 
-	return Union(spans)
+	return normalize(spans)
 }
 
 // Sort sorts the runs in place and returns them.
@@ -58,18 +58,18 @@ func (rs Runs) Sort(compare func(a, b Run) int) Runs {
 
 // Where returns the runs that keep accepts.
 func (rs Runs) Where(keep func(*Run) bool) Runs {
-	count := 0
+	const typicalMax = 32
+
+	positions := make([]int, 0, typicalMax)
 	for i := range rs {
 		if keep(&rs[i]) {
-			count++
+			positions = append(positions, i)
 		}
 	}
 
-	kept := make(Runs, 0, count)
-	for i := range rs {
-		if keep(&rs[i]) {
-			kept = append(kept, rs[i])
-		}
+	kept := make(Runs, len(positions))
+	for i, position := range positions {
+		kept[i] = rs[position]
 	}
 
 	return kept
@@ -172,6 +172,24 @@ func (rs Runs) groupEnd(start int, together func(a, b *Run) bool) int {
 // AppendUpdated appends rs to dst, with some of its units replaced by updated. Both lists must be in
 // order of position, and each updated run must lie within one run of rs. Identical neighbors merge.
 func (rs Runs) AppendUpdated(dst, updated Runs) Runs {
+	dst = slices.Grow(dst, len(rs)+len(updated))
+
+	for changes := range updated.Groups(SameLine) {
+		start := 0
+		for rs[start].Line < changes[0].Line {
+			start++
+		}
+
+		end := rs.groupEnd(start, SameLine)
+		dst = rs[start:end].appendUpdatedLine(append(dst, rs[:start]...), changes)
+		rs = rs[end:]
+	}
+
+	return append(dst, rs...)
+}
+
+// appendUpdatedLine is AppendUpdated for the runs of one line.
+func (rs Runs) appendUpdatedLine(dst, updated Runs) Runs {
 	for i := range rs {
 		run := &rs[i]
 		next := run.First

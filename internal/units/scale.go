@@ -62,7 +62,7 @@ type articleShare struct {
 	remainder  int64
 }
 
-// divideAmongArticles sets the amounts, and reorders the articles.
+// divideAmongArticles sets the amounts of articles, which are in canonical order.
 func divideAmongArticles(articles []articleShare, total, weight, coin int64) {
 	isFractional := func(a articleShare) bool { return a.weight%coin != 0 }
 	if coin <= 1 || total%coin != 0 || slices.ContainsFunc(articles, isFractional) {
@@ -77,19 +77,42 @@ func divideAmongArticles(articles []articleShare, total, weight, coin int64) {
 		left -= article.amount
 	}
 
-	if left == 0 {
-		return
+	if left > 0 {
+		roundUpArticles(articles, int(left/coin), coin)
+	}
+}
+
+// roundUpArticles adds a coin to the count articles with the largest remainders. Ties go to the first
+// product, and then to the smaller weight.
+func roundUpArticles(articles []articleShare, count int, coin int64) {
+	const typicalCartMax = 128
+
+	remainders := make([]int64, 0, typicalCartMax)
+	for i := range articles {
+		remainders = append(remainders, articles[i].remainder)
 	}
 
-	slices.SortFunc(articles, func(a, b articleShare) int {
-		if a.remainder != b.remainder {
-			return cmp.Compare(b.remainder, a.remainder)
-		}
+	slices.Sort(remainders)
+	threshold := remainders[len(remainders)-count]
 
-		return cmp.Or(cmp.Compare(a.product, b.product), cmp.Compare(a.weight, b.weight), cmp.Compare(a.start, b.start))
+	tied := make([]int, 0, typicalArticles)
+
+	for i := range articles {
+		switch article := &articles[i]; {
+		case article.remainder > threshold:
+			article.amount += coin
+			count--
+		case article.remainder == threshold:
+			tied = append(tied, i)
+		}
+	}
+
+	slices.SortFunc(tied, func(a, b int) int {
+		first, second := &articles[a], &articles[b]
+		return cmp.Or(cmp.Compare(first.product, second.product), cmp.Compare(first.weight, second.weight), cmp.Compare(a, b))
 	})
 
-	for i := range left / coin {
+	for _, i := range tied[:count] {
 		articles[i].amount += coin
 	}
 }

@@ -33,8 +33,10 @@ func comparePositions(a, b Span) int {
 type Set []Span
 
 // Union returns the units that are in any of the lists, which may be unordered and overlap.
-func Union(lists ...[]Span) Set {
-	spans := slices.Concat(lists...)
+func Union(lists ...[]Span) Set { return normalize(slices.Concat(lists...)) }
+
+// normalize sorts and merges spans in place.
+func normalize(spans []Span) Set {
 	slices.SortFunc(spans, comparePositions)
 
 	merged := spans[:0]

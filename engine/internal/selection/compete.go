@@ -48,7 +48,10 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 
 	c := &competition{selector: s, reserved: reserved, independent: make([][]int, len(s.cart.Result().Lines)), winners: map[unit]int{}}
 
-	pool := s.cart.Runs().NotIn(reserved).Where(func(run *units.Run) bool { return !run.Is(units.Claimed | units.Uncounted) })
+	pool := s.cart.Runs().NotIn(reserved).Where(func(run *units.Run) bool {
+		isWanted := slices.ContainsFunc(offers, func(i int) bool { return s.bids[i].Involves(run.Line) })
+		return isWanted && !run.Is(units.Claimed|units.Uncounted)
+	})
 
 	var others []int
 
@@ -69,6 +72,8 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 
 	var claimed []units.Span
 
+	picks = make([]Pick, 0, min(len(offers), len(pool)))
+
 	for _, g := range c.groups(others, pool) {
 		best := c.search(g)
 		claimed = append(claimed, best.claimed...)
@@ -80,7 +85,7 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 		}
 	}
 
-	return append(picks, c.fill(pool.NotIn(units.Union(claimed)), lost)...)
+	return c.fill(picks, pool.NotIn(units.Union(claimed)), lost)
 }
 
 // addIndependent enters a promotion for its lines. It returns the pool split so that the promotion
@@ -125,10 +130,10 @@ func (c *competition) winner(run units.Run) int {
 	return best
 }
 
-// fill gives each unit its best independent promotion. If what one wins exceeds its budget, its units
-// go to the next best.
-func (c *competition) fill(pool units.Runs, lost []string) (picks []Pick) {
-	won := map[int]units.Runs{}
+// fill gives each unit its best independent promotion, and appends those to picks. If what one wins
+// exceeds its budget, its units go to the next best.
+func (c *competition) fill(picks []Pick, pool units.Runs, lost []string) []Pick {
+	won := make([]units.Runs, len(c.offers))
 
 	for len(pool) > 0 && !c.work.isCancelled() {
 		for _, run := range pool {
@@ -139,25 +144,35 @@ func (c *competition) fill(pool units.Runs, lost []string) (picks []Pick) {
 
 		pool = nil
 
-		for _, i := range slices.Sorted(maps.Keys(won)) {
-			if c.exceedsBudget(i, won[i]) {
+		for i := range won {
+			if len(won[i]) > 0 && c.exceedsBudget(i, won[i]) {
 				lost[i] = wire.LostExhausted
 				pool = append(pool, won[i]...)
 				c.withdraw(i)
-				delete(won, i)
+				won[i] = nil
 			}
 		}
 	}
 
-	for _, i := range slices.Sorted(maps.Keys(won)) {
-		matching := c.cart.Runs().Where(func(run *units.Run) bool { return c.bids[i].Involves(run.Line) })
-
-		use := c.use(i)
-		use.Excluded = matching.NotIn(won[i].Set()).Set()
-		picks = append(picks, Pick{Offer: i, Use: use})
+	for i := range won {
+		if len(won[i]) > 0 {
+			use := c.use(i)
+			use.Excluded = c.unitsLost(i, won[i])
+			picks = append(picks, Pick{Offer: i, Use: use})
+		}
 	}
 
 	return picks
+}
+
+// unitsLost returns the units that an independent promotion matches and has not won.
+func (c *competition) unitsLost(offer int, won units.Runs) units.Set {
+	matching := c.cart.Runs().Where(func(run *units.Run) bool { return c.bids[offer].Involves(run.Line) })
+	if matching.Count() == won.Count() {
+		return nil
+	}
+
+	return matching.NotIn(won.Set()).Set()
 }
 
 func (c *competition) exceedsBudget(offer int, won units.Runs) bool {

@@ -58,7 +58,7 @@ func (s *selector) fixed() []Class {
 func (s *selector) candidates(lost []string, keep func(Class) bool) (found []int) {
 	for i := range s.offers {
 		if s.offers[i].Role == Candidate && lost[i] == "" && keep(s.offers[i].Class) {
-			found = append(found, i)
+			found = append(slices.Grow(found, len(s.offers)-i), i)
 		}
 	}
 

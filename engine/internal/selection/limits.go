@@ -79,8 +79,12 @@ func (s *selector) tallyFixed() *tally {
 // all of them, it removes the rest and every candidate that could take their place. beyondSize counts
 // the picks that only the size of an order excludes.
 func (s *selector) enforceLimits(result *Result, removed []string) (exceeded bool, beyondSize int) {
-	picks := slices.Clone(result.Picks)
-	slices.SortStableFunc(picks, func(a, b Pick) int { return cmp.Compare(b.Saving, a.Saving) })
+	picks := make([]*Pick, len(result.Picks))
+	for i := range picks {
+		picks[i] = &result.Picks[i]
+	}
+
+	slices.SortStableFunc(picks, func(a, b *Pick) int { return cmp.Compare(b.Saving, a.Saving) })
 
 	counted, kept := s.tallyFixed(), make([]bool, len(s.offers))
 

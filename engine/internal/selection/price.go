@@ -12,7 +12,7 @@ import (
 
 // price applies the codes and the promotions that are not removed, stage by stage.
 func (s *selector) price(removed []string) Result {
-	result := Result{Lost: slices.Clone(removed)}
+	result := Result{Lost: slices.Clone(removed), Picks: make([]Pick, 0, min(len(s.offers), coupon.PromotionsMax))}
 	campaigns := s.tiersByStage(&result)
 
 	defer s.cart.Rewind(len(s.cart.Steps()))

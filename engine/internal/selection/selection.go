@@ -51,8 +51,9 @@ type selector struct {
 	rules  *Rules
 	work   *Work
 
-	bids  []*promo.Bid
-	alone []promo.Claim // the effect of each promotion or gift on its own
+	stages []promo.Stage
+	bids   []*promo.Bid
+	alone  []promo.Claim // the effect of each promotion or gift on its own
 }
 
 // Select returns the combination of offers that saves the most. offers lists the promotions from the
@@ -60,7 +61,11 @@ type selector struct {
 //
 // cart must price by unit. Select uses it for trials and leaves it as it was.
 func Select(cart *promo.Stack, offers []Offer, rules *Rules, work *Work) Result {
-	s := &selector{cart: cart, offers: offers, rules: rules, work: work}
+	s := &selector{cart: cart, offers: offers, rules: rules, work: work, stages: make([]promo.Stage, len(offers))}
+	for i := range offers {
+		s.stages[i] = offers[i].Discount.Stage()
+	}
+
 	lost := s.bid()
 
 	var best Result
@@ -90,7 +95,7 @@ func (s *selector) bid() (lost []string) {
 			continue
 		}
 
-		s.bids[i] = s.cart.Bid(offer.Discount.WithUse(s.use(i)))
+		s.bids[i] = s.cart.BidWith(offer.Discount, s.use(i))
 
 		var applies bool
 		s.alone[i], applies = s.claim(i, s.cart.Runs())
@@ -105,10 +110,14 @@ func (s *selector) bid() (lost []string) {
 	return lost
 }
 
-func (s *selector) stage(offer int) promo.Stage { return s.offers[offer].Discount.Stage() }
+func (s *selector) stage(offer int) promo.Stage { return s.stages[offer] }
 
 // use returns how an offer takes part in the sale, before any competition.
 func (s *selector) use(offer int) promo.Use {
+	if bid := s.bids[offer]; bid != nil && s.offers[offer].Role == Candidate && s.stage(offer) == promo.StageItems {
+		return bid.Use()
+	}
+
 	use := s.offers[offer].Discount.Use()
 
 	if s.offers[offer].Role != Code {

@@ -1,0 +1,37 @@
+package promo
+
+import (
+	"math/rand/v2"
+	"testing"
+)
+
+func TestTargetFilterKeepsEveryMatch(t *testing.T) {
+	t.Parallel()
+
+	ids := []string{"", "", "a", "mug", "hat", "85123", ShippingUnit, unnamedLines, withoutSKU, targetAt(1).SourceID}
+	excluded := 0
+
+	for seed := range uint64(20000) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		id := func() string { return ids[random.IntN(len(ids))] }
+
+		d := Discount{OfGoods: true}
+		for range random.IntN(3) {
+			d.ApplicableTo = append(d.ApplicableTo, Target{SKU: random.IntN(2) == 0, ID: id(), SourceID: id()})
+		}
+
+		item := Item{ProductID: id(), SKUID: id(), SourceID: id(), Role: Role(random.IntN(3)), position: random.Int32N(2)}
+
+		if filter, ok := newTargetFilter(d.ApplicableTo); ok && filter.excludes(&item) {
+			excluded++
+
+			if d.inScope(&item) {
+				t.Fatalf("seed %d: the filter excludes a matching line", seed)
+			}
+		}
+	}
+
+	if excluded == 0 {
+		t.Error("the filter excluded no line")
+	}
+}
