@@ -43,7 +43,9 @@ func (c cartKeys) meets(needs []need) bool {
 }
 
 func (ix *Index) keysOf(lines []Line) cartKeys {
-	cart := cartKeys{everyCart: true}
+	cart := make(cartKeys, len(lines)+2)
+	cart[everyCart] = true
+
 	testsFields := ix.testsField(anyField)
 
 	for _, line := range lines {

@@ -70,19 +70,40 @@ func fork[K, V any](tree *btreemap.BTreeMap[K, V]) *btreemap.BTreeMap[K, V] {
 // callers must verify what they find.
 type postings struct {
 	pairs *btreemap.BTreeMap[uint64, struct{}]
+
+	filter   keyFilter
+	filtered int // keys added to the filter, including those removed since
 }
 
 func newPostings() postings {
-	return postings{btreemap.New[uint64, struct{}](treeDegree, cmp.Compare[uint64])}
+	return postings{pairs: btreemap.New[uint64, struct{}](treeDegree, cmp.Compare[uint64]), filter: newKeyFilter(0)}
 }
 
-func (p postings) fork() postings { return postings{fork(p.pairs)} }
+func (p postings) fork() postings {
+	p.pairs = fork(p.pairs)
+
+	return p
+}
 
 func pairOf(k key, id uint32) uint64 { return uint64(k)<<32 | uint64(id) }
 
-func (p postings) add(keys []key, id uint32) {
+func (p *postings) add(keys []key, id uint32) {
 	for _, k := range keys {
 		p.pairs.ReplaceOrInsert(pairOf(k, id), struct{}{})
+		p.filter.add(k)
+	}
+
+	p.filtered += len(keys)
+	if p.filtered > p.filter.capacity() {
+		p.rebuildFilter()
+	}
+}
+
+func (p *postings) rebuildFilter() {
+	p.filter, p.filtered = newKeyFilter(2*p.pairs.Len()), p.pairs.Len()
+
+	for pair := range p.pairs.Ascend(btreemap.Min[uint64](), btreemap.Max[uint64]()) {
+		p.filter.add(key(pair >> 32))
 	}
 }
 
@@ -94,6 +115,10 @@ func (p postings) remove(keys []key, id uint32) {
 
 func (p postings) of(k key) iter.Seq[uint32] {
 	return func(yield func(uint32) bool) {
+		if !p.filter.mayHave(k) {
+			return
+		}
+
 		first, last := btreemap.GE(pairOf(k, 0)), btreemap.LE(pairOf(k, math.MaxUint32))
 		p.pairs.AscendFunc(first, last, func(pair uint64, _ struct{}) bool { return yield(uint32(pair)) })
 	}

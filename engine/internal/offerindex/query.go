@@ -70,10 +70,12 @@ func (ix *Index) eachEntry() iter.Seq2[uint32, *Entry] {
 
 // appendPosted appends the entries under the cart's keys whose rules the cart may meet.
 func (ix *Index) appendPosted(found []*Entry, p postings, cart cartKeys) []*Entry {
-	var ids []uint32
+	ids := make([]uint32, 0, len(cart))
 	for k := range cart {
 		ids = slices.AppendSeq(ids, p.of(k))
 	}
+
+	found = slices.Grow(found, len(ids))
 
 	for _, id := range distinct(ids) {
 		if _, e, _ := ix.entries.Get(id); cart.meets(e.ruleNeeds) {
