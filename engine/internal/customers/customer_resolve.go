@@ -206,7 +206,7 @@ func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *Custome
 	if r.ID = match.ID; r.ID == (coupon.ID{}) && r.Group == code {
 		return r.NewCustomer(c, match.Names()) // created in the redemption's own command
 	}
-	if r.ID == (coupon.ID{}) || r.Requested.HasProfile() {
+	if r.ID == (coupon.ID{}) || r.Requested.HasProfile() && !svc.adoptIfUnchanged(c, r, &match) {
 		id, err := svc.recordCustomer(ctx, c, r)
 		if err != nil {
 			return err
@@ -223,6 +223,23 @@ func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Service) []shar
 		return append(names, shard.Name{Hash: r.Source})
 	}
 	return e.domain.RequestIdentifiers(names, domain.ProjectOf(c, e.core.Catalog.View()), r.Requested)
+}
+
+// adoptIfUnchanged reports whether the request only repeats an existing customer, as each call of a
+// checkout does. The request's profile then serves as the decrypted one.
+func (svc *Service) adoptIfUnchanged(c *core.Call, r *CustomerRef, match *domain.IdentityMatch) bool {
+	if addsIdentity := len(match.Names())+len(match.Guests) > 0; addsIdentity {
+		return false
+	}
+
+	var stored shard.CustomerView
+	if !r.Shard(svc).State.Customer(c.Caller.Project, r.ID, &stored) || !domain.HasProfile(&stored, r.Requested) {
+		return false
+	}
+
+	r.Decrypted = domain.DecryptedProfile{Ciphertext: stored.Profile, Customer: r.Requested}
+
+	return true
 }
 
 // recordCustomer merges the request's profile into the stored one without losing concurrent

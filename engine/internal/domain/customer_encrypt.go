@@ -46,9 +46,21 @@ func EncryptProfile(buf []byte, format uint32, key *[shard.DataKeyBytes]byte, c 
 	n := aead.NonceSize()
 	buf = slices.Grow(buf[:0], n)[:n]
 	rand.Read(buf) // never fails
-	buf = binary.AppendUvarint(former.append(buf), uint64(len(c.SourceID)))
-	buf = c.AppendProfile(append(buf, c.SourceID...))
+	buf = appendPlainProfile(buf, c, former)
 	return aead.Seal(buf[:n], buf[:n], buf[n:], nil), nil
+}
+
+func appendPlainProfile(dst []byte, c *wire.Customer, former MergedKeys) []byte {
+	dst = binary.AppendUvarint(former.append(dst), uint64(len(c.SourceID)))
+
+	return c.AppendProfile(append(dst, c.SourceID...))
+}
+
+// HasProfile reports whether the stored profile is readable and has exactly the fields of c.
+func HasProfile(v *shard.CustomerView, c *wire.Customer) bool {
+	stored, err := openProfile(v)
+
+	return err == nil && bytes.Equal(stored, appendPlainProfile(make([]byte, 0, len(stored)), c, nil))
 }
 
 // profileCipher prefers ChaCha20, which has no key schedule to compute and allocate per customer.
