@@ -8778,7 +8778,7 @@ components:
         subtotal_amount: {type: integer, description: '`amount` less `discount_amount`.'}
         object: {type: string, const: order_item, description: 'The type of this object.'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
-        adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line. *Scrip extension.*'}
+        adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line, or an empty list. *Scrip extension.*'}
     Rollback:
       description: A full or partial reversal of a redemption. Also appears in redemption lists.
       type: object

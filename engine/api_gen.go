@@ -2129,6 +2129,12 @@ func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, 
 	return e.redemption.Validate(ctx, c, req, out)
 }
 
+// ValidateBorrowed is Validate for a caller that encodes the response in use and keeps no part of it.
+// out points into reused memory, and is valid only until use returns.
+func (e *Engine) ValidateBorrowed(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error {
+	return e.redemption.ValidateBorrowed(ctx, c, req, out, use)
+}
+
 // ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.
 func (e *Engine) ValidateTier(ctx context.Context, c Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
 	return e.redemption.ValidateTier(ctx, c, id, req)

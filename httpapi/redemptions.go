@@ -79,14 +79,32 @@ func validate(x *exchange) error {
 		err = x.acquireOrderMemory(&pair.req)
 	}
 	if err == nil {
-		err = x.server.engine.Validate(x.ctx, x.call, &pair.req, &pair.out)
-	}
-	if err == nil {
-		err = x.writePreferred(&pair.out)
+		err = x.writeValidation(pair)
 	}
 	pair.reset()
 	pool.Put(pair)
 	return err
+}
+
+// validationLender is an Engine that can render a validation into reused memory.
+type validationLender interface {
+	ValidateBorrowed(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error
+}
+
+// writeValidation validates the request and writes the response.
+func (x *exchange) writeValidation(pair *validatePair) error {
+	if lender, ok := x.server.engine.(validationLender); ok {
+		err := lender.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writePreferred(&pair.out) })
+		pair.out = wire.ValidationResponse{}
+
+		return err
+	}
+
+	if err := x.server.engine.Validate(x.ctx, x.call, &pair.req, &pair.out); err != nil {
+		return err
+	}
+
+	return x.writePreferred(&pair.out)
 }
 
 // explain handles POST /v1/explain.

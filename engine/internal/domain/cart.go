@@ -37,10 +37,9 @@ func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
 	}
 	c.Order.Currency, c.Order.Coin, c.Order.CardsInCoins = c.Currency, c.Currency.Coin(), EvaluationOf(p) >= wire.EvaluationOfGoods
 	c.Order.Amount, c.Order.HasAmount = o.Amount.Get()
-	for i := range o.Items {
-		it := ToItem(&o.Items[i])
-		it.Role = RoleOf(p, &it)
-		c.Order.Items = append(c.Order.Items, it)
+	c.Order.Items = AppendItems(c.Order.Items, o.Items)
+	for i := range c.Order.Items {
+		c.Order.Items[i].Role = RoleOf(p, &c.Order.Items[i])
 	}
 }
 
@@ -72,22 +71,44 @@ func (c *Cart) OrderHeader(o *wire.Order) wire.OrderCalculated {
 // NoCurrency.
 const UnknownCurrency = coupon.Currency(math.MaxUint16)
 
-func ToItem(w *wire.OrderItem) promo.Item {
-	it := promo.Item{ProductID: w.ProductID, SKUID: w.SKUID, SourceID: w.SourceID, Quantity: w.Quantity.Or(1)}
+// ToItem converts a line for evaluation.
+func ToItem(w *wire.OrderItem) (it promo.Item) {
+	fillItem(&it, w)
+	return it
+}
+
+// AppendItems appends the ToItem of each line.
+func AppendItems(dst []promo.Item, lines []wire.OrderItem) []promo.Item {
+	start := len(dst)
+	dst = slices.Grow(dst, len(lines))[:start+len(lines)]
+	clear(dst[start:])
+
+	for i := range lines {
+		fillItem(&dst[start+i], &lines[i])
+	}
+
+	return dst
+}
+
+func fillItem(it *promo.Item, w *wire.OrderItem) {
+	it.ProductID, it.SKUID, it.SourceID = w.ProductID, w.SKUID, w.SourceID
 	if it.ProductID == "" {
 		it.ProductID = w.Product.ID
 	}
+
 	if it.SKUID == "" {
 		it.SKUID = w.SKU.ID
 	}
-	for _, p := range [...]wire.Opt[int64]{w.Price, w.SKU.Price, w.Product.Price} {
-		if v, ok := p.Get(); ok {
-			it.Price, it.HasPrice = v, true
+
+	it.Quantity = w.Quantity.Or(1)
+	it.Amount, it.HasAmount = w.Amount.Get()
+
+	for _, p := range &[...]*wire.Opt[int64]{&w.Price, &w.SKU.Price, &w.Product.Price} {
+		if price, ok := p.Get(); ok {
+			it.Price, it.HasPrice = price, true
 			break
 		}
 	}
-	it.Amount, it.HasAmount = w.Amount.Get()
-	return it
 }
 
 // HomeCurrency returns the project's currency.

@@ -80,7 +80,8 @@ func (svc *Service) counterKey(l *Limit, v *shard.CodeView, subject string) coup
 	if l.Scope == wire.ScopePerCampaign && l.Period == "" && Measures[l.Measure] <= shard.MeasureCredits {
 		return coupon.Hash{}
 	}
-	b := binary.LittleEndian.AppendUint32([]byte("scrip/1/meter"), v.Campaign)
+	var stack [128]byte
+	b := binary.LittleEndian.AppendUint32(append(stack[:0], "scrip/1/meter"...), v.Campaign)
 	b = append(l.AppendIdentity(b), subject...)
 	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.From))
 	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.Until))

@@ -235,7 +235,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 	out.BranchID, out.TillID = domain.LocationIDs(v, rec.Spot())
 	if rec.Kind == shard.KindOrderRollback {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
-	} else if out.PromotionTier = svc.render.TierAsOf(v, g, rec); out.PromotionTier != nil {
+	} else if out.PromotionTier = svc.render.TierAsOf(nil, v, g, rec); out.PromotionTier != nil {
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 	} else {
 		out.RelatedObjectType, out.RelatedObjectID = "voucher", svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal)

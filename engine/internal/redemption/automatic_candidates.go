@@ -9,7 +9,7 @@ import (
 
 // matchingTiers returns the tiers of automatic campaigns that may apply to the order, including those
 // that only miss a minimum amount.
-func (ld *loader) matchingTiers() ([]Offer, error) {
+func (ld *loader) matchingTiers() ([]*offerindex.Entry, error) {
 	items := ld.effectiveItems()
 
 	// The request may yet turn out to refer to the redeemed lines; see resolveIntendedOrder.
@@ -22,5 +22,5 @@ func (ld *loader) matchingTiers() ([]Offer, error) {
 		items = slices.Concat(items, bought.Order.Items)
 	}
 
-	return ld.matchingOffers(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}), nil
+	return ld.matchingEntries(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}), nil
 }

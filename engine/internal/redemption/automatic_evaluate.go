@@ -76,7 +76,9 @@ func (ev *Evaluation) restart() {
 }
 
 // automaticParts returns the automatic tiers, oldest first.
-func (ev *Evaluation) automaticParts() (tiers []*Part) {
+func (ev *Evaluation) automaticParts() []*Part {
+	tiers := make([]*Part, 0, len(ev.Parts))
+
 	for i := range ev.Parts {
 		if ev.Parts[i].automatic {
 			tiers = append(tiers, &ev.Parts[i])

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/promo"
@@ -92,43 +92,22 @@ func (ld *loader) loadCandidates() error {
 	}
 
 	named := len(ld.named())
-	required := slices.Concat(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service))
-	listed := ld.markNamedTiers(required)
 
-	ld.requested = slices.Clip(ld.requested[:named])
-
-	var refs []domain.CodeRef
-
-	add := func(id string, ref domain.CodeRef) {
-		if !listed[id] {
-			listed[id] = true
-			refs = append(refs, ref)
-			ld.requested = append(ld.requested, wire.Redeemable{Object: wire.ObjectPromotionTier, ID: id})
-		}
+	tiers, err := ld.candidateTiers()
+	if err != nil {
+		return err
 	}
 
-	for _, id := range required {
-		add(id, ld.Service.domain.RefByText(ld.Project, []byte(id)))
-	}
+	ld.requested = slices.Grow(slices.Clip(ld.requested[:named]), len(tiers))
+	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(tiers)), len(tiers)
 
-	if ld.automatic.selects {
-		offers, err := ld.matchingTiers()
-		if err != nil {
-			return err
-		}
-
-		for _, offer := range offers {
-			if ld.isSelectable(ld.View.Campaign(offer.Campaign)) {
-				add(offer.requested[0].ID, offer.Ref)
-			}
-		}
-	}
-
-	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(refs)), len(refs)
-
-	for i, ref := range refs {
+	for i, tier := range tiers {
+		ref := ld.Service.domain.RefByText(ld.Project, []byte(tier.id))
 		ref.Query.Session = ld.session.name
-		ld.Codes[named+i].automatic = true
+		ref.Prefetch()
+
+		ld.requested = append(ld.requested, wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.id})
+		ld.Codes[named+i].automatic, ld.Codes[named+i].indexed = true, tier.entry
 
 		if err := ld.addCode(named+i, ref); err != nil {
 			return err
@@ -136,6 +115,40 @@ func (ld *loader) loadCandidates() error {
 	}
 
 	return nil
+}
+
+// candidateTier is a tier that selection considers.
+type candidateTier struct {
+	id    string
+	entry *offerindex.Entry // nil unless the index found it
+}
+
+// candidateTiers returns the candidates that the request does not name.
+func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
+	required := slices.Concat(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service))
+	listed := ld.markNamedTiers(required)
+
+	for _, id := range required {
+		if !listed[id] {
+			listed[id] = true
+			tiers = append(tiers, candidateTier{id: id})
+		}
+	}
+
+	if !ld.automatic.selects {
+		return tiers, nil
+	}
+
+	matching, err := ld.matchingTiers()
+	tiers = slices.Grow(tiers, len(matching))
+
+	for _, tier := range matching {
+		if !listed[tier.Document.ID] && ld.isSelectable(tier.Campaign) {
+			tiers = append(tiers, candidateTier{tier.Document.ID, tier})
+		}
+	}
+
+	return tiers, err
 }
 
 // markNamedTiers leaves a named tier to selection if that could pick it anyway, so that it applies

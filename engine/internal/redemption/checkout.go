@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,6 +44,7 @@ type Checkout struct {
 
 	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
+	storedSteps []promo.Step     // its steps, or nil; see stepsForResponse
 	proposed    time.Time        // start of the last commit
 	committing  time.Duration    // total of all commits
 }

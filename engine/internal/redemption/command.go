@@ -89,7 +89,7 @@ func (co *Checkout) commandBody() (*shard.Order, error) {
 	}
 	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
 	co.Evaluation.encryptMetadata(q)
-	co.storedLines = co.Evaluation.storedLines
+	co.storedLines, co.storedSteps = co.Evaluation.storedLines, co.Evaluation.stepsForResponse()
 	return q, nil
 }
 
@@ -133,6 +133,9 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 	return q, nil
 }
 
+// typicalChildDetailsBytes fits the details of a stacked code, apart from its step.
+const typicalChildDetailsBytes = 96
+
 func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	// Store the undiscounted lines; the steps hold the discounts.
 	if decline := promo.Replay(ev.Cart.OrNil(), nil, &ev.Cart.Undiscounted); decline != coupon.OK {
@@ -143,11 +146,12 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
 		p.markReportedPromotion(&steps[i])
-		p.use.Details = nil
+		ev.buf.step = promo.AppendStep(ev.buf.step[:0], &steps[i])
+		p.use.Details = make([]byte, 0, len(ev.buf.step)+typicalChildDetailsBytes)
 		if ev.req.Order != nil { // for lookup by order
-			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
+			p.use.Details = ev.withOrderName(shard.AppendDetail(p.use.Details, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
 		}
-		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
+		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, ev.buf.step), p)))
 		p.use.Details = ev.withAllocation(p.use.Details, &steps[i])
 	}
 	return nil

@@ -45,7 +45,9 @@ func (ev *Evaluation) encodeDetails(result *promo.Result) []byte {
 	}
 	t = shard.AppendLong(t, shard.TagMetadata, req.Metadata)
 	if o != nil {
-		ev.storedLines = render.LinesToStore(o.Items, result)
+		if ev.sendsLines() {
+			ev.storedLines = render.LinesToStore(o.Items, result)
+		}
 		if len(ev.storedLines) > 0 {
 			ev.buf.items = wire.AppendItems(ev.buf.items[:0], ev.storedLines)
 			t = shard.AppendLong(t, shard.TagItems, ev.buf.items)
@@ -62,6 +64,12 @@ func (ev *Evaluation) encodeDetails(result *promo.Result) []byte {
 	}
 	ev.buf.details = t
 	return t
+}
+
+// sendsLines reports whether the command carries the order's lines. A reservation stores none. That of
+// a large order has them anyway, so that it fails if the redemption would not fit in a log entry.
+func (ev *Evaluation) sendsLines() bool {
+	return !ev.session.reserves() || ev.orderBytes > render.BufferBytesMax
 }
 
 // withDiscount stores a single code's discount if the order has lines, so that a return can
@@ -89,6 +97,9 @@ func (ev *Evaluation) withDiscount(details []byte, p *Part, result *promo.Result
 
 // lineShares returns each line's share of the order discount, or nil if all are zero.
 func (ev *Evaluation) lineShares(result *promo.Result) []int64 {
+	if !ev.sendsLines() {
+		return nil
+	}
 	shares := ev.buf.lines[:0]
 	some := false
 	for i := range result.Lines {

@@ -49,8 +49,8 @@ type evaluationBuffers struct {
 
 	body shard.Order // of the command
 	buf  struct {
-		details, items, allocation []byte
-		lines                      []int64
+		details, items, allocation, step, binding, quote []byte
+		lines                                            []int64
 	}
 }
 
@@ -100,7 +100,7 @@ func (p *Part) copyFrom(code *Redeemable) {
 
 // Release returns ev to its pool.
 func (ev *Evaluation) Release() {
-	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details) > 2*render.BufferBytesMax {
+	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details)+cap(ev.buf.quote) > 2*render.BufferBytesMax {
 		return
 	}
 	for i := range ev.Parts {

@@ -95,7 +95,7 @@ func (ev *Evaluation) explainCode(p *Part) wire.ExplainedRedeemable {
 	if p.check.Refuses {
 		out.Key, out.Lacks = p.check.Outcome.Key(), ev.UnmetRequirements(p, p.check.Outcome)
 	} else {
-		offer := ev.renderResult(p)
+		offer := ev.renderResult(nil, p)
 		out.Gift, out.LoyaltyCard, out.Amount = offer.Gift, offer.LoyaltyCard, p.use.Applied
 		if offer.Gift != nil {
 			out.Amount = offer.Gift.Credits

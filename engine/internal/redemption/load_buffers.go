@@ -8,8 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// pooledCodesMax bounds the per-code state that is kept between requests.
-const pooledCodesMax = 8
+// pooledCodesMax bounds the per-code state that is kept between requests. It covers the promotions
+// that a large cart matches.
+const pooledCodesMax = 32
 
 // fromPool returns a pooled value, or a new one.
 func fromPool[T any](pool *sync.Pool) *T {
@@ -67,7 +68,7 @@ func newLoadBuffers() *loadBuffers {
 func (b *loadBuffers) reset() {
 	b.newCodes(0)
 	clear(b.customer.DataKey[:])
-	if cap(b.codes) > pooledCodesMax {
+	if cap(b.codes) > 2*pooledCodesMax { // growth at most doubles it
 		b.codes = nil
 	}
 	for _, buf := range [...]*[]byte{&b.folded, &b.order, &b.fingerprint, &b.command, &b.sourceID} {

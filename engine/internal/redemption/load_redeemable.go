@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -43,6 +44,8 @@ type Redeemable struct {
 
 	// automatic marks a tier that selection decides on, whether or not the request names it.
 	automatic bool
+	// indexed is the entry of such a tier in the offer index of the current view, or nil.
+	indexed *offerindex.Entry
 	// reported marks a tier of an automatic campaign in an offline sale.
 	reported bool
 }
@@ -69,7 +72,7 @@ func (p *Redeemable) loadFacts(ld *loader) bool {
 		return false
 	}
 	if v.Campaign != 0 {
-		if p.Campaign = ld.View.Campaign(v.Campaign); ld.assume.Campaign != nil && ld.assume.Campaign.Ordinal == v.Campaign {
+		if p.Campaign = p.storedCampaign(ld.View); ld.assume.Campaign != nil && ld.assume.Campaign.Ordinal == v.Campaign {
 			p.Campaign = ld.assume.Campaign
 		}
 		if p.Campaign == nil || p.Campaign.Deleted != 0 {
@@ -93,6 +96,24 @@ func (p *Redeemable) loadFacts(ld *loader) bool {
 		p.ignoreExpiry()
 	}
 	return true
+}
+
+// storedCampaign returns the campaign of a loaded code, or nil.
+func (p *Redeemable) storedCampaign(v catalog.View) *catalog.Campaign {
+	if p.indexed != nil && p.indexed.Campaign.Ordinal == p.Look.View.Campaign {
+		return p.indexed.Campaign
+	}
+
+	return v.Campaign(p.Look.View.Campaign)
+}
+
+// storedTier returns the document of the requested tier.
+func (p *Redeemable) storedTier(ld *loader) (*catalog.Document, bool) {
+	if p.indexed != nil {
+		return p.indexed.Document, true
+	}
+
+	return ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
 }
 
 func (p *Redeemable) loadCampaignFacts(ld *loader) {

@@ -3,6 +3,7 @@ package redemption
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/promo"
@@ -17,7 +18,7 @@ func (q Qualifier) Offers(query offerindex.Query) []Offer {
 
 	query.NoEffect = q.rules.NoEffectRule != wire.NoEffectSkip
 
-	return q.matchingOffers(q.effectiveItems(), query)
+	return q.offersOf(q.matchingEntries(q.effectiveItems(), query))
 }
 
 // SelectsByLines reports whether Offers leaves out what the order's lines do not match. It cannot for
@@ -39,10 +40,8 @@ func (in *Input) effectiveItems() []wire.OrderItem {
 // Index returns the offer index for the qualifier's catalog view.
 func (q Qualifier) Index() *offerindex.Index { return q.Service.offers.At(q.View, q.Project.Ordinal) }
 
-func (in *Input) matchingOffers(items []wire.OrderItem, query offerindex.Query) []Offer {
-	index := in.Service.offers.At(in.View, in.Project.Ordinal)
-
-	return in.offersOf(index.Match(in.indexLines(items), query))
+func (in *Input) matchingEntries(items []wire.OrderItem, query offerindex.Query) []*offerindex.Entry {
+	return in.Service.offers.At(in.View, in.Project.Ordinal).Match(in.indexLines(items), query)
 }
 
 func (in *Input) offersOf(entries []*offerindex.Entry) []Offer {
@@ -64,14 +63,25 @@ func (in *Input) OfferOfEntry(e *offerindex.Entry) Offer {
 }
 
 func (in *Input) indexLines(items []wire.OrderItem) []offerindex.Line {
-	ev := in.Service.catalogEvaluation(in.View, in.Project)
-	ev.Now = cmp.Or(in.SimulatedTime(), max(in.Now, in.View.Time(), in.Service.core.Clock.UnixMilli()))
+	var ev *Evaluation // only collections need one
 
-	lines := make([]offerindex.Line, len(items))
+	if in.View.CountDocuments(in.Project.Ordinal, catalog.DocumentCollection) > 0 {
+		ev = in.Service.catalogEvaluation(in.View, in.Project)
+		ev.Now = cmp.Or(in.SimulatedTime(), max(in.Now, in.View.Time(), in.Service.core.Clock.UnixMilli()))
+	}
+
+	hasProducts := in.Service.domain.HasProducts(in.View, in.Project.Ordinal)
+	resolved, lines := make([]indexLine, len(items)), make([]offerindex.Line, len(items))
+
 	for i := range items {
-		item := &items[i]
-		product := in.Service.domain.LineProduct(in.View, in.Project.Ordinal, item)
-		lines[i] = &indexLine{resolvedLine{ev: ev, CatalogItem: product, item: item}}
+		line := &resolved[i]
+		line.ev, line.item = ev, &items[i]
+
+		if hasProducts {
+			line.CatalogItem = in.Service.domain.LineProduct(in.View, in.Project.Ordinal, line.item)
+		}
+
+		lines[i] = line
 	}
 
 	return lines

@@ -44,7 +44,7 @@ func (p *Redeemable) nonVoucherObject() string {
 // loadTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
 // unreadable.
 func (p *Redeemable) loadTier(ld *loader) bool {
-	d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+	d, ok := p.storedTier(ld)
 	if !ok || p.Campaign == nil || d.Campaign != p.Campaign.Ordinal {
 		return false
 	}

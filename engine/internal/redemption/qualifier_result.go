@@ -74,7 +74,7 @@ func (ev *Evaluation) AcceptedTiersAndCards() (count int) {
 // RenderEffect sets the order and result of the evaluated offer.
 func (ev *Evaluation) RenderEffect(out *wire.Qualified) (err error) {
 	if len(ev.Parts) == 1 {
-		out.Result = ev.renderResult(&ev.Parts[0])
+		out.Result = ev.renderResult(nil, &ev.Parts[0])
 	}
 
 	out.Order, err = ev.steps().RenderFinal()

@@ -84,7 +84,8 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 	repeatsCode := slices.ContainsFunc(ev.chosen, func(p *Part) bool { return p.own.active })
 
 	if ev.session.paying && !ev.session.multiCapture && ev.Cart.Order.ByUnit && !repeatsCode {
-		q.Quote = ev.newQuote().append(nil)
+		ev.buf.quote = ev.newQuote().append(ev.buf.quote[:0])
+		q.Quote = ev.buf.quote
 	}
 }
 

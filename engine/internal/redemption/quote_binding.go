@@ -38,7 +38,10 @@ func (in *Input) ruleInputs() (inputs []ruleInput) {
 // binding returns a keyed digest of everything in the request and on its order that the price depends
 // on. Any difference voids a quote.
 func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
-	f := ev.Service.core.Secret.NewFingerprinter(nil)
+	const typicalLineBytes = 64
+
+	ev.buf.binding = slices.Grow(ev.buf.binding[:0], typicalLineBytes*(len(ev.Cart.Order.Items)+3))
+	f := ev.Service.core.Secret.NewFingerprinter(ev.buf.binding)
 
 	addInts := func(values ...int64) {
 		for _, value := range values {

@@ -27,12 +27,16 @@ func (q *priceQuote) append(dst []byte) []byte {
 
 	dst = appendNumbers(dst, uint64(len(q.codes)))
 
+	const typicalStepBytes = 256
+
+	step, allocation := make([]byte, 0, typicalStepBytes), make([]byte, 0, typicalStepBytes)
+
 	for i := range q.codes {
 		code := &q.codes[i]
 
-		var step, allocation []byte
+		step, allocation = step[:0], allocation[:0]
 		if code.step.Discount != nil {
-			step, allocation = promo.AppendStep(nil, &code.step), promo.AppendAllocation(nil, &code.step)
+			step, allocation = promo.AppendStep(step, &code.step), promo.AppendAllocation(allocation, &code.step)
 		}
 
 		dst = appendNumbers(dst, uint64(code.index), uint64(code.responseIndex))

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,8 +30,44 @@ func (r *Redemption) borrowedResponse(b *render.Buffer, reply *shard.Reply, out 
 	if !reply.Replayed {
 		b.Lines, b.Profile = r.storedLines, r.Customer.Decrypted
 		b.Profile.Committed = r.Customer.Create != nil && r.Customer.Create.Fresh
+		b.Steps, b.Tiers = r.storedSteps, r.appendLoadedTiers(b.Tiers)
 	}
 	return r.respond(b, reply, out)
+}
+
+func (in *Input) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTier {
+	for i := range in.Codes {
+		if code := &in.Codes[i]; code.tier != nil {
+			place := &code.Look.View
+			tiers = append(tiers, render.LoadedTier{Slot: place.Slot, Ordinal: place.Ordinal, Document: code.tier, Campaign: code.Campaign})
+		}
+	}
+
+	return tiers
+}
+
+// stepsForResponse copies the steps of a stacked redemption, so that its response need not decode
+// them again. It returns nil if a step gives free units, whose record has only some of their fields.
+func (ev *Evaluation) stepsForResponse() []promo.Step {
+	if !ev.isStacked() || ev.quote {
+		return nil
+	}
+
+	steps := slices.Clone(ev.ownSteps())
+	amounts := make([]int64, 0, len(steps)*len(ev.Cart.Order.Items))
+
+	for i := range steps {
+		step := &steps[i]
+		if len(step.Units) > 0 {
+			return nil
+		}
+
+		start := len(amounts)
+		amounts = append(amounts, step.Lines...)
+		step.Lines, step.Units = slices.Clip(amounts[start:]), nil
+	}
+
+	return steps
 }
 
 // respond renders the response from the committed records.

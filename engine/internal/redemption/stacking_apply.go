@@ -78,11 +78,24 @@ func inResponseOrder[T any](of []T, parts []*Part) []T {
 	if slices.IsSortedFunc(parts, compareResponseIndex) {
 		return of
 	}
-	out := make([]T, 0, len(of))
-	for _, p := range slices.SortedStableFunc(slices.Values(parts), compareResponseIndex) {
-		out = append(out, of[slices.Index(parts, p)])
+	out := make([]T, len(parts))
+	for i := range parts {
+		out[responsePosition(parts, i)] = of[i]
 	}
 	return out
+}
+
+// responsePosition returns the number of parts that the response lists before the i-th.
+func responsePosition(parts []*Part, i int) (position int) {
+	own := parts[i].responseIndex
+
+	for k, other := range parts {
+		if other.responseIndex < own || other.responseIndex == own && k < i {
+			position++
+		}
+	}
+
+	return position
 }
 
 func compareResponseIndex(a, b *Part) int { return cmp.Compare(a.responseIndex, b.responseIndex) }

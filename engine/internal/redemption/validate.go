@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -20,14 +21,42 @@ import (
 func (svc *Service) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	val := svc.newValidation(&c, req)
 	defer val.Release()
-	if err := val.respond(ctx, out); err != nil || !val.partial {
+	if err := val.respond(ctx, out); err != nil {
 		return err
 	}
+	val.keepApplicable(out)
+	return nil
+}
+
+// ValidateBorrowed is Validate for a caller that encodes the response in use and keeps no part of it.
+// out points into reused memory, and is valid only until use returns.
+func (svc *Service) ValidateBorrowed(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error {
+	val := svc.newValidation(&c, req)
+	defer val.Release()
+
+	if err := val.validate(ctx); err != nil {
+		val.logDecline(refusals.Validation, err)
+		return err
+	}
+
+	// The buffer is taken after the commit, so that few are in use and they stay in the CPU cache.
+	b := fromPool[render.Buffer](&svc.render.Buffers)
+	defer svc.render.Recycle(b)
+
+	if err := val.render(b, out); err != nil {
+		return err
+	}
+
+	val.keepApplicable(out)
+
+	return use()
+}
+
+func (val validation) keepApplicable(out *wire.ValidationResponse) {
 	// PARTIAL lists only the applicable codes. If there are none, keep the reasons.
-	if slices.ContainsFunc(out.Redeemables, isApplicable) {
+	if val.partial && slices.ContainsFunc(out.Redeemables, isApplicable) {
 		out.Redeemables = slices.DeleteFunc(out.Redeemables, func(v wire.RedeemableResult) bool { return !isApplicable(v) })
 	}
-	return nil
 }
 
 func isApplicable(v wire.RedeemableResult) bool { return v.Status == wire.Applicable }
@@ -78,7 +107,7 @@ func (val validation) respond(ctx context.Context, out *wire.ValidationResponse)
 		val.logDecline(refusals.Validation, err)
 		return err
 	}
-	return val.render(out)
+	return val.render(nil, out)
 }
 
 // validate runs the validation. Its result is linearizable, like a redemption's.
@@ -149,65 +178,110 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 	return val.quoteInput(ctx)
 }
 
-// render renders each code's result and the order.
-func (val validation) render(out *wire.ValidationResponse) error {
-	check, worst := val.Evaluation.Declined()
-	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
-	s := val.Evaluation.steps()
+// render renders each code's result and the order. b may be nil.
+func (val validation) render(b *render.Buffer, out *wire.ValidationResponse) error {
+	ev := val.Evaluation
+	*out = wire.ValidationResponse{Valid: ev.Applies(), TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
+
+	steps := ev.steps()
+	steps.UseBuffer(b)
+
+	results := b.NewResults(len(ev.sorted))
+
+	err := val.renderCodes(b, results, steps)
+	if err != nil {
+		return core.AsWire(val.Call, err)
+	}
+
+	out.Redeemables = results
+	ListOmitted(out, val.Project, val.partial)
+
+	if !out.Valid {
+		return nil
+	}
+
+	if val.session.until != 0 {
+		out.Session = val.session.requested.Granted(val.session.key, ev.sessionTTL(), wire.Time(val.session.until))
+	}
+
+	if len(results) == 1 && !val.automatic.enabled {
+		out.Order = results[0].Order // the order after the only code
+		return nil
+	}
+
+	if out.Order, err = steps.RenderFinal(); err != nil {
+		return core.AsWire(val.Call, err)
+	}
+
+	val.renderOrderCustomer(out.Order)
+
+	if val.automatic.enabled {
+		ev.renderOffers(steps, out.Order)
+		out.Redeemables, out.Near = orEmptyResults(out.Redeemables), ev.nearPromotions()
+	}
+
+	return nil
+}
+
+// renderCodes fills results with the result of each code.
+func (val validation) renderCodes(b *render.Buffer, results []wire.RedeemableResult, steps *render.OrderSteps) error {
+	ev := val.Evaluation
+	check, worst := ev.Declined()
 	applied, failed := 0, false
-	for _, p := range val.Evaluation.sorted {
+
+	for i, p := range ev.sorted {
+		result := &results[responsePosition(ev.sorted, i)]
+
 		switch {
 		case p.check.Refuses && p.skip == "" || p == worst:
 			reason := &p.check
 			if !reason.Refuses {
 				reason = check
 			}
-			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.requested.ID, val.Evaluation.redactDecline(p, val.logCodeDecline(p, val.Evaluation.renderDecline(p, reason)))).Of(p.object()))
+
+			decline := val.logCodeDecline(p, ev.renderDecline(p, reason))
+			*result = wire.RefusedWith(p.requested.ID, ev.redactDecline(p, decline)).Of(p.object())
 			failed = !val.partial
 		case p.skip != "":
-			out.Redeemables = append(out.Redeemables, val.Service.Skipped(val.Call, p.requested.ID, p.skip, p.object()))
+			*result = val.Service.Skipped(val.Call, p.requested.ID, p.skip, p.object())
 		case failed:
-			out.Redeemables = append(out.Redeemables, val.Service.Skipped(val.Call, p.requested.ID, wire.SkipAfterRefusal, p.object()))
+			*result = val.Service.Skipped(val.Call, p.requested.ID, wire.SkipAfterRefusal, p.object())
 		default:
-			applied++
-			order, err := val.Evaluation.renderStep(s, applied)
+			order, err := ev.renderStep(steps, applied+1)
 			if err != nil {
-				return core.AsWire(val.Call, err)
+				return err
 			}
+
 			val.renderOrderCustomer(order)
-			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.requested.ID,
-				Object: p.object(), Order: order, Result: val.Evaluation.renderResult(p), Metadata: val.Evaluation.renderMetadata(p)}
-			if val.Evaluation.lacksShipping(p, &s.Steps[applied-1]) {
-				verdict.Notice = noShippingLine
-			} else if p.units.partial {
-				verdict.Notice = someUnitsAtFullPrice
-			} else if val.Evaluation.leavesParcel(p) {
-				verdict.Notice = parcelCharged
-			}
-			if !p.automatic { // the adjustments show its lines
-				verdict.ApplicableTo, verdict.InapplicableTo = val.Evaluation.renderTargets(p, &s.Steps[applied-1])
-			}
-			out.Redeemables = append(out.Redeemables, verdict)
+			*result = ev.renderApplicable(b, p, &steps.Steps[applied], order)
+			applied++
 		}
 	}
-	out.Redeemables = inResponseOrder(out.Redeemables, val.Evaluation.sorted)
-	ListOmitted(out, val.Project, val.partial)
-	if check != nil {
-		return nil
-	}
-	if val.session.until != 0 {
-		out.Session = val.session.requested.Granted(val.session.key, val.Evaluation.sessionTTL(), wire.Time(val.session.until))
-	}
-	var err error
-	if out.Order, err = s.RenderFinal(); err != nil {
-		return core.AsWire(val.Call, err)
-	}
-	val.renderOrderCustomer(out.Order)
-	if val.automatic.enabled {
-		val.Evaluation.renderOffers(s, out.Order)
-		out.Redeemables, out.Near = orEmptyResults(out.Redeemables), val.Evaluation.nearPromotions()
-	}
+
 	return nil
+}
+
+// renderApplicable renders the result of a code that applies, with the order after its step.
+func (ev *Evaluation) renderApplicable(b *render.Buffer, p *Part, step *promo.Step, order *wire.OrderCalculated) wire.RedeemableResult {
+	result := wire.RedeemableResult{
+		Status: wire.Applicable, ID: p.requested.ID, Object: p.object(),
+		Order: order, Result: ev.renderResult(b, p), Metadata: ev.renderMetadata(p),
+	}
+
+	switch {
+	case ev.lacksShipping(p, step):
+		result.Notice = noShippingLine
+	case p.units.partial:
+		result.Notice = someUnitsAtFullPrice
+	case ev.leavesParcel(p):
+		result.Notice = parcelCharged
+	}
+
+	if !p.automatic { // the adjustments show its lines
+		result.ApplicableTo, result.InapplicableTo = ev.renderTargets(p, step)
+	}
+
+	return result
 }
 
 // renderMetadata returns a code's metadata in Voucherify's format. It may identify the owner, so the
@@ -271,7 +345,7 @@ func (ev *Evaluation) steps() *render.OrderSteps {
 }
 
 // renderResult renders an applicable code's discount or payment.
-func (ev *Evaluation) renderResult(p *Part) wire.ResultDetails {
+func (ev *Evaluation) renderResult(b *render.Buffer, p *Part) wire.ResultDetails {
 	v := &p.Look.View
 	if v.IsGift {
 		gift := &wire.GiftOffer{Credits: min(p.use.Gift, v.Balance-v.ReservedBalance), Balance: wire.Some(v.Balance)}
@@ -285,7 +359,7 @@ func (ev *Evaluation) renderResult(p *Part) wire.ResultDetails {
 		return wire.ResultDetails{Gift: gift}
 	}
 	if d, ok := ev.discountOf(p); ok {
-		return wire.ResultDetails{Discount: d.Shown()}
+		return wire.ResultDetails{Discount: b.Discount(d)}
 	}
 	return wire.ResultDetails{}
 }

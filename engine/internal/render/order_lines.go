@@ -8,7 +8,7 @@ import (
 // LinesToStore returns the request's lines with the evaluated discounts. Discounts echoed from an
 // earlier response are dropped.
 func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem {
-	if !r.HasOrder || r.ItemsAppliedDiscountAmount == 0 && len(r.Added) == 0 && !hasResponseFields(requested) {
+	if !changesLines(requested, r) {
 		return requested
 	}
 	items := append([]wire.OrderItem(nil), requested...)
@@ -19,6 +19,35 @@ func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem 
 		storeLine(&items[i], &r.Lines[i])
 	}
 	return items
+}
+
+// changesLines reports whether the lines to store differ from the requested ones.
+func changesLines(requested []wire.OrderItem, r *promo.Result) bool {
+	discountsLines := r.ItemsAppliedDiscountAmount != 0 || len(r.Added) > 0
+
+	return r.HasOrder && (discountsLines || hasResponseFields(requested))
+}
+
+// renderLines renders the result of LinesToStore, without the intermediate copy.
+func (b *Buffer) renderLines(requested []wire.OrderItem, r *promo.Result) []wire.OrderItemCalculated {
+	lines := b.newItems(len(requested) + len(r.Added))
+
+	for i := range requested {
+		FillItem(&lines[i], &requested[i], &r.Lines[i])
+	}
+
+	for i := range r.Added {
+		item, line := addedItem(&r.Added[i]), len(requested)+i
+		FillItem(&lines[line], &item, &r.Lines[line])
+	}
+
+	if changesLines(requested, r) {
+		for i := range lines {
+			storeLine(&lines[i].OrderItem, &r.Lines[i])
+		}
+	}
+
+	return lines
 }
 
 func hasResponseFields(items []wire.OrderItem) bool {

@@ -59,7 +59,7 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
-	if out.PromotionTier = svc.TierAsOf(v, g, rec); out.PromotionTier != nil {
+	if out.PromotionTier = svc.TierAsOf(b, v, g, rec); out.PromotionTier != nil {
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 		return nil
 	}

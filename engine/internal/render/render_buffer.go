@@ -20,6 +20,8 @@ type Buffer struct {
 	// Decoded forms of stored data, supplied by the request that wrote it.
 	Lines   []wire.OrderItem
 	Profile domain.DecryptedProfile
+	Steps   []promo.Step
+	Tiers   []LoadedTier
 
 	encoded  []byte
 	record   shard.Record // aliases encoded
@@ -35,6 +37,9 @@ type ResponseMemory struct {
 	Vouchers  slab[wire.Voucher]
 	lists     slab[voucherLists]
 	customers slab[wire.SimpleCustomer]
+	results   slab[wire.RedeemableResult]
+	discounts slab[wire.Discount]
+	tiers     slab[tierMemory]
 
 	discount      *promo.Discount // the last discount rendered
 	discountShown *wire.Discount
@@ -47,6 +52,12 @@ type voucherLists struct {
 	assignments wire.Assignments
 	publish     wire.PublishSummary
 	redemption  wire.RedemptionSummary
+}
+
+// tierMemory is a tier with the objects that it points to.
+type tierMemory struct {
+	tier     wire.PromotionTier
+	campaign wire.PromotionCampaign
 }
 
 // slab allocates values from one array. The caller must overwrite what it gets.
@@ -70,6 +81,8 @@ func (svc *Service) Recycle(b *Buffer) {
 	}
 	b.Text, b.Orders, b.items = b.Text[:0], b.Orders[:0], b.items[:0]
 	b.Vouchers, b.lists, b.customers = b.Vouchers[:0], b.lists[:0], b.customers[:0]
+	b.results, b.discounts, b.tiers = b.results[:0], b.discounts[:0], b.tiers[:0]
+	b.Steps, b.Tiers = nil, b.Tiers[:0]
 	b.Lines, b.Profile = nil, domain.DecryptedProfile{}
 	svc.Buffers.Put(b)
 }
@@ -89,6 +102,15 @@ func (b *Buffer) newItems(n int) []wire.OrderItemCalculated {
 		return make([]wire.OrderItemCalculated, n)
 	}
 	return b.items.make(n)
+}
+
+// NewResults returns n results for the caller to overwrite.
+func (b *Buffer) NewResults(n int) []wire.RedeemableResult {
+	if b == nil {
+		return make([]wire.RedeemableResult, n)
+	}
+
+	return b.results.make(n)
 }
 
 func (b *Buffer) NewVoucher() *wire.Voucher {
@@ -170,6 +192,26 @@ func (b *Buffer) voucherID(svc *Service, id coupon.ID) string {
 func (b *Buffer) voucherURL(id, list string) string {
 	var stack [96]byte
 	return b.String(append(append(append(stack[:0], "/v1/vouchers/"...), id...), list...))
+}
+
+func (b *Buffer) newTier() *tierMemory {
+	if b == nil {
+		return new(tierMemory)
+	}
+
+	return &b.tiers.make(1)[0]
+}
+
+// pooledTargetsMax bounds the targets that a pooled discount has room for.
+const pooledTargetsMax = 32
+
+// Discount renders a discount.
+func (b *Buffer) Discount(d *promo.Discount) *wire.Discount {
+	if b == nil || len(d.ApplicableTo) > pooledTargetsMax {
+		return d.Shown()
+	}
+
+	return d.ShownIn(&b.discounts.make(1)[0])
 }
 
 // showDiscount renders a discount from the discountCache.

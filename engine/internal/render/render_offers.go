@@ -13,19 +13,19 @@ import (
 // An order can have 158 offers and 500 lines, so a response with automatic promotions shows the lines
 // once. Each offer gets only the order's amounts.
 
-// RenderAmountsAfter is RenderAfter without the lines and metadata. n must be at least 1.
+// RenderAmountsAfter is RenderAfter without the lines and metadata. n must be at least 1. Only
+// RenderFinal checks that the steps fit the order.
 func (s *OrderSteps) RenderAmountsAfter(n int) (*wire.OrderCalculated, error) {
 	if !s.HasOrder {
 		return nil, nil
 	}
 
-	res := s.buffer.scratchResult()
-	if promo.Replay(&s.Order, s.Steps[:n], res) != coupon.OK {
-		return nil, ErrSteps
-	}
+	totals := promo.Totals(&s.Order, s.Steps[:n])
 
-	out := WithoutLines(&s.Head)
-	fillOrder(out, res)
+	out := s.buffer.newOrder()
+	*out = s.Head
+	out.Metadata = s.buffer.metadata(nil)
+	fillOrder(out, &totals)
 	applyPriorDeduction(out, s.Before)
 
 	last := &s.Steps[n-1]
@@ -49,6 +49,10 @@ func WithoutLines(order *wire.OrderCalculated) *wire.OrderCalculated {
 // step, with the level of a payment already set. omitted counts the promotions that did not fit.
 func (s *OrderSteps) RenderOffers(out *wire.OrderCalculated, offers []wire.AppliedOffer, omitted int) {
 	out.Offers = offers
+
+	for i := range out.Items {
+		out.Items[i].Adjustments = []wire.Adjustment{}
+	}
 
 	if omitted > 0 {
 		out.Notice = fmt.Sprintf("An order can have at most %d promotions, so the %d smallest were left out", coupon.PromotionsMax, omitted)

@@ -20,7 +20,14 @@ func (svc *Service) Tier(v catalog.View, d *catalog.Document) *wire.PromotionTie
 
 // DescribeTier renders a tier without usage. An unreadable one has no content.
 func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
-	out := &wire.PromotionTier{ID: d.ID, Metadata: domain.MetadataOr(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
+	return svc.describeTier(nil, v, d, v.Campaign(d.Campaign))
+}
+
+// describeTier is DescribeTier with the tier's campaign, which may be nil.
+func (svc *Service) describeTier(b *Buffer, v catalog.View, d *catalog.Document, c *catalog.Campaign) *wire.PromotionTier {
+	memory := b.newTier()
+	out := &memory.tier
+	*out = wire.PromotionTier{ID: d.ID, Metadata: b.metadata(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
 		ValidationAssignment: wire.NoAssignments()}
 	if of := svc.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
 		if terms, ok := svc.domain.Terms.Of(of); ok && terms.Rule != "" {
@@ -31,9 +38,9 @@ func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.Prom
 	if d.Updated != d.Created {
 		out.UpdatedAt = wire.Time(d.Updated)
 	}
-	if c := v.Campaign(d.Campaign); c != nil {
-		out.CampaignID = c.ID
-		out.Campaign = &wire.PromotionCampaign{ID: c.ID, StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End),
+	if c != nil {
+		out.CampaignID, out.Campaign = c.ID, &memory.campaign
+		memory.campaign = wire.PromotionCampaign{ID: c.ID, StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End),
 			Active: c.Active, Schedule: domain.RenderSchedule(c.Schedule), Object: wire.ObjectCampaign}
 	}
 	t, ok := svc.domain.Tiers.Of(d)
@@ -42,7 +49,7 @@ func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.Prom
 	}
 	out.Name, out.Banner, out.Hierarchy, out.Category, out.Active = t.Name, t.Banner, t.Hierarchy, t.Category, !t.Off
 	out.CategoryID, out.Categories = wire.Nullable(domain.CategoryID(v, d.Project, t.Category)), domain.CategoriesOf(v, d.Project, t.Category)
-	out.Action.Discount, out.Metadata = t.CompiledDiscount.Shown(), domain.MetadataOr(t.Metadata)
+	out.Action.Discount, out.Metadata = b.Discount(&t.CompiledDiscount), b.metadata(t.Metadata)
 	out.StartDate, out.ExpirationDate, out.Schedule = wire.Time(t.Start), wire.Time(t.End), domain.RenderSchedule(t.Schedule)
 	for i := range t.Limits {
 		out.Limits = append(out.Limits, Limit(&t.Limits[i]))
@@ -76,23 +83,51 @@ func (svc *Service) Tiers(v catalog.View, c *catalog.Campaign) *wire.CampaignTie
 	return out
 }
 
+// LoadedTier is a tier that a request has read from the catalog, with the place of its code.
+type LoadedTier struct {
+	Slot     uint16
+	Ordinal  uint32
+	Document *catalog.Document
+	Campaign *catalog.Campaign
+}
+
 // TierAsOf renders rec's tier as far as it is known, or nil for a voucher.
-func (svc *Service) TierAsOf(v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+	out := svc.tierOfRecord(b, v, g, rec)
+	if out == nil {
+		return nil
+	}
+
+	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
+		out.Name = b.String(named[1:])
+	}
+
+	if rec.Kind == shard.KindRedeem {
+		out.Summary = &wire.PromotionSummary{Redemptions: wire.PromotionRedemptions{Total: rec.Uses}}
+	}
+
+	return out
+}
+
+// tierOfRecord renders the current state of rec's tier, or nil for a voucher.
+func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+	for i := 0; b != nil && i < len(b.Tiers); i++ {
+		if tier := &b.Tiers[i]; tier.Slot == rec.ID.Slot && tier.Ordinal == rec.Ordinal {
+			return svc.describeTier(b, v, tier.Document, tier.Campaign)
+		}
+	}
+
 	campaign := v.Campaign(rec.Campaign)
 	if !domain.IsPromotion(campaign) {
 		return nil
 	}
-	out := &wire.PromotionTier{ID: svc.domain.TierID(g, rec), CampaignID: campaign.ID, Metadata: domain.MetadataOr(nil), Object: wire.ObjectPromotionTier}
-	if d, ok := v.DocumentByRef(rec.Project, catalog.DocumentTier, out.ID); ok {
-		out = svc.DescribeTier(v, d)
+
+	id := svc.domain.TierID(g, rec)
+	if d, ok := v.DocumentByRef(rec.Project, catalog.DocumentTier, id); ok {
+		return svc.describeTier(b, v, d, campaign)
 	}
-	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
-		out.Name = string(named[1:])
-	}
-	if rec.Kind == shard.KindRedeem {
-		out.Summary = &wire.PromotionSummary{Redemptions: wire.PromotionRedemptions{Total: rec.Uses}}
-	}
-	return out
+
+	return &wire.PromotionTier{ID: id, CampaignID: campaign.ID, Metadata: domain.MetadataOr(nil), Object: wire.ObjectPromotionTier}
 }
 
 func (svc *Service) Stack(v catalog.View, d *catalog.Document) *wire.PromotionStack {

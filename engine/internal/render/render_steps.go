@@ -2,7 +2,6 @@ package render
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -62,6 +61,9 @@ func OptionalPayment(amount int64) wire.Opt[int64] {
 	return wire.Opt[int64]{Value: amount, Set: amount != 0}
 }
 
+// UseBuffer renders into b from now on.
+func (s *OrderSteps) UseBuffer(b *Buffer) { s.buffer = b }
+
 // RenderAfter renders the order after n codes. The applied amounts are those of the last one.
 func (s *OrderSteps) RenderAfter(n int) (*wire.OrderCalculated, error) {
 	out, err := s.render(n)
@@ -104,11 +106,7 @@ func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
 	*out = s.Head
 	fillOrder(out, res)
 	applyPriorDeduction(out, s.Before)
-	items := LinesToStore(s.Items, res)
-	out.Items = s.buffer.newItems(len(items))
-	for i := range items {
-		FillItem(&out.Items[i], &items[i], &res.Lines[i])
-	}
+	out.Items = s.buffer.renderLines(s.Items, res)
 	s.renderPayments(out, 0, n)
 	return out, nil
 }
@@ -116,16 +114,8 @@ func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
 // ReadSteps decodes an order from its parent and child records.
 func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s OrderSteps, err error) {
 	s.buffer = b
-	s.Steps = make([]promo.Step, 0, len(children))
-	for i := range children {
-		step, _, err := promo.DecodeStep(shard.DetailOf(children[i].Details, shard.TagStep))
-		if err != nil {
-			return s, err
-		}
-		if err := step.DecodeAllocation(shard.DetailOf(children[i].Details, shard.TagAllocation)); err != nil {
-			return s, err
-		}
-		s.Steps = append(s.Steps, step)
+	if s.Steps, err = b.stepsOf(children); err != nil {
+		return s, err
 	}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
@@ -133,11 +123,29 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s Orde
 		return s, err
 	}
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
-	s.Order.Items = slices.Grow(s.Order.Items, len(s.Items))
-	for i := range s.Items {
-		s.Order.Items = append(s.Order.Items, domain.ToItem(&s.Items[i]))
-	}
+	s.Order.Items = domain.AppendItems(nil, s.Items)
 	return s, nil
+}
+
+// stepsOf returns the steps of the records being rendered.
+func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error) {
+	if b != nil && b.Steps != nil && len(b.Steps) == len(children) {
+		return b.Steps, nil
+	}
+
+	steps = make([]promo.Step, len(children))
+
+	for i := range children {
+		if steps[i], _, err = promo.DecodeStep(shard.DetailOf(children[i].Details, shard.TagStep)); err != nil {
+			return nil, err
+		}
+
+		if err := steps[i].DecodeAllocation(shard.DetailOf(children[i].Details, shard.TagAllocation)); err != nil {
+			return nil, err
+		}
+	}
+
+	return steps, nil
 }
 
 // PayLast applies card payments after the steps, in whole coins. It returns false if too little is
