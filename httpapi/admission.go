@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -218,6 +219,7 @@ func (x *exchange) acquireMemory(bytes int64) error {
 	if bytes <= smallRequestBytes || x.fast != nil {
 		return nil
 	}
+	defer cpugate.Suspend(x.ctx).Resume()
 	// streaming is canceled when shutdown begins
 	if !x.server.memory.acquire(x.server.streaming, x.call.Caller.Project, bytes) {
 		if x.server.streaming.Err() != nil {

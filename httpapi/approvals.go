@@ -33,15 +33,15 @@ type approvalService interface {
 
 func approvalRoutes() []route {
 	return []route{
-		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: listRequests},
-		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.AskForFile)},
-		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: byID(Engine.Request)},
-		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: deleteByID(Engine.WithdrawRequest)},
-		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, body: bodyNone, handle: byID(Engine.ReleaseRequest)},
-		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.DeclineRequest)},
-		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, data: dataFile, body: bodyNone, handle: downloadRequested},
-		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: byID(Engine.KeptCodes)},
-		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, data: dataMasked, approval: approvalNever, body: bodyNone, handle: releaseReservedCodes},
+		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listRequests},
+		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.AskForFile)},
+		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Request)},
+		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.WithdrawRequest)},
+		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: byID(Engine.ReleaseRequest)},
+		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.DeclineRequest)},
+		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, data: dataFile, priority: priorityNormal, body: bodyNone, handle: downloadRequested},
+		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(Engine.KeptCodes)},
+		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: releaseReservedCodes},
 	}
 }
 

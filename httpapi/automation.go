@@ -24,16 +24,16 @@ type automationService interface {
 func automationRoutes() []route {
 	return []route{
 		// Requires permission to list codes, so an order number alone reveals none.
-		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, data: dataMasked, body: bodyNone, handle: listSoldCards},
-		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, body: bodyNone, handle: sendCard},
-		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, body: bodyJSON, handle: byIDWithBody(Engine.ActivateCard)},
-		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, body: bodyJSON, handle: byIDWithBody(Engine.ReplaceCard)},
-		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, data: dataOwn, body: bodyNone, handle: getCardPage},
+		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: listSoldCards},
+		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: sendCard},
+		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, priority: priorityCheckout, body: bodyJSON, handle: byIDWithBody(Engine.ActivateCard)},
+		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.ReplaceCard)},
+		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: getCardPage},
 
-		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: withoutInput(Engine.Automations)},
-		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.UpdateAutomations)},
-		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, data: dataOwn, body: bodyNone, handle: unsubscribePage},
-		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, data: dataOwn, body: bodyNone, handle: unsubscribePage},
+		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(Engine.Automations)},
+		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.UpdateAutomations)},
+		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: unsubscribePage},
+		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: unsubscribePage},
 	}
 }
 

@@ -26,13 +26,13 @@ var _ backtestService = (*engine.Engine)(nil)
 // backtestRoutes returns routes for which the engine also requires the right to read orders.
 func backtestRoutes() []route {
 	return []route{
-		{method: post, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.create", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: createBacktest},
-		{method: post, path: "/v1/campaigns/{campaignId}/backtests/upload", name: "backtests.upload", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyUploadCSV, handle: uploadBacktest, repeatable: []string{"map", "with"}},
-		{method: post, path: "/v1/campaigns/{campaignId}/backtests/preview", name: "backtests.preview", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyUploadCSV, handle: previewBacktestFile, repeatable: []string{"map"}},
-		{method: get, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.list", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: listBacktests},
-		{method: get, path: "/v1/backtests/{backtestId}", name: "backtests.get", access: accessRead, area: staff.Offers, data: dataMasked, body: bodyNone, handle: getBacktest},
-		{method: post, path: "/v1/backtests/{backtestId}/cancel", name: "backtests.cancel", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, body: bodyNone, handle: cancelBacktest},
-		{method: get, path: "/v1/backtests/{backtestId}/orders.csv", name: "backtests.export", access: accessRead, area: staff.Offers, data: dataFile, body: bodyNone, handle: exportBacktest},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.create", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: createBacktest},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests/upload", name: "backtests.upload", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyUploadCSV, handle: uploadBacktest, repeatable: []string{"map", "with"}},
+		{method: post, path: "/v1/campaigns/{campaignId}/backtests/preview", name: "backtests.preview", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyUploadCSV, handle: previewBacktestFile, repeatable: []string{"map"}},
+		{method: get, path: "/v1/campaigns/{campaignId}/backtests", name: "backtests.list", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listBacktests},
+		{method: get, path: "/v1/backtests/{backtestId}", name: "backtests.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: getBacktest},
+		{method: post, path: "/v1/backtests/{backtestId}/cancel", name: "backtests.cancel", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: cancelBacktest},
+		{method: get, path: "/v1/backtests/{backtestId}/orders.csv", name: "backtests.export", access: accessRead, area: staff.Offers, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportBacktest},
 	}
 }
 

@@ -24,21 +24,21 @@ type branchService interface {
 
 func branchRoutes() []route {
 	return []route{
-		{method: post, path: "/v1/branches", name: "branches.put", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
-		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, data: dataNone, body: bodyNone, handle: paged(Engine.Branches)},
-		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, data: dataNone, body: bodyNone, handle: byID(Engine.Branch)},
-		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
+		{method: post, path: "/v1/branches", name: "branches.put", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
+		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(Engine.Branches)},
+		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Branch)},
+		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
 		// A register references API keys and team members.
-		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
-		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: paged(Engine.Tills)},
-		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: byID(Engine.Till)},
-		{method: put, path: "/v1/tills/{tillId}", name: "tills.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
+		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
+		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(Engine.Tills)},
+		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Till)},
+		{method: put, path: "/v1/tills/{tillId}", name: "tills.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
 
-		{method: get, path: "/v1/campaigns/{campaignId}/branches", name: "campaigns.branches", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: byID(Engine.BranchBudgets)},
-		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, data: dataMasked, body: bodyNone, handle: getDaySums},
-		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, data: dataFile, body: bodyNone, handle: exportDaySums},
-		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, data: dataMasked, body: bodyNone, handle: withoutInput(Engine.TillDay)},
-		{method: post, path: "/v1/till/promotions", name: "till.promotions", access: accessRead, area: staff.Try, data: dataMasked, body: bodyJSON, handle: selectStorePromotions},
+		{method: get, path: "/v1/campaigns/{campaignId}/branches", name: "campaigns.branches", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(Engine.BranchBudgets)},
+		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, data: dataMasked, priority: priorityReport, body: bodyNone, handle: getDaySums},
+		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportDaySums},
+		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, data: dataMasked, priority: priorityReport, body: bodyNone, handle: withoutInput(Engine.TillDay)},
+		{method: post, path: "/v1/till/promotions", name: "till.promotions", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: selectStorePromotions},
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // shares divides the concurrency limit fairly. When the server is full, a project is still admitted
@@ -36,13 +35,15 @@ func (s *shares) leave(project uint32) {
 	}
 }
 
-// admit takes a concurrency slot or rejects the request.
+// admit takes a concurrency slot or rejects the request. Browsing and reports cannot use up the
+// slots of other requests: if they fill the limit, only runGated rejects.
 func (x *exchange) admit() error {
 	s := x.server
 	x.counted = true
 	serving := s.serving.Add(1)
 	fits := s.concurrency.allows(serving, x.started)
 	limit := s.concurrency.current.Load()
+	fitsUngated := serving-s.scheduler.gated.Load() <= limit
 	if x.call.Caller.Project > 1 && !s.shares.several.Load() {
 		s.shares.several.Store(true)
 	}
@@ -57,9 +58,10 @@ func (x *exchange) admit() error {
 	if 2*serving >= limit {
 		x.slots, x.slotsLeft = limit, max(limit-serving, 0)
 	}
-	if !fits {
-		return reject(wire.KeyTooManyRequests, "The server is busy")
+	if !fits && !fitsUngated {
+		return busyError()
 	}
+	x.overLimit = !fits
 	return nil
 }
 
@@ -69,6 +71,9 @@ func (x *exchange) releaseSlot() {
 	}
 	x.counted = false
 	x.server.serving.Add(-1)
+	if x.priorityCount != nil {
+		x.priorityCount.Add(-1)
+	}
 	if x.shared {
 		x.shared = false
 		x.server.shares.leave(x.call.Caller.Project)

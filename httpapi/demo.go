@@ -16,8 +16,8 @@ type demoService interface {
 
 func demoRoutes() []route {
 	return []route{
-		{method: get, path: "/v1/demo", name: "demo.get", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: getDemo},
-		{method: post, path: "/v1/demo/flash-sale", name: "demo.flash_sale", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalBlocks, body: bodyNone, handle: startDemoSale},
+		{method: get, path: "/v1/demo", name: "demo.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getDemo},
+		{method: post, path: "/v1/demo/flash-sale", name: "demo.flash_sale", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalBlocks, priority: priorityNormal, body: bodyNone, handle: startDemoSale},
 	}
 }
 

@@ -13,8 +13,8 @@
 //   - H3 Credentials are checked before the body is read. At most 16 KiB of an unauthenticated
 //     request is read.
 //   - H4 The table in routes.go defines routing, permissions, the treatment of personal data,
-//     approvals, limits and metric labels. A test compares it with docs/openapi.yaml in both
-//     directions.
+//     approvals, priorities, limits and metric labels. A test compares it with docs/openapi.yaml in
+//     both directions.
 //   - H5 A panic, even in a stream writer, fails one request (500, outcome unknown) and never the
 //     process.
 //   - H6 A truncated transfer never appears complete. A truncated upload is an error although

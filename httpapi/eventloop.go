@@ -167,6 +167,9 @@ func (l *eventLoop) remove(c *fastConn) {
 	_ = l.epoll.remove(c.fd) // cannot fail: the descriptor is open and was added
 }
 
+// sharesReader reports whether other connections wait for the goroutine that serves c's request.
+func (c *fastConn) sharesReader() bool { return c.loopState.Load() != loopOutside }
+
 // claim reports whether the loop acquired exclusive ownership of c for reading.
 func (c *fastConn) claim(ended bool) bool {
 	for {

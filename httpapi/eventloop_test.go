@@ -132,7 +132,7 @@ func TestEventLoopContinuesWhileOneRequestWaits(t *testing.T) {
 	for i, conn := range conns {
 		body := redeemBody
 		if waits(i) {
-			body = `{"redeemables":[{"object":"voucher","id":"WAITS"}]}`
+			body = `{"redeemables":[{"object":"voucher","id":"WAITS"}],"session":{"type":"LOCK"}}`
 		}
 		if _, err := io.WriteString(conn, numbered(i, "POST /v1/validations", body)); err != nil {
 			t.Fatal(err)
@@ -177,7 +177,7 @@ func TestOneDelayedBatchIsOnlyHelped(t *testing.T) {
 	if l.spread.Load() != 0 {
 		t.Error("requests are spread after one delay")
 	}
-	b, clients = l.arrived(conns, `{"redeemables":[{"object":"voucher","id":"WAITS"}]}`, redeemBody)
+	b, clients = l.arrived(conns, `{"redeemables":[{"object":"voucher","id":"WAITS"}],"session":{"type":"LOCK"}}`, redeemBody)
 	b.onSlow()
 	<-entered
 	b.onSlow() // the goroutine that helps is held up too

@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime/debug"
+	"sync/atomic"
 	"time"
 	"unsafe"
 
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,11 +31,17 @@ type exchange struct {
 	onBehalfOf *engine.Caller // caller of a synthetic request; otherwise nil
 	shopper    engine.Shopper // set for public-key requests
 
-	fast       *fastConn   // nil when served by fasthttp
-	fastBody   []byte      // aliases the fast-path buffer; valid until the handler returns
-	bodyBuffer []byte      // holds the body of a redemption; reused by the next exchange
-	pair       *redeemPair // held until a redemption's response is written
-	result     chan error  // delivers a pending redemption's result off the fast path
+	fast       *fastConn     // nil when served by fasthttp
+	fastBody   []byte        // aliases the fast-path buffer; valid until the handler returns
+	bodyBuffer []byte        // holds the body of a redemption; reused by the next exchange
+	pair       *redeemPair   // held until a redemption's response is written
+	result     chan error    // delivers a pending redemption's result off the fast path
+	validation *validatePair // held until a validation's response is written
+
+	priorityCount *atomic.Int64   // the scheduler's counter that includes the request, or nil
+	overLimit     bool            // admitted on condition that it is not gated
+	ticket        *cpugate.Ticket // nil unless the request is gated
+	rest          handler         // continues a pending request
 
 	body          []byte // a copy; may be kept and aliased (H1)
 	received      int    // body or upload bytes read
@@ -148,7 +156,7 @@ func (x *exchange) serveBounded() error {
 	if err := x.admit(); err != nil {
 		return err
 	}
-	err := x.handleWithApproval()
+	err := x.schedule(x.route.priority, (*exchange).handleWithApproval)
 	if err == nil && x.parsedQuery != nil && x.http.IsGet() && !x.http.Response.IsBodyStream() {
 		err = x.parsedQuery.checkUnusedFilters()
 	}

@@ -285,7 +285,7 @@ func TestNothingIsServedAfterLastResponse(t *testing.T) {
 // busy has the reader of a new connection wait in the engine, until leave is called.
 func (n *testServer) busy() (conn net.Conn, leave func()) {
 	n.engine.mu.Lock()
-	conn = n.send(numbered(0, "POST /v1/validations", redeemBody))
+	conn = n.send(numbered(0, "POST /v1/validations", reserveBody))
 	for n.server.serving.Load() == 0 {
 		runtime.Gosched()
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // errPending signals an asynchronous result. Ownership of the exchange passes to the goroutine that
-// calls Answered.
+// calls complete.
 var errPending = errors.New("the result is pending")
 
 // serveRequest serves the buffered request. The response may be sent after it returns.
@@ -46,19 +46,34 @@ func (x *exchange) Prefetch() {
 }
 
 // Answered implements engine.Answered. It completes a pending redemption.
-func (x *exchange) Answered(err error) {
+func (x *exchange) Answered(result error) {
+	x.complete(func(x *exchange) error {
+		if errors.Is(result, engine.ErrPanic) {
+			panic(result)
+		}
+
+		return x.finishRedeem(result)
+	})
+}
+
+// complete runs the rest of a pending request and responds. On the fast path, the request's header is
+// no longer available.
+func (x *exchange) complete(rest handler) {
 	if x.fast == nil {
-		x.result <- x.runPending(err)
+		x.result <- x.runPending(rest)
 		return
 	}
+
 	c, s := x.fast, x.server
 	defer c.recoverResponse()
+
 	buf := s.getBuffer()
 	buf.resetResponse()
 	x.http = &buf.ctx
-	if err := x.runPending(err); err != nil {
+	if err := x.runPending(rest); err != nil {
 		x.fail(err)
 	}
+
 	c.finish(buf, x)
 	s.putBuffer(buf)
 }
@@ -66,13 +81,10 @@ func (x *exchange) Answered(err error) {
 // BorrowsResponse declares that Answered does not retain the response.
 func (*exchange) BorrowsResponse() {}
 
-// runPending is the part of run that follows the engine's result.
-func (x *exchange) runPending(result error) (err error) {
+func (x *exchange) runPending(rest handler) (err error) {
 	defer x.recoverPanic(&err)
-	if errors.Is(result, engine.ErrPanic) {
-		panic(result)
-	}
-	return x.finishRedeem(result)
+
+	return rest(x)
 }
 
 // finish completes x and sends its response. It must not block: the goroutine also delivers other

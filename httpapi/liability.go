@@ -22,10 +22,10 @@ type liabilityService interface {
 
 func liabilityRoutes() []route {
 	return []route{
-		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, data: dataMasked, body: bodyNone, handle: listOwedCards},
-		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, data: dataFile, body: bodyNone, handle: exportOwedCards},
-		{method: get, path: "/v1/discount-costs", name: "discount_costs", access: accessRead, area: staff.Offers, data: dataNone, body: bodyNone, handle: getDiscountCosts},
-		{method: get, path: "/v1/orders/{orderId}/changes", name: "orders.changes", access: accessRead, area: staff.Redemptions, data: dataMasked, body: bodyNone, handle: listOrderChanges},
+		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOwedCards},
+		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportOwedCards},
+		{method: get, path: "/v1/discount-costs", name: "discount_costs", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: getDiscountCosts},
+		{method: get, path: "/v1/orders/{orderId}/changes", name: "orders.changes", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOrderChanges},
 	}
 }
 

@@ -126,7 +126,8 @@ type Limits struct {
 	ConnectionsPerIP int
 	// Requests limits in-flight requests, except uploads and streams. Excess requests are rejected
 	// before reaching the engine. The default, 1,024, is about 25 ms of work for two CPUs. The
-	// effective limit drops under CPU saturation.
+	// effective limit drops under CPU saturation. Cart pricing, lists and reports do not count
+	// against other requests.
 	Requests int64
 	// BodyBytesInFlight limits the total size of large bodies in memory. The default is the smaller
 	// of 128 MiB and an eighth of the Go memory limit.

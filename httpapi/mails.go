@@ -18,10 +18,10 @@ type mailService interface {
 
 func mailRoutes() []route {
 	return []route{
-		{method: get, path: "/staff/v1/mails", name: "mails.list", access: accessAdmin, area: staff.Access, data: dataMasked, body: bodyNone, handle: unpaged(Engine.Mails)},
-		{method: del, path: "/staff/v1/mails/{mailId}", name: "mails.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteByID(Engine.DeleteMail)},
-		{method: get, path: "/staff/v1/mail-texts", name: "mail_texts.list", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: unpaged(Engine.MailTexts)},
-		{method: put, path: "/staff/v1/mail-texts/{textId}", name: "mail_texts.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: byIDWithBody(Engine.PutMailText)},
-		{method: del, path: "/staff/v1/mail-texts/{textId}", name: "mail_texts.delete", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteByID(Engine.DeleteMailText)},
+		{method: get, path: "/staff/v1/mails", name: "mails.list", access: accessAdmin, area: staff.Access, data: dataMasked, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Mails)},
+		{method: del, path: "/staff/v1/mails/{mailId}", name: "mails.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.DeleteMail)},
+		{method: get, path: "/staff/v1/mail-texts", name: "mail_texts.list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.MailTexts)},
+		{method: put, path: "/staff/v1/mail-texts/{textId}", name: "mail_texts.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutMailText)},
+		{method: del, path: "/staff/v1/mail-texts/{textId}", name: "mail_texts.delete", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.DeleteMailText)},
 	}
 }

@@ -33,19 +33,19 @@ const headerProject = "X-Scrip-Project"
 func managementRoutes() []route {
 	const project, rules, users = "/management/v1/projects/{projectId}", "/stacking-rules", "/users"
 	return []route{
-		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: unpaged(Engine.Projects)},
-		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateProject)},
-		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: withoutInput(Engine.ManagedProject)},
-		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.UpdateManagedProject)},
-		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: inviteUser},
-		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.ManagedUsers)},
-		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getUser},
-		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateUser},
-		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: listStacking},
-		{method: post, path: project + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateStacking},
-		{method: get, path: project + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, data: dataNone, body: bodyNone, handle: getStacking},
-		{method: put, path: project + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateStacking},
-		{method: del, path: project + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteStacking},
+		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Projects)},
+		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateProject)},
+		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(Engine.ManagedProject)},
+		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.UpdateManagedProject)},
+		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: inviteUser},
+		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.ManagedUsers)},
+		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getUser},
+		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateUser},
+		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: listStacking},
+		{method: post, path: project + rules, name: "project.stacking_create", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateStacking},
+		{method: get, path: project + rules + "/{stackingRulesId}", name: "project.stacking", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getStacking},
+		{method: put, path: project + rules + "/{stackingRulesId}", name: "project.stacking_update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateStacking},
+		{method: del, path: project + rules + "/{stackingRulesId}", name: "project.stacking_delete", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteStacking},
 	}
 }
 

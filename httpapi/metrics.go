@@ -7,6 +7,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +34,7 @@ type metrics struct {
 	errors    map[string]prometheus.Counter // by error key
 }
 
-func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, certificateEnd func() float64) (*metrics, error) {
+func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, queues *scheduler, certificateEnd func() float64) (*metrics, error) {
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: "scrip_httpapi_" + name, Help: help}, labels)
 	}
@@ -75,6 +76,7 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, certifi
 	}
 	all := []prometheus.Collector{
 		errors, m.requests, m.seconds, m.received, m.sent, m.inFlight, m.limit, m.streams, m.certificate, m.panics, m.malformed,
+		queueGauge("browse", queues.browse), queueGauge("report", queues.reports),
 	}
 	for _, c := range all {
 		if err := reg.Register(c); err != nil {
@@ -82,6 +84,14 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, certifi
 		}
 	}
 	return m, nil
+}
+
+func queueGauge(priority string, gate *cpugate.Gate) prometheus.GaugeFunc {
+	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name:        "scrip_httpapi_queued_requests",
+		Help:        "Requests waiting for a core, by priority: browse or report.",
+		ConstLabels: prometheus.Labels{"priority": priority},
+	}, func() float64 { return float64(gate.Waiting()) })
 }
 
 // routeMetrics holds a route's 27 series. They are created on first use, since most routes go

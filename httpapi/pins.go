@@ -21,8 +21,8 @@ type pinService interface {
 func pinRoutes() []route {
 	return []route{
 		// Support handles locked-out cardholders.
-		{method: del, path: "/v1/vouchers/{code}/pin-wait", name: "vouchers.end_pin_wait", access: accessChange, area: staff.Goodwill, data: dataMasked, approval: approvalNever, body: bodyNone, handle: endPINWait},
-		{method: get, path: "/v1/async-actions/{asyncActionId}/pins.csv", name: "async_actions.pins", access: accessRead, area: staff.Exports, data: dataFile, body: bodyNone, handle: exportPINsCSV},
+		{method: del, path: "/v1/vouchers/{code}/pin-wait", name: "vouchers.end_pin_wait", access: accessChange, area: staff.Goodwill, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: endPINWait},
+		{method: get, path: "/v1/async-actions/{asyncActionId}/pins.csv", name: "async_actions.pins", access: accessRead, area: staff.Exports, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportPINsCSV},
 	}
 }
 

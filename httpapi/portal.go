@@ -47,23 +47,23 @@ const (
 
 func portalRoutes() []route {
 	return []route{
-		{method: post, path: "/v1/customers/{customerId}/portal-link", name: "customers.portal_link", access: accessChange, area: staff.Access, data: dataMasked, approval: approvalNever, body: bodyJSON, handle: createPortalLink},
+		{method: post, path: "/v1/customers/{customerId}/portal-link", name: "customers.portal_link", access: accessChange, area: staff.Access, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: createPortalLink},
 
-		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, data: dataOwn, body: bodyJSON, handle: portalSignIn},
-		{method: post, path: "/portal/v1/codes", name: "portal.send_code", access: accessPublic, data: dataOwn, body: bodyJSON, handle: sendPortalCode},
-		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalHandler(Engine.PortalSession)},
-		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalSignOut},
-		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalHandler(Engine.Wallet)},
-		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, data: dataOwn, body: bodyJSON, handle: claim},
-		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, data: dataOwn, body: bodyJSON, handle: addCard},
-		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalHistory},
-		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalRedemptions},
-		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalHandler(Engine.PortalProfile)},
-		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, data: dataOwn, body: bodyJSON, handle: publicCustomer},
-		{method: del, path: "/portal/v1/profile", name: "portal.delete", access: accessCustomer, data: dataOwn, body: bodyNone, handle: deletePortalCustomer},
-		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, data: dataOwn, body: bodyNone, handle: portalHandler(Engine.PublicConsents)},
-		{method: put, path: "/portal/v1/consents", name: "portal.update_consents", access: accessCustomer, data: dataOwn, body: bodyJSON, handle: updatePortalConsents},
-		{method: get, path: "/portal/v1/export", name: "portal.export", access: accessCustomer, data: dataOwn, body: bodyNone, handle: exportPortal},
+		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: portalSignIn},
+		{method: post, path: "/portal/v1/codes", name: "portal.send_code", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: sendPortalCode},
+		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PortalSession)},
+		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalSignOut},
+		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: portalHandler(Engine.Wallet)},
+		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: claim},
+		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: addCard},
+		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalHistory},
+		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalRedemptions},
+		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PortalProfile)},
+		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: publicCustomer},
+		{method: del, path: "/portal/v1/profile", name: "portal.delete", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deletePortalCustomer},
+		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PublicConsents)},
+		{method: put, path: "/portal/v1/consents", name: "portal.update_consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: updatePortalConsents},
+		{method: get, path: "/portal/v1/export", name: "portal.export", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: exportPortal},
 	}
 }
 

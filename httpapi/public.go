@@ -65,12 +65,15 @@ func publicValidate(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	var out wire.ValidationResponse
-	if err := x.server.engine.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
-		return err
-	}
-	x.declined = !out.Valid || len(out.Inapplicable) > 0
-	return x.write(&out)
+
+	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		var out wire.ValidationResponse
+		if err := x.server.engine.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
+			return err
+		}
+		x.declined = !out.Valid || len(out.Inapplicable) > 0
+		return x.write(&out)
+	})
 }
 
 // publicValidateVoucher handles the browser SDK's GET /client/v1/validate.
@@ -89,12 +92,15 @@ func publicValidateVoucher(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	out, err := x.server.engine.PublicValidateVoucher(x.ctx, x.call, x.shopper, code, &req)
-	if err != nil {
-		return err
-	}
-	x.declined = !out.Valid
-	return x.write(out)
+
+	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		out, err := x.server.engine.PublicValidateVoucher(x.ctx, x.call, x.shopper, code, &req)
+		if err != nil {
+			return err
+		}
+		x.declined = !out.Valid
+		return x.write(out)
+	})
 }
 
 // publicValidatePromotions handles GET /client/v1/promotions/validation, which the browser SDK

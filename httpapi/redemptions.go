@@ -66,24 +66,38 @@ func (p *redeemPair) echoKey(key string) {
 
 // validate handles POST /v1/validations. A decline is a 200 with valid: false.
 func validate(x *exchange) error {
-	pool := &x.server.pools.validate
-	pair := fromPool[validatePair](pool)
-	err := pair.req.Decode(x.body)
+	x.validation = fromPool[validatePair](&x.server.pools.validate)
+	req := &x.validation.req
+
+	err := req.Decode(x.body)
 	if err == nil {
-		err = querySimulation(x, &pair.req)
+		err = querySimulation(x, req)
 	}
 	if err == nil {
-		err = x.authorizeReserve(&pair.req)
+		err = x.authorizeReserve(req)
 	}
 	if err == nil {
-		err = x.acquireOrderMemory(&pair.req)
+		err = x.acquireOrderMemory(req)
 	}
-	if err == nil {
-		err = x.writeValidation(pair)
+	if err != nil {
+		x.recycleValidation()
+		return err
 	}
-	pair.reset()
-	pool.Put(pair)
+
+	return x.schedule(validationPriority(req), runValidation)
+}
+
+func runValidation(x *exchange) error {
+	err := x.writeValidation(x.validation)
+	x.recycleValidation()
+
 	return err
+}
+
+func (x *exchange) recycleValidation() {
+	x.validation.reset()
+	x.server.pools.validate.Put(x.validation)
+	x.validation = nil
 }
 
 // validationLender is an Engine that can render a validation into reused memory.
@@ -235,12 +249,15 @@ func validateVoucher(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	out, err := x.server.engine.ValidateVoucher(x.ctx, x.call, code, &req)
-	if err != nil {
-		return err
-	}
-	out.Metadata = x.redactMetadata(out.Metadata)
-	return x.write(out)
+
+	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		out, err := x.server.engine.ValidateVoucher(x.ctx, x.call, code, &req)
+		if err != nil {
+			return err
+		}
+		out.Metadata = x.redactMetadata(out.Metadata)
+		return x.write(out)
+	})
 }
 
 // rollbackBody parses a rollback request, including fields the SDK sends in the query.

@@ -31,6 +31,25 @@ const (
 	approvalBlocks
 )
 
+// priority states how a route competes for the CPU. Every route declares one. See scheduler.
+type priority uint8
+
+const (
+	// priorityCheckout marks the writes of a sale or refund. They never queue, and cores are kept
+	// free while they are in flight.
+	priorityCheckout priority = iota + 1
+	// priorityNormal marks other writes, reads of one object, and transfers, which have their own
+	// limits. They never queue.
+	priorityNormal
+	// priorityBrowse marks cart pricing and other searches on behalf of a shopper. They queue.
+	priorityBrowse
+	// priorityReport marks lists and reports. They have a separate queue.
+	priorityReport
+	// priorityBySession is priorityCheckout for a reservation, and otherwise priorityBrowse. The
+	// handler must call exchange.schedule once it has decoded the request.
+	priorityBySession
+)
+
 // anyFilter is the unmaskedFilter of a list whose permission covers all its fields.
 const anyFilter = "*"
 

@@ -18,6 +18,16 @@ func TestEveryRouteDeclaresItsPolicy(t *testing.T) {
 		if problem := policyProblem(&r); problem != "" {
 			t.Errorf("%s: %s; see route_policy.go", r.name, problem)
 		}
+
+		transfers := r.body.upload() || r.data == dataFile
+		switch {
+		case r.priority == 0:
+			t.Errorf("%s: declare priority; see route_policy.go", r.name)
+		case r.redeems && r.priority != priorityCheckout:
+			t.Errorf("%s: redemptions need priorityCheckout", r.name)
+		case transfers && r.priority != priorityNormal:
+			t.Errorf("%s: transfers need priorityNormal, because they wait for the client", r.name)
+		}
 	}
 }
 

@@ -83,6 +83,7 @@ type Server struct {
 	bodyBytes     atomic.Int64 // total size of large bodies in memory
 	serving       atomic.Int64 // in-flight requests, except uploads and streams
 	concurrency   *concurrencyLimit
+	scheduler     *scheduler
 	shares        shares // by project
 	memory        memoryLimit
 	streams       streams
@@ -124,6 +125,7 @@ func New(c Config) (*Server, error) {
 	s := &Server{
 		engine: c.Engine, log: c.Logger, tracer: c.Tracer, demo: c.Demo, limits: limits, help: helpLinks(c.DocsURL),
 		concurrency:   newConcurrencyLimit(limits.Requests),
+		scheduler:     newScheduler(limits.RequestTimeout / 2),
 		memory:        memoryLimit{max: limits.LargeBytes, waitMax: limits.LargeWaitMax},
 		streams:       streams{perKey: map[uint32]int{}},
 		downloads:     streams{perKey: map[uint32]int{}},
@@ -145,7 +147,7 @@ func New(c Config) (*Server, error) {
 	if s.console.languages, err = languagesOfPages(c.Languages); err != nil {
 		return nil, fmt.Errorf("httpapi: %w", err)
 	}
-	if s.metrics, err = newMetrics(c.Registerer, &s.serving, &s.concurrency.current, s.certificateExpiry); err != nil {
+	if s.metrics, err = newMetrics(c.Registerer, &s.serving, &s.concurrency.current, s.scheduler, s.certificateExpiry); err != nil {
 		return nil, fmt.Errorf("httpapi: metrics: %w", err)
 	}
 	s.base, s.cancel = context.WithCancel(context.Background())
@@ -299,6 +301,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 		}()
 	}
 	s.writers.Wait()
+	s.scheduler.close()
 	s.sweepOnce.Do(func() {}) // keep a late Serve from starting the sweeper
 	s.sweeping.Wait()
 	return err

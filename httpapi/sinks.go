@@ -21,12 +21,12 @@ func sinkRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/sinks"
 	const item = all + "/{sinkId}"
 	return []route{
-		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.Sinks)},
-		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateSink)},
-		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getSink},
-		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: handleSinkChange(Engine.UpdateSink)},
-		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteSink},
-		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: handleSinkChange(Engine.ReplaySink)},
+		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Sinks)},
+		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateSink)},
+		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getSink},
+		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(Engine.UpdateSink)},
+		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteSink},
+		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(Engine.ReplaySink)},
 	}
 }
 

@@ -25,14 +25,14 @@ func sourceRoutes() []route {
 	const item = all + "/{sourceId}"
 	const letters = item + "/dead-letters"
 	return []route{
-		{method: get, path: all, name: "sources.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.Sources)},
-		{method: post, path: all, name: "sources.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateSource)},
-		{method: get, path: item, name: "sources.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getSource},
-		{method: put, path: item, name: "sources.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateSource},
-		{method: del, path: item, name: "sources.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteSource},
-		{method: get, path: letters, name: "sources.dead_letters", access: accessAdmin, area: staff.Access, data: dataMasked, body: bodyNone, handle: listDeadLetters},
-		{method: post, path: letters + "/{deadLetterId}/retry", name: "sources.retry_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: withDeadLetter(Engine.RetryDeadLetter)},
-		{method: del, path: letters + "/{deadLetterId}", name: "sources.drop_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: withDeadLetter(Engine.DropDeadLetter)},
+		{method: get, path: all, name: "sources.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Sources)},
+		{method: post, path: all, name: "sources.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateSource)},
+		{method: get, path: item, name: "sources.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getSource},
+		{method: put, path: item, name: "sources.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateSource},
+		{method: del, path: item, name: "sources.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteSource},
+		{method: get, path: letters, name: "sources.dead_letters", access: accessAdmin, area: staff.Access, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listDeadLetters},
+		{method: post, path: letters + "/{deadLetterId}/retry", name: "sources.retry_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: withDeadLetter(Engine.RetryDeadLetter)},
+		{method: del, path: letters + "/{deadLetterId}", name: "sources.drop_dead_letter", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: withDeadLetter(Engine.DropDeadLetter)},
 	}
 }
 

@@ -22,6 +22,13 @@ import (
 func startTLS(t *testing.T, limits Limits) (n *testServer, addr string, trust *x509.CertPool) {
 	t.Helper()
 	n = start(t, limits)
+	addr, trust = n.serveTLS()
+	return n, addr, trust
+}
+
+func (n *testServer) serveTLS() (addr string, trust *x509.CertPool) {
+	t := n.t
+	t.Helper()
 	ca := certtest.NewCA(t)
 	certFile, keyFile := ca.Files(t, t.TempDir(), "codes.example")
 	certificate, err := certfiles.Open(certFile, keyFile, slog.New(slog.DiscardHandler))
@@ -41,7 +48,7 @@ func startTLS(t *testing.T, limits Limits) (n *testServer, addr string, trust *x
 			t.Errorf("serve TLS: %v", err)
 		}
 	})
-	return n, ln.Addr().String(), ca.Pool
+	return ln.Addr().String(), ca.Pool
 }
 
 func dialTLS(t *testing.T, addr string, trust *x509.CertPool) *tls.Conn {

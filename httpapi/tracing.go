@@ -23,10 +23,13 @@ func (x *exchange) startSpan() {
 	}
 }
 
-// setContext replaces the request's context and keeps its span.
+// setContext replaces the request's context and keeps its span and ticket.
 func (x *exchange) setContext(ctx context.Context) {
 	if x.span != nil {
 		ctx = tracing.NewContext(ctx, x.span)
+	}
+	if x.ticket != nil {
+		ctx = x.ticket.Attach(ctx)
 	}
 	x.ctx = ctx
 }

@@ -22,13 +22,13 @@ func webhookRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/webhooks"
 	const item = all + "/{webhookId}"
 	return []route{
-		{method: get, path: all, name: "webhooks.list", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: unpaged(Engine.Webhooks)},
-		{method: post, path: all, name: "webhooks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: withBody(Engine.CreateWebhook)},
-		{method: get, path: item, name: "webhooks.get", access: accessAdmin, area: staff.Access, data: dataNone, body: bodyNone, handle: getWebhook},
-		{method: put, path: item, name: "webhooks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyJSON, handle: updateWebhook},
-		{method: del, path: item, name: "webhooks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, body: bodyNone, handle: deleteWebhook},
-		{method: get, path: item + "/deliveries", name: "webhooks.deliveries", access: accessAdmin, area: staff.Access, data: dataMasked, body: bodyNone, handle: listDeliveries},
-		{method: post, path: item + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, data: dataMasked, approval: approvalNever, body: bodyNone, handle: redeliverWebhook},
+		{method: get, path: all, name: "webhooks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Webhooks)},
+		{method: post, path: all, name: "webhooks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateWebhook)},
+		{method: get, path: item, name: "webhooks.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getWebhook},
+		{method: put, path: item, name: "webhooks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateWebhook},
+		{method: del, path: item, name: "webhooks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteWebhook},
+		{method: get, path: item + "/deliveries", name: "webhooks.deliveries", access: accessAdmin, area: staff.Access, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listDeliveries},
+		{method: post, path: item + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: redeliverWebhook},
 	}
 }
 

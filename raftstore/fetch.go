@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/crc32c"
 	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/raftstore/network"
@@ -44,6 +45,7 @@ func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, 
 // Fetch is like Ask, but streams a response of any length to w and verifies it. On error, w may
 // hold partial data. At most two fetches run concurrently; others wait.
 func (h *Host) Fetch(ctx context.Context, node string, kind uint8, request []byte, w io.Writer) error {
+	defer cpugate.Suspend(ctx).Resume()
 	if err := h.fetch(ctx, node, kind, request, w); err != nil {
 		return fmt.Errorf("fetch from node %s: %w", node, err)
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"sync/atomic"
+
+	"github.com/scrip-engine/scrip/internal/cpugate"
 )
 
 // progress tracks a machine's position. The FSM goroutine writes it and any goroutine may read it.
@@ -58,6 +60,7 @@ func (p *progress) wait(ctx context.Context, stop <-chan struct{}, index uint64)
 	if p.applied.Load() >= index {
 		return nil
 	}
+	defer cpugate.Suspend(ctx).Resume()
 	done := make(chan struct{})
 	p.mu.Lock()
 	p.waiters = append(p.waiters, indexWaiter{index, done})

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/scrip-engine/scrip/internal/cpugate"
 )
 
 // proposer batches commands into entries and proposes them (R13):
@@ -273,6 +275,7 @@ func (p *proposer[R]) nextStamp(b *batch[R]) (int64, error) {
 
 // await waits for the outcome of count commands from slot on.
 func (p *proposer[R]) await(ctx context.Context, b *batch[R], slot, count int) error {
+	defer cpugate.Suspend(ctx).Resume()
 	select {
 	case <-b.done:
 		return b.err

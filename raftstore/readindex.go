@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/scrip-engine/scrip/internal/cpugate"
 )
 
 // leaderView supplies the inputs of a read index. raft's VerifyLeader is unsuitable: in v1.8.0 it
@@ -70,13 +72,22 @@ func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 		if !errors.Is(err, ErrNotLeader) {
 			return index, err
 		}
-		select {
-		case <-time.After(leaderPollInterval):
-		case <-ctx.Done():
-			return 0, fmt.Errorf("%w: %w", ErrNoLeader, ctx.Err())
-		case <-g.stop:
-			return 0, ErrClosed
+		if err := g.awaitLeaderPoll(ctx); err != nil {
+			return 0, err
 		}
+	}
+}
+
+func (g *Group[R]) awaitLeaderPoll(ctx context.Context) error {
+	defer cpugate.Suspend(ctx).Resume()
+
+	select {
+	case <-time.After(leaderPollInterval):
+		return nil
+	case <-ctx.Done():
+		return fmt.Errorf("%w: %w", ErrNoLeader, ctx.Err())
+	case <-g.stop:
+		return ErrClosed
 	}
 }
 
@@ -98,6 +109,7 @@ func (r *readIndexer) index(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
+	defer cpugate.Suspend(ctx).Resume()
 	select {
 	case <-current.done:
 		return current.index, current.err

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
@@ -72,6 +73,7 @@ func (h *Host) Handle(kind uint8, f func(ctx context.Context, from string, reque
 // ErrNoAnswer means that the handler may have run or may still run. Any other error either came
 // from the handler or means that it did not run.
 func (h *Host) Ask(ctx context.Context, node string, kind uint8, request []byte) ([]byte, error) {
+	defer cpugate.Suspend(ctx).Resume()
 	fail := func(err error) ([]byte, error) { return nil, fmt.Errorf("query node %s: %w", node, err) }
 	if err := h.checkRPC(ctx, node, request); err != nil {
 		return fail(err)

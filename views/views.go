@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -230,6 +231,7 @@ func (f *follower) wait(ctx context.Context, seq uint64, done func(*follower) bo
 	if yes {
 		return nil
 	}
+	defer cpugate.Suspend(ctx).Resume()
 	f.waiting.Add(1)
 	defer f.waiting.Add(-1)
 	select {
