@@ -61,7 +61,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 	}
 	r.MethodNotAllowed = s.serveOther(other, func(x *exchange) error {
 		if bytes.HasPrefix(x.http.Request.URI().PathOriginal(), []byte("/management/")) {
-			return notFound(x) // Voucherify has more methods there
+			return methodNotServed(x)
 		}
 		return reject(wire.KeyMethodNotAllowed, "Allowed methods: "+string(x.http.Response.Header.Peek(fasthttp.HeaderAllow)))
 	})

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/valyala/fasthttp"
@@ -34,11 +33,31 @@ func (u unsupportedPost) reject(x *exchange) error {
 // notFound returns not_supported under Voucherify's prefixes, and not_found elsewhere.
 func notFound(x *exchange) error {
 	path := string(x.http.Request.URI().PathOriginal())
-	voucherifyPrefixes := []string{"/v1/", "/client/v1/", "/management/v1/"}
-	if slices.ContainsFunc(voucherifyPrefixes, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
+
+	switch {
+	case strings.HasPrefix(path, "/v1/"):
 		return notServed(firstSegments(path, 3))
+	case strings.HasPrefix(path, "/client/v1/"):
+		return notServed(firstSegments(path, 4))
+	case strings.HasPrefix(path, "/management/v1/"):
+		return notServed(firstSegments(path, 6)) // up to the resource of a project
 	}
+
 	return reject(wire.KeyNotFound, "There is no such path")
+}
+
+// methodNotServed rejects a method on a management path that has others. The error is not_supported,
+// because Voucherify has more methods there.
+func methodNotServed(x *exchange) error {
+	path := string(x.http.Request.URI().PathOriginal())
+
+	e := notServed(path)
+	e.Details = "This path does not support " + string(x.http.Method()) + ". Allowed methods: " + string(x.http.Response.Header.Peek(fasthttp.HeaderAllow))
+	if x.http.IsPost() && strings.HasSuffix(path, "/users") {
+		e.Details += ". To add a user, call POST /management/v1/projects/users/invite"
+	}
+
+	return e
 }
 
 func notServed(path string) *wire.Error {

@@ -36,3 +36,19 @@ func TestLegacyActionsNameTheirReplacement(t *testing.T) {
 	reach("POST", "/v1/vouchers/publish/redemption", "Redeem publish")
 	reach("POST", "/v1/vouchers/enable/disable", "SetVoucherEnabled enable false")
 }
+
+func TestUnsupportedRequestsNameTheCause(t *testing.T) {
+	n := start(t, Limits{})
+
+	for _, c := range []struct{ method, path, want string }{
+		{post, "/management/v1/projects/p/users", "POST /management/v1/projects/users/invite"},
+		{del, "/management/v1/projects/p", "Allowed methods: GET"},
+		{get, "/management/v1/projects/p/branding", "/projects/p/branding;"},
+		{get, "/client/v1/rewards/CODE", "/client/v1/rewards/…"},
+	} {
+		e := n.wantError(n.as("admin", c.method, c.path, ""), 404, wire.KeyNotSupported)
+		if !strings.Contains(e.Details, c.want) {
+			t.Errorf("%s %s: details = %q, want %q in them", c.method, c.path, e.Details, c.want)
+		}
+	}
+}
