@@ -93,6 +93,9 @@ func TestValidationsWithoutASessionTimeOutInTheQueue(t *testing.T) {
 		}
 
 		path, body := strings.Replace(r.path, "{code}", "X", 1), redeemBody
+		if path != r.path {
+			body = "{}"
+		}
 		if r.method == get {
 			path, body = path+"?code=X", ""
 		}

@@ -2,6 +2,7 @@ package raftstore
 
 import (
 	"testing"
+	"testing/synctest"
 
 	"github.com/scrip-engine/scrip/internal/cpugate"
 )
