@@ -29,13 +29,14 @@
 // quarter of a core, rising to a full core at a lag of a million records or thirty seconds.
 // Projected records are buffered for up to a second, since large writes are cheaper per key. A
 // waiting caller suspends throttling and forces a commit. Metrics and AsOf expose the lag.
+// Order writes force none; see RecentOrder and Expose.
 //
 // # Bounds (P10)
 //
 // A commit holds about commitKeys keys, and a page at most pageMax entries. Memory grows from under
-// 2 MB to about 80 MB in a long sale. The bounds are 48 MB for Pebble, 48 MB for cached heads and
-// counts, 35 MB for the write buffer and the nursery, and 16 MB for the existence filter, or 48 MB
-// beyond six million keys.
+// 2 MB to about 90 MB in a long sale. The bounds are 48 MB for Pebble, 48 MB for cached heads and
+// counts, 35 MB for the write buffer and the nursery, 9 MB for recent orders, and 16 MB for the
+// existence filter, or 48 MB beyond six million keys.
 //
 // # Non-goals
 //

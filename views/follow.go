@@ -54,12 +54,18 @@ type follower struct {
 	startSeq      uint64    // journal length when the store was opened
 
 	exists atomic.Pointer[existenceFilter] // that of p
+	recent atomic.Pointer[recentOrders]    // that of p
+
+	projected  atomic.Uint64 // newest record that exists and recent cover
+	committing atomic.Uint64 // newest record that the store may have; published follows it
+	exposed    atomic.Uint64 // see Expose
 
 	mu        sync.Mutex
 	published watermark     // guarded by mu
 	verified  bool          // the journal matches up to published; guarded by mu
 	caughtUp  bool          // published has reached begun; guarded by mu
 	wanted    uint64        // lowest sequence awaited since changed was last closed; guarded by mu
+	hurried   uint64        // highest sequence whose projection was awaited; guarded by mu
 	changed   chan struct{} // closed when the fields above change; guarded by mu
 }
 
@@ -82,7 +88,7 @@ func (f *follower) follow() {
 		last := f.src.LastSeq()
 		f.throttle.observe(start, last)
 		more := f.step()
-		if !f.loadingFilter() {
+		if !f.loadingFilter() && !f.isHurried() {
 			f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
 		}
 		if more {
@@ -132,6 +138,13 @@ func (f *follower) pause(d time.Duration) {
 	case <-t.C:
 	case <-f.urgent:
 	case <-f.v.running.Done():
+	}
+}
+
+func (f *follower) interruptPause() {
+	select {
+	case f.urgent <- struct{}{}:
+	default: // already signaled
 	}
 }
 
@@ -200,9 +213,20 @@ func (f *follower) restart() error {
 	}
 	f.p = newProjector(f.shard, f.src, f.v.db, mark, len(f.v.followers))
 	f.p.ingester = f.v.newIngester(f.shard)
-	f.exists.Store(f.p.exists)
+	f.resetMemory()
 	f.generation, f.startSeq = f.v.generation, f.src.LastSeq()
 	return nil
+}
+
+// resetMemory switches readers to the filter and the recent orders of a new projector.
+func (f *follower) resetMemory() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+
+	f.exists.Store(f.p.exists)
+	f.recent.Store(f.p.recent)
+	f.projected.Store(f.p.mark.seq)
+	f.committing.Store(f.p.mark.seq)
 }
 
 // verify compares the record at the watermark with the shard's, once each time the shard catches
@@ -270,7 +294,9 @@ func (f *follower) project(last uint64) (more bool, err error) {
 		f.p.mark.seq, f.p.mark.stamp, f.p.mark.check = seq, f.rec.Stamp, recordChecksum(&f.rec)
 		f.p.records++
 	}
+	f.publishProjection()
 	if !whole || alone || f.due(last) {
+		f.committing.Store(f.p.mark.seq)
 		if err := f.p.commit(); err != nil {
 			return false, err
 		}
@@ -318,6 +344,10 @@ func (f *follower) announce() {
 
 func (f *follower) announceLocked() {
 	f.wanted = endOfJournal // unsatisfied waiters register again
+	f.wakeLocked()
+}
+
+func (f *follower) wakeLocked() {
 	close(f.changed)
 	f.changed = make(chan struct{})
 }

@@ -46,11 +46,25 @@ func (n *nursery) committed() { n.oldPending = false }
 
 // take removes and returns a key's value, which is valid until the next add.
 func (n *nursery) take(key []byte) (value []byte, ok bool) {
-	h := hashKey(key)
-	if value, ok := n.young.take(h, key); ok {
-		return value, true
+	p := n.find(key)
+	if p == nil {
+		return nil, false
 	}
-	return n.old.take(h, key)
+
+	_, value = p.split()
+	p[0] = 0 // an empty key matches no lookup
+
+	return value, true
+}
+
+// find returns a key's pair, or nil.
+func (n *nursery) find(key []byte) pair {
+	h := hashKey(key)
+	if p := n.young.find(h, key); p != nil {
+		return p
+	}
+
+	return n.old.find(h, key)
 }
 
 func (g *nurseryGeneration) add(h keyHash, p pair) {
@@ -91,7 +105,7 @@ func (g *nurseryGeneration) insert(slot nurserySlot) {
 
 func (g *nurseryGeneration) slot(i uint32) *nurserySlot { return &g.slots[i&uint32(len(g.slots)-1)] }
 
-func (g *nurseryGeneration) take(h keyHash, key []byte) ([]byte, bool) {
+func (g *nurseryGeneration) find(h keyHash, key []byte) pair {
 	g.index()
 	for i := h.scope; g.count > 0 && g.slot(i).offset != 0; i++ {
 		slot := g.slot(i)
@@ -100,10 +114,9 @@ func (g *nurseryGeneration) take(h keyHash, key []byte) ([]byte, bool) {
 		}
 		length := binary.LittleEndian.Uint16(g.data[slot.offset-2:])
 		p := pair(g.data[slot.offset:][:length])
-		if k, value := p.split(); bytes.Equal(k, key) {
-			p[0] = 0 // an empty key matches no lookup
-			return value, true
+		if k, _ := p.split(); bytes.Equal(k, key) {
+			return p
 		}
 	}
-	return nil, false
+	return nil
 }

@@ -30,8 +30,16 @@ type OrderRecords struct {
 // Order finds an order's records by name (shard.Record.OrderName). It omits the redemption that
 // created an order without a source ID.
 func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
+	s := orderScope(project, name)
+	if recent, upTo, ok := v.visibleOrder(s); ok {
+		return recent.records(upTo), nil
+	}
+
+	return v.storedOrder(s)
+}
+
+func (v *Views) storedOrder(s scope) (o OrderRecords, err error) {
 	err = v.read(func(sn *snapshot) error {
-		s := orderScope(project, name)
 		if o.Sale, err = sn.newestSale(s); err != nil {
 			return err
 		}
@@ -71,6 +79,10 @@ func (v *Views) hasOnOrder(project uint32, name []byte, classes []class) (bool, 
 			if filter.lacks(key) {
 				continue
 			}
+			upTo := f.committing.Load()
+			if recent, ok := f.orderInMemory(s, upTo); ok && len(v.followers) == 1 {
+				return len(recent.appendRefs(nil, upTo, classes...)) > 0, nil
+			}
 			if found, err := v.has(bytes.Clone(key)); found || err != nil {
 				return found, err
 			}
@@ -98,8 +110,13 @@ func (v *Views) has(key []byte) (bool, error) {
 // OrderChanges returns an order's sale records, oldest first. all is false if the list may be
 // truncated.
 func (v *Views) OrderChanges(project uint32, name []byte) (refs []Ref, all bool, err error) {
+	s := orderScope(project, name)
+	if recent, upTo, ok := v.visibleOrder(s); ok {
+		return recent.appendRefs(nil, upTo, classSales), true, nil
+	}
+
 	err = v.read(func(sn *snapshot) error {
-		refs, err = sn.recordsOfOrder(orderScope(project, name), []class{classSales})
+		refs, err = sn.recordsOfOrder(s, []class{classSales})
 		return err
 	})
 	return refs, len(refs) < orderRecordsMax, err

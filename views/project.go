@@ -16,6 +16,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindRollback:
 		return true, p.rollback(rec)
 	case shard.KindOrder:
+		p.family.start(rec)
 		return true, p.emptySelection(rec)
 	case shard.KindOrderRollback:
 		return true, p.endOfEmptySelection(rec)

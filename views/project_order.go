@@ -44,9 +44,20 @@ func (f *family) load(src Source, parent coupon.ID) bool {
 	if !src.Event(parent, &rec) {
 		return false
 	}
-	*f = family{parent: parent, children: shard.Children(f.children[:0], &rec), campaigns: f.campaigns[:0]}
+	f.start(&rec)
 
 	return true
+}
+
+func (f *family) start(parent *shard.Record) {
+	*f = family{parent: parent.ID, children: shard.Children(f.children[:0], parent), campaigns: f.campaigns[:0]}
+}
+
+// note saves the read of a child that is being projected.
+func (f *family) note(child *shard.Record) {
+	if next := len(f.campaigns); next < len(f.children) && f.children[next] == child.ID {
+		f.campaigns = append(f.campaigns, child.Campaign)
+	}
 }
 
 type sibling struct {
@@ -84,6 +95,7 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 	if rec.Flags&shard.RecordChild == 0 {
 		return false, false, nil
 	}
+	p.family.note(rec)
 	err = p.siblings(rec, func(_ int, other sibling) bool {
 		if other.ID == rec.ID {
 			return false

@@ -3,6 +3,7 @@ package views
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
@@ -83,94 +84,157 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 
 // settleOrder stops counting a settled order's redemptions as orders in customer sums.
 func (p *projector) settleOrder(sale *shard.Record, order scope) error {
-	var rec shard.Record
-	started := []coupon.ID{}
-	found, err := readOrigin(p.src, sale, &rec)
+	requests, err := p.requestsOf(sale, order)
 	if err != nil {
-		return fmt.Errorf("views: read the first record of an order: %w", err)
+		return err
 	}
-	if found && rec.Kind != shard.KindSale {
-		started = append(started, sale.Ref)
-	}
-	for _, c := range requestClasses() {
-		l, err := p.open(order, c)
-		if err != nil {
-			return err
-		}
-		for pos := int64(0); pos < l.head.n; pos++ {
-			var r run
-			if err := l.at(pos, &r); err != nil {
-				return err
-			}
-			if !p.src.Record(r.seq, &rec) {
-				return fmt.Errorf("views: an order was redeemed by record %d, which the journal does not have", r.seq)
-			}
-			started = append(started, rec.OrderID())
-		}
-		if err := l.close(); err != nil {
-			return err
-		}
-	}
-	done, others := map[coupon.ID]bool{}, map[coupon.ID]bool{sale.Customer: true, {}: true}
-	for _, id := range started {
-		if done[id] {
-			continue
-		}
-		done[id] = true
+
+	listed := map[coupon.ID]bool{sale.Customer: true, {}: true}
+
+	for _, id := range requests {
 		customer, err := p.uncount(id)
-		if err == nil && !others[customer] {
-			others[customer] = true
+		if err == nil && !listed[customer] {
+			listed[customer] = true
 			_, err = p.append(customerScope(sale.Project, customer), classElsewhere, entryOf(sale))
 		}
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
+}
+
+// requestsOf returns the parents and single redemptions on a sale's order.
+func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, error) {
+	refs, err := p.redemptionsOf(order)
+	if err != nil {
+		return nil, err
+	}
+
+	var requests []coupon.ID
+	rec, seen := &p.other, map[coupon.ID]bool{}
+
+	// Children directly follow their parent, which is not listed. So the entry just before a child is
+	// its sibling.
+	for i, ref := range slices.Backward(refs) {
+		precedesChild := i+1 < len(refs) && refs[i+1].Seq == ref.Seq+1 && rec.Flags&shard.RecordChild != 0
+		if precedesChild {
+			continue
+		}
+
+		if !p.src.Record(ref.Seq, rec) {
+			return nil, fmt.Errorf("views: an order was redeemed by record %d, which the journal does not have", ref.Seq)
+		}
+
+		if id := rec.OrderID(); !seen[id] {
+			requests, seen[id] = append(requests, id), true
+		}
+	}
+
+	if seen[sale.Ref] {
+		return requests, nil
+	}
+
+	found, err := readOrigin(p.src, sale, rec)
+	if err != nil {
+		return nil, fmt.Errorf("views: read the first record of an order: %w", err)
+	}
+
+	if found && rec.Kind != shard.KindSale {
+		requests = append(requests, sale.Ref)
+	}
+
+	return requests, nil
+}
+
+// redemptionsOf returns the sequences in an order's request lists. They are valid until the next call.
+func (p *projector) redemptionsOf(order scope) ([]Ref, error) {
+	p.refs = p.refs[:0]
+
+	if recent, ok := p.recent.find(order); ok {
+		p.refs = recent.appendRefs(p.refs, endOfJournal, requestClasses()...)
+		return p.refs, nil
+	}
+
+	for _, c := range requestClasses() {
+		if _, key := p.locateHead(order, c); p.exists.lacks(key) {
+			continue // opening the list would add it to the filter
+		}
+
+		l, err := p.open(order, c)
+		if err != nil {
+			return nil, err
+		}
+
+		for pos := int64(0); pos < l.head.n && err == nil; pos++ {
+			var r run
+			err = l.at(pos, &r)
+			p.refs = append(p.refs, Ref{Seq: r.seq})
+		}
+
+		if err := errors.Join(err, l.close()); err != nil {
+			return nil, err
+		}
+	}
+
+	return p.refs, nil
 }
 
 // uncount subtracts the order of a redemption or stack from its customer's sums and returns the
 // customer.
 func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
-	var first, rec shard.Record
-	if !p.src.Event(id, &first) {
+	first := &p.other
+	if !p.src.Event(id, first) {
 		return customer, fmt.Errorf("views: an order began with a record that the journal does not have")
 	}
 	parts := first.Members()
 	if len(parts) == 0 {
 		return customer, nil
 	}
-	if parts[0] != id && !p.src.Event(parts[0], &first) {
+	if parts[0] != id && !p.src.Event(parts[0], first) {
 		return customer, errors.New("views: an order names a redemption that the journal does not have")
 	}
-	if first.Customer == (coupon.ID{}) || !hasOrder(&first) {
+	if first.Customer == (coupon.ID{}) || !hasOrder(first) {
 		return customer, nil
 	}
-	returned := true
-	for _, part := range parts {
-		if !p.src.Event(part, &rec) {
-			return customer, fmt.Errorf("views: an order names a redemption that the journal does not have")
-		}
-		marked, err := p.isMarked(customerScope(rec.Project, rec.Customer), spendClass(&rec), rec.Seq)
-		if err != nil {
-			return customer, err
-		}
-		returned = returned && marked
+	returned, err := p.areRolledBack(first, parts[1:])
+	if err != nil {
+		return customer, err
 	}
 	return first.Customer, p.count(customerScope(first.Project, first.Customer), func(c *Counts) {
 		c.Orders--
-		c.Foreign -= foreign(&first)
+		c.Foreign -= foreign(first)
 		c.Order -= first.SummedOrder()
 		if returned {
 			c.OrdersBack--
-			c.ForeignBack -= foreign(&first)
+			c.ForeignBack -= foreign(first)
 			c.OrderBack -= first.SummedOrder()
 		}
 	})
 }
 
+// areRolledBack reports whether a redemption and its siblings are all fully rolled back.
+func (p *projector) areRolledBack(red *shard.Record, siblings []coupon.ID) (bool, error) {
+	for ; ; siblings = siblings[1:] {
+		marked, err := p.isMarked(customerScope(red.Project, red.Customer), spendClass(red), red.Seq)
+		if !marked || len(siblings) == 0 {
+			return marked, err
+		}
+
+		red = new(shard.Record)
+		if !p.src.Event(siblings[0], red) {
+			return false, errors.New("views: an order names a redemption that the journal does not have")
+		}
+	}
+}
+
 // isMarked reports whether the entry that a record left in a list is marked.
 func (p *projector) isMarked(s scope, c class, seq uint64) (bool, error) {
+	if some, err := p.hasMarks(s, c); !some {
+		return false, err
+	}
+
 	r, ok, err := p.find(s, c, seq)
 	if err != nil || !ok {
 		return false, err

@@ -54,6 +54,27 @@ func (c *scopeCache[T, P]) update(r pebble.Reader, key []byte, change func(P)) e
 	return nil
 }
 
+// peek returns the value of a key for reading. It is valid until the next call of any method.
+func (c *scopeCache[T, P]) peek(r pebble.Reader, key []byte) (P, error) {
+	if row := c.rows[cacheKeyOf(key)]; row != nil {
+		return &row.v, nil
+	}
+
+	v := P(&c.scratch)
+	zero(v)
+
+	found := c.nursery.find(key)
+	if found == nil {
+		return v, get(r, key, v)
+	}
+
+	if _, encoded := found.split(); len(encoded) > 0 {
+		return v, v.decode(encoded)
+	}
+
+	return v, nil
+}
+
 // load moves a value from the nursery or the store into the cache.
 func (c *scopeCache[T, P]) load(r pebble.Reader, key []byte) (P, error) {
 	v := c.insert(key)

@@ -23,6 +23,8 @@ type snapshot struct {
 
 // read runs a query on a snapshot, blocking store replacement meanwhile.
 func (v *Views) read(query func(*snapshot) error) error {
+	v.commitExposed()
+
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	if v.closed {

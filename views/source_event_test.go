@@ -39,7 +39,8 @@ func TestUnreadableRecordIsNotAbsent(t *testing.T) {
 	sale := &shard.Record{Kind: shard.KindSale, Ref: coupon.ID{Seq: 2}}
 
 	journal := damagedJournal{intact: parent}
-	p := &projector{src: journal}
+	p := newProjector(0, journal, nil, watermark{}, 1)
+	p.exists.whole.Store(true) // of an empty store
 
 	if err := p.settleOrder(sale, orderScope(1, []byte("a"))); !errors.Is(err, errUnreadable) {
 		t.Errorf("settleOrder = %v, want %v", err, errUnreadable)

@@ -234,10 +234,7 @@ func (f *follower) wait(ctx context.Context, seq uint64, done func(*follower) bo
 	defer cpugate.Suspend(ctx).Resume()
 	f.waiting.Add(1)
 	defer f.waiting.Add(-1)
-	select {
-	case f.urgent <- struct{}{}:
-	default: // already signaled
-	}
+	f.interruptPause()
 	for {
 		f.mu.Lock()
 		yes, changed := done(f), f.changed

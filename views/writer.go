@@ -59,12 +59,15 @@ type projector struct {
 	takings                cache[Takings, *Takings]
 	exists                 *existenceFilter
 	nursery                nursery
+	recent                 *recentOrders // nil with several shards, since an order can span them
 	all                    []anyCache
 
 	key    []byte // scratch
 	scopes []scope
 	card   shard.Look
 	family family
+	refs   []Ref
+	other  shard.Record
 }
 
 // newProjector divides the cache budgets evenly among followers.
@@ -84,6 +87,9 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 	p.heads = newScopeCache[head](p, headsMax/followers)
 	p.shortLivedHeads = newScopeCache[head](p, shortLivedHeadsMax/followers)
 	p.counts = newScopeCache[Counts](p, countsMax/followers)
+	if followers == 1 {
+		p.recent = &recentOrders{size: recentOrdersMax}
+	}
 	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
 	return p
 }
@@ -133,6 +139,10 @@ func (p *projector) headOf(s scope, c class) (*head, error) {
 
 // append adds a run to the end of a list and returns its first position.
 func (p *projector) append(s scope, c class, r run) (int64, error) {
+	if err := p.trackOrder(s, c, r.seq); err != nil {
+		return 0, err
+	}
+
 	heads, key := p.locateHead(s, c)
 	err := heads.update(p.db, key, func(h *head) { h.add(&r) })
 	return r.start, err
@@ -146,6 +156,18 @@ func (p *projector) lengthOf(s scope, c class) (int64, error) {
 	}
 	h, err := heads.edit(p.db, key)
 	return h.n, err
+}
+
+// hasMarks reports whether any entry of a list is marked. Unlike headOf, it causes no write.
+func (p *projector) hasMarks(s scope, c class) (bool, error) {
+	heads, key := p.locateHead(s, c)
+
+	h, err := heads.peek(p.db, key)
+	if err != nil {
+		return false, err
+	}
+
+	return h.marked > 0, nil
 }
 
 // markSeq marks offset within the run that a record left in a list. It reports
