@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -119,44 +120,93 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if sale.GivesBack {
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	out, err := svc.finishOrderWrite(ctx, c, p, g, &reply, was)
+	out, err := svc.finishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
 	return out, core.AfterCommit(c, err)
 }
 
 // finishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
-func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
+func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder, guarded bool) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
+
+	// The guard proves that no redemption on this shard came between the read and the write.
+	isCurrent := guarded && !reply.Replayed && len(svc.core.Shards) == 1
+	freesNothing := !rec.IsCancelled() && !shard.HasField(rec.Details, shard.TagCards)
+
+	if !isCurrent || !freesNothing {
+		return svc.finishFromViews(ctx, c, p, g, rec, was)
+	}
+
+	svc.domain.Views.Expose(g.Index, rec.Seq)
+
+	written := *was
+	out, err := svc.renderWrite(ctx, c, g, &written, rec)
+	if err != nil {
+		return nil, err
+	}
+
+	// Rendering reads the current rollbacks. If they are those of a later order change, the earlier
+	// read lacks its new redemptions.
+	if slices.ContainsFunc(written.Redemptions, func(on orderstate.RedeemedOn) bool { return on.Replaced }) {
+		return svc.finishFromViews(ctx, c, p, g, rec, was)
+	}
+
+	return out, nil
+}
+
+// finishFromViews is finishOrderWrite for an order that must be read again.
+func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	o, err := svc.orderState.FindOrder(ctx, c, p, svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 	if err != nil {
 		return nil, err
 	}
+
 	// A retry repeats the release, unless the order has been reopened.
 	if o.Sale != nil && o.Sale.IsCancelled() {
 		if err := svc.redemption.ReleaseOrder(ctx, c, rec.OrderName()); err != nil {
 			return nil, err
 		}
 	}
-	o.ID, o.Sale, o.Newer = rec.OrderID(), rec, nil
+
+	out, err := svc.renderWrite(ctx, c, g, o, rec)
+	if err != nil {
+		return nil, err
+	}
+
+	spent, err := svc.orderState.CancelRemovedCards(ctx, c, was, o)
+	out.Notice = domain.JoinSentences(out.Notice, spent)
+
+	return out, err
+}
+
+// renderWrite makes rec the latest write of o, and renders the response to it.
+func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.ShardGroup, o *orderstate.ShopOrder, rec *shard.Record) (*wire.OrderCalculated, error) {
+	o.Name, o.ID, o.Sale, o.Newer = rec.OrderName(), rec.OrderID(), rec, nil
+
 	out, err := svc.orderState.RenderOrder(o)
-	if err == nil && out.Status == wire.OrderCanceled && !rec.GivesBack() {
-		out.Notice, err = o.NotRefundedNotice()
-	} else if err == nil && rec.GivesBack() {
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+
+	switch {
+	case rec.GivesBack():
 		out.Notice, err = svc.orderState.CancellationNotice(o)
-	} else if err == nil {
+	case out.Status == wire.OrderCanceled:
+		out.Notice, err = o.NotRefundedNotice()
+	default:
 		out.Notice, err = o.AmountMismatchNotice(rec)
 	}
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
+
 	if rec.Ref != (coupon.ID{}) || len(o.Redemptions) > 0 { // a new order reverses nothing
 		out.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
 	}
-	spent, err := svc.orderState.CancelRemovedCards(ctx, c, was, o)
-	out.Notice = domain.JoinSentences(out.Notice, spent)
-	return out, err
+
+	return out, nil
 }
 
 // OrderToChange returns the order, its shard, and that shard's journal position before the read.
@@ -180,7 +230,7 @@ func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.
 		return nil, nil, 0, core.Replication(c, err)
 	}
 	seen = g.State.LastSeq()
-	if o, err = svc.orderState.FindOrder(ctx, c, p, ch.Ref); err != nil {
+	if o, err = svc.orderState.FindRecentOrder(ctx, c, p, ch.Ref); err != nil {
 		return nil, nil, 0, err
 	}
 	if o.ID == (coupon.ID{}) && !ch.Creates {

@@ -73,7 +73,9 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 		return nil, nil
 	}
 	s.sold = slices.Clone(s.was)
-	now.Items = slices.Clone(now.Items) // do not modify the request
+	if len(s.was) > 0 {
+		now.Items = slices.Clone(now.Items) // updateDelivery modifies them
+	}
 	for i := range now.Items {
 		s.free = append(s.free, now.Items[i].Quantity.Or(1))
 	}

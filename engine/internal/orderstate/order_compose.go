@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -13,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -70,7 +68,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err != nil {
 		return nil, err
 	}
-	if sale.Details, err = detailsOfSale(c, now); err != nil {
+	if sale.Details, err = detailsOfSale(c, now, was); err != nil {
 		return nil, err
 	}
 	if domain.OrderHasStrings(now) {
@@ -97,6 +95,7 @@ func newMetadata(requested, before []wire.OrderItem) []wire.OrderItem {
 }
 
 // currentState returns the order and its customer, from the order record or else its redemptions.
+// The lines are shared.
 func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 	if o.Sale == nil {
 		if len(o.Redemptions) == 0 {
@@ -105,24 +104,24 @@ func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 		return o.stateFromRedemptions()
 	}
 	head, _ := render.OrderHead(nil, o.Sale)
-	items, amount, err := o.StoredLines()
+	items, amount, err := o.sharedLines()
 	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
 		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
 }
 
 // stateFromRedemptions derives the order from its redemptions, without free items.
 func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
-	b, err := o.Purchase()
+	b, err := o.sharedPurchase()
 	if err != nil {
 		return nil, coupon.ID{}, err
 	}
-	s, err := SaleOf(b.on.Group, b.on.Rec.ID, b.on.Rec.Project)
-	if err != nil || s == nil {
-		return nil, coupon.ID{}, errors.Join(node.ErrHistory, err)
+	s, err := b.on.sale()
+	if err != nil {
+		return nil, coupon.ID{}, err
 	}
 	now := &wire.Order{SourceID: s.Head.SourceID, Status: s.Head.Status, Currency: s.Head.Currency, Metadata: s.Head.Metadata, Amount: wire.Some(s.Order.Amount)}
 	if s.HasOrder {
-		now.Items = s.PurchasedLines()
+		now.Items = purchasedLines(s)
 	}
 	return now, b.on.Rec.Customer, nil
 }
@@ -164,20 +163,39 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 }
 
 // detailsOfSale encodes an order's details in ascending tag order.
-func detailsOfSale(c *core.Call, o *wire.Order) ([]byte, error) {
-	var items []byte
-	if len(o.Items) > 0 {
-		items = wire.AppendItems(nil, o.Items)
-	}
-	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", len(items)+len(o.Metadata), coupon.KeptBytesMax); err != nil {
+func detailsOfSale(c *core.Call, o *wire.Order, was *ShopOrder) ([]byte, error) {
+	items, size := was.encodeLines(o.Items)
+	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", size+len(o.Metadata), coupon.KeptBytesMax); err != nil {
 		return nil, err
 	}
-	b := shard.AppendDetail(nil, shard.TagOrderSource, []byte(o.SourceID))
+
+	const otherFieldsBytes = 128 // typically
+
+	b := make([]byte, 0, len(items)+len(o.Metadata)+otherFieldsBytes)
+	b = shard.AppendDetail(b, shard.TagOrderSource, []byte(o.SourceID))
 	if string(o.Metadata) != "{}" {
 		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
 	}
-	b = shard.AppendLong(b, shard.TagItems, items)
+	b = append(b, items...)
+
 	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
+}
+
+// encodeLines returns lines as a field of a record's details, and their size as JSON.
+func (o *ShopOrder) encodeLines(items []wire.OrderItem) (field []byte, size int) {
+	if len(items) == 0 {
+		return nil, 0
+	}
+
+	if stored := o.findLines(func(l *render.Lines) bool { return l.Are(items) }); stored != nil {
+		return stored.Field(), stored.Size
+	}
+
+	const lineBytes = 96 // typically
+
+	encoded := wire.AppendItems(make([]byte, 0, lineBytes*len(items)), items)
+
+	return shard.AppendLong(nil, shard.TagItems, encoded), len(encoded)
 }
 
 // Each POST or PUT of an order appends its full state to the journal. The shard rejects a write
@@ -209,11 +227,11 @@ func (o *ShopOrder) AmountMismatchNotice(sale *shard.Record) (notice string, err
 	fits := map[coupon.ID]bool{} // compared without free items
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		s, err := on.sale()
 		if err != nil {
 			return "", err
 		}
-		fits[on.Rec.ID] = s != nil && s.Order.Amount == sale.Order
+		fits[on.Rec.ID] = s.Order.Amount == sale.Order
 	}
 	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
 		if active && red.Order != 0 && red.Order != sale.Order && !fits[ParentID(red)] {

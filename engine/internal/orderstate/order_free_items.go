@@ -23,7 +23,7 @@ func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedO
 		if on == shown || on.EndedAt != (domain.Moment{}) {
 			continue
 		}
-		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		s, err := on.sale()
 		if err != nil || s == nil {
 			return errors.Join(node.ErrHistory, err)
 		}
@@ -53,7 +53,7 @@ func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedO
 func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int64, err error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		s, err := on.sale()
 		if err != nil || s == nil {
 			return 0, errors.Join(node.ErrHistory, err)
 		}

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,10 +20,17 @@ import (
 
 // StoredLines returns the lines and amount of an order written by the shop.
 func (o *ShopOrder) StoredLines() (lines []wire.OrderItem, amount int64, err error) {
+	lines, amount, err = o.sharedLines()
+
+	return slices.Clone(lines), amount, err
+}
+
+// sharedLines is StoredLines for callers that do not modify the lines.
+func (o *ShopOrder) sharedLines() (lines []wire.OrderItem, amount int64, err error) {
 	if o.Newer != nil {
-		return slices.Clone(o.Newer.Items), o.Newer.Amount.Value, nil
+		return o.Newer.Items, o.Newer.Amount.Value, nil
 	}
-	lines, err = render.StoredItems(o.Sale)
+	lines, err = o.linesOfSale()
 	return lines, o.Sale.Order, err
 }
 
@@ -34,16 +40,16 @@ func (svc *Service) readNewerCart(p *catalog.Project, o *ShopOrder) error {
 	if domain.EvaluationOf(p) < wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
 		return nil
 	}
-	b, err := o.Purchase()
+	b, err := o.sharedPurchase()
 	if err != nil || b.GrossAmount == 0 || !domain.MomentOf(o.Sale).IsBefore(&b.on.Rec) {
 		return err
 	}
-	s, err := SaleOf(b.on.Group, b.on.Rec.ID, p.Ordinal)
-	if err != nil || s == nil {
+	s, err := b.on.sale()
+	if err != nil {
 		return err
 	}
-	was, err := render.StoredItems(o.Sale)
-	now := s.PurchasedLines()
+	was, err := o.linesOfSale()
+	now := purchasedLines(s)
 	isSame := slices.EqualFunc(was, now, func(a, b wire.OrderItem) bool {
 		itemA, itemB := domain.ToItem(&a), domain.ToItem(&b)
 		return itemA.Quantity == itemB.Quantity && (LacksPrice([]wire.OrderItem{a, b}) || CostOf(&itemA) == CostOf(&itemB))

@@ -27,17 +27,22 @@ type PurchasedOrder struct {
 }
 
 // Purchase returns the zero value for an order without redemptions.
-func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
+func (o *ShopOrder) Purchase() (PurchasedOrder, error) {
+	b, err := o.sharedPurchase()
+	b.Order.Items = slices.Clone(b.Order.Items)
+
+	return b, err
+}
+
+// sharedPurchase is Purchase for callers that do not modify the lines.
+func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 	var sale *render.StoredOrder
 	var taken, discounts int64
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		s, err := on.sale()
 		if err != nil {
 			return b, err
-		}
-		if s == nil {
-			continue
 		}
 		off, ofCards, err := on.deduction(s)
 		if err != nil {
@@ -58,7 +63,7 @@ func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
 		}
 		return b, nil
 	}
-	b.Order = wire.Order{Items: sale.PurchasedLines(), Amount: wire.Some(sale.Order.Amount)}
+	b.Order = wire.Order{Items: purchasedLines(sale), Amount: wire.Some(sale.Order.Amount)}
 	b.GrossAmount, b.Deductions = sale.Order.Amount, append(b.Deductions, discounts)
 	cost, err := ReturnedCost(o) // including returns that refunded no code
 	if b.returned = cost > 0; b.returned && err == nil {
@@ -157,7 +162,7 @@ func (o *ShopOrder) WithReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if len(req.Items) == 0 && !req.Amount.Set {
 		return req, nil
 	}
-	b, err := o.Purchase()
+	b, err := o.sharedPurchase()
 	if err != nil || !b.returned {
 		return req, err
 	}
@@ -175,13 +180,13 @@ func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if !req.Amount.Set || len(o.Redemptions) == 0 {
 		return req, nil
 	}
-	b, err := o.Purchase()
+	b, err := o.sharedPurchase()
 	if err != nil || !b.Order.Amount.Set {
 		return req, err
 	}
 	whole, lines := b.GrossAmount, b.Order.Items
 	if o.Sale != nil {
-		if lines, whole, err = o.StoredLines(); err != nil {
+		if lines, whole, err = o.sharedLines(); err != nil {
 			return req, err
 		}
 	}

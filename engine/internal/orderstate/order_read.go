@@ -29,6 +29,8 @@ type ShopOrder struct {
 	Redemptions []RedeemedOn
 	Sales       []*shard.Record // cached by salesOf
 	Newer       *wire.Order     // see readNewerCart
+
+	saleLines *render.Lines // see linesOfSale
 }
 
 // RedeemedOn is a single or stacked redemption on an order. RedeemedOnOrder fills in its status.
@@ -44,6 +46,8 @@ type RedeemedOn struct {
 	read     bool          // the status is filled in
 	Until    domain.Moment // time of the status; zero for the present
 	paid     int64         // by gift cards and points, net of rollbacks
+
+	request *requestRecords // nil until loaded
 }
 
 // HasOrder reports to team members whether a source ID has an order. It only logs errors, because
@@ -63,22 +67,38 @@ func (svc *Service) HasOrder(c *core.Call, number string) bool {
 // FindOrder reads an order by ID or source ID, including all acknowledged writes. A missing order
 // has a zero ID.
 func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
-	o := &ShopOrder{Name: []byte(ref)}
-	var first RedeemedOn
-	if id, ok := svc.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {
-		first.Group = svc.core.ShardOf(id.Slot)
-		switch ok, err := domain.Event(first.Group, id, &first.Rec); {
-		case err != nil:
-			return nil, domain.HistoryError(c, err)
-		case !ok || first.Rec.Project != p.Ordinal || first.Rec.OrderID() != id:
-			return &ShopOrder{}, nil
-		}
-		o.Name = first.Rec.OrderName()
+	o, first, err := svc.resolveOrder(c, p, ref)
+	if first == nil {
+		return o, err
 	}
+
 	if err := svc.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(c, err)
 	}
-	return o, svc.ReadRecords(c, p, o, &first)
+
+	return o, svc.ReadRecords(c, p, o, first)
+}
+
+// resolveOrder returns an order that has only its name. first is the record that ref identifies: empty
+// for a source ID, and nil for an unknown ID or after an error.
+func (svc *Service) resolveOrder(c *core.Call, p *catalog.Project, ref string) (o *ShopOrder, first *RedeemedOn, err error) {
+	id, isID := svc.core.Secret.ParseID(coupon.PrefixOrder, ref)
+	if !isID {
+		return &ShopOrder{Name: []byte(ref)}, new(RedeemedOn), nil
+	}
+
+	first = &RedeemedOn{Group: svc.core.ShardOf(id.Slot)}
+
+	found, err := domain.Event(first.Group, id, &first.Rec)
+	if err != nil {
+		return nil, nil, domain.HistoryError(c, err)
+	}
+
+	if !found || first.Rec.Project != p.Ordinal || first.Rec.OrderID() != id {
+		return &ShopOrder{}, nil, nil
+	}
+
+	return &ShopOrder{Name: first.Rec.OrderName()}, first, nil
 }
 
 // ReadRecords loads an order's records, redemptions oldest first. known is a record that is already
@@ -88,6 +108,11 @@ func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 	if err != nil {
 		return domain.ViewError(c, err)
 	}
+
+	return svc.loadRecords(c, p, o, known, found)
+}
+
+func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, known *RedeemedOn, found views.OrderRecords) error {
 	if found.Sale != (views.Ref{}) {
 		o.Sale = new(shard.Record)
 		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, o.Sale); !ok {
@@ -115,6 +140,15 @@ func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 	return domain.WireError(c, errors.Join(o.SettleCurrency(p), svc.readNewerCart(p, o)))
 }
 
+// nameIfWritten returns the order's name, or nil if there are no writes to look up under it.
+func (o *ShopOrder) nameIfWritten() []byte {
+	if o.Sale == nil {
+		return nil
+	}
+
+	return o.Name
+}
+
 func (o *ShopOrder) saleHasSourceID() bool {
 	return shard.HasField(o.Sale.Details, shard.TagOrderSource)
 }
@@ -134,18 +168,31 @@ func (svc *Service) addFirstRedemption(o *ShopOrder, seen map[coupon.ID]bool) er
 
 // addRedeemed adds a redemption, or its parent, once.
 func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]bool) error {
-	r := RedeemedOn{Group: svc.core.Shards[ref.Shard]}
-	if ok, err := domain.Record(r.Group, ref.Seq, &r.Rec); !ok {
-		return errors.Join(node.ErrHistory, err)
-	}
-	if id := r.Rec.OrderID(); id != r.Rec.ID && !seen[id] {
-		if ok, err := domain.Event(r.Group, id, &r.Rec); !ok {
-			return errors.Join(node.ErrHistory, err)
+	g := svc.core.Shards[ref.Shard]
+
+	if n := len(o.Redemptions); n > 0 {
+		last := &o.Redemptions[n-1]
+		if last.Group == g && last.request != nil && last.request.has(ref.Seq) {
+			return nil
 		}
 	}
-	if id := r.Rec.OrderID(); !seen[id] {
-		o.Redemptions, seen[id] = append(o.Redemptions, r), true
+
+	var rec shard.Record
+	if ok, err := domain.Record(g, ref.Seq, &rec); !ok {
+		return errors.Join(node.ErrHistory, err)
 	}
+
+	if seen[rec.OrderID()] {
+		return nil
+	}
+	seen[rec.OrderID()] = true
+
+	request, err := readRequest(g, &rec)
+	if err != nil {
+		return err
+	}
+	o.Redemptions = append(o.Redemptions, RedeemedOn{Group: g, Rec: request.parent, request: request})
+
 	return nil
 }
 
@@ -170,7 +217,7 @@ func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		}
 		out.Redemptions[listed.RelatedObjectID] = listed
 	}
-	if err := o.renderAmounts(out, off, active); err != nil {
+	if err := svc.renderAmounts(o, out, off, active); err != nil {
 		return nil, err
 	}
 	returned, err := ReturnedCost(o)
@@ -190,44 +237,60 @@ func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 	return out, svc.renderOrderIdentity(o, out)
 }
 
+// renderAsRedeemed replaces out with the order of its redemptions.
+func (o *ShopOrder) renderAsRedeemed(out *wire.OrderCalculated) error {
+	b, err := o.sharedPurchase()
+	if err != nil {
+		return err
+	}
+
+	order, err := b.on.renderOrder(nil)
+	if err != nil {
+		return err
+	}
+	if order == nil {
+		return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
+	}
+	*out = *order
+
+	return o.renderAddedUnits(out, b.on)
+}
+
+// renderAsWritten replaces out with the order of its latest write, without discounts.
+func (o *ShopOrder) renderAsWritten(out *wire.OrderCalculated) error {
+	items, amount, err := o.sharedLines()
+	if err != nil {
+		return err
+	}
+
+	var res promo.Result
+	render.DiscountLines(&shard.Record{Order: amount}, items, &res)
+
+	*out, _ = render.OrderHead(nil, o.Sale)
+	out.Amount, out.InitialAmount = amount, wire.Some(amount)
+
+	out.Items = slices.Grow(out.Items, len(items))[:len(items)]
+	for i := range items {
+		render.FillItem(&out.Items[i], &items[i], &res.Lines[i])
+	}
+
+	return nil
+}
+
 // renderAmounts fills in lines and amounts. off is the net deduction of all discounts and cards.
-func (o *ShopOrder) renderAmounts(out *wire.OrderCalculated, off int64, active bool) error {
+func (svc *Service) renderAmounts(o *ShopOrder, out *wire.OrderCalculated, off int64, active bool) (err error) {
 	redemptions := out.Redemptions
 	if o.Sale == nil {
-		b, err := o.Purchase()
-		if err != nil {
-			return err
-		}
-		order, _, err := render.OrderFor(nil, b.on.Group, &b.on.Rec)
-		if err != nil {
-			return err
-		}
-		if order == nil {
-			return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
-		}
-		*out = *order
-		if err := o.renderAddedUnits(out, b.on); err != nil {
-			return err
-		}
+		err = o.renderAsRedeemed(out)
 	} else {
-		head, _ := render.OrderHead(nil, o.Sale)
-		*out = head
-		items, amount, err := o.StoredLines()
-		if err != nil {
-			return err
-		}
-		var res promo.Result
-		plain := *o.Sale
-		plain.Order, plain.Discount, plain.Applied, plain.Lines = amount, 0, 0, nil
-		render.DiscountLines(&plain, items, &res)
-		for i := range items {
-			out.Items = append(out.Items, wire.OrderItemCalculated{})
-			render.FillItem(&out.Items[len(out.Items)-1], &items[i], &res.Lines[i])
-		}
-		out.Amount, out.InitialAmount = amount, wire.Some(amount)
-		if len(o.Redemptions) == 0 {
-			off = o.Sale.Discount
-		}
+		err = o.renderAsWritten(out)
+	}
+	if err != nil {
+		return err
+	}
+
+	if len(o.Redemptions) == 0 {
+		off = o.Sale.Discount
 	}
 	out.Redemptions = redemptions
 	if o.Sale == nil && len(o.Redemptions) == 1 && off == out.TotalDiscountAmount {
@@ -236,7 +299,14 @@ func (o *ShopOrder) renderAmounts(out *wire.OrderCalculated, off int64, active b
 	if o.Sale == nil {
 		undiscount(out, !active)
 	}
-	if as, err := o.renderLineShares(out, off); as || err != nil {
+
+	scratch, ok := svc.render.Buffers.Get().(*render.Buffer)
+	if !ok {
+		scratch = new(render.Buffer)
+	}
+	defer svc.render.Recycle(scratch)
+
+	if as, err := o.renderLineShares(scratch, out, off); as || err != nil {
 		return err
 	}
 	beside, err := o.unlistedDiscount(out.Items)
@@ -279,14 +349,28 @@ func undiscount(out *wire.OrderCalculated, noneActive bool) {
 	}
 }
 
+// firstRecord returns the record with the order's ID.
+func (svc *Service) firstRecord(o *ShopOrder) (*shard.Record, error) {
+	if len(o.Redemptions) > 0 && o.Redemptions[0].Rec.ID == o.ID {
+		return &o.Redemptions[0].Rec, nil
+	}
+
+	first := new(shard.Record)
+	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, first); !ok {
+		return nil, errors.Join(node.ErrHistory, err)
+	}
+
+	return first, nil
+}
+
 func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated) error {
 	out.ID = svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
-	var first shard.Record
-	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, &first); !ok {
-		return errors.Join(node.ErrHistory, err)
+	first, err := svc.firstRecord(o)
+	if err != nil {
+		return err
 	}
 	// a change's record does not carry the import mark
-	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(&first)), o.IsPast()
+	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(first)), o.IsPast()
 	customer := coupon.ID{}
 	for i := range o.Redemptions {
 		if customer == (coupon.ID{}) {
@@ -310,20 +394,20 @@ func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated)
 // RedeemedOnOrder updates r's status and returns its list entry and net deduction.
 func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
 	out = wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(&r.Rec)}
-	codes := r.Rec.Members()
+	codes, err := r.members()
+	if err != nil {
+		return out, 0, err
+	}
 	r.read, r.paid = true, 0
 	back, ended, endedAt := shard.Record{}, 0, domain.Moment{}
-	for _, id := range codes {
-		var record shard.Record
-		if ok, err := domain.Event(r.Group, id, &record); !ok {
-			return out, 0, errors.Join(node.ErrHistory, err)
-		}
+	for i := range codes {
+		record, id := &codes[i], codes[i].ID
 		took := record.Applied + record.Money()
-		returned, err := domain.NewestRollback(r.Group, &record, &back)
+		returned, err := domain.NewestRollback(r.Group, record, &back)
 		if returned && r.Until.IsBefore(&back) {
 			returned = false // an empty selection has no earlier, partial rollback
 			if !record.IsEmptySelection() {
-				returned, err = svc.domain.RollbackAsOf(&record, r.Until, &back)
+				returned, err = svc.domain.RollbackAsOf(record, r.Until, &back)
 			}
 		}
 		if err != nil {

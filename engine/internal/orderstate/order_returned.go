@@ -198,22 +198,19 @@ func lessUnits(line wire.OrderItem, gone int64) (wire.OrderItem, bool) {
 func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, active bool) error) error {
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
-		codes := []coupon.ID{r.Rec.ID}
-		if r.Rec.Kind == shard.KindOrder {
-			codes = shard.Children(nil, &r.Rec)
+		codes, err := r.codes()
+		if err != nil {
+			return err
 		}
-		for _, id := range codes {
-			var red, back shard.Record
-			if ok, err := domain.Event(r.Group, id, &red); !ok {
-				return errors.Join(node.ErrHistory, err)
-			}
-			if _, err := domain.NewestRollback(r.Group, &red, &back); err != nil {
+		for k := range codes {
+			red, back := &codes[k], shard.Record{}
+			if _, err := domain.NewestRollback(r.Group, red, &back); err != nil {
 				return err
 			}
 			if by, ok := back.Replaced(); ok && by.Next != (coupon.ID{}) {
 				continue // its replacement is visited
 			}
-			if err := show(&red, back.Applied, back.Flags&shard.RecordEnd == 0); err != nil {
+			if err := show(red, back.Applied, back.Flags&shard.RecordEnd == 0); err != nil {
 				return err
 			}
 		}

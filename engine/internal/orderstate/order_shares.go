@@ -1,8 +1,6 @@
 package orderstate
 
 import (
-	"slices"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -14,21 +12,31 @@ import (
 
 // asRedeemed combines the active redemptions into one order, or returns nil if they do not fit
 // together.
-func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
-	active := slices.DeleteFunc(slices.Clone(o.Redemptions), func(r RedeemedOn) bool { return r.EndedAt != domain.Moment{} })
+func (o *ShopOrder) asRedeemed(b *render.Buffer) (*wire.OrderCalculated, error) {
+	var active []*RedeemedOn
+	for i := range o.Redemptions {
+		if on := &o.Redemptions[i]; on.EndedAt == (domain.Moment{}) {
+			active = append(active, on)
+		}
+	}
+
 	switch len(active) {
 	case 0:
 		return nil, nil
 	case 1:
-		then, _, err := render.OrderFor(nil, active[0].Group, &active[0].Rec)
-		return then, err
+		return active[0].renderOrder(b)
 	}
+
+	return renderJoined(active)
+}
+
+// renderJoined is asRedeemed for several requests.
+func renderJoined(active []*RedeemedOn) (*wire.OrderCalculated, error) {
 	var base *OrderRequest
 	var with, cards []render.PaidUse
-	for i := range active {
-		on := &active[i]
-		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
-		if err != nil || s == nil || !s.HasOrder || on.Reversed || on.Group != active[0].Group {
+	for _, on := range active {
+		s, err := on.sale()
+		if err != nil || !s.HasOrder || on.Reversed || on.Group != active[0].Group {
 			return nil, err
 		}
 		if request := (&OrderRequest{StoredOrder: s}); base == nil || CompareSales(request, base) > 0 {
@@ -57,11 +65,11 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 }
 
 // renderLineShares fills in per-line discounts that add up to off. It returns false if they are unknown.
-func (o *ShopOrder) renderLineShares(out *wire.OrderCalculated, off int64) (bool, error) {
+func (o *ShopOrder) renderLineShares(scratch *render.Buffer, out *wire.OrderCalculated, off int64) (bool, error) {
 	if off == 0 {
 		return false, nil
 	}
-	then, err := o.asRedeemed()
+	then, err := o.asRedeemed(scratch)
 	if err != nil || then == nil {
 		return false, err
 	}

@@ -95,6 +95,10 @@ func (p *Payment) setAmount(amount int64) {
 
 // listedFreeItems returns the cost of the items that the payment's codes added and lines include.
 func (p *Payment) listedFreeItems(lines []wire.OrderItem, requests []*OrderRequest) (cost int64) {
+	if !slices.ContainsFunc(requests, func(s *OrderRequest) bool { return hasFreeUnits(s.StoredOrder) }) {
+		return 0
+	}
+
 	listed := make([]wire.OrderItemCalculated, len(lines))
 	for i := range lines {
 		listed[i].OrderItem = lines[i]

@@ -92,7 +92,7 @@ func isWithdrawn(p *Payment, s *OrderRequest, later []*OrderRequest) bool {
 // apply adds a request's redemptions to the payment. They first pay what is uncaptured, then replace
 // what was rolled back, and only then reduce the cash.
 func (h *paymentHistory) apply(p *Payment, s *OrderRequest) error {
-	p.setAmount(max(p.amount, s.Order.Amount-p.listedFreeItems(s.PurchasedLines(), h.requests)))
+	p.setAmount(max(p.amount, s.Order.Amount-p.listedFreeItems(purchasedLines(s.StoredOrder), h.requests)))
 
 	var covered int64
 	for i, use := range s.Uses() {

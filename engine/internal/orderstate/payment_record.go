@@ -64,7 +64,7 @@ func (svc *Service) RecordPayment(ctx context.Context, c *core.Call, o *ShopOrde
 
 // paymentDue returns the payment with which an order becomes paid, or nil if there is none to record.
 func (svc *Service) paymentDue(project uint32, o *ShopOrder) (*Payment, error) {
-	h, err := svc.readPaymentHistory(project, o.Name, nil)
+	h, err := svc.readPaymentHistory(project, o.nameIfWritten(), nil)
 	if err != nil || h.isPaid() {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (o *ShopOrder) readRequests() ([]*OrderRequest, error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 
-		stored, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		stored, err := on.sale()
 		if err != nil || stored == nil {
 			return nil, errors.Join(node.ErrHistory, err)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // A refund is computed only from stored records, never from amounts in the request.
@@ -40,11 +41,18 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*render.StoredOrd
 
 // ReadSingleSteps is ReadSteps for a single-code redemption.
 func ReadSingleSteps(rec *shard.Record) (s render.OrderSteps, err error) {
-	s.Head, s.HasOrder = render.OrderHead(nil, rec)
-	s.Before, s.Pays = render.PriorDeduction(rec), render.PaymentsOf([]shard.Record{*rec})
-	if s.Items, err = render.StoredItems(rec); err != nil {
+	items, err := render.StoredItems(rec)
+	if err != nil {
 		return s, err
 	}
+
+	return singleSteps(rec, items)
+}
+
+func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps, err error) {
+	s.Items = items
+	s.Head, s.HasOrder = render.OrderHead(nil, rec)
+	s.Before, s.Pays = render.PriorDeduction(rec), render.PaymentsOf([]shard.Record{*rec})
 	step := promo.Step{Order: rec.Money()} // zero for points
 	if s.HasOrder {
 		var res promo.Result

@@ -155,13 +155,19 @@ func (svc *Service) renderCustomer(b *Buffer, project uint32, id coupon.ID) *wir
 func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) { return renderOrder(nil, rec) }
 
 func renderOrder(b *Buffer, rec *shard.Record) (*wire.OrderCalculated, error) {
-	head, has := OrderHead(b, rec)
-	if !has {
-		return nil, nil
-	}
 	items, err := b.orderLines(rec)
 	if err != nil {
 		return nil, err
+	}
+
+	return renderOrderWith(b, rec, items), nil
+}
+
+// renderOrderWith is renderOrder for a record whose lines are already decoded.
+func renderOrderWith(b *Buffer, rec *shard.Record, items []wire.OrderItem) *wire.OrderCalculated {
+	head, has := OrderHead(b, rec)
+	if !has {
+		return nil
 	}
 	out, res := b.newOrder(), b.scratchResult()
 	*out = head
@@ -182,7 +188,7 @@ func renderOrder(b *Buffer, rec *shard.Record) (*wire.OrderCalculated, error) {
 			out.Items[i].AppliedPaymentAmount = OptionalPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // OrderHead renders an order without amounts and lines. It returns false if rec has none.
@@ -208,6 +214,7 @@ func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
 func GiftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin(), CardsInCoins: true}
+	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
 		o.Items = append(o.Items, domain.ToItem(&items[i]))
 	}

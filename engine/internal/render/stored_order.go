@@ -118,6 +118,7 @@ func (s *OrderSteps) ReconstructStep(res *promo.Result) promo.Step {
 	for ordered > 0 && isAdded(&res.Lines[ordered-1]) {
 		ordered--
 	}
+	step.Lines, s.Order.Items = slices.Grow(step.Lines, len(s.Items)), slices.Grow(s.Order.Items, ordered)
 	for i := range s.Items {
 		l, it := &res.Lines[i], domain.ToItem(&s.Items[i])
 		step.Lines = append(step.Lines, l.TotalDiscountAmount())

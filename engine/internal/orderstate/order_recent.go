@@ -1,0 +1,80 @@
+package orderstate
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+)
+
+// FindRecentOrder is FindOrder without a commit of the views if the order is recent or absent.
+// Afterwards the views cover the order's writes and rollbacks, from which its payment is derived, but
+// possibly nothing else.
+func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
+	o, first, err := svc.resolveOrder(c, p, ref)
+	if first == nil {
+		return o, err
+	}
+
+	found, ok := svc.domain.Views.RecentOrder(ctx, p.Ordinal, o.Name, svc.newestRecord(p, o.Name))
+	if !ok {
+		return svc.FindOrder(ctx, c, p, ref)
+	}
+
+	if err := svc.loadRecords(c, p, o, first, found); err != nil {
+		return nil, err
+	}
+
+	reversed, err := o.hasRollbacks()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	// The shard does not track the changes of an order without a source ID.
+	if reversed || !o.HasSourceID() {
+		return svc.FindOrder(ctx, c, p, ref)
+	}
+
+	if found.Sale != (views.Ref{}) {
+		if err := svc.domain.Views.WaitFor(ctx, found.Sale.Shard, found.Sale.Seq); err != nil {
+			return nil, domain.ViewError(c, err)
+		}
+	}
+
+	return o, nil
+}
+
+// newestRecord returns an upper bound on the sequence of the newest write or redemption with a source
+// ID. The shard's tables cover every record that is not archived.
+func (svc *Service) newestRecord(p *catalog.Project, sourceID []byte) uint64 {
+	state := svc.core.Shards[0].State
+	tracked := max(state.Written(p.Ordinal, sourceID), state.Paid(p.Ordinal, sourceID))
+	archived, _ := state.Archived()
+
+	return max(tracked, archived)
+}
+
+// hasRollbacks reports whether any part of a redemption is rolled back, refunded or replaced by now.
+func (o *ShopOrder) hasRollbacks() (bool, error) {
+	var rollback shard.Record
+
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+
+		members, err := on.members()
+		if err != nil {
+			return false, err
+		}
+
+		for k := range members {
+			if found, err := domain.StoredReversal(on.Group, shard.KindRollback, &members[k], &rollback); found || err != nil {
+				return found, err
+			}
+		}
+	}
+
+	return false, nil
+}
