@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync/atomic"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/cpugate"
 )
 
 // Every checkout ends with an order write, which must read the order and be visible afterwards. A
@@ -104,14 +106,20 @@ func (f *follower) orderInMemory(order scope, seq uint64) (recentOrder, bool) {
 
 // awaitProjection suspends throttling until a record is projected, and reports whether it is.
 func (f *follower) awaitProjection(ctx context.Context, seq uint64) bool {
-	for f.projected.Load() < seq {
+	if f.projected.Load() >= seq {
+		return true
+	}
+
+	defer cpugate.Suspend(ctx).Resume()
+
+	for {
 		f.mu.Lock()
 		ready, changed := f.verified && f.caughtUp, f.changed
 		f.hurried = max(f.hurried, seq)
 		f.mu.Unlock()
 
 		if f.projected.Load() >= seq {
-			break
+			return true
 		}
 		if !ready || f.v.cfg.Scarce() {
 			return false
@@ -127,8 +135,6 @@ func (f *follower) awaitProjection(ctx context.Context, seq uint64) bool {
 			return false
 		}
 	}
-
-	return true
 }
 
 // isHurried reports whether a caller waits for a record of the journal to be projected.
