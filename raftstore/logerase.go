@@ -31,7 +31,11 @@ type logFiles struct {
 // ReuseForWrite satisfies vfs.FS, which lets it make a new file instead.
 func (l *logFiles) ReuseForWrite(old, name string, c vfs.DiskWriteCategory) (vfs.File, error) {
 	if !l.noRecycle.Load() {
-		return l.FS.ReuseForWrite(old, name, c)
+		f, err := l.FS.ReuseForWrite(old, name, c)
+		if err != nil {
+			return nil, err
+		}
+		return fillRecycled(f)
 	}
 	if err := l.Remove(old); err != nil {
 		return nil, err

@@ -22,6 +22,9 @@ const (
 // Create satisfies vfs.FS.
 func (l *logFiles) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
 	f, err := l.FS.Create(name, c)
+	if err == nil && strings.HasSuffix(name, ".log") {
+		return &filledWAL{File: f}, nil
+	}
 	if err != nil || !strings.HasSuffix(name, ".sst") || runtime.GOMAXPROCS(0) > 1 {
 		return f, err
 	}
