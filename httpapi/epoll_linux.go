@@ -39,8 +39,13 @@ func newEpoll() (*epoll, error) {
 }
 
 // add watches fd, edge-triggered. Data already buffered is reported too.
-func (p *epoll) add(fd int) error {
-	return unix.EpollCtl(p.fd, unix.EPOLL_CTL_ADD, fd, &unix.EpollEvent{
+func (p *epoll) add(fd int) error { return p.watch(unix.EPOLL_CTL_ADD, fd) }
+
+// rearm reports a watched fd again if it is still readable or closed.
+func (p *epoll) rearm(fd int) error { return p.watch(unix.EPOLL_CTL_MOD, fd) }
+
+func (p *epoll) watch(op, fd int) error {
+	return unix.EpollCtl(p.fd, op, fd, &unix.EpollEvent{
 		Events: unix.EPOLLIN | unix.EPOLLRDHUP | unix.EPOLLET, Fd: int32(fd),
 	})
 }

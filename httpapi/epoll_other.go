@@ -13,3 +13,5 @@ func (*epoll) add(int) error           { return errors.ErrUnsupported }
 func (*epoll) remove(int) error        { return errors.ErrUnsupported }
 func (*epoll) run(func([]readySocket)) {}
 func (*epoll) close() error            { return errors.ErrUnsupported }
+
+func (*epoll) rearm(int) error { return errors.ErrUnsupported }

@@ -16,14 +16,15 @@ import (
 // readBatchMax requests or sends a batch of responses.
 //
 // A connection joins after joinAfter consecutive fast-path requests while the server is busy, and
-// gives up its goroutine. It returns to its own reader on anything unusual: a partial, pipelined or
+// gives up its goroutine. It returns to its own reader on anything unusual: a pipelined or
 // fasthttp request, EOF or a deadline.
 //
-// Without io_uring, every connection keeps its reader.
+// Without io_uring, the loop makes ordinary system calls. Without epoll, every connection keeps its
+// reader.
 type eventLoop struct {
 	server  *Server
 	epoll   *epoll
-	ring    *uring.Ring               // used by read only
+	ring    batchIO               // used by read only
 	ready   [epollEventsMax]*fastConn // used by read only
 	writes  writeBatcher
 	batches sync.Pool       // *readBatch
@@ -43,8 +44,8 @@ const (
 	// spreadBatches batches use one goroutine per request.
 	spreadAfter   = 2 * time.Millisecond
 	spreadBatches = 64
-	// batchedReadBytes fits a single-code redemption with a full order.
-	batchedReadBytes = 4 << 10
+	// batchedReadBytes fits every request of the fast path.
+	batchedReadBytes = requestBufferBytes
 	// joinAfter excludes clients that often leave the fast path.
 	joinAfter = 8
 	// joinAmong is the minimum number of in-flight requests that makes batching worthwhile.
@@ -74,7 +75,8 @@ type readySocket struct {
 
 // eventLoops holds a server's loops, started on the first connection.
 type eventLoops struct {
-	off           bool // disables io_uring
+	off           bool // every connection keeps its reader
+noIOUring bool
 	joinAfter     int
 	joinAmong     int64
 	spreadAfter   time.Duration
@@ -102,7 +104,7 @@ func (s *Server) startLoops() {
 	for range (runtime.GOMAXPROCS(0) + processorsPerLoop - 1) / processorsPerLoop {
 		l, err := s.newEventLoop()
 		if err != nil {
-			s.log.Info("io_uring is not available: using unbatched I/O, which needs slightly more CPU", "error", err)
+			s.log.Info("epoll is not available: using unbatched I/O, which needs slightly more CPU", "error", err)
 			return
 		}
 		s.loops.all = append(s.loops.all, l)
@@ -113,15 +115,11 @@ func (s *Server) newEventLoop() (*eventLoop, error) {
 	l := &eventLoop{server: s, conns: make(map[int]*fastConn)}
 	l.batches.New = func() any { return newReadBatch(l) }
 	var err error
-	if l.ring, err = uring.New(); err != nil {
-		return nil, err
-	}
-	if l.epoll, err = newEpoll(); err != nil {
-		return nil, errors.Join(err, l.ring.Close())
-	}
-	if err := l.writes.open(); err != nil {
-		return nil, errors.Join(err, l.epoll.close(), l.ring.Close())
-	}
+if l.epoll, err = newEpoll(); err != nil {
+return nil, err
+}
+l.ring = s.newBatchIO()
+l.writes.open(s.newBatchIO())
 	l.running.Go(func() { l.epoll.run(l.read) })
 	l.running.Go(l.writes.run)
 	return l, nil
@@ -202,22 +200,34 @@ func (c *fastConn) serveRead(buf *requestBuffer, op *uring.Op) {
 		}
 	}()
 	if op.Err != nil || op.N == 0 || op.N == len(op.Buf) || c.responseState.Load() != responseNone || c.closing.Load() {
-		c.received = append(c.received[:0], op.Buf[:op.N]...)
-		if op.N > 0 && c.responseState.Load() == responseNone {
+		c.received = append(c.received, op.Buf[:op.N]...)
+		if op.N > 0 && c.fragments == 0 && c.responseState.Load() == responseNone {
 			c.waitUntil(time.Now().Add(c.server.limits.ReadTimeout)) // as in keepPartial
 		}
 		c.leaveLoop(exitNone)
 		return
 	}
 	c.exit = exitClose
-	switch {
-	case c.serveReceived(buf, copy(buf.in[:], op.Buf[:op.N])):
+	n := copy(buf.in[:], c.received) // the start of a partial request
+	n += copy(buf.in[n:], op.Buf[:op.N])
+	if c.serveReceived(buf, n) {
 		c.leaveLoop(c.exit)
-	case len(c.received) == 0 && c.loopState.CompareAndSwap(loopServing, loopIdle):
-		c.leaveLoopIfLate()
-	default:
-		c.leaveLoop(exitNone)
+		return
 	}
+
+	if !c.loopState.CompareAndSwap(loopServing, loopIdle) {
+		c.loop.rearm(c)
+	}
+	c.leaveLoopIfLate()
+}
+
+// rearm makes c idle, and has epoll repeat the event that arrived while c was being served.
+func (l *eventLoop) rearm(c *fastConn) {
+	l.mu.Lock()
+	defer l.mu.Unlock() // blocks remove, so the descriptor stays open
+
+	c.loopState.Store(loopIdle)
+	_ = l.epoll.rearm(c.fd) // cannot fail: the descriptor is open and was added
 }
 
 // leaveLoop hands c to a new reader, which resumes at exit. The loop may have consumed the EOF

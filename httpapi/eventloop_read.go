@@ -50,7 +50,7 @@ func (l *eventLoop) read(all []readySocket) {
 		if c == nil || !c.claim(r.ended) {
 			continue
 		}
-		b.conns[b.size], b.ops[b.size] = c, uring.Op{FD: c.fd, Buf: b.data[b.size][:]}
+		b.conns[b.size], b.ops[b.size] = c, uring.Op{FD: c.fd, Buf: b.data[b.size][:batchedReadBytes-len(c.received)]}
 		if b.size++; b.size == readBatchMax {
 			l.serve(b)
 			b = l.batches.Get().(*readBatch)

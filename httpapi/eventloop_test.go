@@ -17,7 +17,7 @@ import (
 )
 
 // startInLoop starts a server with connections that are all idle and, where the machine has
-// io_uring, in the event loop. Elsewhere they have readers of their own, which must behave in
+// epoll, in the event loop. Elsewhere they have readers of their own, which must behave in
 // the same way.
 func startInLoop(t *testing.T, limits Limits, count int) (*testServer, []net.Conn) {
 	t.Helper()
@@ -271,7 +271,14 @@ func TestEndedConnectionsLeaveTheEventLoop(t *testing.T) {
 const withoutIOUring = "TestWithoutIOUring/"
 
 // Without this the tests of connections hold only where the machine has io_uring.
-func TestWithoutIOUring(t *testing.T) {
+func TestWithoutIOUring(t *testing.T) { runTransportTests(t) }
+
+// withoutEventLoop begins the names of tests whose connections keep their readers.
+const withoutEventLoop = "TestWithoutEventLoop/"
+
+func TestWithoutEventLoop(t *testing.T) { runTransportTests(t) }
+
+func runTransportTests(t *testing.T) {
 	for name, test := range map[string]func(*testing.T){
 		"answers": TestEventLoopRespondsToEveryClient, "waiting": TestEventLoopContinuesWhileOneRequestWaits,
 		"deadlines": TestEventLoopKeepsDeadlines, "ends": TestEndedConnectionsLeaveTheEventLoop,

@@ -10,7 +10,7 @@ import (
 // waiting, and run flushes continuously, so batches grow with load and a lone response waits only
 // for a wakeup.
 type writeBatcher struct {
-	ring *uring.Ring // used by run only
+	ring batchIO // used by run only
 	wake chan struct{}
 	done chan struct{}
 
@@ -40,10 +40,9 @@ const (
 	writeBatchRetainedMax = 1 << 20
 )
 
-func (w *writeBatcher) open() (err error) {
+func (w *writeBatcher) open(ring batchIO) {
 	w.wake, w.done, w.next = make(chan struct{}, 1), make(chan struct{}), new(writeBatch)
-	w.ring, err = uring.New()
-	return err
+	w.ring = ring
 }
 
 // stop ends run. All responses must have been sent.
@@ -82,7 +81,7 @@ func (w *writeBatcher) run() {
 }
 
 // send writes the batch and passes each connection its unsent remainder.
-func (b *writeBatch) send(ring *uring.Ring) {
+func (b *writeBatch) send(ring batchIO) {
 	begin := 0
 	for _, w := range b.writes {
 		b.ops = append(b.ops, uring.Op{FD: w.to.fd, Buf: b.data[begin:w.end]})

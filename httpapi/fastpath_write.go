@@ -125,7 +125,7 @@ func (c *fastConn) send(head, body []byte, idle time.Time, last bool) {
 	switch {
 	case c.writer.closed:
 		c.writer.mu.Unlock()
-	case c.loop != nil && len(head)+len(body) <= batchedWriteBytes:
+	case c.sharesReader() && len(head)+len(body) <= batchedWriteBytes:
 		c.loop.writes.add(c, head, body, last)
 	default:
 		rest, err := c.write(append(head, body...))

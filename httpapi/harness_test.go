@@ -67,6 +67,7 @@ func startWith(t *testing.T, limits Limits, e Engine) (n *testServer, serve func
 		t.Fatal(err)
 	}
 	server.loops.joinAfter, server.loops.joinAmong = 0, 0
+	server.loops.off = strings.HasPrefix(t.Name(), withoutEventLoop)
 	n.server = server
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

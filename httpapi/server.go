@@ -134,7 +134,7 @@ func New(c Config) (*Server, error) {
 		fastRoutes:    map[string]*route{},
 		commands:      map[string]*route{},
 		replayRoutes:  map[string]*route{},
-		loops:         eventLoops{off: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
+		loops:         eventLoops{noIOUring: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
 	}
 	_, s.reusesBodies = c.Engine.(*engine.Engine)
 	s.UseProxies(c.Proxies)
