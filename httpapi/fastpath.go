@@ -15,7 +15,7 @@ import (
 // hundreds of them, cache misses dominate. The fast path instead decodes into recently used memory
 // and submits asynchronously; the goroutine that delivers the result writes the response.
 //
-// It handles only small, complete POSTs to fastRoutes with a Content-Length. The rest goes to
+// It handles only small, complete requests to fastRoutes with a Content-Length. The rest goes to
 // fasthttp (fallback.go), one request at a time if the length is known. Both share the header
 // parser, handlers and limits.
 

@@ -23,7 +23,7 @@ func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 	c.waitUntil(time.Time{})
 	buf.resetResponse()
 	x := c.server.begin(f.route, &buf.ctx)
-	x.fast, x.fastBody = c, buf.in[f.head:f.end]
+	x.fast, x.fastBody, x.fastID = c, buf.in[f.head:f.end], string(f.id)
 	err := x.run()
 	if err == errPending {
 		return
@@ -54,6 +54,17 @@ func (x *exchange) Answered(result error) {
 
 		return x.finishRedeem(result)
 	})
+}
+
+// runBlocking runs the rest of a request that waits for the log, without delaying other connections.
+func (x *exchange) runBlocking(rest handler) error {
+	if x.fast == nil || !x.fast.sharesReader() {
+		return rest(x)
+	}
+
+	x.server.blocking.Go(func() { x.complete(rest) })
+
+	return errPending
 }
 
 // complete runs the rest of a pending request and responds. On the fast path, the request's header is

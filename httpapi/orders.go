@@ -12,7 +12,9 @@ func putOrder(x *exchange) error {
 	if err := req.Decode(x.body); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
+	return x.runBlocking(func(x *exchange) error {
+return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
+})
 }
 
 // updateOrder handles PUT /v1/orders/{orderId}.
@@ -25,7 +27,9 @@ func updateOrder(x *exchange) error {
 	if err := req.Decode(x.body); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
+	return x.runBlocking(func(x *exchange) error {
+return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
+})
 }
 
 // changeOrder handles POST /v1/orders/{orderId}/changes.

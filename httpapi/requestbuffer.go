@@ -46,6 +46,7 @@ func (b *requestBuffer) resetResponse() {
 type frame struct {
 	partial bool   // the rest may still arrive
 	route   *route // nil: fasthttp serves it
+	id []byte // the route's path parameter
 	head    int    // bytes of the header
 	end     int    // bytes of header and body
 	bounded bool   // end is known
@@ -80,8 +81,8 @@ func (b *requestBuffer) parse(s *Server, n int) (f frame) {
 	// The length is -1 for chunks, and the sum overflows for the largest length.
 	f.bounded = f.end >= f.head && h.IsHTTP11() && !h.ConnectionClose() && !h.ConnectionUpgrade() &&
 		len(canonicalHeader(h, fasthttp.HeaderExpect)) == 0 && (length == 0 || !h.IsGet() && !h.IsHead())
-	if f.bounded && length > 0 && h.IsPost() && f.end <= len(b.in) {
-		f.route = s.fastRoutes[string(h.RequestURI())]
+	if f.bounded && length > 0 && f.end <= len(b.in) {
+		f.route, f.id = s.fastRoutes.find(h)
 		if f.route != nil && !b.isValidHost(h.Host()) {
 			f.route = nil // fasthttp rejects the Host
 		}

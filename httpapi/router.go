@@ -40,7 +40,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 			s.replayRoutes[line.method+" "+line.path] = line
 		}
 		if line.fast {
-			s.fastRoutes[line.path], s.fastRoutes[line.path+"/"] = line, line
+			s.fastRoutes.add(line)
 		}
 	}
 	other := s.metrics.route("other", false)

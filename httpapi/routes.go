@@ -31,8 +31,9 @@ type route struct {
 	handle handler
 	// limit is the maximum body size in bytes; 0 uses the body kind's default.
 	limit int
-	// fast enables the fast path. The route must be a POST without path parameters, and its handler
-	// must return errPending instead of blocking.
+	// fast enables the fast path. The route must be a POST without path parameters, or a PUT whose
+	// path ends in its only one. Its handler must not read the query or headers, and must return
+	// errPending instead of blocking.
 	fast bool
 	// minimal enables Prefer: return=minimal.
 	minimal bool
@@ -191,11 +192,11 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/publications", name: "publications.list", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listPublications},
 		{method: get, path: "/v1/publications/create", name: "publications.create_by_get", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: publishByQuery},
 		{method: put, path: "/v1/customers/{customerId}/earlier-orders", name: "customers.earlier_orders", access: accessChange, area: staff.Customers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.SetEarlierOrders)},
-		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: putOrder},
+		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: putOrder, fast: true},
 		{method: post, path: "/v1/orders/{orderId}/changes", name: "orders.change", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: changeOrder},
 		{method: get, path: "/v1/orders", name: "orders.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOrders, unmaskedFilter: "source_id"},
 		{method: get, path: "/v1/orders/{orderId}", name: "orders.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Order)},
-		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder},
+		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder, fast: true},
 		{method: get, path: "/v1/sold-beyond-limit", name: "beyond_limit.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listBeyondLimit},
 		{method: put, path: "/v1/sold-beyond-limit/{entryId}", name: "beyond_limit.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.UpdateBeyondLimit)},
 
@@ -247,8 +248,8 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/validation-rules/{ruleId}/assignments", name: "validation_rules.assignments", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listAssignments},
 		{method: del, path: "/v1/validation-rules/{ruleId}/assignments/{assignmentId}", name: "validation_rules.unassign", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: deleteByChildID(assignmentID, Engine.UnassignValidationRule)},
 
-		{method: post, path: "/v1/promotions/validation", name: "promotions.validate", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: validatePromotions},
-		{method: post, path: "/v1/qualifications", name: "qualifications.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualify},
+		{method: post, path: "/v1/promotions/validation", name: "promotions.validate", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: validatePromotions, fast: true},
+		{method: post, path: "/v1/qualifications", name: "qualifications.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualify, fast: true},
 		{method: post, path: "/v1/vouchers/qualification", name: "qualifications.vouchers", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioWallet)},
 		{method: post, path: "/v1/campaigns/qualification", name: "qualifications.campaigns", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioCampaigns)},
 		{method: get, path: "/v1/promotions/tiers", name: "promotions.tiers", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: listTiers},

@@ -99,7 +99,8 @@ type Server struct {
 	// reusesBodies is set for *engine.Engine, which keeps no part of a redemption request (H1).
 	reusesBodies bool
 
-	fastRoutes map[string]*route // by path
+	fastRoutes fastRouter
+blocking workerpool.Pool // see exchange.runBlocking
 	commands   map[string]*route // routes for queued commands, by path
 	// routes that approvals can replay, by method and path
 	replayRoutes map[string]*route
@@ -131,7 +132,7 @@ func New(c Config) (*Server, error) {
 		downloads:     streams{perKey: map[uint32]int{}},
 		downloadSlots: make(chan struct{}, downloadConcurrency()),
 		conns:         newConns(limits.Connections, limits.ConnectionsPerIP),
-		fastRoutes:    map[string]*route{},
+		fastRoutes: newFastRouter(),
 		commands:      map[string]*route{},
 		replayRoutes:  map[string]*route{},
 		loops:         eventLoops{noIOUring: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
@@ -302,6 +303,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	}
 	s.writers.Wait()
 	s.scheduler.close()
+s.blocking.Close()
 	s.sweepOnce.Do(func() {}) // keep a late Serve from starting the sweeper
 	s.sweeping.Wait()
 	return err
