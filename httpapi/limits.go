@@ -21,8 +21,8 @@ const (
 	// tripled by escaping), key, tokens and the headers of two proxies.
 	headerBytesMax = 8 << 10
 
-	// writeBufferBytes fits a redemption response, or five offers, in one system call.
-	writeBufferBytes = 8 << 10
+	// writeBufferBytes is one TLS record. It fits the response for a cart of 25 lines in one system call.
+	writeBufferBytes = 16 << 10
 
 	// smallBodyBytes is the largest body that does not count against
 	// Limits.BodyBytesInFlight. The number of connections bounds small bodies.
@@ -120,7 +120,7 @@ type Limits struct {
 	Heartbeat time.Duration
 
 	// Connections limits open connections, subject to the file descriptor limit. The default,
-	// 8,192, uses about 200 MB when all are busy.
+	// 8,192, uses about 270 MB when all are busy.
 	Connections int
 	// ConnectionsPerIP defaults to half of Connections, since a proxy's clients share one address.
 	ConnectionsPerIP int

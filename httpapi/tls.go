@@ -16,6 +16,7 @@ func (s *Server) ServeTLS(ln net.Listener, certificate *certfiles.Pair) error {
 	s.certificate.Store(certificate)
 	c := certificate.Server()
 	c.NextProtos = []string{"http/1.1"}
+	c.DynamicRecordSizingDisabled = true // each record is a system call, and clients need the whole response
 	return s.accept(ln, func(conn net.Conn) { s.serveTLSConn(conn, c) })
 }
 
