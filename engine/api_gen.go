@@ -2118,6 +2118,13 @@ func (e *Engine) ReleaseSession(ctx context.Context, c Call, code, key string) e
 	return e.redemption.ReleaseSession(ctx, c, code, key)
 }
 
+// ReserveLater is Validate without waiting for a reservation's log write. The callback receives the
+// result exactly once, possibly before ReserveLater returns. Until then the engine owns req and out.
+// out points into reused memory, and is valid only during the callback.
+func (e *Engine) ReserveLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to Answered) {
+	e.redemption.ReserveLater(ctx, c, req, out, to)
+}
+
 // UpdateBeyondLimit marks an over-limit sale as open or resolved.
 func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	return e.redemption.UpdateBeyondLimit(ctx, c, id, req)

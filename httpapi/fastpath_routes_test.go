@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 )
 
@@ -54,3 +55,5 @@ func TestCheckoutStaysInTheEventLoop(t *testing.T) {
 		n.wantNumbers(in, i, i+1)
 	}
 }
+
+var _ asyncReserver = (*engine.Engine)(nil)

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
@@ -87,7 +88,40 @@ func validate(x *exchange) error {
 	return x.schedule(validationPriority(req), runValidation)
 }
 
+// asyncReserver is an Engine that can reserve without blocking.
+type asyncReserver interface {
+	ReserveLater(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to engine.Answered)
+}
+
+// pendingReservation is an exchange that waits for ReserveLater.
+type pendingReservation exchange
+
+// Answered implements engine.Answered.
+func (p *pendingReservation) Answered(result error) {
+	(*exchange)(p).complete(func(x *exchange) error {
+		if errors.Is(result, engine.ErrPanic) {
+			panic(result)
+		}
+
+		err := result
+		if err == nil {
+			err = x.writePreferred(&x.validation.out)
+		}
+
+		x.validation.out = wire.ValidationResponse{} // it is borrowed
+		x.recycleValidation()
+
+		return err
+	})
+}
+
 func runValidation(x *exchange) error {
+	reserver, async := x.server.engine.(asyncReserver)
+	if async && x.fast != nil && validationPriority(&x.validation.req) == priorityCheckout {
+		reserver.ReserveLater(x.ctx, x.call, &x.validation.req, &x.validation.out, (*pendingReservation)(x))
+		return errPending
+	}
+
 	err := x.writeValidation(x.validation)
 	x.recycleValidation()
 

@@ -21,6 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/workerpool"
 	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/web"
 	"github.com/scrip-engine/scrip/wire"
@@ -100,7 +101,7 @@ type Server struct {
 	reusesBodies bool
 
 	fastRoutes fastRouter
-blocking workerpool.Pool // see exchange.runBlocking
+	blocking   workerpool.Pool   // see exchange.runBlocking
 	commands   map[string]*route // routes for queued commands, by path
 	// routes that approvals can replay, by method and path
 	replayRoutes map[string]*route
@@ -132,7 +133,7 @@ func New(c Config) (*Server, error) {
 		downloads:     streams{perKey: map[uint32]int{}},
 		downloadSlots: make(chan struct{}, downloadConcurrency()),
 		conns:         newConns(limits.Connections, limits.ConnectionsPerIP),
-		fastRoutes: newFastRouter(),
+		fastRoutes:    newFastRouter(),
 		commands:      map[string]*route{},
 		replayRoutes:  map[string]*route{},
 		loops:         eventLoops{noIOUring: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
@@ -303,7 +304,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	}
 	s.writers.Wait()
 	s.scheduler.close()
-s.blocking.Close()
+	s.blocking.Close()
 	s.sweepOnce.Do(func() {}) // keep a late Serve from starting the sweeper
 	s.sweeping.Wait()
 	return err

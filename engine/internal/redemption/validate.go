@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -112,6 +113,15 @@ func (val validation) respond(ctx context.Context, out *wire.ValidationResponse)
 
 // validate runs the validation. Its result is linearizable, like a redemption's.
 func (val validation) validate(ctx context.Context) error {
+	if err := val.start(ctx); err != nil {
+		return err
+	}
+
+	return val.conclude(val.run(ctx, val))
+}
+
+// start prepares the first attempt.
+func (val validation) start(ctx context.Context) error {
 	val.readOnly = val.req.Session == nil || val.assume.Simulation
 	if val.req.Past {
 		return val.checkImport()
@@ -131,7 +141,11 @@ func (val validation) validate(ctx context.Context) error {
 	} else if err := val.confirmLeadership(ctx); err != nil {
 		return err
 	}
-	reply, err := val.run(ctx, val)
+	return nil
+}
+
+// conclude records the result of the last attempt.
+func (val validation) conclude(reply shard.Reply, err error) error {
 	val.session.until = reply.ReservedUntil
 	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
 		val.session.until = val.Now + val.Evaluation.sessionTTL()

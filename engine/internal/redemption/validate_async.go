@@ -1,0 +1,105 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/raftstore"
+	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ReserveLater is Validate without waiting for a reservation's log write. The callback receives the
+// result exactly once, possibly before ReserveLater returns. Until then the engine owns req and out.
+// out points into reused memory, and is valid only during the callback.
+func (svc *Service) ReserveLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to Answered) {
+	defer recoverPanic(to)
+
+	r := &asyncReservation{val: svc.newValidation(&c, req), ctx: ctx, out: out, to: to}
+	if err := r.val.start(ctx); err != nil {
+		r.deliver(shard.Reply{}, err)
+		return
+	}
+
+	if reply, done, err := r.val.decide(ctx, r.val); done {
+		r.deliver(reply, err)
+		return
+	}
+
+	if err := r.submit(); err != nil {
+		r.deliver(shard.Reply{}, err)
+	}
+}
+
+// asyncReservation is a call of ReserveLater.
+type asyncReservation struct {
+	val validation
+	ctx context.Context
+	out *wire.ValidationResponse
+	to  Answered
+}
+
+// submit is a non-blocking propose. If it succeeds, OnResult owns r.
+func (r *asyncReservation) submit() error {
+	cmd, err := r.val.prepare(r.ctx, r.val)
+	if err != nil {
+		return err
+	}
+
+	if err := r.val.Service.core.Submit(r.ctx, r.val.Group, cmd, r); err != nil {
+		return r.val.endCommit(err)
+	}
+
+	return nil
+}
+
+// OnResult satisfies raftstore.Waiter.
+func (r *asyncReservation) OnResult(reply shard.Reply, _ raftstore.Commit, err error) {
+	r.val.Service.core.Gate.Leave()
+	defer recoverPanic(r.to)
+
+	err = r.val.endCommit(err)
+	reserved := reply.Outcome == coupon.OK && !reply.Replayed
+	if err != nil || reserved {
+		r.deliver(reply, err)
+		return
+	}
+
+	go r.settle(reply)
+}
+
+// settle continues like Validate, and may block.
+func (r *asyncReservation) settle(reply shard.Reply) {
+	defer recoverPanic(r.to)
+
+	done, err := r.val.settle(r.ctx, &reply)
+	if !done {
+		reply, err = r.val.run(r.ctx, r.val)
+	}
+
+	r.deliver(reply, err)
+}
+
+func (r *asyncReservation) deliver(reply shard.Reply, err error) {
+	val := r.val
+	if err := val.conclude(reply, err); err != nil {
+		val.logDecline(refusals.Validation, err)
+		r.to.Answered(err)
+		val.Release()
+
+		return
+	}
+
+	b := fromPool[render.Buffer](&val.Service.render.Buffers)
+	err = val.render(b, r.out)
+	if err == nil {
+		val.keepApplicable(r.out)
+	}
+
+	r.to.Answered(err)
+	val.Service.render.Recycle(b)
+	val.Release()
+}
