@@ -136,7 +136,7 @@ func (c *fastConn) send(head, body []byte, idle time.Time, last bool) {
 	switch {
 	case c.writer.closed:
 		c.writer.mu.Unlock()
-	case c.sharesReader() && len(head)+len(body) <= batchedWriteBytes:
+	case c.sharesReader() && !c.server.loops.noIOUring && len(head)+len(body) <= batchedWriteBytes:
 		c.loop.writes.add(c, head, body, last)
 	default:
 		rest, err := c.write(append(head, body...))
