@@ -36,7 +36,7 @@
 // A commit holds about commitKeys keys, and a page at most pageMax entries. Memory grows from under
 // 2 MB to about 90 MB in a long sale. The bounds are 48 MB for Pebble, 48 MB for cached heads and
 // counts, 35 MB for the write buffer and the nursery, 9 MB for recent orders, and 16 MB for the
-// existence filter, or 48 MB beyond six million keys.
+// existence filter, which takes 48 MB beyond six million keys and 112 MB beyond 19 million.
 //
 // # Non-goals
 //

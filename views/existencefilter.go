@@ -36,6 +36,7 @@ const (
 	filterSmallBlocks  = 4 << 10   // 256 KiB, 100,000 keys
 	filterMediumBlocks = 256 << 10 // 16 MiB, 6 million keys
 	filterLargeBlocks  = 512 << 10 // 32 MiB, 12 million keys
+	filterHugeBlocks   = 1 << 20   // 64 MiB, 25 million keys
 	// filterBlockKeys keeps the false positives of a full layer below 0.1%.
 	filterBlockKeys = 24
 	// filterScanKeys is the number of keys that scan loads per call: about 15 ms. A follower
@@ -68,7 +69,7 @@ func (h keyHash) block(layer []filterBlock) *filterBlock {
 }
 
 func newExistenceFilter(shard, followers int) *existenceFilter {
-	s := &existenceFilter{growth: []int{filterMediumBlocks / followers, filterLargeBlocks / followers}}
+	s := &existenceFilter{growth: []int{filterMediumBlocks / followers, filterLargeBlocks / followers, filterHugeBlocks / followers}}
 	s.layers.Store(&[][]filterBlock{make([]filterBlock, max(1, filterSmallBlocks/followers))})
 	for _, kind := range [...]byte{keyList, keyCounts} {
 		from := appendShard(nil, kind, shard)

@@ -123,7 +123,7 @@ func TestCacheKeepsHotEntries(t *testing.T) {
 func TestExistenceFilterIsAccurateAndBounded(t *testing.T) {
 	t.Parallel()
 	const followers = 256
-	const blocks = (filterSmallBlocks + filterMediumBlocks + filterLargeBlocks) / followers
+	const blocks = (filterSmallBlocks + filterMediumBlocks + filterLargeBlocks + filterHugeBlocks) / followers
 	const capacity = blocks * filterBlockKeys
 	s := newExistenceFilter(0, followers)
 	s.unread = nil
