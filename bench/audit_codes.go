@@ -9,6 +9,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,11 +65,18 @@ func (a *auditor) unlessRejected(err error) error {
 
 // retry returns the request that was sent for op.
 func (s *Shape) retry(op *Op) (*wire.RedeemRequest, error) {
-	if s.orders == nil {
-		return s.request(op), nil
-	}
 	r := new(wire.RedeemRequest)
-	return r, r.Decode(s.orders.appendBody(nil, s, op))
+
+	switch {
+	case s.shop != nil:
+		var visit shopload.Visit
+		s.fillVisit(&visit, op)
+		return r, r.Decode(s.shop.AppendBody(nil, shopload.Redeem, &visit))
+	case s.orders != nil:
+		return r, r.Decode(s.orders.appendBody(nil, s, op))
+	}
+
+	return s.request(op), nil
 }
 
 // request must match the original request exactly for the idempotency key to replay.

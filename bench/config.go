@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
 // Target is the system under test.
@@ -52,8 +53,12 @@ type Config struct {
 	Zipf float64
 	// Customers is the number of customer IDs to cycle through; 0 omits the customer.
 	Customers uint64
-	// OrdersFile is the path of an order export that the orders scenario replays.
+	// OrdersFile is the path of an order export that the orders and shop scenarios replay.
 	OrdersFile string
+	// OrdersMap holds mapping entries for OrdersFile, such as COLUMN=FIELD.
+	OrdersMap []string
+	// Promotions is the number of automatic promotions in the shop scenario.
+	Promotions int
 	// BatchSize is the number of redemptions in a batch.
 	BatchSize uint64
 	// Balance of every gift card.
@@ -85,9 +90,7 @@ func (c *Config) check() error {
 	if c.Codes > CodesMax {
 		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
 	}
-	if c.OrdersFile != "" && c.Scenario != scenarioOrders {
-		errs = append(errs, fmt.Errorf("orders file: %s cannot replay one; use the orders scenario", c.Scenario))
-	}
+	errs = append(errs, c.checkCarts())
 	if c.Units < 0 || c.Units > 0 && (c.Scenario != "flash-sale" || c.Codes > 1 || c.Units > c.Limit) {
 		errs = append(errs, errors.New("units: must be from 1 to the limit, in a flash-sale with one code"))
 	}
@@ -98,4 +101,19 @@ func (c *Config) check() error {
 		errs = append(errs, errors.New("target: neither an address nor an engine"))
 	}
 	return errors.Join(errs...)
+}
+
+func (c *Config) checkCarts() error {
+	replays := c.Scenario == scenarioOrders || c.Scenario == scenarioShop
+
+	switch {
+	case c.OrdersFile != "" && !replays:
+		return fmt.Errorf("orders file: %s cannot replay one; use the shop or orders scenario", c.Scenario)
+	case c.OrdersFile == "" && len(c.OrdersMap) > 0:
+		return errors.New("map: requires an orders file")
+	case c.Promotions < 0 || c.Promotions > shopload.PromotionsMax:
+		return fmt.Errorf("promotions: %d is not between 0 and %d", c.Promotions, shopload.PromotionsMax)
+	}
+
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -138,7 +139,9 @@ func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 	if err := errors.Join(failed...); err != nil {
 		return err
 	}
-	for _, id := range l.campaignIDs {
+
+	return shopload.InParallel(len(l.campaignIDs), func(i int) error {
+		id := l.campaignIDs[i]
 		job, err := c.DeleteCampaign(ctx, id)
 		if err == nil {
 			_, err = c.Wait(ctx, job.AsyncActionID, nil)
@@ -146,6 +149,6 @@ func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 		if err != nil {
 			return fmt.Errorf("delete campaign %s: %w", id, err)
 		}
-	}
-	return nil
+		return nil
+	})
 }

@@ -18,15 +18,32 @@ const (
 	kinds
 )
 
+// The kinds of the shop scenario. They are separate because exported arrays have the length kinds.
+const (
+	kindPrice = kinds + iota
+	kindReserve
+	kindReserveForPayment
+	kindMarkPaid
+	allKinds
+)
+
 // kindNames are the names in reports and flags.
-var kindNames = [kinds]string{"redeem", "validate", "rollback", "batch", "guess", "list-first", "list-deep", "qualify"}
+var kindNames = [allKinds]string{
+	"redeem", "validate", "rollback", "batch", "guess", "list-first", "list-deep", "qualify",
+	"price", "reserve", "reserve-for-payment", "mark-paid",
+}
 
 // String returns the name in reports.
 func (k Kind) String() string { return kindNames[k] }
 
 // Changes reports whether k is a write, whose outcome is unknown without a response (P5).
 func (k Kind) Changes() bool {
-	return k == Redeem || k == Rollback || k == Batch || k == Guess
+	switch k {
+	case Redeem, Rollback, Batch, Guess, kindReserve, kindReserveForPayment, kindMarkPaid:
+		return true
+	}
+
+	return false
 }
 
 // redeems reports whether a success of this kind is one or more redemptions.
@@ -49,6 +66,8 @@ type Op struct {
 	ID []byte
 	// Step is the script's position in a multi-request flow.
 	Step uint8
+
+	quote int64 // the total of a visit's reservation for payment
 }
 
 // Class is the outcome of a request (B2).
@@ -87,6 +106,8 @@ type Verdict struct {
 	ID []byte
 	// Amount is the amount debited from a gift card.
 	Amount int64
+
+	total int64 // of the order, in the shop scenario
 }
 
 func (v *Verdict) reset() {
@@ -135,7 +156,7 @@ type Script interface {
 func ParseShares(in map[string]float64) (out [kinds]float64, err error) {
 	for name, share := range in { // order: each sets its own element
 		found := false
-		for k, have := range kindNames {
+		for k, have := range kindNames[:kinds] {
 			if have == name && share >= 0 {
 				out[k], found = share, true
 			}

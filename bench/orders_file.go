@@ -2,18 +2,10 @@ package bench
 
 import (
 	"cmp"
-	"crypto/rand"
-	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
-	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	orderfile "github.com/scrip-engine/scrip/internal/importer/orders"
-	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,37 +27,19 @@ type ordersFile struct {
 	firstProblem string
 }
 
-// readOrders reads any file that the order history import accepts. It skips invalid orders, and
-// fails if no valid one remains.
-func readOrders(path string) (_ *ordersFile, err error) {
-	info, err := os.Stat(path)
-	if err != nil {
-		return nil, errors.Unwrap(err) // the caller names the path
-	}
-	if !info.Mode().IsRegular() {
-		return nil, errors.New("not a regular file; save the orders as a CSV file")
-	}
-	in, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, in.Close()) }()
-	open := func() (*spreadsheet.Table, error) {
-		return spreadsheet.Open(in, info.Size(), spreadsheet.Options{IsHeader: orderfile.IsHeader})
-	}
-	// Dates and currencies are not replayed, so ambiguous ones need no decision.
-	options := orderfile.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY}
-	options.Sort.CreateFile = func() (extsort.File, error) {
-		return extsort.CreateFile(vfs.Default, filepath.Join(os.TempDir(), "scrip-orders-"+rand.Text()), nil)
-	}
-	source, err := orderfile.Open(open, options)
-	if err != nil {
-		return nil, err
-	}
+// readOrders reads any file that the order history import accepts or, with mapping entries, that a
+// backtest accepts. It skips invalid orders, and fails if no valid one remains.
+func readOrders(path string, entries ...string) (_ *ordersFile, err error) {
 	f := &ordersFile{customers: map[wire.Person]uint64{}}
-	if err := source.Each(f.add); err != nil {
+	if len(entries) > 0 {
+		err = shopload.EachMappedOrder(path, entries, f.add)
+	} else {
+		err = shopload.EachOrder(path, f.add)
+	}
+	if err != nil {
 		return nil, err
 	}
+
 	if len(f.orders) == 0 {
 		return nil, fmt.Errorf("no valid orders: %s", cmp.Or(f.firstProblem, "add at least one below the header"))
 	}

@@ -65,6 +65,7 @@ func TestInvalidOrdersFile(t *testing.T) {
 		{scenarioOrders, writeOrders(t, "a,b\n1,2\n"), "Order number"},
 		{scenarioOrders, writeOrders(t, ordersHeader), "no valid orders"},
 		{scenarioOrders, writeOrders(t, ordersHeader+"1,2025-01-01,c,oops,cup,1,3.00\n"), "line 2: Total"},
+		{scenarioShop, writeOrders(t, "Order,Date,Total\n1,2025-01-01,3.00\n"), "line items"},
 		{"hot", "orders.csv", "orders scenario"},
 	} {
 		c := small(t, tc.scenario, Target{})

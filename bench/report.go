@@ -190,7 +190,7 @@ func newResult(run int, l *Load, t *Tally) *Result {
 	if t.SentLate != nil {
 		out.SentLate = millis(t.SentLate.ValueAtPercentile(99))
 	}
-	for k, kt := range t.Kinds {
+	for k, kt := range t.byKind() {
 		if kt != nil {
 			out.Kinds = append(out.Kinds, newKindResult(Kind(k), kt))
 		}

@@ -16,6 +16,8 @@ type phase struct {
 	shape  Shape
 	sets   []*Set
 	script func(lane int, l *Ledger) Script
+	// audit, if set, adds the scenario's own checks after unknown redemptions are resolved.
+	audit func(context.Context, *Audit) error
 }
 
 type scenario interface {
@@ -148,7 +150,7 @@ func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, e
 			ledgers = append(ledgers, new(Ledger))
 			return p.script(lane, ledgers[len(ledgers)-1])
 		},
-		Protocol: func() Protocol { return NewHTTP(b.Target.Address, b.Target.Key, &p.shape) },
+		Protocol: func() Protocol { return b.protocol(&p.shape) },
 		Live:     b.Live, Portable: b.Portable,
 	}
 	job.Load.Seed = mix(b.Seed + uint64(run))
@@ -167,11 +169,26 @@ func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, e
 	return &phaseRun{phase: p, run: run, result: result, ledgers: ledgers}, nil
 }
 
+func (b *bench) protocol(shape *Shape) Protocol {
+	host, key := b.Target.Address, b.Target.Key
+	plain := NewHTTP(host, key, shape)
+	if shape.shop == nil {
+		return plain
+	}
+
+	return &shopProtocol{HTTP: plain, encoder: shape.shop.NewEncoder(host, key.AppID, key.AppToken)}
+}
+
 func (b *bench) auditPhase(ctx context.Context, c *phaseRun) (err error) {
 	if b.Target.Admin != nil && len(c.sets) > 0 {
 		b.Say("run %d of %d: audit", c.run+1, b.Runs)
 		if c.result.Audit, err = audit(ctx, b.Target.Admin, &c.shape, c.sets, c.ledgers); err != nil {
 			return err
+		}
+		if c.audit != nil {
+			if err := c.audit(ctx, c.result.Audit); err != nil {
+				return err
+			}
 		}
 		if !c.result.Audit.Clean() {
 			b.fail("run %d of %s: the audit found: %s", c.run+1, c.label, strings.Join(c.result.Audit.Violations, "; "))

@@ -24,7 +24,7 @@ func (s *orders) prepare(ctx context.Context, b *bench) error {
 	b.report.Settings.Answers = "full"
 	s.customers = b.Customers
 	if b.OrdersFile != "" {
-		file, err := readOrders(b.OrdersFile)
+		file, err := readOrders(b.OrdersFile, b.OrdersMap...)
 		if err != nil {
 			return fmt.Errorf("orders file %s: %w", b.OrdersFile, err)
 		}

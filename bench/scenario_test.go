@@ -73,9 +73,13 @@ func small(t *testing.T, scenario string, target Target) *Config {
 	if scenario == "flash-sale" {
 		rate, codes = 5000, 0 // its own would take three seconds
 	}
+	requests := int64(150)
+	if scenario == scenarioShop {
+		requests = 20 // visits of seven requests
+	}
 	return &Config{
-		Scenario: scenario, Target: target, Runs: 2, Codes: codes, Limit: 20, Crowd: 5, Times: 3, BatchSize: 10, Seed: seed >> 1, Version: "test",
-		Load: Load{Connections: 8, Threads: 1, Rate: rate, Requests: 150, Duration: time.Minute, Timeout: 20 * time.Second, Grace: 20 * time.Second},
+		Promotions: 10, Scenario: scenario, Target: target, Runs: 2, Codes: codes, Limit: 20, Crowd: 5, Times: 3, BatchSize: 10, Seed: seed >> 1, Version: "test",
+		Load: Load{Connections: 8, Threads: 1, Rate: rate, Requests: requests, Duration: time.Minute, Timeout: 20 * time.Second, Grace: 20 * time.Second},
 	}
 }
 
@@ -114,6 +118,7 @@ func TestScenarios(t *testing.T) {
 	want := map[string]func(t *testing.T, r *Report){
 		"redeem":     func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"orders":     func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
+		"shop":       func(t *testing.T, r *Report) { expect(t, r, "mark-paid", 1) },
 		"hot":        func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"gift-cards": func(t *testing.T, r *Report) { expect(t, r, "redeem", 300) },
 		"mixed":      func(t *testing.T, r *Report) { expect(t, r, "redeem", 1) },
@@ -175,7 +180,7 @@ func TestScenarios(t *testing.T) {
 			again.Portable, again.Full, again.Customers, again.Seed = true, true, 50, again.Seed+1
 			check(t, measure(t, again))
 			w.leavesWhatWasPlanned(t, again)
-			if inside := small(t, name, w.inside); name != "lists" && name != "mixed" && name != "qualify" {
+			if inside := small(t, name, w.inside); name != "lists" && name != "mixed" && name != "qualify" && name != scenarioShop {
 				inside.Seed += 2
 				check(t, measure(t, inside))
 			}

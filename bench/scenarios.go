@@ -8,6 +8,9 @@ const (
 
 var scenarioTable = []scenarioEntry{
 	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
+	{scenarioShop, "whole visits: price a cart three times with automatic promotions, reserve, redeem and mark paid", func(*Config) scenario {
+		return new(shopScenario)
+	}},
 	{"redeem", "redeem unique codes, one per request", func(*Config) scenario {
 		return &redeemScenario{label: "redeem", unique: true, codes: uniqueCodes}
 	}},

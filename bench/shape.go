@@ -1,5 +1,7 @@
 package bench
 
+import "github.com/scrip-engine/scrip/internal/shopload"
+
 // Shape describes a run's requests independently of the protocol.
 type Shape struct {
 	Codes Codes
@@ -17,7 +19,8 @@ type Shape struct {
 	// Lists holds the paths for ListFirst and ListDeep.
 	Lists [2]string
 
-	orders *orders // renders redemption bodies if set
+	orders *orders        // renders redemption bodies if set
+	shop   *shopload.Shop // renders all requests if set
 }
 
 const (

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"slices"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -47,7 +48,8 @@ type Tally struct {
 	// RanOut is set if the script was exhausted early.
 	RanOut bool
 
-	warm int64 // end of warm-up
+	warm      int64 // end of warm-up
+	shopKinds [allKinds - kinds]*KindTally
 }
 
 func newTally(l *Load) *Tally {
@@ -105,11 +107,19 @@ func (t *Tally) record(k Kind, v *Verdict, due, now int64) {
 }
 
 func (t *Tally) kind(k Kind) *KindTally {
-	if t.Kinds[k] == nil {
-		t.Kinds[k] = &KindTally{Latency: newLatency()}
+	tallies := t.Kinds[:]
+	if k >= kinds {
+		tallies, k = t.shopKinds[:], k-kinds
 	}
-	return t.Kinds[k]
+
+	if tallies[k] == nil {
+		tallies[k] = &KindTally{Latency: newLatency()}
+	}
+	return tallies[k]
 }
+
+// byKind returns all tallies, indexed by kind. Unused ones are nil.
+func (t *Tally) byKind() []*KindTally { return slices.Concat(t.Kinds[:], t.shopKinds[:]) }
 
 func newLatency() *hdrhistogram.Histogram { return hdrhistogram.New(1, latencyMax, latencyDigits) }
 
@@ -128,7 +138,7 @@ func count(names map[string]int64, name []byte, n int64) {
 
 // merge adds what another lane of the same run counted.
 func (t *Tally) merge(o *Tally) {
-	for k, from := range o.Kinds {
+	for k, from := range o.byKind() {
 		if from == nil {
 			continue
 		}
@@ -180,7 +190,7 @@ func (t *Tally) Units() (n int64) {
 
 // Class counts a class over all kinds.
 func (t *Tally) Class(c Class) (n int64) {
-	for _, kt := range t.Kinds {
+	for _, kt := range t.byKind() {
 		if kt != nil {
 			n += kt.Classes[c]
 		}

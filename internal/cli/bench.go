@@ -31,30 +31,32 @@ type benchCmd struct {
 
 	Connections int           `short:"c" help:"Number of connections, or of in-process callers." default:"64"`
 	Threads     int           `help:"Number of load generator threads." default:"1"`
-	Rate        float64       `help:"Requests per second (open loop). With 0, each connection sends a request as soon as it gets a response."`
+	Rate        float64       `help:"Requests per second (open loop), or visits for shop. With 0, each connection sends a request as soon as it gets a response."`
 	Arrivals    string        `help:"Arrival distribution: poisson, constant or burst." enum:"poisson,constant,burst" default:"poisson"`
 	Burst       int           `help:"Requests per burst, with --arrivals=burst." default:"100"`
 	Duration    time.Duration `short:"d" help:"Measured duration of each run." default:"10s"`
 	WarmUp      time.Duration `help:"Unmeasured warm-up before each run." default:"2s"`
 	Runs        int           `help:"Number of runs." default:"3"`
-	Requests    int64         `help:"Stop a run after this many requests."`
+	Requests    int64         `help:"Stop a run after this many requests, or visits for shop."`
 	Wait        time.Duration `help:"Response timeout." default:"10s"`
 
-	Codes     uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
-	Limit     int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
-	Units     int64              `help:"Make --limit count units in flash-sale, at most N per customer." placeholder:"N"`
-	Crowd     int64              `help:"Customers per available use in flash-sale." default:"10"`
-	People    int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
-	Within    time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
-	Times     float64            `help:"Multiple of the peak load that overload sends." default:"3"`
-	Impatient bool               `help:"Make overload retry immediately instead of backing off."`
-	Zipf      float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
-	Customers uint64             `help:"Number of customers to cycle through. With 0, orders uses new customers or those of --orders, and most other scenarios send none."`
-	Orders    string             `help:"Replay the amounts and line items of an order export, in any format that history import accepts." placeholder:"FILE" type:"path"`
-	BatchSize uint64             `help:"Redemptions per batch." default:"100"`
-	Balance   int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
-	Share     map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
-	Full      bool               `help:"Request full responses instead of minimal ones. Always on for orders."`
+	Codes      uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
+	Limit      int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
+	Units      int64              `help:"Make --limit count units in flash-sale, at most N per customer." placeholder:"N"`
+	Crowd      int64              `help:"Customers per available use in flash-sale." default:"10"`
+	People     int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
+	Within     time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
+	Times      float64            `help:"Multiple of the peak load that overload sends." default:"3"`
+	Impatient  bool               `help:"Make overload retry immediately instead of backing off."`
+	Zipf       float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
+	Customers  uint64             `help:"Number of customers to cycle through. With 0, shop uses new customers, orders uses new customers or those of --orders, and most other scenarios send none."`
+	Orders     string             `help:"Replay the amounts and line items of an order export, in any format that history import accepts." placeholder:"FILE" type:"path"`
+	Map        []string           `help:"Map the columns of --orders as in a backtest: COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE. Repeatable." placeholder:"NAME=MEANING" sep:"none"`
+	Promotions int                `help:"Number of automatic promotions in shop, up to 10000." default:"1000"`
+	BatchSize  uint64             `help:"Redemptions per batch." default:"100"`
+	Balance    int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
+	Share      map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
+	Full       bool               `help:"Request full responses instead of minimal ones. Always on for orders and shop."`
 
 	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
 	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
@@ -133,9 +135,9 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
 		},
-		OrdersFile: c.Orders, Say: a.notef,
+		OrdersFile: c.Orders, OrdersMap: c.Map, Promotions: c.Promotions, Say: a.notef,
 	}
-	if c.Orders != "" { // report an invalid file before starting a server
+	if c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop" { // report invalid carts before starting a server
 		_, err := bench.Planned(config)
 		return config, err
 	}

@@ -76,7 +76,7 @@ func TestBenchFails(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	empty(t, args)
-	for _, bad := range [][]string{{"nothing"}, {"--orders", "missing.csv"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
+	for _, bad := range [][]string{{"nothing"}, {"shop", "--promotions", "10001"}, {"--map", "a=b"}, {"--orders", "missing.csv"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
 		if r := call(t, append([]string{"bench"}, bad...)...); r.code != exitUsage || r.out != "" {
 			t.Errorf("%q: %+v", bad, r)
 		}

@@ -39,7 +39,7 @@ var layers = [][]string{
 	{"engine/internal/publications"},
 	{"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},
 	{"engine"},
-	{"httpapi", "client"},
+	{"httpapi", "client", "internal/shopload"},
 	{"bench", "internal/otlp", "internal/demo"},
 	{"internal/server"},
 	{"internal/cli"},

@@ -1,0 +1,108 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+
+	"github.com/scrip-engine/scrip/internal/shopload"
+)
+
+const (
+	scenarioShop   = "shop"
+	generatedCarts = 1000
+)
+
+var errForeignPromotion = errors.New("one of the project's own automatic promotions applies to the benchmark's carts, " +
+	"which would spend its budget; use another project, or set promotions to 0")
+
+// shopScenario drives whole visits, from the first cart page to the paid order.
+type shopScenario struct {
+	shop    *shopload.Shop
+	sets    []*Set // one per run
+	audited int64  // paid orders that match their quote
+}
+
+func (s *shopScenario) prepare(ctx context.Context, b *bench) error {
+	carts, err := b.shopCarts()
+	if err != nil {
+		return err
+	}
+
+	s.shop = shopload.New(b.prefix, carts, b.Promotions, b.Seed)
+	b.report.Settings.Answers = "full"
+	b.note("%s", s.shop)
+
+	for run := range b.Runs {
+		set := b.newSet(fmt.Sprintf("shop-%d", run+1), max(1, b.Codes/uint64(b.Runs)))
+		set.oncePerCustomer = b.Customers == 0
+		s.sets = append(s.sets, set)
+	}
+	for _, p := range s.shop.Promotions {
+		b.sets = append(b.sets, &Set{Campaign: p.Name}) // counted by Planned
+	}
+
+	if b.Target.Admin == nil || b.Target.Address == "" {
+		return errNeedsAdmin
+	}
+	if err := b.fill(ctx, s.sets...); err != nil {
+		return err
+	}
+
+	b.Say("creating %d automatic promotions", b.Promotions)
+	return s.shop.CreatePromotions(ctx, b.Target.Admin.CreateCampaign)
+}
+
+func (b *bench) shopCarts() ([]shopload.Cart, error) {
+	if b.OrdersFile == "" {
+		return shopload.GenerateCarts(generatedCarts, b.Seed), nil
+	}
+
+	file, err := shopload.ReadCarts(b.OrdersFile, b.OrdersMap)
+	if err != nil {
+		return nil, fmt.Errorf("orders file %s: %w", b.OrdersFile, err)
+	}
+	if file.Skipped > 0 {
+		b.note("orders skipped: %d; the first at %s", file.Skipped, file.FirstProblem)
+	}
+
+	return file.Carts, nil
+}
+
+func (s *shopScenario) run(ctx context.Context, b *bench, run int) error {
+	set := s.sets[run]
+	p := &phase{label: scenarioShop, load: b.Load, shape: b.shape(), sets: []*Set{set}}
+	p.load.RetryAfter = retryAfter
+	p.shape.shop = s.shop
+
+	var scripts []*visitScript
+	var foreign atomic.Bool
+	p.script = func(lane int, l *Ledger) Script {
+		script := &visitScript{foreign: &foreign}
+		script.redeemScript = redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers}
+		scripts = append(scripts, script)
+		return script
+	}
+	p.audit = func(ctx context.Context, a *Audit) error {
+		var sales []sale
+		for _, script := range scripts {
+			script.sales.each(func(one sale) { sales = append(sales, one) })
+		}
+
+		correct, err := auditSales(ctx, &b.Target, &p.shape, sales, a)
+		s.audited += correct
+		return err
+	}
+
+	_, err := b.runPhase(ctx, p, run)
+	if foreign.Load() {
+		return errors.Join(errForeignPromotion, err)
+	}
+
+	return err
+}
+
+func (s *shopScenario) conclude(b *bench) {
+	b.report.Figures = append(b.report.Figures, Figure{Name: "orders paid as quoted", Value: float64(s.audited)})
+}

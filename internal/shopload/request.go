@@ -1,0 +1,110 @@
+package shopload
+
+import "strconv"
+
+// Call is a type of request.
+type Call uint8
+
+// Reserve to MarkPaid are the four calls of docs/guides/checkout.md.
+const (
+	Price Call = iota
+	Reserve
+	ReserveForPayment
+	Redeem
+	MarkPaid
+	RedeemCart // without a reservation
+	Qualify
+)
+
+// String returns the name in reports.
+func (c Call) String() string {
+	return [...]string{"price", "reserve", "reserve-for-payment", "redeem", "mark-paid", "redeem-cart", "qualify"}[c]
+}
+
+// Redeems reports whether the call creates a redemption.
+func (c Call) Redeems() bool { return c == Redeem || c == RedeemCart }
+
+// Checkout returns the calls of a checkout, in order.
+func Checkout() []Call { return []Call{Reserve, ReserveForPayment, Redeem, MarkPaid} }
+
+// Visit holds the values that differ between visits. None of its texts may need escaping.
+type Visit struct {
+	// Number selects the cart.
+	Number uint64
+	// ID is the order's source ID, the session key and the idempotency key.
+	ID       []byte
+	Customer []byte
+	Code     []byte
+	// Quote is sent as the expected total of Redeem, unless it is 0.
+	Quote int64
+}
+
+// AppendBody appends a request's JSON. It requests automatic promotions if the shop has any.
+func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
+	if call == MarkPaid {
+		return append(dst, `{"status":"PAID"}`...)
+	}
+
+	dst = append(append(dst, `{"customer":{"source_id":"`...), v.Customer...)
+	dst = append(append(dst, `","email":"`...), v.Customer...)
+	dst = append(append(dst, `@shop.example"},"order":{"source_id":"`...), v.ID...)
+	dst = append(append(dst, `","items":[`...), s.cart(v.Number).items...)
+	dst = append(dst, `]}`...)
+	if call == Qualify {
+		return append(dst, '}')
+	}
+
+	dst = append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...)
+	dst = append(dst, `"}]`...)
+	if len(s.Promotions) > 0 {
+		dst = append(dst, `,"options":{"automatic_promotions":true}`...)
+	}
+	if call == Price || call == RedeemCart {
+		return append(dst, '}')
+	}
+
+	if call == Redeem && v.Quote != 0 {
+		dst = strconv.AppendInt(append(dst, `,"expected_total":`...), v.Quote, 10)
+	}
+	dst = append(append(dst, `,"session":{"type":"LOCK","key":"`...), v.ID...)
+	dst = strconv.AppendBool(append(dst, `","paying":`...), call == ReserveForPayment)
+
+	return append(dst, `}}`...)
+}
+
+// Encoder renders HTTP/1.1 requests without allocating. It is not safe for concurrent use.
+type Encoder struct {
+	shop    *Shop
+	headers string
+	body    []byte
+}
+
+// NewEncoder returns an encoder for a server and API key.
+func (s *Shop) NewEncoder(host, appID, appToken string) *Encoder {
+	headers := "Host: " + host + "\r\nX-App-Id: " + appID + "\r\nX-App-Token: " + appToken + "\r\nContent-Type: application/json"
+	return &Encoder{shop: s, headers: headers}
+}
+
+// Append appends a request.
+func (e *Encoder) Append(dst []byte, call Call, v *Visit) []byte {
+	switch {
+	case call == MarkPaid:
+		dst = append(append(dst, "PUT /v1/orders/"...), v.ID...)
+	case call == Qualify:
+		dst = append(dst, "POST /v1/qualifications"...)
+	case call.Redeems():
+		dst = append(dst, "POST /v1/redemptions"...)
+	default:
+		dst = append(dst, "POST /v1/validations"...)
+	}
+
+	dst = append(append(dst, " HTTP/1.1\r\n"...), e.headers...)
+	if call.Redeems() {
+		dst = append(append(dst, "\r\nIdempotency-Key: "...), v.ID...)
+	}
+
+	e.body = e.shop.AppendBody(e.body[:0], call, v)
+	dst = strconv.AppendInt(append(dst, "\r\nContent-Length: "...), int64(len(e.body)), 10)
+
+	return append(append(dst, "\r\n\r\n"...), e.body...)
+}

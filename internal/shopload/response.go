@@ -1,0 +1,65 @@
+package shopload
+
+import (
+	"bytes"
+	"fmt"
+)
+
+// Responses are searched rather than decoded, because the generator shares cores with the server.
+
+// Succeeded reports whether the body of a 200 response shows that the call succeeded.
+func (c Call) Succeeded(body []byte) bool {
+	switch {
+	case c == MarkPaid:
+		return bytes.Contains(body, []byte(`"status":"PAID"`))
+	case c == Qualify:
+		return bytes.Contains(body, []byte(`"object":"list"`))
+	case c.Redeems():
+		return bytes.Contains(body, []byte(`"result":"SUCCESS"`))
+	}
+
+	return bytes.Contains(body, []byte(`"valid":true`))
+}
+
+// TotalOf returns the order's total in a response. The code is listed first and applied last, so
+// the first total is the final one.
+func TotalOf(body []byte) (total int64, ok bool) {
+	_, rest, _ := bytes.Cut(body, []byte(`"total_amount":`))
+	for _, c := range rest {
+		if c < '0' || c > '9' {
+			break
+		}
+		total, ok = 10*total+int64(c-'0'), true
+	}
+
+	return total, ok
+}
+
+// Check verifies that a visit's call succeeded with the total that the shop calculates.
+func (s *Shop) Check(call Call, visit uint64, body []byte) error {
+	if !call.Succeeded(body) {
+		return fmt.Errorf("%s did not succeed: %.400s", call, body)
+	}
+	if call == Qualify {
+		return nil
+	}
+
+	if total, _ := TotalOf(body); total != s.Total(visit) {
+		return fmt.Errorf("%s of visit %d: total = %d, want %d", call, visit, total, s.Total(visit))
+	}
+
+	return nil
+}
+
+// HasForeignPromotion reports whether a validation applied a promotion that is not the shop's.
+func (s *Shop) HasForeignPromotion(body []byte) bool {
+	start := bytes.LastIndex(body, []byte(`"offers":[`))
+	if start < 0 {
+		return false
+	}
+
+	offers := body[start:]
+	own := bytes.Count(offers, []byte(`"name":"`+s.prefix+"promotion-"))
+
+	return bytes.Count(offers, []byte(`"object":"promotion_tier"`)) > own
+}
