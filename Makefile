@@ -238,27 +238,35 @@ bench-check: ## compare allocations and instructions with the recorded values (B
 # BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure peers -h`. Run benchmarks
 # on an idle machine.
 .PHONY: bench-peers
-bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a bare handler, into docs/concepts/benchmarks.md (quarter of an hour)
+bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a bare handler (quarter of an hour)
 	bin/measure peers $(BENCH_FLAGS)
 
 .PHONY: bench-headline
-bench-headline: build bin/measure ## a checkout on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (three minutes)
+bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (three minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-features
 bench-features: build bin/measure ## variations of the checkout, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
 	bin/measure features $(BENCH_FLAGS)
 
+.PHONY: bench-calls
+bench-calls: build bin/measure ## the cost of each call of a shop, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY -orders FILE' (four minutes)
+	bin/measure calls $(BENCH_FLAGS)
+
+.PHONY: bench-archive
+bench-archive: build bin/measure ## a checkout with up to 5 million archived orders, into docs/concepts/benchmarks.md (one minute; at first five, and 2 GB of disk)
+	bin/measure archive $(BENCH_FLAGS)
+
 .PHONY: bench-backtest
-bench-backtest: build bin/measure ## a backtest of a million orders and its effect on checkouts, into docs/concepts/benchmarks.md (one minute)
+bench-backtest: build bin/measure ## a backtest of a million orders and its effect on checkouts (one minute)
 	bin/measure backtest $(BENCH_FLAGS)
 
 .PHONY: bench-scale
-bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/concepts/benchmarks.md (quarter of an hour, 10 GB of disk)
+bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of an hour, 10 GB of disk)
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
-bench-cluster: build bin/scrip-wrongclock ## failover time and the CPU cost of redemptions and joins, into docs/concepts/benchmarks.md (PARTS; twenty minutes)
+bench-cluster: build bin/scrip-wrongclock ## failover time, into docs/concepts/benchmarks.md, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)
 
 # A separate module keeps other databases' drivers out of the product's dependencies.
@@ -267,7 +275,7 @@ bin/measure:
 	go build -C bench/measure -trimpath -buildvcs=false -o ../../$@ .
 
 .PHONY: bench-pgo
-bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (two minutes)
+bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (one minute)
 	scripts/bench-pgo.sh
 
 .PHONY: crash

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# bench-cluster.sh [PART...]: benchmarks a local cluster and updates docs/concepts/benchmarks.md.
+# bench-cluster.sh [PART...]: benchmarks a local cluster and prints the results. The part silence also
+# updates docs/concepts/benchmarks.md.
 #
 #   silence  downtime after a leader failure, measured TIMES times
 #   cluster  CPU time per redemption on each of three nodes, by target node, compared with a

@@ -62,7 +62,7 @@ func chart(page string) (string, error) {
 		}
 		y += lineHeight
 		color := "#9ca3af"
-		if system == systemScrip {
+		if strings.HasPrefix(system, systemScrip) {
 			color = "#2563eb"
 		}
 		length := rates[i] * barWidth / highest

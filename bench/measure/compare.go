@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"flag"
 	"fmt"
@@ -22,6 +23,8 @@ type system struct {
 // target is a running system.
 type target struct {
 	addr    string
+	tls     *tls.Config // nil for plain HTTP
+	code    string      // replaces the hot code in visits
 	pids    []int
 	nodes   []*scrip                             // empty for other systems
 	stored  func(context.Context) (int64, error) // counts redemptions; nil if the system cannot
@@ -42,7 +45,9 @@ type round struct {
 	P99       float64 `json:"p99_ms"`
 	CPU       float64 `json:"server_cpu_us"`
 	Heap      float64 `json:"heap_bytes,omitempty"`
-	Generator float64 `json:"generator_cpu_us"`
+	Generator float64 `json:"generator_cpu_us,omitempty"`
+	Response  float64 `json:"response_bytes,omitempty"`
+	Shed      float64 `json:"shed_per_request,omitempty"`
 }
 
 // series holds the rounds of one system on one workload.
@@ -60,6 +65,7 @@ type comparison struct {
 	only     string
 	requests int64 // if set, ends a round before duration does
 	results  []series
+	notes    []string // added to the description of the run
 }
 
 // parse adds the shared flags to f, which is named for the command, and parses args.
@@ -149,6 +155,12 @@ func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int)
 		Connections: w.connections, Threads: 1, Duration: c.duration, Requests: c.requests, Timeout: responseTimeout, Grace: responseTimeout}}
 	if n == 0 {
 		load.Load.Duration /= 2
+	}
+	if w.shop != nil {
+		return t.measureVisits(ctx, visitLoad{
+			shop: w.shop, calls: w.calls, prefix: fmt.Sprintf("round-%d-", n),
+			connections: w.connections, visits: c.requests, duration: load.Load.Duration,
+		})
 	}
 	if w.unique {
 		load.Count = w.codes / uint64(c.rounds+1)

@@ -43,7 +43,14 @@ func startService(ctx context.Context, t *target, w *workload, dir string) error
 		return err
 	}
 	t.stored = func(ctx context.Context) (int64, error) { return redisCommand(ctx, addr, "XLEN", "redemptions") }
-	return t.spawnPeer(ctx, dir, systemService, addr)
+	if w.shop == nil {
+		return t.spawnPeer(ctx, dir, systemService, addr)
+	}
+
+	if err := storePromotions(ctx, addr, w.shop); err != nil {
+		return err
+	}
+	return t.spawnPeer(ctx, dir, peerShop, addr)
 }
 
 // redisCommand runs a command that returns an integer.
@@ -93,8 +100,11 @@ func (t *target) spawn(ctx context.Context, dir, addr, program string, args ...s
 // servePeer runs a peer until ctx ends. Its storage is the Redis address or the floor's directory.
 func servePeer(ctx context.Context, name, addr, storage string) error {
 	serve := serveService
-	if name == systemFloor {
+	switch name {
+	case systemFloor:
 		serve = serveFloor
+	case peerShop:
+		serve = serveShop
 	}
 	failed := make(chan error, 1)
 	go func() { failed <- serve(addr, storage) }()

@@ -20,7 +20,15 @@ func (c *comparison) head(ctx context.Context, command, statistic string) string
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	writeHead(line, time.Now().UTC().Format("2006-01-02 15:04 MST"), new(bench.ThisMachine()), commit(ctx), command)
-	line("- %s of %d rounds of %v, after a warm-up%s\n", statistic, c.rounds, c.duration, quickText(c.quick))
+	for _, note := range c.notes {
+		line("- %s", note)
+	}
+
+	length := c.duration.String()
+	if c.requests > 0 {
+		length = thousands(float64(c.requests)) + " requests per call"
+	}
+	line("- %s of %d rounds of %s, after a warm-up%s\n", statistic, c.rounds, length, quickText(c.quick))
 	return b.String()
 }
 
@@ -37,7 +45,8 @@ func ratiosTable(results []series, reference string) string {
 	var rows string
 	for _, s := range results {
 		at := slices.IndexFunc(results, func(o series) bool { return o.Workload == s.Workload && o.System == reference })
-		if s.System != systemScrip || at < 0 {
+		variant, isScrip := strings.CutPrefix(s.System, systemScrip)
+		if !isScrip || at < 0 {
 			continue
 		}
 		ratios := make([]round, len(s.Rounds))
@@ -45,7 +54,7 @@ func ratiosTable(results []series, reference string) string {
 			b := results[at].Rounds[i]
 			ratios[i] = round{Rate: a.Rate / b.Rate, CPU: a.CPU / b.CPU, P99: a.P99 / b.P99}
 		}
-		rows += fmt.Sprintf("| %s |%s\n", s.Workload, strings.TrimSuffix(cells(ratios), " |"))
+		rows += fmt.Sprintf("| %s |%s\n", s.Workload+variant, strings.TrimSuffix(cells(ratios), " |"))
 	}
 	if rows == "" {
 		return ""
@@ -68,9 +77,37 @@ func spreads(rounds []round) (out [4]bench.Spread) {
 func cells(rounds []round) (text string) {
 	for _, s := range spreads(rounds) {
 		if s.Max > 0 {
-			text += fmt.Sprintf(" %s (%s–%s)", short(s.Median), short(s.Min), short(s.Max))
+			text += " " + spreadText(s)
 		}
 		text += " |"
 	}
 	return text
+}
+
+func spreadText(s bench.Spread) string {
+	return fmt.Sprintf("%s (%s–%s)", short(s.Median), short(s.Min), short(s.Max))
+}
+
+func roundCPU(r round) float64  { return r.CPU }
+func roundP99(r round) float64  { return r.P99 }
+func roundRate(r round) float64 { return r.Rate }
+
+// figureText formats the median and range of a figure.
+func figureText(rounds []round, figure func(round) float64) string {
+	values := make([]float64, len(rounds))
+	for i, r := range rounds {
+		values[i] = figure(r)
+	}
+
+	return spreadText(bench.SpreadOf(values))
+}
+
+// ratioText is like figureText, but divides each figure by the reference's of the same round.
+func ratioText(rounds, reference []round, figure func(round) float64) string {
+	values := make([]float64, len(rounds))
+	for i, r := range rounds {
+		values[i] = figure(r) / figure(reference[i])
+	}
+
+	return spreadText(bench.SpreadOf(values))
 }

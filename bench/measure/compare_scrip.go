@@ -14,6 +14,7 @@ import (
 )
 
 const (
+	noIOUring    = "--no-io-uring"
 	campaignName = "Sale"
 	discountJSON = `"discount":{"type":"PERCENT","percent_off":10}`
 	ruleJSON     = `{"name":"Three conditions","rules":{
@@ -22,10 +23,10 @@ const (
 		"3":{"name":"order.items.count","conditions":{"$less_than":[10]}},"logic":"1 and 2 and 3"}}`
 )
 
-// scripSystem runs a binary with its default settings. In a cluster, the leader gets the requests.
-func scripSystem(name, binary string) system {
+// scripSystem runs a binary with the given flags. In a cluster, the leader gets the requests.
+func scripSystem(name, binary string, flags ...string) system {
 	return system{name, func(ctx context.Context, t *target, w *workload, dir string) error {
-		if err := t.startNodes(ctx, binary, dir, 1+w.followers); err != nil {
+		if err := t.startNodes(ctx, binary, dir, 1+w.followers, flags); err != nil {
 			return err
 		}
 		if err := t.nodes[0].await(ctx, startWait, t.findLeader); err != nil {
@@ -36,18 +37,19 @@ func scripSystem(name, binary string) system {
 			if w.unique {
 				return s.admin.Count(ctx, campaignName)
 			}
-			v, err := s.admin.Voucher(ctx, hotCode)
-			if err != nil {
-				return 0, err
+			return s.redeemed(ctx, hotCode)
+		}
+		if w.shop != nil {
+			if err := w.shop.CreatePromotions(ctx, s.admin.CreateCampaign); err != nil {
+				return err
 			}
-			return v.Redemption.RedeemedQuantity, nil
 		}
 		return s.createCatalog(ctx, w)
 	}}
 }
 
 // startNodes starts the nodes concurrently, since none is ready without a quorum.
-func (t *target) startNodes(ctx context.Context, binary, dir string, n int) (err error) {
+func (t *target) startNodes(ctx context.Context, binary, dir string, n int, common []string) (err error) {
 	addrs, nodes, errs := make([]string, n), make([]*scrip, n), make([]error, n)
 	for i := range n {
 		if addrs[i], err = freeAddress(); err != nil {
@@ -61,6 +63,7 @@ func (t *target) startNodes(ctx context.Context, binary, dir string, n int) (err
 		if n > 1 {
 			flags = []string{"--node-id", id, "--cluster-addr", addrs[i], "--join", strings.Join(addrs, ",")}
 		}
+		flags = append(flags, common...)
 		started.Go(func() { nodes[i], errs[i] = startScrip(ctx, binary, filepath.Join(dir, id), flags...) })
 	}
 	started.Wait()

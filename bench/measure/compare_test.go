@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
 // TestWorkloads runs every workload on every system, including the response checks and the audit.
@@ -24,14 +25,19 @@ func TestWorkloads(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, s := range c.results {
-				if r := s.Rounds[0]; r.Rate <= 0 || r.P99 <= 0 || (r.Heap > 0) != (s.System == systemScrip) {
+				if r := s.Rounds[0]; r.Rate <= 0 || r.P99 <= 0 || (r.Heap > 0) != strings.HasPrefix(s.System, systemScrip) {
 					t.Errorf("%+v", s)
+				}
+				if got, want := s.Rounds[0].Response, c.results[0].Rounds[0].Response; got < 0.9*want || got > 1.1*want {
+					t.Errorf("%s responds with %.0f bytes, and Scrip with %.0f", s.System, got, want)
 				}
 			}
 		})
 	}
-	for _, w := range headlineWorkloads[1:3] { // the others differ only in connections
-		run(w, installedRedis(t))
+	for _, w := range headlineWorkloads(newShop(shopload.GenerateCarts(50, 1), 100)) {
+		if w.name != "checkout" || w.connections == 64 { // the others differ only in connections
+			run(w, installedRedis(t))
+		}
 	}
 	for _, w := range featureWorkloads[1:] {
 		run(w, false)
@@ -52,8 +58,8 @@ func TestUnexpectedResponsesFailARound(t *testing.T) {
 
 func fixedResults() []series {
 	return []series{
-		{"checkout", systemScrip, []round{{50_000, 4, 20, 900, 0}, {60_000, 5, 10, 1000, 0}, {39_000, 6, 30, 1100, 0}}},
-		{"checkout", systemService, []round{{25_000, 8, 40, 0, 0}, {30_000, 5, 40, 0, 0}, {26_000, 3, 40, 0, 0}}},
+		{"checkout", systemScrip, []round{{50_000, 4, 20, 900, 0, 0, 0}, {60_000, 5, 10, 1000, 0, 0, 0}, {39_000, 6, 30, 1100, 0, 0, 0}}},
+		{"checkout", systemService, []round{{25_000, 8, 40, 0, 0, 0, 0}, {30_000, 5, 40, 0, 0, 0, 0}, {26_000, 3, 40, 0, 0, 0, 0}}},
 	}
 }
 

@@ -6,22 +6,36 @@ import (
 	"flag"
 	"fmt"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
-var headlineWorkloads = []workload{
-	{name: "checkout", connections: 64},
-	{name: "checkout", connections: 256},
-	{name: "sold-out decline", connections: 256, soldOut: true},
-	{name: "checkout", connections: 1},
+const (
+	systemPlainIO      = "Scrip without io_uring"
+	headlinePromotions = 1000
+)
+
+func headlineWorkloads(shop *shopload.Shop) []workload {
+	return []workload{
+		{name: "checkout", connections: 1, alsoPlainIO: true},
+		{name: "checkout", connections: 64, alsoPlainIO: true},
+		{name: "checkout", connections: 256},
+		{name: "sold-out decline", connections: 256, soldOut: true},
+		{name: "cart pricing", connections: 64, shop: shop, calls: []shopload.Call{shopload.Price}},
+		{name: "whole checkout", connections: 64, shop: shop, calls: shopload.Checkout()},
+	}
 }
 
 // headlineCommand compares Scrip with its peers, and updates the page, the README and the chart.
 func headlineCommand(ctx context.Context, args []string) error {
 	var c comparison
-	if err := c.parse(flag.NewFlagSet(partHeadline, flag.ContinueOnError), args, 2*time.Second); err != nil {
+	if err := c.parse(flag.NewFlagSet(partHeadline, flag.ContinueOnError), args, 1500*time.Millisecond); err != nil {
 		return err
 	}
-	if err := c.run(ctx, headlineWorkloads, c.headlineSystems); err != nil {
+
+	shop := newShop(shopload.GenerateCarts(generatedCarts, cartSeed), headlinePromotions)
+	c.notes = append(c.notes, shop.String())
+	if err := c.run(ctx, headlineWorkloads(shop), c.headlineSystems); err != nil {
 		return err
 	}
 	text := c.markdown(ctx, commandLine("make bench-headline", args), systemService)
@@ -33,7 +47,10 @@ func headlineCommand(ctx context.Context, args []string) error {
 
 func (c *comparison) headlineSystems(w *workload) []system {
 	systems := []system{scripSystem(systemScrip, c.binary), {systemService, startService}}
-	if !w.soldOut { // the floor has no quantity limit
+	if w.alsoPlainIO {
+		systems = append(systems, scripSystem(systemPlainIO, c.binary, noIOUring))
+	}
+	if !w.soldOut && w.shop == nil { // the floor has no quantity limit or promotions
 		systems = append(systems, system{systemFloor, startFloor})
 	}
 	return systems
@@ -41,8 +58,7 @@ func (c *comparison) headlineSystems(w *workload) []system {
 
 // readmeSummary lists the medians of Scrip and the Redis service.
 func readmeSummary(results []series) string {
-	text := "A checkout has a new customer, a per-customer limit, three order lines, an idempotency key and the full response.\n\n" +
-		"| Workload | System | Requests/s | CPU µs/request | p99 ms |\n| --- | --- | ---: | ---: | ---: |\n"
+	text := "| Workload | System | Requests/s | CPU µs/request | p99 ms |\n| --- | --- | ---: | ---: | ---: |\n"
 	for _, s := range results {
 		if s.System != systemFloor {
 			v := spreads(s.Rounds)

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -33,29 +34,30 @@ func main() {
 }
 
 func command(ctx context.Context, args []string) error {
-	if len(args) > 0 && args[0] == "peers" {
-		return peersCommand(ctx, args[1:])
+	benchmarks := map[string]func(context.Context, []string) error{
+		partHeadline: headlineCommand,
+		partFeatures: featuresCommand,
+		partCalls:    callsCommand,
+		partArchive:  archiveCommand,
+		partBacktest: backtestCommand,
+		partPeers:    peersCommand,
+		partScale:    scaleCommand,
 	}
-	if len(args) > 0 && args[0] == "headline" {
-		return headlineCommand(ctx, args[1:])
-	}
-	if len(args) > 0 && args[0] == "features" {
-		return featuresCommand(ctx, args[1:])
-	}
-	if len(args) > 0 && args[0] == partBacktest {
-		return backtestCommand(ctx, args[1:])
-	}
-	if len(args) == 4 && args[0] == peerCommand {
+
+	switch {
+	case len(args) > 0 && benchmarks[args[0]] != nil:
+		return benchmarks[args[0]](ctx, args[1:])
+	case len(args) == 4 && args[0] == peerCommand:
 		return servePeer(ctx, args[1], args[2], args[3])
-	}
-	if len(args) > 0 && args[0] == "scale" {
-		return scaleCommand(ctx, args[1:])
-	}
-	if len(args) == 2 && args[0] == "chart" {
+	case len(args) == 2 && args[0] == "chart":
 		return writeChart(args[1])
 	}
-	return errors.New("usage: measure chart PAGE, or measure headline|features|backtest|peers|scale [flags]; -h after one lists its flags")
+
+	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|backtest|peers|scale [flags]; -h after one lists its flags")
 }
+
+// publishedParts have a table on the page. Other benchmarks only print their results.
+var publishedParts = []string{partHeadline, partFeatures, partCalls, partArchive}
 
 type commonFlags struct {
 	binary, dir, page, json string
@@ -63,9 +65,14 @@ type commonFlags struct {
 }
 
 func (c *commonFlags) add(f *flag.FlagSet, name string) {
+	page := ""
+	if slices.Contains(publishedParts, name) {
+		page = pageDefault
+	}
+
 	f.StringVar(&c.binary, "scrip", "bin/scrip", "the built program")
 	f.StringVar(&c.dir, "dir", "tmp/measure", "an existing or new directory for the data, on a disk")
-	f.StringVar(&c.page, "page", pageDefault, "the page to write into; empty for none")
+	f.StringVar(&c.page, "page", page, "the page to write into; empty for none")
 	f.StringVar(&c.json, "json", "tmp/bench-"+name+".json", "the file for all figures")
 	f.BoolVar(&c.quick, "quick", false, "short runs, to see that all works; the page is left as it is unless -page is given")
 }
@@ -118,6 +125,7 @@ func peersCommand(ctx context.Context, args []string) error {
 		if r.Stages, err = measureStages(ctx, "."); err != nil {
 			return err
 		}
+		fmt.Println(stagesMarkdown(r.Stages))
 		if c.page != "" {
 			if err := rewrite(c.page, partStages, stagesMarkdown(r.Stages)); err != nil {
 				return err
@@ -175,17 +183,34 @@ func (c *commonFlags) publish(report any, part, text string, goals []goal, failu
 	return nil
 }
 
+// commandLine describes a run without its local directories.
 func commandLine(target string, args []string) string {
 	if len(args) == 0 {
 		return target
 	}
-	return target + " BENCH_FLAGS='" + strings.Join(args, " ") + "'"
+
+	words := make([]string, len(args))
+	for i, arg := range args {
+		value := strings.IndexByte(arg, '=') + 1
+		_, file := filepath.Split(strings.TrimRight(arg[value:], "/"))
+		words[i] = arg[:value] + file
+	}
+
+	return target + " BENCH_FLAGS='" + strings.Join(words, " ") + "'"
 }
 
+// commit names the checked-out commit. Changes to the manual do not make it dirty, because each
+// benchmark writes there.
 func commit(ctx context.Context) string {
-	out, err := exec.CommandContext(ctx, "git", "describe", "--always", "--dirty", "--abbrev=12").Output()
+	out, err := exec.CommandContext(ctx, "git", "describe", "--always", "--abbrev=12").Output()
 	if err != nil {
 		return "unknown"
 	}
-	return strings.TrimSpace(string(out))
+
+	name := strings.TrimSpace(string(out))
+	if exec.CommandContext(ctx, "git", "diff", "--quiet", "HEAD", "--", ":/", ":/!docs", ":/!"+readme).Run() != nil {
+		return name + "-dirty"
+	}
+
+	return name
 }

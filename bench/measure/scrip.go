@@ -82,6 +82,31 @@ func (s *scrip) ops(ctx context.Context, path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return fetchText(req)
+}
+
+// post sends JSON to the API, and requests a minimal response.
+func (s *scrip) post(ctx context.Context, path, body string) (string, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.url+path, strings.NewReader(body))
+	if err != nil {
+		return "", err
+	}
+
+	req.Header = http.Header{"X-App-Id": {appID}, "X-App-Token": {appToken}, "Content-Type": {"application/json"}, "Prefer": {"return=minimal"}}
+	return fetchText(req)
+}
+
+// redeemed returns the number of a code's redemptions.
+func (s *scrip) redeemed(ctx context.Context, code string) (int64, error) {
+	v, err := s.admin.Voucher(ctx, code)
+	if err != nil {
+		return 0, err
+	}
+
+	return v.Redemption.RedeemedQuantity, nil
+}
+
+func fetchText(req *http.Request) (string, error) {
 	res, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return "", err
@@ -91,7 +116,7 @@ func (s *scrip) ops(ctx context.Context, path string) (string, error) {
 		return "", err
 	}
 	if res.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("%s: status %d: %.200s", path, res.StatusCode, text)
+		return "", fmt.Errorf("%s: status %d: %.200s", req.URL.Path, res.StatusCode, text)
 	}
 	return string(text), nil
 }

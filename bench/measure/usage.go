@@ -81,3 +81,12 @@ func sumMetric(text, prefix string) (sum float64, err error) {
 	}
 	return sum, nil
 }
+
+func (s *scrip) metric(ctx context.Context, name string) (float64, error) {
+	text, err := s.ops(ctx, "/metrics")
+	if err != nil {
+		return 0, err
+	}
+
+	return sumMetric(text, name)
+}

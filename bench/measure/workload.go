@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,6 +34,11 @@ type workload struct {
 	unique      bool     // each request has its own code
 	codes       uint64   // number of unique codes to import
 	followers   int
+	alsoPlainIO bool // Scrip is also measured without io_uring
+
+	// If shop is set, each request is a visit that makes these calls with one of its carts.
+	shop  *shopload.Shop
+	calls []shopload.Call
 }
 
 func (w *workload) label() string {
