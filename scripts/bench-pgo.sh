@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# Records the CPU profile that guides the compiler, by running checkouts against bin/scrip.
+# Records the CPU profile that guides the compiler, by running redemptions and whole visits against bin/scrip.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-seconds=${PGO_SECONDS:-45}
+seconds=${PGO_SECONDS:-45} # in total
 dir=$(mktemp -d)
 : >"$dir/startup"
-: >"$dir/progress"
 
 # A copy keeps the path of the working tree out of the profile.
 cp bin/scrip "$dir/scrip"
@@ -23,11 +22,27 @@ await() {
 }
 startup_field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$dir/startup" | head -1; }
 
+# profile NAME SECONDS SCENARIO [FLAG...] profiles the server under a load, and stops the load
+# before its audit.
+profile() {
+	local log=$dir/$1.log load
+	echo "bench-pgo: profiling $1 for $2 s" >&2
+	: >"$log"
+	bin/scrip bench "${@:3}" --target "$(startup_field url)" --writes-to-this-server --data "$dir/data" \
+		--runs 1 --warm-up 0s -d "$(($2 + 10))s" 2> >(tee "$log" >&2) &
+	load=$!
+
+	await "$load" "$log" "run 1 of 1: $3"
+	curl -fsS -o "$dir/$1.pprof" "$(startup_field ops_url)/debug/pprof/profile?seconds=$2"
+	disown "$load"
+	kill -KILL "$load"
+}
+
 await "$server" "$dir/startup" ops_url
-bin/scrip bench orders --target "$(startup_field url)" --writes-to-this-server --data "$dir/data" \
-	-c 256 --runs 1 --warm-up 2s -d "${seconds}s" 2> >(tee "$dir/progress" >&2) &
-load=$!
-await "$load" "$dir/progress" 'run 1 of 1: orders'
-curl -fsS -o "$dir/profile" "$(startup_field ops_url)/debug/pprof/profile?seconds=$seconds"
-wait "$load"
+share=$(((seconds + 4) / 5))
+profile redemptions $((2 * share)) orders -c 256
+profile one-code "$share" shop --promotions 0
+profile promotions $((2 * share)) shop
+
+go tool pprof -proto -symbolize=none -output "$dir/profile" "$dir"/*.pprof
 mv "$dir/profile" cmd/scrip/checkout.pgo
