@@ -71,3 +71,29 @@ func TestRecordedIsReadable(t *testing.T) {
 		t.Error("a line with a field missing was read")
 	}
 }
+
+func TestCallsAreJudgedByTheirBestWindow(t *testing.T) {
+	was := row{name: callsBenchmark + "/price", allocs: 100, instructions: 1000}
+	disturbed := row{name: was.name, allocs: 500, instructions: 5000}
+	other := row{name: callsBenchmark + "/redeem", allocs: 1, instructions: 1}
+
+	for _, c := range []struct {
+		name                 string
+		allocs, instructions float64
+		worse                bool
+	}{
+		{"at the limits", 108, 1100, false},
+		{"more allocations", 109, 1000, true},
+		{"more work", 100, 1101, true},
+	} {
+		best := row{name: was.name, allocs: c.allocs, instructions: c.instructions}
+		got, err := summarize(&was, []row{disturbed, other, best}, false)
+		if verdict := was.compare(&got); err != nil || (verdict != "") != c.worse {
+			t.Errorf("%s: verdict %q, error %v", c.name, verdict, err)
+		}
+	}
+
+	if _, err := summarize(&was, []row{other}, false); err == nil {
+		t.Error("a call that was not measured passed")
+	}
+}

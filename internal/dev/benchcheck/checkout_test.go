@@ -105,20 +105,21 @@ func (c *clients) checkouts(n int) {
 			c.receive(i)
 		}
 	}
-	c.awaitViews()
+	c.awaitViews(fmt.Appendf(nil, `"total":%d`, c.sent))
 }
 
-func (c *clients) awaitViews() {
+// awaitViews waits until the list of the newest redemption contains text.
+func (c *clients) awaitViews(text []byte) {
 	poll, timeout := time.Tick(200*time.Millisecond), time.After(5*time.Minute)
 	for {
 		c.send(0, request("GET", "/v1/redemptions?limit=1", ""))
-		if bytes.Contains(c.receive(0), fmt.Appendf(nil, `"total":%d`, c.sent)) {
+		if bytes.Contains(c.receive(0), text) {
 			return
 		}
 		select {
 		case <-poll:
 		case <-timeout:
-			c.b.Fatalf("the views do not list %d redemptions: %s", c.sent, c.response.Body())
+			c.b.Fatalf("the views do not list %s: %s", text, c.response.Body())
 		}
 	}
 }

@@ -43,13 +43,14 @@ func run(record bool, only string) error {
 	if !countsInstructions {
 		fmt.Println("benchcheck: instructions are counted only on linux/amd64; checking allocations")
 	}
+	benchmarks := runner{binary: filepath.Join(dir, "bench.test"), record: record}
 	var worse int
 	got := slices.Clone(wanted)
 	for i := range wanted {
 		if !selected(wanted[i]) {
 			continue
 		}
-		got[i], err = measure(&wanted[i], filepath.Join(dir, "bench.test"), record)
+		got[i], err = benchmarks.run(&wanted[i])
 		if err != nil {
 			return fmt.Errorf("%s %s: %w", wanted[i].pkg, wanted[i].name, err)
 		}

@@ -15,14 +15,40 @@ import (
 // wholeProcessRuns is how often the allocations of a whole-process benchmark are measured.
 const wholeProcessRuns = 5
 
-// measure builds the benchmark's package into binary and runs it. Of several runs, it returns the
-// worst for recording and the best for comparing, so that background work cannot fail the check.
+// runner measures rows in order, and reuses a package's test binary for consecutive ones.
+type runner struct {
+	binary string
+	record bool
+
+	built   string // the package in binary
+	windows []row  // of all calls
+}
+
+func (r *runner) run(want *row) (got row, err error) {
+	if r.built != want.pkg {
+		build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", r.binary, "./"+want.pkg)
+		if out, err := build.CombinedOutput(); err != nil {
+			return got, fmt.Errorf("build: %w\n%s", err, out)
+		}
+		r.built = want.pkg
+	}
+	if !want.isCall() {
+		return measure(want, r.binary, r.record)
+	}
+
+	if r.windows == nil {
+		if r.windows, err = measureCalls(want, r.binary); err != nil {
+			return got, err
+		}
+	}
+
+	return summarize(want, r.windows, r.record)
+}
+
+// measure runs a benchmark. Of several runs, it returns the worst for recording and the best for
+// comparing, so that background work cannot fail the check.
 func measure(want *row, binary string, record bool) (got row, err error) {
 	got = *want
-	build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", binary, "./"+want.pkg)
-	if out, err := build.CombinedOutput(); err != nil {
-		return got, fmt.Errorf("build: %w\n%s", err, out)
-	}
 	runs := 1
 	if want.wholeProcess() {
 		runs = wholeProcessRuns

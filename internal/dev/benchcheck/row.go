@@ -27,6 +27,12 @@ const (
 	bytesSlack        = 0.10
 	bytesFloor        = 64
 	instructionsSlack = 0.05
+
+	// The windows of calls are short, so batching, timers and growing files weigh more.
+	callAllocsFloor       = 2
+	callBytesFloor        = 8 << 10
+	callAllocsSlack       = 0.05
+	callInstructionsSlack = 0.10
 )
 
 // compare describes a regression in got, or returns "".
@@ -35,12 +41,19 @@ func (r *row) compare(got *row) string {
 	if r.wholeProcess() {
 		allowed++ // background work adds a fraction, and go test truncates the average
 	}
+
+	slack, extraBytes := instructionsSlack, float64(bytesFloor)
+	if r.isCall() {
+		allowed += r.allocs*callAllocsSlack + callAllocsFloor
+		slack, extraBytes = callInstructionsSlack, callBytesFloor
+	}
+
 	switch {
 	case got.allocs > allowed:
 		return fmt.Sprintf("WORSE: %.2f allocations were recorded", r.allocs)
-	case got.bytes > r.bytes*(1+bytesSlack)+bytesFloor:
+	case got.bytes > r.bytes*(1+bytesSlack)+extraBytes:
 		return fmt.Sprintf("WORSE: %.0f bytes were recorded", r.bytes)
-	case r.instructions > 0 && got.instructions > r.instructions*(1+instructionsSlack):
+	case r.instructions > 0 && got.instructions > r.instructions*(1+slack):
 		return fmt.Sprintf("WORSE: %.0f instructions, %.0f were recorded", got.instructions, r.instructions)
 	}
 	return ""

@@ -1,0 +1,120 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"runtime"
+	"strconv"
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/shopload"
+)
+
+var windowVisits = flag.Int("visits", connections, "requests in each window of BenchmarkCalls")
+
+const (
+	callPromotions = 100
+	callWindows    = 3
+)
+
+// BenchmarkCalls measures each call of a shop like BenchmarkCheckout, but in one process, since
+// starting a server under Valgrind is slow. It prints a result for each window of requests, and
+// ignores b.N.
+func BenchmarkCalls(b *testing.B) {
+	c := newClients(b)
+	c.send(0, request("POST", "/v1/vouchers/HOT",
+		`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null,"per_customer":1}}`))
+	c.receive(0)
+
+	carts := shopload.GenerateCarts(2*connections, 1)
+	plain, promoted := shopload.New("", carts, 0, 1), shopload.New("", carts, callPromotions, 1)
+	for _, p := range promoted.Promotions {
+		body, err := json.Marshal(promoted.Campaign(p))
+		c.check(err)
+		c.send(0, bytes.ReplaceAll(request("POST", "/v1/campaigns", string(body)), []byte(serialField), []byte(p.Name)))
+		c.receive(0)
+	}
+
+	v := visits{clients: c}
+	for window := range 1 + callWindows {
+		run, n := v.measure, *windowVisits
+		if window == 0 { // fills the pools and caches
+			run, n = v.run, len(carts)
+		}
+
+		for _, call := range []shopload.Call{shopload.Price, shopload.Qualify, shopload.RedeemCart} {
+			run(promoted, call, n)
+		}
+		v.first += n
+
+		for _, call := range shopload.Checkout() {
+			run(plain, call, n)
+		}
+		v.first += n
+	}
+}
+
+// visits sends the calls of consecutive visits.
+type visits struct {
+	*clients
+	first   int
+	markers int
+	text    []byte
+}
+
+// windowBoundary is where Callgrind writes its counters. See boundarySymbol.
+//
+//go:noinline
+func windowBoundary() {}
+
+func (v *visits) measure(shop *shopload.Shop, call shopload.Call, n int) {
+	var before, after runtime.MemStats
+
+	runtime.ReadMemStats(&before)
+	windowBoundary()
+	v.run(shop, call, n)
+	windowBoundary()
+	runtime.ReadMemStats(&after)
+
+	fmt.Printf("\n%s/%s %d B/op %.2f allocs/op\n", callsBenchmark, call,
+		(after.TotalAlloc-before.TotalAlloc)/uint64(n), float64(after.Mallocs-before.Mallocs)/float64(n))
+}
+
+// run sends a call for n visits, and returns when the views list their orders.
+func (v *visits) run(shop *shopload.Shop, call shopload.Call, n int) {
+	width := connections
+	if call == shopload.Price || call == shopload.Qualify {
+		width = 1 // concurrent browsing may be shed on a slow machine
+	}
+
+	encoder := shop.NewEncoder("localhost", "app", "token")
+	visit := shopload.Visit{Code: []byte("HOT")}
+	for next, end := v.first, v.first+n; next < end; next += width {
+		for i := range min(width, end-next) {
+			visit.Number = uint64(next + i)
+			visit.ID = strconv.AppendUint(visit.ID[:0], firstSerial+visit.Number, 10)
+			visit.Customer = visit.ID
+			v.text = encoder.Append(v.text[:0], call, &visit)
+			v.send(i, v.text)
+		}
+		for i := range min(width, end-next) {
+			v.check(shop.Check(call, uint64(next+i), v.receive(i)))
+		}
+	}
+
+	if call.Redeems() || call == shopload.MarkPaid {
+		v.awaitMarker()
+	}
+}
+
+// awaitMarker sends a small redemption and waits for it. The views follow the journal in order.
+func (v *visits) awaitMarker() {
+	v.markers++
+	id := fmt.Appendf(nil, "mark%05d", v.markers) // as wide as serialField
+
+	v.send(0, bytes.ReplaceAll(request("POST", "/v1/redemptions", checkoutBody), []byte(serialField), id))
+	v.receive(0)
+	v.awaitViews(id)
+}
