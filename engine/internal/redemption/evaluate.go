@@ -217,7 +217,8 @@ func (ev *Evaluation) checkEligibility(p *Part) {
 // item has an effect at any price.
 func (ev *Evaluation) skipsNoEffect(p *Part) bool {
 	skips := ev.rules.NoEffectRule == wire.NoEffectSkip || p.automatic
-	if !skips || ev.assume.AnyOrder || !ev.Cart.HasOrder || ev.priced != coupon.OK || p.Look.View.InPoints() {
+	isPriced := !ev.assume.AnyOrder && ev.Cart.HasOrder && ev.priced == coupon.OK
+	if !skips || !isPriced || p.Look.View.InPoints() {
 		return false
 	}
 	if ev.req.Sold && !p.Look.View.IsGift {

@@ -29,7 +29,9 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	skipsCustomer := ld.assume.AnyCustomer && !ld.assume.NewCustomer
 	for i := range own {
 		l, subject := &own[i], ""
-		if skipsCustomer && (byCustomer(l) || l.Measure == wire.MeasureCustomers) || ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier {
+		lacksCustomer := skipsCustomer && (byCustomer(l) || l.Measure == wire.MeasureCustomers)
+		lacksIdentifier := ld.assume.AnyChannel && domain.Scopes[l.Scope] == shard.ScopeIdentifier
+		if lacksCustomer || lacksIdentifier {
 			continue
 		}
 		if l.Scope == wire.ScopePerBranch {

@@ -62,8 +62,11 @@ func (ev *Evaluation) DiscountsLines() bool {
 // to pay.
 func (ev *Evaluation) AcceptedTiersAndCards() (count int) {
 	for _, p := range ev.sorted {
-		applied, isCard := slices.Contains(ev.chosen, p), p.paymentRank() != 0
-		if applied && (isCard || p.tier != nil) || isCard && p.skip == wire.SkipNoEffect {
+		isCard := p.paymentRank() != 0
+		applies := slices.Contains(ev.chosen, p) && (isCard || p.tier != nil)
+		isUnneededCard := isCard && p.skip == wire.SkipNoEffect
+
+		if applies || isUnneededCard {
 			count++
 		}
 	}
