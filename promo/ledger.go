@@ -163,10 +163,11 @@ func (l *ledger) after(s *Sale, sold *Result, returned *Refund) *ledger {
 		}
 
 		kept := newLedgerEntry(entry.line, len(s.Steps))
-		kept.count, kept.paid = entry.count-gone, entry.paid-prorate(entry.paid, gone, entry.count)
+		refunded := entry.share(s.Steps, gone, entry.count)
+		kept.count, kept.paid = entry.count-gone, entry.paid-refunded.paid
 
 		for i := range s.Steps {
-			kept.steps[i] = at(entry.steps, i) - prorate(at(entry.steps, i), gone, entry.count)
+			kept.steps[i] = at(entry.steps, i) - refunded.steps[i]
 			kept.units[i] = min(at(entry.units, i), kept.count)
 		}
 
@@ -176,12 +177,53 @@ func (l *ledger) after(s *Sale, sold *Result, returned *Refund) *ledger {
 	had, _ := s.retainedUnitemized(sold, &Refund{Units: addSlices(make([]int64, len(sold.Lines)), l.returned), Rest: l.restReturned})
 	kept, _ := s.retainedUnitemized(sold, returned)
 
-	next.unitemized.paid = prorate(l.unitemized.paid, kept, had)
-	for i := range s.Steps {
-		next.unitemized.steps = append(next.unitemized.steps, prorate(at(l.unitemized.steps, i), kept, had))
-	}
+	next.unitemized = l.unitemized.share(s.Steps, kept, had)
 
 	return next
+}
+
+// share prorates the entry's amounts to part of whole. The price is rounded once and then divided, so
+// the shares add up to it. Of two units at 5.00 that cash paid with 5.01 and a card with 4.99, one
+// gets 2.51 and 2.49. No share shrinks as part grows.
+func (e *ledgerEntry) share(steps []Step, part, whole int64) ledgerEntry {
+	payments, discounts := portion{of: e.paid}, portion{}
+
+	poolOf := func(step int) *portion {
+		if steps[step].Discount == nil {
+			return &payments
+		}
+
+		return &discounts
+	}
+
+	for i := range steps {
+		poolOf(i).of += at(e.steps, i)
+	}
+
+	price := portion{of: payments.of + discounts.of}
+	price.amount = prorate(price.of, part, whole)
+
+	payments.amount = price.take(payments.of)
+	discounts.amount = price.take(discounts.of)
+
+	share := ledgerEntry{paid: payments.take(e.paid), steps: make([]int64, len(steps))}
+	for i := range steps {
+		share.steps[i] = poolOf(i).take(at(e.steps, i))
+	}
+
+	return share
+}
+
+// portion is an amount that is being divided among weights that add up to of.
+type portion struct{ amount, of int64 }
+
+// take removes and returns the share of one weight.
+func (p *portion) take(weight int64) int64 {
+	share := prorate(weight, p.amount, p.of)
+	p.amount -= share
+	p.of -= weight
+
+	return share
 }
 
 // totals sums the entries by line and by step.

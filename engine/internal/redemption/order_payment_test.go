@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -210,4 +211,44 @@ func TestReturnIsReplayedAfterRollbackAndChange(t *testing.T) {
 	if retry.ID != first.ID {
 		t.Errorf("the retry refunded another %d", retry.Amount)
 	}
+}
+
+func TestPartialReturnIsRoundedOnce(t *testing.T) {
+	s := newStorefront(t)
+	s.Create("CARD", `{"gift":{"amount":499}}`)
+
+	sale := s.sell(501, withCodes(s.offer(amountOffOrder(200)), "CARD"), orderOf("o", "2*a@600"))
+
+	s.takeBack(251, sale, "a", wire.PolicyKeep)
+	s.wantReserved(249, 0)
+
+	s.takeBack(250, sale, "a", wire.PolicyKeep)
+	s.wantReserved(499, 0)
+}
+
+func TestReturnNamesItsLimitOfRedemptions(t *testing.T) {
+	const cards, installments = 4, coupon.OrderRedemptionsMax/4 + 1
+
+	s := newStorefront(t)
+
+	var entries []string
+	for i := range cards {
+		s.Create(fmt.Sprint("CARD", i), `{"gift":{"amount":1000}}`)
+		entries = append(entries, fmt.Sprintf(`{"object":"voucher","id":"CARD%d","gift":{"credits":1}}`, i))
+	}
+
+	var sales []*wire.RedeemResponse
+	for i := range int64(installments) {
+		sales = append(sales, s.sell(1000-cards*(i+1), `"redeemables":[`+strings.Join(entries, ",")+`]`, orderOf("o", "1*a@1000")))
+	}
+
+	_, err := s.Orders.Return(s.Context(), s.Call, sales[0].Parent.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "a"}}})
+	s.Wants(err, wire.KeyInvalidRollbackParams)
+
+	if !strings.Contains(fmt.Sprint(err), fmt.Sprint(coupon.OrderRedemptionsMax)) {
+		t.Errorf("error = %v, want the limit", err)
+	}
+
+	s.rollBack(sales[installments-1])
+	s.takeBack(1000-cards*(installments-1), sales[0], "a", wire.PolicyKeep)
 }

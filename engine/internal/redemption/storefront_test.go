@@ -171,3 +171,15 @@ func (s storefront) wantUsed(campaign string, want int64) {
 		s.Errorf("usage of the limit = %d, want %d", got, want)
 	}
 }
+
+func (s storefront) rollBack(sale *wire.RedeemResponse) {
+	s.Helper()
+
+	redemption := sale.Parent
+	if redemption == nil {
+		redemption = &sale.Redemptions[0]
+	}
+
+	_, err := s.Orders.Rollbacks(s.Context(), s.Call, redemption.ID, new(wire.RollbackRequest))
+	s.OK(err)
+}
