@@ -311,7 +311,7 @@ const (
 	TagAllocation    Tag = 96 // redemption priced by unit: see promo.AppendAllocation
 	TagAutomatic     Tag = 97 // order: Scrip selected its promotions; the number that did not fit, a uvarint
 	TagUnits         Tag = 90 // redemption: units that limits count; partial rollback: those that remain
-	TagUncaptured    Tag = 91 // capture or order change: reserved amount that is still unpaid, as a uvarint
+	TagUncaptured    Tag = 91 // capture, order change or order write: reserved amount that is still unpaid, as a uvarint
 	TagPayment       Tag = 92 // sale, order change or return: see orderstate.Payment
 )
 

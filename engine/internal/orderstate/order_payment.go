@@ -138,6 +138,7 @@ type orderMilestones struct {
 	Paid, cancelled, changed domain.Moment
 	As                       *shard.Record // the order when paid; nil if unpaid
 	lastPaid                 *shard.Record // like As, but kept after a cancellation
+	reservations             []lateReservation
 }
 
 func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones, err error) {
@@ -156,6 +157,9 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 		}
 		if rec.IsChanged() {
 			m.changed = at
+		}
+		if held, noted := uncapturedOf(rec); noted {
+			m.reservations = append(m.reservations, lateReservation{at, held})
 		}
 	}
 	return m, err

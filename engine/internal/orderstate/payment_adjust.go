@@ -27,6 +27,7 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 	previous := from.at()
 
 	for i, s := range later {
+		h.applyReservations(p, previous, s.At())
 		h.applyCancellation(p, previous, s.At())
 		previous = s.At()
 
@@ -41,6 +42,7 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 		p.Settled = p.Settled || isPaid
 	}
 
+	h.applyReservations(p, previous, domain.Moment{})
 	h.applyCancellation(p, previous, h.cancelled)
 	h.sortUses(p)
 

@@ -78,18 +78,20 @@ func TestOnlyPaidCashIsRefunded(t *testing.T) {
 	t.Parallel()
 
 	for events, want := range map[string]string{
-		"reserve PAID release":                   wire.KeyInvalidRollbackParams,
-		"reserve PAID release FULFILLED archive": wire.KeyInvalidRollbackParams,
-		"reserve release PAID":                   "9000",
-		"reserve PAID capture capture undo":      "0",
-		"PAID reserve capture undo capture":      "0",
-		"reserve capture capture undo":           "0",
-		"charge PAID undo":                       "6000",
-		"PAID charge undo":                       "6000",
-		"PAID charge undo charge":                "6000",
-		"charge PAID undo CANCELED":              "6000",
-		"PAID charge undo CANCELED":              "6000",
-		"charge undo PAID":                       "9000",
+		"reserve PAID release":                           wire.KeyInvalidRollbackParams,
+		"reserve PAID release FULFILLED archive":         wire.KeyInvalidRollbackParams,
+		"PAID reserve release":                           wire.KeyInvalidRollbackParams,
+		"PAID reserve reserve FULFILLED release archive": wire.KeyInvalidRollbackParams,
+		"reserve release PAID":                           "9000",
+		"reserve PAID capture capture undo":              "0",
+		"PAID reserve capture undo capture":              "0",
+		"reserve capture capture undo":                   "0",
+		"charge PAID undo":                               "6000",
+		"PAID charge undo":                               "6000",
+		"PAID charge undo charge":                        "6000",
+		"charge PAID undo CANCELED":                      "6000",
+		"PAID charge undo CANCELED":                      "6000",
+		"charge undo PAID":                               "9000",
 	} {
 		t.Run(events, func(t *testing.T) {
 			o := newPaidOrder(newWorld(t, 1))
@@ -105,13 +107,18 @@ func TestOnlyPaidCashIsRefunded(t *testing.T) {
 
 func TestChangeCollectsReleasedAmount(t *testing.T) {
 	t.Parallel()
-	o := newPaidOrder(newWorld(t, 1))
 
-	o.play("reserve PAID release")
-	o.changeTo(9000, 5000, 5000)
+	for _, events := range []string{"reserve PAID release", "PAID reserve release"} {
+		t.Run(events, func(t *testing.T) {
+			o := newPaidOrder(newWorld(t, 1))
 
-	if got := o.returnAll(); got != "9000" {
-		t.Errorf("refund = %s, want 9000", got)
+			o.play(events)
+			o.changeTo(9000, 5000, 5000)
+
+			if got := o.returnAll(); got != "9000" {
+				t.Errorf("refund = %s, want 9000", got)
+			}
+		})
 	}
 }
 

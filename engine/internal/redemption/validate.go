@@ -117,7 +117,9 @@ func (val validation) validate(ctx context.Context) error {
 		return err
 	}
 
-	return val.conclude(val.run(ctx, val))
+	reply, err := val.run(ctx, val)
+
+	return val.conclude(ctx, reply, err)
 }
 
 // start prepares the first attempt.
@@ -144,9 +146,12 @@ func (val validation) start(ctx context.Context) error {
 	return nil
 }
 
-// conclude records the result of the last attempt.
-func (val validation) conclude(reply shard.Reply, err error) error {
+// conclude records the result of the last attempt. It blocks only after a multi-capture reservation.
+func (val validation) conclude(ctx context.Context, reply shard.Reply, err error) error {
 	val.session.until = reply.ReservedUntil
+	if err == nil {
+		err = val.recordLateReservation(ctx)
+	}
 	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
 		val.session.until = val.Now + val.Evaluation.sessionTTL()
 	}

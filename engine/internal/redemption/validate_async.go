@@ -63,7 +63,7 @@ func (r *asyncReservation) OnResult(reply shard.Reply, _ raftstore.Commit, err e
 
 	err = r.val.endCommit(err)
 	reserved := reply.Outcome == coupon.OK && !reply.Replayed
-	if err != nil || reserved {
+	if err != nil || reserved && !r.val.session.multiCapture {
 		r.deliver(reply, err)
 		return
 	}
@@ -85,7 +85,7 @@ func (r *asyncReservation) settle(reply shard.Reply) {
 
 func (r *asyncReservation) deliver(reply shard.Reply, err error) {
 	val := r.val
-	if err := val.conclude(reply, err); err != nil {
+	if err := val.conclude(r.ctx, reply, err); err != nil {
 		val.logDecline(refusals.Validation, err)
 		r.to.Answered(err)
 		val.Release()

@@ -165,6 +165,10 @@ func (b *orderBook) recordReservation(x *exchange, now time.Time) {
 	}
 
 	b.till.holds[x.sent.Session.Key] = hold{amount, now.Add(multiCaptureTTL)}
+
+	if t := &b.till; t.paid && !t.cancelled && amount > 0 {
+		t.divide(t.due(), max(t.uncaptured, t.held()))
+	}
 }
 
 func (b *orderBook) recordRedemption(x *exchange) {
