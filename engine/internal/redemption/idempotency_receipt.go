@@ -121,6 +121,9 @@ func (ld *loader) findReceipt() {
 
 // loadOlderReceipts extends the receipt search to archived and replaced redemptions, and to spent points.
 func (ld *loader) loadOlderReceipts(ctx context.Context) error {
+	if err := ld.loadClaimedReceipt(); err != nil || ld.priorOrder.replayed {
+		return err
+	}
 	if ld.automatic.enabled {
 		return ld.loadOrderReceipt(ctx)
 	}

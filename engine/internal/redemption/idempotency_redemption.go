@@ -29,6 +29,7 @@ import (
 func (co *Checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
 	case co.automatic.replays: // findRepeated has compared them
+	case co.priorOrder.replayed && co.sameCustomer(rec): // the claim covers the rest
 	case co.paid.repeated && co.Evaluation.comparableAmount(rec) != rec.Order && !lacksOrderAmount(rec):
 		return reply, true, co.errKeyConflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
 	case !co.paid.repeated && !co.sameRequest(rec):
@@ -108,7 +109,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 		return true, domain.HistoryError(ld.Call, err)
 	case back == 0:
 		return true, nil
-	case back == len(ids) && rec.Flags&shard.RecordDerived != 0:
+	case back == len(ids) && rec.Flags&shard.RecordDerived != 0 && !ld.priorOrder.replayed:
 		return false, nil
 	}
 	details := "To redeem again, send the request with a new Idempotency-Key"

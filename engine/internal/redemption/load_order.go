@@ -29,6 +29,8 @@ type storedOrderState struct {
 	sellsCards bool
 	// partial is set if the views were behind, so that order has only its newest records.
 	partial bool
+	// replayed is set if the request has already replayed one of the order's redemptions.
+	replayed bool
 }
 
 // orderCurrencyCode returns the order's currency, or "" for the project's.

@@ -153,11 +153,16 @@ func (r *Redemption) concludeDuplicate(ctx context.Context) (Action, error) {
 	return actionReplay, nil
 }
 
-func (r *Redemption) hasReceipt() bool { return r.receipt != nil && !r.isObsoleteReceipt(r.receipt) }
+func (r *Redemption) hasReceipt() bool {
+	return r.receipt != nil && (r.priorOrder.replayed || !r.isObsoleteReceipt(r.receipt))
+}
 
 // Run decides the request, committing it if necessary. A decline is returned as an error.
 func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
 	reply, err := r.run(ctx, r)
+	if err == nil {
+		err = r.claimReplay(ctx, &reply)
+	}
 	return reply, r.declineError(&reply, err)
 }
 

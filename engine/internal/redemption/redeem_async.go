@@ -55,6 +55,8 @@ func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.Rede
 		if err = r.submit(ctx, out, to); err == nil {
 			return true, nil // the callback owns r
 		}
+	} else if err == nil {
+		err = r.claimReplay(ctx, &reply)
 	}
 	defer r.Release()
 	return false, r.finish(nil, &reply, err, out)
@@ -86,7 +88,7 @@ func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) 
 	r.Service.core.Gate.Leave()
 	defer recoverPanic(r.Async.To)
 	err = r.endCommit(err)
-	done := reply.Outcome != coupon.Stale && reply.Outcome != coupon.Reevaluate
+	done := reply.Outcome != coupon.Stale && reply.Outcome != coupon.Reevaluate && !reply.Replayed
 	if err == nil && done {
 		done, err = r.Settle(r.Async.Ctx, &reply)
 	}
@@ -109,12 +111,14 @@ func (r *Redemption) prefetch() {
 	}
 }
 
-// retryAsync continues like Redeem after the command turned out to be stale.
+// retryAsync continues like Redeem after the command turned out to be stale or a replay.
 func (r *Redemption) retryAsync(reply shard.Reply) {
 	defer recoverPanic(r.Async.To)
 	done, err := r.Settle(r.Async.Ctx, &reply)
 	if !done {
 		reply, err = r.Run(r.Async.Ctx)
+	} else if err == nil {
+		err = r.claimReplay(r.Async.Ctx, &reply)
 	}
 	r.deliver(&reply, err)
 }

@@ -146,6 +146,7 @@ func (b *batch) proposeAll(ctx context.Context) {
 			b.proposeChunk(ctx, g, cmds[:n], of[:n])
 			cmds, of = cmds[n:], of[n:]
 		}
+		b.claimReplays(ctx, g)
 	}
 }
 

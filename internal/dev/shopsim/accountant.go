@@ -80,7 +80,10 @@ func (a *Accountant) Record(op Operation, status int, body []byte) {
 
 	x := a.decode(op, status, body)
 	if id, isRetry := a.booked[op.Key]; isRetry {
-		a.bookOf(op.order).require(retriesReplay, x.resultID() == id, "%s", x)
+		book := a.bookOf(op.order)
+		wasRolledBack := slices.Contains(redemptionKinds, x.Kind) && x.reply.Key == "already_rolled_back" && book.hasEnded(id)
+		book.require(retriesReplay, x.resultID() == id || wasRolledBack, "%s", x)
+
 		return
 	}
 	if x.succeeded() {
@@ -109,9 +112,7 @@ func (a *Accountant) Close() {
 
 // remember stores the keys and IDs of a successful operation.
 func (a *Accountant) remember(x *exchange) {
-	// Redemptions are recognized by their IDs instead. A key under which an order's earlier redemption
-	// was replayed is not stored, and redeems again after a rollback.
-	if x.Key != "" && !slices.Contains(redemptionKinds, x.Kind) {
+	if x.Key != "" {
 		a.booked[x.Key] = x.resultID()
 	}
 	if x.Binds != "" {

@@ -78,6 +78,11 @@ func (b *orderBook) find(id string) *use {
 	return nil
 }
 
+// hasEnded reports whether any code of a request is no longer active.
+func (b *orderBook) hasEnded(request string) bool {
+	return slices.ContainsFunc(b.uses, func(u *use) bool { return u.request == request && !u.active })
+}
+
 func (b *orderBook) activeUses() []*use {
 	return slices.DeleteFunc(slices.Clone(b.uses), func(u *use) bool { return !u.active })
 }

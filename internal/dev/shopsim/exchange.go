@@ -164,13 +164,13 @@ func (r *reply) listEmptyParent() {
 	}
 }
 
-// resultID identifies the return, rollback or order change in a response.
+// resultID identifies the redemption, return, rollback or order change in a response.
 func (x *exchange) resultID() string {
 	if len(x.reply.Rollbacks) > 0 {
 		return x.reply.Rollbacks[0].ID
 	}
 
-	return cmp.Or(x.reply.ID, x.reply.Parent.ID, x.reply.ParentRollback.ID)
+	return cmp.Or(x.reply.ID, x.reply.Parent.ID, x.reply.ParentRollback.ID, x.firstID())
 }
 
 // firstID returns the ID of the first code's redemption, if any.

@@ -1,0 +1,56 @@
+package redemption_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func TestKeyOfAReplayDoesNotRedeemAfterARollback(t *testing.T) {
+	for name, fields := range map[string]string{
+		"code":      withCodes("TEN"),
+		"card":      withCodes("CARD"),
+		"stack":     withCodes("TEN", "CARD"),
+		"automatic": automatically,
+		"batch":     withCodes("TEN"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newStorefront(t)
+			s.Create("TEN", `{"discount":`+percentOffOrder(10)+`}`)
+			s.Create("CARD", `{"gift":{"amount":5000}}`)
+			req := s.request(fields, orderOf("o", "1*a@1000"))
+
+			redeem := func(key string) error {
+				if name != "batch" {
+					return s.Redemption.Redeem(s.Context(), s.Keyed(key), req, new(wire.RedeemResponse))
+				}
+
+				var out wire.BatchResponse
+
+				batch := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *req}}}
+				batch.Redemptions[0].IdempotencyKey = key
+				s.OK(s.Redemption.RedeemBatch(s.Context(), s.Call, batch, &out))
+
+				if declined := out.Results[0].Error; declined != nil {
+					return declined
+				}
+
+				return nil
+			}
+
+			sale := new(wire.RedeemResponse)
+			s.OK(s.Redemption.Redeem(s.Context(), s.Call, req, sale))
+			s.OK(redeem("resent"))
+			s.OK(redeem("resent"))
+
+			s.rollBack(sale)
+			s.Wants(redeem("resent"), coupon.AlreadyRolledBack.Key())
+
+			s.OK(redeem("new"))
+			s.ArchiveEarly()
+			s.reopen()
+			s.Wants(redeem("resent"), coupon.AlreadyRolledBack.Key())
+		})
+	}
+}
