@@ -24,7 +24,7 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 
 	for i := len(order.Redemptions) - 1; i >= 0; i-- {
 		rec := &order.Redemptions[i].Rec
-		if rec.Kind != shard.KindOrder || rec.Fingerprint != ld.id.Fingerprint {
+		if rec.Kind != shard.KindOrder || rec.Fingerprint != ld.id.Fingerprint && !ld.echoes(rec) {
 			continue
 		}
 
@@ -49,6 +49,23 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 	}
 
 	return nil
+}
+
+// echoes reports whether the request is that of rec, with the order of its response. That has added
+// free items, and may have filled in the prices and the currency.
+func (ld *loader) echoes(rec *shard.Record) bool {
+	amount := orderstate.OrderAmount(orderstate.AsOrdered(ld.req.Order))
+	if amount != rec.Order || !ld.isInOrderCurrency(rec) {
+		return false
+	}
+
+	for _, currency := range []string{ld.req.Order.Currency, ""} {
+		if rec.Fingerprint == ld.orderFingerprintAt(amount, currency) || rec.Fingerprint == ld.orderFingerprintAt(0, currency) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // continueSale handles a request that is no exact repetition. It sets the receipt if the request names
@@ -104,6 +121,10 @@ const (
 
 // compareWithSale compares the request's goods and amount with the order, as selected or as it is now.
 func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *shard.Record) (cartMatch, error) {
+	if !ld.isInOrderCurrency(selection) {
+		return otherGoods, nil
+	}
+
 	cart := NewEvaluation(&ld.Input) // completes the prices from the catalog
 	defer cart.Release()
 

@@ -98,6 +98,7 @@ func TestRedeemedOrderRejectsOtherGoods(t *testing.T) {
 	}
 
 	s.conflicts(automatically, orderOf("o", "3*a@5000"))
+	s.conflicts(automatically, `"order":{"source_id":"o","amount":10000,"currency":"EUR"}`)
 	s.sell(5000, automatically, `"order":{"source_id":"o"}`)
 	s.sell(9900, automatically, orderOf("o", "3*a@5000"), code)
 }
@@ -149,5 +150,18 @@ func TestEchoedGiftEndsWithItsPromotion(t *testing.T) {
 
 	if mugs := s.sell(10000, automatically, echoed).Order.Items[1].Quantity.Or(1); mugs != 0 {
 		t.Errorf("mugs = %d, want 0", mugs)
+	}
+}
+
+func TestEchoWithADeclinedCodeIsReplayed(t *testing.T) {
+	const partial = `"options":{"automatic_promotions":true,"application_mode":"PARTIAL"}`
+
+	s := newGiftShop(t)
+	s.promotion("mug", freeMug)
+
+	sale := s.resend(10000, partial, withCodes("UNKNOWN"), orderOf("o", "1*a@10000"))
+
+	if again := s.resend(10000, partial, withCodes("UNKNOWN"), echoOf(sale.Order)); again.Parent.ID != sale.Parent.ID {
+		t.Errorf("parent = %s, want %s", again.Parent.ID, sale.Parent.ID)
 	}
 }

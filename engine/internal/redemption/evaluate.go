@@ -221,6 +221,9 @@ func (ev *Evaluation) skipsNoEffect(p *Part) bool {
 	if !skips || !isPriced || p.Look.View.InPoints() {
 		return false
 	}
+	if p.quoted != nil && p.quoted.required {
+		return false
+	}
 	if ev.req.Sold && !p.Look.View.IsGift {
 		return false // an offline sale has already used it
 	}

@@ -30,6 +30,10 @@ func isOncePerOrder(id *core.Identity) bool {
 // lines and session, which change over an order's life. sameCustomer compares the customer, who may
 // have several identifiers; only an anonymous one is hashed here.
 func (ld *loader) orderFingerprint() uint64 {
+	return ld.orderFingerprintAt(orderstate.OrderAmount(ld.req.Order), ld.req.Order.Currency)
+}
+
+func (ld *loader) orderFingerprintAt(amount int64, currency string) uint64 {
 	f := ld.Service.core.Secret.NewFingerprinter(ld.buf.fingerprint)
 	f.AddInt(int64(core.OpRedeem))
 	f.AddString(ld.req.Order.SourceID)
@@ -44,8 +48,8 @@ func (ld *loader) orderFingerprint() uint64 {
 			f.AddString(q.Reward.ID)
 		}
 	}
-	f.AddInt(orderstate.OrderAmount(ld.req.Order))
-	f.AddString(ld.req.Order.Currency)
+	f.AddInt(amount)
+	f.AddString(currency)
 	if ld.Customer.Anonymous {
 		f.AddInt(int64(ld.Customer.Profile.Hi))
 	}
@@ -106,7 +110,8 @@ func (ld *loader) sameRequest(rec *shard.Record) bool {
 	case rec.FPVersion == coupon.ListedFingerprintVersion:
 		return ld.sameOrderSource(rec)
 	case rec.FPVersion == ld.id.Version():
-		return rec.Fingerprint == ld.id.Fingerprint && ld.sameCustomer(rec)
+		sameBody := rec.Fingerprint == ld.id.Fingerprint || ld.automatic.enabled && ld.echoes(rec)
+		return sameBody && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.FingerprintVersion:
 		return rec.Fingerprint == ld.fingerprint(ld.Customer.Mark())
 	case rec.FPVersion == coupon.KeyedOrderFingerprintVersion:

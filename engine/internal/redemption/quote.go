@@ -50,6 +50,9 @@ type quotedCode struct {
 	step   promo.Step // without a discount for a card
 	units  int64      // counted by unit limits
 	points int64      // spent for the step
+
+	// required makes a redemption use the code even without an effect. It is not stored.
+	required bool
 }
 
 // loadQuote reads the state of the request's session.
@@ -139,6 +142,10 @@ func evaluateQuoted(in *Input) *Evaluation {
 
 	ev.applySorted()
 
+	if len(ev.chosen) == 0 && !ev.acceptsNoOffer() {
+		ev.applyIdleQuote()
+	}
+
 	// Leaving out a declined code would change the total, so it fails even a PARTIAL request.
 	for _, p := range ev.sorted {
 		if p.quoted != nil && p.check.Refuses && p.check.Outcome != coupon.NoEffect {
@@ -147,6 +154,19 @@ func evaluateQuoted(in *Input) *Evaluation {
 	}
 
 	return ev
+}
+
+// applyIdleQuote redeems a quote whose codes deduct nothing, such as free shipping on a cart without a
+// shipping line. The shop has authorized the total, and a redemption needs a code, so the first is used.
+func (ev *Evaluation) applyIdleQuote() {
+	for _, p := range ev.sorted {
+		if p.quoted != nil && p.check.Outcome == coupon.NoEffect && !p.Look.View.IsGift {
+			p.check, p.quoted.required = shard.Check{}, true
+			ev.applySorted()
+
+			return
+		}
+	}
 }
 
 // quotedPart returns the part of a quoted code. loadCandidates has loaded all of the quote's tiers.

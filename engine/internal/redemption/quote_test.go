@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -136,4 +137,23 @@ func TestRedemptionMustHaveSeenTheQuote(t *testing.T) {
 	if reply.Outcome != coupon.Reevaluate {
 		t.Errorf("outcome = %v, want %v", reply.Outcome, coupon.Reevaluate)
 	}
+}
+
+func TestQuoteOfFreeShippingHoldsWithoutAShippingLine(t *testing.T) {
+	s := newStorefront(t)
+	shipping := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"` + promo.ShippingUnit + `","effect":"ADD_MISSING_ITEMS"}`)
+
+	withCharges := func(name string) string {
+		return `"order":{"source_id":"` + name + `","amount":1000,"items":[{"source_id":"a","quantity":1,"price":800}]}`
+	}
+
+	stacked := []string{withCodes(shipping, s.offer(amountOffOrder(100))), withCharges("stacked"), payingSession}
+	s.price(900, stacked...)
+	s.sell(900, stacked...)
+	s.uses(shipping, 0)
+
+	alone := []string{withCodes(shipping), withCharges("alone"), payingSession}
+	s.rejects(coupon.NoEffect.Key(), alone...)
+	s.price(1000, alone...)
+	s.takeBack(800, s.sell(1000, alone...), "a", wire.PolicyKeep)
 }
