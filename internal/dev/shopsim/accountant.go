@@ -95,7 +95,16 @@ func (a *Accountant) Record(op Operation, status int, body []byte) {
 		return
 	}
 
-	a.bookOf(op.order).record(x, a.server.Now())
+	book := a.bookOf(op.order)
+	uses := len(book.uses)
+	book.record(x, a.server.Now())
+
+	if book.quote != nil {
+		a.checkEchoedQuote(book, body)
+	}
+	if len(book.uses) > uses && slices.Contains(redemptionKinds, op.Kind) && x.sent.Options.Automatic {
+		a.checkResends(book, x, body)
+	}
 	if op.Kind == kindRedeem {
 		a.checkPricing()
 	}
@@ -147,7 +156,7 @@ func (a *Accountant) recordStaffAction(x *exchange) {
 
 func (a *Accountant) bookOf(order string) *orderBook {
 	if a.orders[order] == nil {
-		a.orders[order] = &orderBook{trail: a.newTrail(), till: newTill(), cancelRollsBack: a.shop.has(featureAutoCancel)}
+		a.orders[order] = &orderBook{trail: a.newTrail(), till: newTill(), cancelRollsBack: a.shop.has(featureAutoCancel), lostPoints: a.lostPoints}
 	}
 
 	return a.orders[order]

@@ -25,6 +25,7 @@ type use struct {
 type orderBook struct {
 	*trail
 	cancelRollsBack bool
+	lostPoints      func(*quote) bool
 
 	uses    []*use
 	amount  int   // before discounts and returns

@@ -38,35 +38,65 @@ func (b *orderBook) checkQuote(x *exchange, now time.Time) {
 		return
 	}
 
-	b.require(quotesHold, x.succeeded(), "the redemption was declined")
+	b.requireQuote(quoted, x)
+}
+
+func (b *orderBook) requireQuote(quoted *quote, x *exchange) {
+	holds := x.succeeded() && x.reply.Order.Total == quoted.reply.Order.Total
+	if !holds && b.lostPoints(quoted) {
+		return
+	}
+
+	b.require(quotesHold, x.succeeded(), "the redemption was declined: %s", x)
 	b.equal(quotesHold, "total_amount", x.reply.Order.Total, quoted.reply.Order.Total)
 }
 
 func (q *quote) binds(x *exchange, now time.Time) bool {
 	sameRequest := x.sent.Session == q.sent.Session && slices.Equal(x.sent.Redeemables, q.sent.Redeemables)
-	if !sameRequest || !now.Before(q.until) || q.reservesPoints() {
-		return false
-	}
 
-	// Free shipping is valid before the cart has shipping, but is not used up without it. The request
-	// then fails with the first code's reason.
-	wasQuoted := slices.ContainsFunc(q.reply.Inapplicable, func(o omission) bool { return o.key() == x.reply.Key })
-	savesNothing := q.deducted() == 0 && (x.reply.Key == "no_effect" || wasQuoted)
-
-	return !savesNothing && !slices.Contains(quoteBreakers, x.reply.Key)
+	return sameRequest && now.Before(q.until) && !slices.Contains(quoteBreakers, x.reply.Key)
 }
 
-// reservesPoints reports whether the quote can end unseen. Revoking another order's points releases
-// the card's reservations in the background.
-func (q *quote) reservesPoints() bool {
+// reservedCard returns the loyalty card that pays in the quote, or "".
+func (q *quote) reservedCard() string {
 	omitted := slices.Concat(q.reply.Inapplicable, q.reply.Skipped)
 
 	for _, named := range q.sent.Redeemables {
 		isOmitted := slices.ContainsFunc(omitted, func(o omission) bool { return o.ID == named.ID })
 		if strings.HasPrefix(named.ID, memberCardPrefix) && !isOmitted {
-			return true
+			return named.ID
 		}
 	}
 
-	return false
+	return ""
+}
+
+// lostPoints reports whether the ledger shows that points were revoked from the quote's card since the
+// quote. A reservation does not protect points whose order was refunded.
+func (a *Accountant) lostPoints(q *quote) bool {
+	card := q.reservedCard()
+	if card == "" {
+		return false
+	}
+
+	type entry struct {
+		Type    string
+		Created time.Time `json:"created_at"`
+	}
+
+	revoked := false
+
+	// The entry follows the release of the reservation. Await fails the run if it never appears.
+	a.server.Await(func() bool {
+		var ledger struct{ Data []entry }
+		a.fetch(get("/v1/vouchers/"+card+"/transactions?limit=100"), &ledger)
+
+		revoked = slices.ContainsFunc(ledger.Data, func(e entry) bool {
+			return e.Type == "POINTS_REMOVAL" && !e.Created.Before(q.until.Add(-reservationTTL))
+		})
+
+		return revoked
+	})
+
+	return revoked
 }

@@ -26,10 +26,13 @@ type exchange struct {
 type requestBody struct {
 	ExpectedTotal *int `json:"expected_total"`
 	Redeemables   []struct{ ID string }
-	Name          string
-	Amount        int
-	Action        struct{ Discount discountTerms }
-	Voucher       struct {
+	Options       struct {
+		Automatic bool `json:"automatic_promotions"`
+	}
+	Name    string
+	Amount  int
+	Action  struct{ Discount discountTerms }
+	Voucher struct {
 		Discount discountTerms
 		Gift     struct{ Amount int }
 	}
