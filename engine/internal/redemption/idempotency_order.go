@@ -76,6 +76,13 @@ func (ld *loader) sameCustomer(rec *shard.Record) bool {
 	if ld.isCustomer(&ld.Customer, rec.Customer) {
 		return true
 	}
+	// After an erasure, a retry's identifier may belong to a new customer.
+	isRetry := ld.id.IsKeyed() && rec.Key == ld.id.Key || ld.priorOrder.replayed
+	if isRetry && rec.Customer != (coupon.ID{}) {
+		if _, exists := ld.Service.core.ShardOf(rec.Customer.Slot).State.CustomerProject(rec.Customer); !exists {
+			return true
+		}
+	}
 	// the first request may have created them
 	now, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
 	return err == nil && ld.isCustomer(&now, rec.Customer)

@@ -54,3 +54,24 @@ func TestKeyOfAReplayDoesNotRedeemAfterARollback(t *testing.T) {
 		})
 	}
 }
+
+func TestRetryIsReplayedAfterItsCustomerWasErasedAndReturned(t *testing.T) {
+	const customer = `"customer":{"source_id":"c"}`
+
+	s := newStorefront(t)
+	code := s.offer(amountOffOrder(100))
+
+	redeem := func() {
+		for _, key := range []string{"first", "resent"} {
+			req := s.request(withCodes(code), customer, orderOf("o", "1*a@1000"))
+			s.OK(s.Redemption.Redeem(s.Context(), s.Keyed(key), req, new(wire.RedeemResponse)))
+		}
+	}
+
+	redeem()
+	s.OK(s.Customers.DeleteCustomer(s.Context(), s.Call, "c"))
+	s.sell(900, withCodes(code), customer, orderOf("next", "1*a@1000"))
+
+	redeem()
+	s.uses(code, 2)
+}
