@@ -60,12 +60,30 @@ func (ld *loader) echoes(rec *shard.Record) bool {
 	}
 
 	for _, currency := range []string{ld.req.Order.Currency, ""} {
-		if rec.Fingerprint == ld.orderFingerprintAt(amount, currency) || rec.Fingerprint == ld.orderFingerprintAt(0, currency) {
-			return true
+		for _, stated := range ld.amountsMeaning(rec) {
+			if rec.Fingerprint == ld.orderFingerprintAt(stated, currency) {
+				return true
+			}
 		}
 	}
 
 	return false
+}
+
+// amountsMeaning lists what the request of rec may have stated as its amount: that of the record, none,
+// the balance due, or the amount before returns. See orderstate.PurchasedOrder.Intended.
+func (ld *loader) amountsMeaning(rec *shard.Record) []int64 {
+	amounts := []int64{rec.Order, 0, rec.Order - render.PriorDeduction(rec)}
+
+	if order := ld.priorOrder.order; order != nil {
+		for i := range order.Redemptions {
+			if earlier := &order.Redemptions[i].Rec; earlier.Seq < rec.Seq && earlier.Order > rec.Order {
+				amounts = append(amounts, earlier.Order)
+			}
+		}
+	}
+
+	return slices.Compact(amounts)
 }
 
 // continueSale handles a request that is no exact repetition. It sets the receipt if the request names

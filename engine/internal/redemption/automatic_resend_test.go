@@ -165,3 +165,20 @@ func TestEchoWithADeclinedCodeIsReplayed(t *testing.T) {
 		t.Errorf("parent = %s, want %s", again.Parent.ID, sale.Parent.ID)
 	}
 }
+
+func TestEchoOfARestatedAmountIsReplayed(t *testing.T) {
+	const partial = `"options":{"automatic_promotions":true,"application_mode":"PARTIAL"}`
+
+	for name, amount := range map[string]int{"before the return": 2000, "balance due": 900} {
+		t.Run(name, func(t *testing.T) {
+			s := newStorefront(t)
+			s.promotion("tenth", percentOffItems(10, "a"))
+			s.takeBack(900, s.sell(1800, automatically, orderOf("o", "2*a@1000")), "a", wire.PolicyKeep)
+
+			codes := withCodes(s.offer(amountOffOrder(100)), "UNKNOWN")
+			added := s.resend(800, partial, codes, fmt.Sprintf(`"order":{"source_id":"o","amount":%d}`, amount))
+
+			s.resend(800, partial, codes, echoOf(added.Order))
+		})
+	}
+}
