@@ -120,7 +120,7 @@ func TestCardsWaitWhileOldOrdersAreUnindexed(t *testing.T) {
 func TestCommittedOrderWriteIsNotReportedAsNotDone(t *testing.T) {
 	w := newWorld(t, 1)
 	req := new(wire.OrderPut)
-	w.OK(req.Decode([]byte(`{"source_id":"a","amount":6500}`)))
+	w.OK(req.Decode([]byte(`{"source_id":"a","amount":6500,"status":"CANCELED"}`))) // its response reads the views
 
 	resume := w.FreezeViews()
 	_, err := w.Orders.PutOrder(t.Context(), w.Keyed("key"), req)
