@@ -14,6 +14,7 @@ type scheduler struct {
 	cores   int
 	browse  *cpugate.Gate
 	reports *cpugate.Gate
+	yielder cpugate.Yielder
 
 	checkouts atomic.Int64 // requests in flight with priorityCheckout
 	gated     atomic.Int64 // requests in flight at either gate
@@ -25,7 +26,7 @@ func newScheduler(waitMax time.Duration) *scheduler {
 
 	cfg := cpugate.Config{Limit: s.gateLimit, WaitMax: waitMax}
 	if procs == s.cores { // no spare P watches the network
-		cfg.Yield = cpugate.YieldToNetwork
+		cfg.Yield = s.yielder.Yield
 	}
 	s.browse, s.reports = cpugate.New(cfg), cpugate.New(cfg)
 
@@ -41,6 +42,7 @@ func (s *scheduler) gateLimit() int {
 func (s *scheduler) close() {
 	s.browse.Close()
 	s.reports.Close()
+	s.yielder.Close()
 }
 
 // validationPriority resolves priorityBySession. A simulation reserves nothing.

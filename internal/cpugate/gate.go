@@ -24,7 +24,7 @@ type Config struct {
 	Limit func() int
 	// WaitMax is the time after which a queued task is rejected.
 	WaitMax time.Duration
-	// Yield, if set, is called regularly before a task starts. See YieldToNetwork.
+	// Yield, if set, is called regularly before a task starts. See Yielder.
 	Yield func()
 }
 

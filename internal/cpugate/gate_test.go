@@ -154,14 +154,17 @@ func TestLimitHoldsUnderLoad(t *testing.T) {
 	})
 }
 
-func TestYieldToNetworkLosesNoWakeup(t *testing.T) {
+func TestYielderLosesNoWakeup(t *testing.T) {
 	t.Parallel()
+
+	var y Yielder
+	defer y.Close()
 
 	var finished atomic.Int32
 	for range 4 {
 		go func() {
 			for range 200 {
-				YieldToNetwork()
+				y.Yield()
 			}
 			finished.Add(1)
 		}()

@@ -4,5 +4,11 @@ package cpugate
 
 import "runtime"
 
-// YieldToNetwork only yields to runnable goroutines, because pipes cannot be polled here.
-func YieldToNetwork() { runtime.Gosched() }
+// Yielder lets other goroutines go first.
+type Yielder struct{}
+
+// Yield does not wait for the network poller, because pipes cannot be polled here.
+func (*Yielder) Yield() { runtime.Gosched() }
+
+// Close does nothing.
+func (*Yielder) Close() {}

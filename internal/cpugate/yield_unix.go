@@ -10,51 +10,52 @@ import (
 	"syscall"
 )
 
-type pipe struct {
-	reader syscall.RawConn
-	writer *os.File
+// Yielder lets other goroutines and new requests go first. The zero value is ready.
+type Yielder struct {
+	open           sync.Once
+	reader, writer *os.File // a pipe; nil if it could not be opened
 }
 
-// yieldPipe stays open for the life of the process.
-var yieldPipe = sync.OnceValues(func() (pipe, error) {
-	r, w, err := os.Pipe()
-	if err != nil {
-		return pipe{}, err
-	}
+// Yield returns once the scheduler has polled the network. Go does that only when a P runs out of
+// work, or every 10 ms, so runtime.Gosched would leave new requests unread. Yield instead waits for a
+// byte that it has sent itself.
+func (y *Yielder) Yield() {
+	y.open.Do(func() { y.reader, y.writer, _ = os.Pipe() }) // roundTrip fails without it
 
-	reader, err := r.SyscallConn()
-
-	return pipe{reader, w}, err
-})
-
-// YieldToNetwork returns once the scheduler has polled the network. Go does that only when a P runs
-// out of work, or every 10 ms, so runtime.Gosched would leave new requests unread. This function
-// instead waits for a byte that it has sent itself.
-func YieldToNetwork() {
-	p, err := yieldPipe()
-	if err == nil {
-		err = p.roundTrip()
-	}
-	if err != nil {
+	if y.roundTrip() != nil {
 		runtime.Gosched()
 	}
 }
 
-func (p pipe) roundTrip() error {
+// Close releases the pipe. Yield may still be called.
+func (y *Yielder) Close() {
+	y.open.Do(func() {})
+
+	// These fail only if the pipe is not open.
+	_ = y.reader.Close()
+	_ = y.writer.Close()
+}
+
+func (y *Yielder) roundTrip() error {
+	reader, err := y.reader.SyscallConn()
+	if err != nil {
+		return err
+	}
+
 	var (
 		b       [1]byte
 		sent    bool
 		failure error
 	)
 
-	err := p.reader.Read(func(fd uintptr) (done bool) {
+	err = reader.Read(func(fd uintptr) (done bool) {
 		if sent {
 			_, failure = syscall.Read(int(fd), b[:])
 			return true
 		}
 
 		sent = true
-		_, failure = p.writer.Write(b[:])
+		_, failure = y.writer.Write(b[:])
 
 		return failure != nil
 	})
