@@ -45,11 +45,13 @@ func BenchmarkCalls(b *testing.B) {
 		}
 
 		for _, call := range []shopload.Call{shopload.Price, shopload.Qualify, shopload.RedeemCart} {
+			c.reconnect()
 			run(promoted, call, n)
 		}
 		v.first += n
 
 		for _, call := range shopload.Checkout() {
+			c.reconnect()
 			run(plain, call, n)
 		}
 		v.first += n

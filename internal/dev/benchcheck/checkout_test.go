@@ -52,6 +52,7 @@ func BenchmarkCheckout(b *testing.B) {
 // clients are connections to a server in this process. They do not allocate per checkout.
 type clients struct {
 	b        *testing.B
+	listener *fasthttputil.InmemoryListener
 	conns    [connections]net.Conn
 	readers  [connections]*bufio.Reader
 	response fasthttp.Response
@@ -74,13 +75,29 @@ func newClients(b *testing.B) *clients {
 			c.check(err)
 		}
 	})
+
+	c.listener = listener
+	b.Cleanup(c.disconnect)
+	c.reconnect()
+	return c
+}
+
+// reconnect replaces all connections. On a slow machine, the server closes those that were unused.
+func (c *clients) reconnect() {
+	c.disconnect()
 	for i := range c.conns {
-		conn, err := listener.Dial()
+		conn, err := c.listener.Dial()
 		c.check(err)
-		b.Cleanup(func() { c.check(conn.Close()) })
 		c.conns[i], c.readers[i] = conn, bufio.NewReader(conn)
 	}
-	return c
+}
+
+func (c *clients) disconnect() {
+	for _, conn := range c.conns {
+		if conn != nil {
+			c.check(conn.Close())
+		}
+	}
 }
 
 func request(method, path, body string) []byte {
