@@ -51,41 +51,6 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 	return nil
 }
 
-// echoes reports whether the request is that of rec, with the order of its response. That has added
-// free items, and may have filled in the prices and the currency.
-func (ld *loader) echoes(rec *shard.Record) bool {
-	amount := orderstate.OrderAmount(orderstate.AsOrdered(ld.req.Order))
-	if amount != rec.Order || !ld.isInOrderCurrency(rec) {
-		return false
-	}
-
-	for _, currency := range []string{ld.req.Order.Currency, ""} {
-		for _, stated := range ld.amountsMeaning(rec) {
-			if rec.Fingerprint == ld.orderFingerprintAt(stated, currency) {
-				return true
-			}
-		}
-	}
-
-	return false
-}
-
-// amountsMeaning lists what the request of rec may have stated as its amount: that of the record, none,
-// the balance due, or the amount before returns. See orderstate.PurchasedOrder.Intended.
-func (ld *loader) amountsMeaning(rec *shard.Record) []int64 {
-	amounts := []int64{rec.Order, 0, rec.Order - render.PriorDeduction(rec)}
-
-	if order := ld.priorOrder.order; order != nil {
-		for i := range order.Redemptions {
-			if earlier := &order.Redemptions[i].Rec; earlier.Seq < rec.Seq && earlier.Order > rec.Order {
-				amounts = append(amounts, earlier.Order)
-			}
-		}
-	}
-
-	return slices.Compact(amounts)
-}
-
 // continueSale handles a request that is no exact repetition. It sets the receipt if the request names
 // nothing new. With a new code, the order may also have grown.
 func (ld *loader) continueSale(order *orderstate.ShopOrder, selection *shard.Record, onOrder *redeemedOffers) error {

@@ -182,3 +182,19 @@ func TestEchoOfARestatedAmountIsReplayed(t *testing.T) {
 		})
 	}
 }
+
+func TestEchoIsReplayedWithoutTheOption(t *testing.T) {
+	s := newGiftShop(t)
+
+	for total, codes := range map[int64][]string{
+		10000: {s.offer(freeMug)},
+		9900:  {s.offer(amountOffOrder(100))},
+		9800:  {s.offer(freeMug), s.offer(amountOffOrder(200))},
+	} {
+		sale := s.resend(total, withCodes(codes...), orderOf(codes[0], "1*a@10000"))
+
+		s.resend(total, withCodes(codes...), echoOf(sale.Order))
+		s.rejects(coupon.KeyConflict.Key(), withCodes(codes...), orderOf(codes[0], "1*a@10800"))
+		s.uses(codes[0], 1)
+	}
+}

@@ -112,13 +112,14 @@ func (ld *loader) identityFingerprint(customer coupon.Hash) uint64 {
 // which may stem from an older release or other settings.
 func (ld *loader) sameRequest(rec *shard.Record) bool {
 	switch {
+	case rec.Fingerprint != ld.id.Fingerprint && ld.echoes(rec):
+		return ld.sameCustomer(rec)
 	case isOncePerOrder(&ld.id) && (!ld.id.IsKeyed() || rec.Key != ld.id.Key):
 		return rec.SameOrder(ld.id.Version(), ld.id.Fingerprint, orderstate.OrderAmount(ld.req.Order)) && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.ListedFingerprintVersion:
 		return ld.sameOrderSource(rec)
 	case rec.FPVersion == ld.id.Version():
-		sameBody := rec.Fingerprint == ld.id.Fingerprint || ld.automatic.enabled && ld.echoes(rec)
-		return sameBody && ld.sameCustomer(rec)
+		return rec.Fingerprint == ld.id.Fingerprint && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.FingerprintVersion:
 		return rec.Fingerprint == ld.fingerprint(ld.Customer.Mark())
 	case rec.FPVersion == coupon.KeyedOrderFingerprintVersion:
