@@ -210,6 +210,9 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err := r.checkCaptured(); err != nil {
 		return nil, err
 	}
+	if err := r.checkNotDissolved(); err != nil {
+		return nil, err
+	}
 	s, c := r.Sold, r.Call
 	before, sum, err := orderstate.ReturnedBefore(r.Group, s)
 	if err != nil {

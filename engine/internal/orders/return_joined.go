@@ -229,3 +229,26 @@ func areParcels(all []*orderstate.OrderRequest) bool {
 	}
 	return differ || paid > largest
 }
+
+// checkNotDissolved rejects a return from a rolled-back request whose earlier returns covered other
+// redemptions. The shard would decline it too, but their totals do not fit the request's own steps, so
+// no command can be computed.
+func (r *ItemReturn) checkNotDissolved() error {
+	if r.Sold.IsJoined {
+		return nil
+	}
+
+	request, err := orderstate.ReadOrderRequest(r.Group, r.Sold)
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+
+	wasJoined := request.LastReturn != nil && !slices.Equal(request.ReturnBasis, r.Sold.Uses())
+	isRolledBack := len(request.Members()) > 0 && !request.IsActive() && !request.IsReplaced()
+
+	if wasJoined && isRolledBack {
+		return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(r.Sold.Parent.ID), true)
+	}
+
+	return nil
+}

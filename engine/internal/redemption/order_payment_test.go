@@ -259,3 +259,23 @@ func TestReturnNamesItsLimitOfRedemptions(t *testing.T) {
 	s.rollBack(sales[installments-1])
 	s.takeBack(1000-cards*(installments-1), sales[0], "a", wire.PolicyKeep)
 }
+
+func TestReturnAfterAJoinedOrderIsRolledBack(t *testing.T) {
+	s := newStorefront(t)
+	s.Create("CARD", `{"gift":{"amount":10000}}`)
+	order := orderOf("o", "3*a@1000")
+
+	sale := s.sell(2700, withCodes(s.offer(amountOffOrder(200)), s.offer(amountOffOrder(100))), order)
+	_, err := s.Orders.Rollback(s.Context(), s.Call, sale.Redemptions[0].ID, new(wire.RollbackRequest))
+	s.OK(err)
+
+	payment := s.sell(0, withCodes("CARD"), order)
+	s.takeBack(0, sale, "a", wire.PolicyKeep)
+	s.rollBack(sale)
+	s.rollBack(payment)
+
+	for _, dry := range []bool{true, false} {
+		_, err = s.Orders.Return(s.Context(), s.Call, sale.Parent.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "a"}}, Dry: dry})
+		s.Wants(err, coupon.AlreadyRolledBack.Key())
+	}
+}
