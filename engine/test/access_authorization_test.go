@@ -33,6 +33,7 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 		}
 		refuses := func(filled bool) bool {
 			var args []reflect.Value
+			callback := make(errorCallback, 1)
 			for j := range method.Type().NumIn() {
 				arg := reflect.New(method.Type().In(j)).Elem()
 				switch into := arg.Addr().Interface().(type) {
@@ -40,6 +41,8 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 					into.Caller.Project = w.c.Caller.Project // and no role in it
 				case *context.Context:
 					*into = t.Context()
+				case *Answered:
+					*into = callback
 				case *io.Writer:
 					*into = io.Discard
 				case *io.Reader:
@@ -55,8 +58,12 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 				}
 				args = append(args, arg)
 			}
-			out := method.Call(args)
-			err, _ := out[len(out)-1].Interface().(error)
+			var err error
+			if out := method.Call(args); len(out) > 0 {
+				err, _ = out[len(out)-1].Interface().(error)
+			} else {
+				err = <-callback
+			}
 			if err == nil {
 				t.Errorf("%s answers nobody", name)
 			}
@@ -107,3 +114,8 @@ func fill(v reflect.Value) {
 		}
 	}
 }
+
+// errorCallback receives the result of an asynchronous method.
+type errorCallback chan error
+
+func (c errorCallback) Answered(err error) { c <- err }
