@@ -130,7 +130,7 @@ func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
 // amountWithoutAdded returns the amount without added units, which o.Amount may already exclude.
 func amountWithoutAdded(o *wire.Order) int64 {
 	all, bought := OrderAmount(&wire.Order{Items: o.Items}), OrderAmount(&wire.Order{Items: WithoutAdded(o.Items)})
-	if o.Amount.Value < all {
+	if o.Amount.Value < all && !IncludesAdded(o, all-bought) {
 		return o.Amount.Value
 	}
 	return o.Amount.Value - (all - bought)
@@ -146,4 +146,12 @@ func AsOrdered(echoed *wire.Order) *wire.Order {
 	}
 
 	return &order
+}
+
+// IncludesAdded reports whether initial_amount shows that an echoed amount includes the cost of the
+// added units. The lines cannot show that if the shop's own discount puts the amount below their sum.
+func IncludesAdded(o *wire.Order, cost int64) bool {
+	initial, ok := o.InitialAmount.Get()
+
+	return ok && initial >= 0 && o.Amount.Value-cost == initial
 }

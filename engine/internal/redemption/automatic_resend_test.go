@@ -198,3 +198,14 @@ func TestEchoIsReplayedWithoutTheOption(t *testing.T) {
 		s.uses(codes[0], 1)
 	}
 }
+
+func TestEchoKeepsTheShopsOwnDiscount(t *testing.T) {
+	s := newGiftShop(t)
+	s.promotion("mug", freeMug)
+
+	priced := s.price(9000, automatically, `"order":{"source_id":"o","amount":9000,"items":[{"source_id":"a","quantity":1,"price":10000}]}`)
+	sale := s.sell(9000, automatically, echoOf(priced.Order))
+
+	s.price(9000, automatically, echoOf(sale.Order))
+	s.resend(9000, automatically, echoOf(sale.Order))
+}

@@ -56,6 +56,9 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 	ev.Order = &order
 	if given > 0 && cart.HasAmount {
 		cart.Amount = amountWithoutFreeUnits(cart, given)
+		if orderstate.IncludesAdded(&order, given) {
+			cart.Amount = order.InitialAmount.Value
+		}
 		order.Amount = wire.Some(cart.Amount)
 	}
 
