@@ -41,9 +41,6 @@ func (x *exchange) admit() error {
 	s := x.server
 	x.counted = true
 	serving := s.serving.Add(1)
-	if s.governor != nil {
-		s.governor.Observe(serving == 1 && x.route.fast)
-	}
 	fits := s.concurrency.allows(serving, x.started)
 	limit := s.concurrency.current.Load()
 	fitsUngated := serving-s.scheduler.gated.Load() <= limit

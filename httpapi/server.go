@@ -20,7 +20,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/internal/procs"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/internal/workerpool"
 	"github.com/scrip-engine/scrip/languages"
@@ -54,8 +53,6 @@ type Config struct {
 	Tracer tracing.Tracer
 	// Demo is set by scrip serve --demo. Other programs leave it nil.
 	Demo demoService
-	// Governor is set by scrip serve when it manages GOMAXPROCS. Other programs leave it nil.
-	Governor *procs.Governor
 }
 
 // Server serves the public API. Create one with New.
@@ -67,9 +64,8 @@ type Server struct {
 	proxies  atomic.Pointer[[]netip.Prefix]
 	provider atomic.Pointer[provider] // nil without single sign-on
 	metrics  *metrics
-	demo     demoService     // nil unless the server is a demo
-	tracer   tracing.Tracer  // nil if tracing is off
-	governor *procs.Governor // may be nil
+	demo     demoService    // nil unless the server is a demo
+	tracer   tracing.Tracer // nil if tracing is off
 	http     *fasthttp.Server
 	help     map[string]string // error key to Link header
 
@@ -130,7 +126,6 @@ func New(c Config) (*Server, error) {
 	limits := c.Limits.withDefaults()
 	s := &Server{
 		engine: c.Engine, log: c.Logger, tracer: c.Tracer, demo: c.Demo, limits: limits, help: helpLinks(c.DocsURL),
-		governor:      c.Governor,
 		concurrency:   newConcurrencyLimit(limits.Requests),
 		scheduler:     newScheduler(limits.RequestTimeout / 2),
 		memory:        memoryLimit{max: limits.LargeBytes, waitMax: limits.LargeWaitMax},

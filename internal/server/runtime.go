@@ -2,7 +2,6 @@ package server
 
 import (
 	"cmp"
-	"context"
 	"log/slog"
 	"os"
 	"runtime"
@@ -10,7 +9,6 @@ import (
 	"runtime/metrics"
 
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/internal/procs"
 )
 
 // gcPercent lets the heap reach four times its live size. Codes are off-heap, so the live heap is
@@ -25,7 +23,7 @@ const (
 	fewCores     = 4
 )
 
-// tuneRuntime sets defaults for GOGC and GOMEMLIMIT.
+// tuneRuntime sets defaults for GOGC, GOMAXPROCS and GOMEMLIMIT.
 func tuneRuntime(given BudgetSize, log *slog.Logger) machine.Memory {
 	memory := machine.ReadMemory(log)
 	budget := cmp.Or(int64(given), memory.Budget())
@@ -35,22 +33,10 @@ func tuneRuntime(given BudgetSize, log *slog.Logger) machine.Memory {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
-	return memory
-}
-
-// tuneProcessors manages GOMAXPROCS on a small machine until ctx ends. Otherwise it returns nil.
-func tuneProcessors(ctx context.Context) *procs.Governor {
-	n := runtime.GOMAXPROCS(0)
-	if os.Getenv("GOMAXPROCS") != "" || n > fewCores || n != runtime.NumCPU() {
-		return nil
+	if n := runtime.GOMAXPROCS(0); os.Getenv("GOMAXPROCS") == "" && n <= fewCores && n == runtime.NumCPU() {
+		runtime.GOMAXPROCS(n + spareThreads)
 	}
-
-	runtime.GOMAXPROCS(n + spareThreads)
-
-	governor := procs.NewGovernor()
-	go governor.Run(ctx)
-
-	return governor
+	return memory
 }
 
 // limitHeap sets the runtime's memory limit now and after every collection.

@@ -25,7 +25,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/demo"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/internal/procs"
 	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/sinks"
@@ -66,8 +65,7 @@ type server struct {
 	failed   chan error             // unexpected listener exits
 	serving  bool
 	key      Credentials
-	memory   machine.Memory  // available to this process
-	governor *procs.Governor // nil if GOMAXPROCS is fixed
+	memory   machine.Memory // available to this process
 
 	flashSale     *demo.FlashSale // nil without --demo
 	hasMailServer atomic.Bool     // follows reloads
@@ -84,7 +82,6 @@ func Serve(ctx context.Context, c *Settings, p Process) (err error) {
 	}
 	recordCrashes(c.Data, s.log)
 	s.memory = tuneRuntime(c.MemoryBudget, s.log)
-	s.governor = tuneProcessors(ctx)
 	defer func() { err = errors.Join(err, s.close()) }()
 	if err := s.open(ctx); err != nil && ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		s.log.Info("stopped before it could serve", "reason", "signal", "error", OneLine(err.Error()))
@@ -163,7 +160,7 @@ func (s *server) open(ctx context.Context) (err error) {
 		return taken
 	}
 	api := httpapi.Config{Engine: s.engine, Logger: s.log, Registerer: reg, Proxies: s.settings.TrustedProxies, Provider: provider,
-		NoIOUring: s.settings.NoIOUring, Languages: added, Tracer: s.startTracing(ctx), Governor: s.governor}
+		NoIOUring: s.settings.NoIOUring, Languages: added, Tracer: s.startTracing(ctx)}
 	if s.settings.Demo {
 		s.hasMailServer.Store(s.settings.MailServer != "")
 		s.flashSale = demo.NewFlashSale(s.engine, s.hasMailServer.Load, s.log)
