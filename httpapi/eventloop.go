@@ -24,7 +24,7 @@ import (
 type eventLoop struct {
 	server  *Server
 	epoll   *epoll
-	ring    batchIO               // used by read only
+	ring    batchIO                   // used by read only
 	ready   [epollEventsMax]*fastConn // used by read only
 	writes  writeBatcher
 	batches sync.Pool       // *readBatch
@@ -76,7 +76,7 @@ type readySocket struct {
 // eventLoops holds a server's loops, started on the first connection.
 type eventLoops struct {
 	off           bool // every connection keeps its reader
-noIOUring bool
+	noIOUring     bool
 	joinAfter     int
 	joinAmong     int64
 	spreadAfter   time.Duration
@@ -115,11 +115,11 @@ func (s *Server) newEventLoop() (*eventLoop, error) {
 	l := &eventLoop{server: s, conns: make(map[int]*fastConn)}
 	l.batches.New = func() any { return newReadBatch(l) }
 	var err error
-if l.epoll, err = newEpoll(); err != nil {
-return nil, err
-}
-l.ring = s.newBatchIO()
-l.writes.open(s.newBatchIO())
+	if l.epoll, err = newEpoll(); err != nil {
+		return nil, err
+	}
+	l.ring = s.newBatchIO()
+	l.writes.open(s.newBatchIO())
 	l.running.Go(func() { l.epoll.run(l.read) })
 	l.running.Go(l.writes.run)
 	return l, nil

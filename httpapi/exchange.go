@@ -33,7 +33,7 @@ type exchange struct {
 
 	fast       *fastConn     // nil when served by fasthttp
 	fastBody   []byte        // aliases the fast-path buffer; valid until the handler returns
-	fastID string // the escaped path parameter on the fast path
+	fastID     string        // the escaped path parameter on the fast path
 	bodyBuffer []byte        // holds the body of a redemption; reused by the next exchange
 	pair       *redeemPair   // held until a redemption's response is written
 	result     chan error    // delivers a pending redemption's result off the fast path

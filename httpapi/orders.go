@@ -13,8 +13,8 @@ func putOrder(x *exchange) error {
 		return err
 	}
 	return x.runBlocking(func(x *exchange) error {
-return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
-})
+		return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
+	})
 }
 
 // updateOrder handles PUT /v1/orders/{orderId}.
@@ -28,8 +28,8 @@ func updateOrder(x *exchange) error {
 		return err
 	}
 	return x.runBlocking(func(x *exchange) error {
-return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
-})
+		return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
+	})
 }
 
 // changeOrder handles POST /v1/orders/{orderId}/changes.

@@ -33,9 +33,9 @@ func (x *exchange) idParam() (string, error) { return x.pathParam(x.route.idName
 
 func (x *exchange) pathParam(name string) (string, error) {
 	raw := x.fastID
-if x.fast == nil {
-raw, _ = x.http.UserValue(name).(string)
-}
+	if x.fast == nil {
+		raw, _ = x.http.UserValue(name).(string)
+	}
 	id, err := url.PathUnescape(raw)
 	if err != nil {
 		return "", reject(wire.KeyNotFound, "The id in the path is not percent-encoded properly")

@@ -46,7 +46,7 @@ func (b *requestBuffer) resetResponse() {
 type frame struct {
 	partial bool   // the rest may still arrive
 	route   *route // nil: fasthttp serves it
-	id []byte // the route's path parameter
+	id      []byte // the route's path parameter
 	head    int    // bytes of the header
 	end     int    // bytes of header and body
 	bounded bool   // end is known
