@@ -76,7 +76,7 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, queues 
 	}
 	all := []prometheus.Collector{
 		errors, m.requests, m.seconds, m.received, m.sent, m.inFlight, m.limit, m.streams, m.certificate, m.panics, m.malformed,
-		queueGauge("browse", queues.browse), queueGauge("report", queues.reports),
+		newQueueGauges(queues.browse, queues.reports),
 	}
 	for _, c := range all {
 		if err := reg.Register(c); err != nil {
@@ -86,12 +86,25 @@ func newMetrics(reg prometheus.Registerer, serving, limit *atomic.Int64, queues 
 	return m, nil
 }
 
-func queueGauge(priority string, gate *cpugate.Gate) prometheus.GaugeFunc {
-	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name:        "scrip_httpapi_queued_requests",
-		Help:        "Requests waiting for a core, by priority: browse or report.",
-		ConstLabels: prometheus.Labels{"priority": priority},
-	}, func() float64 { return float64(gate.Waiting()) })
+// queueGauges reports the length of each priority's queue.
+type queueGauges struct {
+	desc            *prometheus.Desc
+	browse, reports *cpugate.Gate
+}
+
+func newQueueGauges(browse, reports *cpugate.Gate) queueGauges {
+	const help = "Requests waiting for a core, by priority: browse or report."
+
+	return queueGauges{prometheus.NewDesc("scrip_httpapi_queued_requests", help, []string{"priority"}, nil), browse, reports}
+}
+
+// Describe implements prometheus.Collector.
+func (g queueGauges) Describe(out chan<- *prometheus.Desc) { out <- g.desc }
+
+// Collect implements prometheus.Collector.
+func (g queueGauges) Collect(out chan<- prometheus.Metric) {
+	out <- prometheus.MustNewConstMetric(g.desc, prometheus.GaugeValue, float64(g.browse.Waiting()), "browse")
+	out <- prometheus.MustNewConstMetric(g.desc, prometheus.GaugeValue, float64(g.reports.Waiting()), "report")
 }
 
 // routeMetrics holds a route's 27 series. They are created on first use, since most routes go

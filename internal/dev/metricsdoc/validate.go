@@ -18,6 +18,7 @@ var allowedLabels = map[string]string{
 	"member":    "ids of nodes, at most 15",
 	"operation": "`redemption`, `validation`",
 	"outcome":   "`succeeded`, `replayed` and the [error keys](../errors/README.md)",
+	"priority":  "`browse`, `report`",
 	"reason":    "`same_disk`, `other_place`, `other_server`, `lost_pieces`, `check_failed`, `not_kept`",
 	"role":      "`voter`, `learner`",
 	"route":     "route names, and `other`",
