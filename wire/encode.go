@@ -611,19 +611,7 @@ func (v *Voucher) append(w *writer) {
 		v.ValidationAssignment.append(w)
 		b = w.buf
 	}
-	if v.ValidityTimeframe != nil {
-		w.buf = append(b, `,"validity_timeframe":`...)
-		v.ValidityTimeframe.append(w)
-		b = w.buf
-	}
-	if len(v.ValidityDayOfWeek) > 0 {
-		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
-	}
-	if v.ValidityHours != nil {
-		w.buf = append(b, `,"validity_hours":`...)
-		v.ValidityHours.append(w)
-		b = w.buf
-	}
+	b = appendScheduleFields(b, w, &v.Schedule)
 	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
 	if v.UpdatedAt != 0 {
 		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
@@ -1167,19 +1155,7 @@ func (v *PromotionTier) append(w *writer) {
 	if v.ExpirationDate != 0 {
 		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
 	}
-	if v.ValidityTimeframe != nil {
-		w.buf = append(b, `,"validity_timeframe":`...)
-		v.ValidityTimeframe.append(w)
-		b = w.buf
-	}
-	if len(v.ValidityDayOfWeek) > 0 {
-		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
-	}
-	if v.ValidityHours != nil {
-		w.buf = append(b, `,"validity_hours":`...)
-		v.ValidityHours.append(w)
-		b = w.buf
-	}
+	b = appendScheduleFields(b, w, &v.Schedule)
 	if len(v.Limits) > 0 {
 		w.buf = append(b, `,"limits":`...)
 		w.buf = append(w.buf, '[')
@@ -2048,19 +2024,7 @@ func (v *PromotionCampaign) append(w *writer) {
 		b = appendQuotedTime(append(b, `,"expiration_date":`...), v.ExpirationDate)
 	}
 	b = appendBool(append(b, `,"active":`...), v.Active)
-	if v.ValidityTimeframe != nil {
-		w.buf = append(b, `,"validity_timeframe":`...)
-		v.ValidityTimeframe.append(w)
-		b = w.buf
-	}
-	if len(v.ValidityDayOfWeek) > 0 {
-		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
-	}
-	if v.ValidityHours != nil {
-		w.buf = append(b, `,"validity_hours":`...)
-		v.ValidityHours.append(w)
-		b = w.buf
-	}
+	b = appendScheduleFields(b, w, &v.Schedule)
 	b = appendString(append(b, `,"object":`...), v.Object)
 	w.buf = closeObject(b, start)
 }
@@ -2319,4 +2283,21 @@ func (v *GivenLine) append(w *writer) {
 	b = appendInt(append(b, `,"line":`...), v.Line)
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	w.buf = closeObject(b, start)
+}
+
+func appendScheduleFields(b []byte, w *writer, v *Schedule) []byte {
+	if v.ValidityTimeframe != nil {
+		w.buf = append(b, `,"validity_timeframe":`...)
+		v.ValidityTimeframe.append(w)
+		b = w.buf
+	}
+	if len(v.ValidityDayOfWeek) > 0 {
+		b = appendInts(append(b, `,"validity_day_of_week":`...), v.ValidityDayOfWeek)
+	}
+	if v.ValidityHours != nil {
+		w.buf = append(b, `,"validity_hours":`...)
+		v.ValidityHours.append(w)
+		b = w.buf
+	}
+	return b
 }

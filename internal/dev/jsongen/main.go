@@ -54,6 +54,7 @@ func run(dir, out string, roots []string) error {
 		g.fields(g.structs[name])
 		g.printf("w.buf = closeObject(b, start)\n}\n")
 	}
+	g.out.Write(g.shared.Bytes())
 	if g.err != nil {
 		return g.err
 	}
@@ -66,6 +67,7 @@ func run(dir, out string, roots []string) error {
 
 type generator struct {
 	out     bytes.Buffer
+	shared  bytes.Buffer // the encoders of sharedGroups
 	err     error
 	structs map[string]*ast.StructType
 	lists   map[string]string // named lists, with the type of their elements
@@ -105,7 +107,7 @@ func (g *generator) read(path string) error {
 func (g *generator) fields(s *ast.StructType) {
 	for _, field := range s.Fields.List {
 		if len(field.Names) == 0 {
-			g.fields(g.structs[types.ExprString(field.Type)])
+			g.embedded(types.ExprString(field.Type))
 			continue
 		}
 		var tag reflect.StructTag
@@ -118,6 +120,34 @@ func (g *generator) fields(s *ast.StructType) {
 		}
 		g.field(name, "v."+field.Names[0].Name, types.ExprString(field.Type), omit != "", tag.Get("none"))
 	}
+}
+
+// sharedGroups lists the embedded structs whose fields have one encoder, instead of a copy in each
+// type that embeds them.
+var sharedGroups = []string{"Schedule"}
+
+// embedded writes the fields of an embedded struct.
+func (g *generator) embedded(name string) {
+	if !slices.Contains(sharedGroups, name) {
+		g.fields(g.structs[name])
+		return
+	}
+
+	g.printf("b = append%sFields(b, w, &v.%[1]s)\n", name)
+
+	if g.methods[name+".fields"] {
+		return
+	}
+
+	g.methods[name+".fields"] = true
+	start := g.out.Len()
+
+	g.printf("\nfunc append%sFields(b []byte, w *writer, v *%[1]s) []byte {\n", name)
+	g.fields(g.structs[name])
+	g.printf("return b\n}\n")
+
+	g.shared.Write(g.out.Bytes()[start:])
+	g.out.Truncate(start)
 }
 
 // scalars lists the types with a handwritten encoder: the function that appends a value, and the
