@@ -110,7 +110,10 @@ func (q *Qualification) isSpent(v *shard.CodeView) bool {
 		return v.Balance == 0 && !v.InPoints()
 	}
 	c := q.View.Campaign(v.Campaign)
-	return v.Limit != shard.Unlimited && v.Used >= v.Limit || q.Now >= v.Until || c != nil && c.End != 0 && q.Now >= c.End
+	usedUp := v.Limit != shard.Unlimited && v.Used >= v.Limit
+	campaignEnded := c != nil && c.End != 0 && q.Now >= c.End
+
+	return usedUp || q.Now >= v.Until || campaignEnded
 }
 
 // standalone returns unowned discount codes without a campaign, if the project offers them. Knowing

@@ -90,11 +90,11 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 func (svc *Service) beginReplacement(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*replacement, error) {
 	v := svc.core.Catalog.View()
 	x := &replacement{req: req, project: domain.ProjectOf(c, v)}
+	if err := svc.core.SyncShards(ctx, c); err != nil {
+		return nil, err
+	}
 	seen := make([]uint64, len(svc.core.Shards))
-	for i, g := range svc.core.Shards { // makes the following reads linearizable
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return nil, core.Replication(c, err)
-		}
+	for i, g := range svc.core.Shards {
 		seen[i] = g.State.LastSeq()
 	}
 	var err error
