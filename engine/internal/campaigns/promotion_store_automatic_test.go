@@ -10,21 +10,32 @@ import (
 func TestStoreSaleWithAutomaticPromotions(t *testing.T) {
 	const selection = `{"automatic_promotions":true,"in_store":true}`
 
+	type promotion struct {
+		flags     string
+		amountOff int
+	}
+	listed := promotion{`"in_store":true`, 100}
+	automatic := promotion{`"in_store":true,"automatic":true`, 200}
+	online := promotion{`"automatic":true`, 400}
+
 	for _, tc := range []struct {
 		name, options string
+		promotions    []promotion
 		logs, tiers   int
 		selects       bool
+		total         int64
 	}{
-		{"without the option", `{}`, 1, 2, false},
-		{"with the option", selection, 1, 1, true},
-		{"several logs", selection, 4, 2, false},
+		{"without the option", `{}`, []promotion{listed, automatic, online}, 1, 2, false, 700},
+		{"with the option", selection, []promotion{listed, automatic, online}, 1, 1, true, 700},
+		// Two tiers would combine only if they happened to be in the same log.
+		{"several logs", selection, []promotion{automatic, online}, 4, 1, false, 800},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			w := newWorld(t, tc.logs)
 
-			for amount, flags := range map[int]string{100: `"in_store":true`, 200: `"in_store":true,"automatic":true`, 400: `"automatic":true`} {
+			for _, p := range tc.promotions {
 				w.Campaign(fmt.Sprintf(`{"name":"off%d",%s,"campaign_type":"PROMOTION",
-					"promotion":{"tiers":[{"name":"tier","action":{"discount":{"type":"AMOUNT","amount_off":%[1]d}}}]}}`, amount, flags))
+					"promotion":{"tiers":[{"name":"tier","action":{"discount":{"type":"AMOUNT","amount_off":%[1]d}}}]}}`, p.amountOff, p.flags))
 			}
 
 			var sale wire.RedeemRequest
@@ -45,8 +56,8 @@ func TestStoreSaleWithAutomaticPromotions(t *testing.T) {
 			var priced wire.ValidationResponse
 			w.OK(w.Redemption.Validate(t.Context(), w.Call, &sale, &priced))
 
-			if priced.Order.TotalAmount != 700 {
-				t.Errorf("total = %d, want 700", priced.Order.TotalAmount)
+			if priced.Order.TotalAmount != tc.total {
+				t.Errorf("total = %d, want %d", priced.Order.TotalAmount, tc.total)
 			}
 		})
 	}
