@@ -11,18 +11,22 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
+// checkActiveLua checks a code's status and dates, which are the first fields in v, and defines now.
+const checkActiveLua = `
+if not v[1] then return 'not_found' end
+if v[1] ~= '1' then return 'voucher_disabled' end
+local t = redis.call('TIME')
+local now = t[1] * 1000 + math.floor(t[2] / 1000)
+if now < tonumber(v[2]) then return 'voucher_not_active' end
+if now >= tonumber(v[3]) then return 'voucher_expired' end`
+
 // checkoutScript checks the code and its limits, then stores the customer, the result for retries
 // and an event with the order.
 const checkoutScript = `
 local stored = redis.call('GET', KEYS[2])
 if stored then return stored end
 local v = redis.call('HMGET', KEYS[1], 'active', 'from', 'until', 'quantity', 'used', 'each', 'percent')
-if not v[1] then return 'not_found' end
-if v[1] ~= '1' then return 'voucher_disabled' end
-local t = redis.call('TIME')
-local now = t[1] * 1000 + math.floor(t[2] / 1000)
-if now < tonumber(v[2]) then return 'voucher_not_active' end
-if now >= tonumber(v[3]) then return 'voucher_expired' end
+` + checkActiveLua + `
 local used, quantity = tonumber(v[5]), tonumber(v[4])
 if quantity > 0 and used >= quantity then return 'quantity_exceeded' end
 if redis.call('HSETNX', KEYS[3], ARGV[1], 1) == 0 then return 'quantity_exceeded' end

@@ -22,12 +22,7 @@ const peerShop = "shop"
 const (
 	checkCodeLua = `
 local v = redis.call('HMGET', KEYS[1], 'active', 'from', 'until', 'quantity', 'used', 'percent')
-if not v[1] then return 'not_found' end
-if v[1] ~= '1' then return 'voucher_disabled' end
-local t = redis.call('TIME')
-local now = t[1] * 1000 + math.floor(t[2] / 1000)
-if now < tonumber(v[2]) then return 'voucher_not_active' end
-if now >= tonumber(v[3]) then return 'voucher_expired' end
+` + checkActiveLua + `
 if redis.call('HEXISTS', KEYS[2], ARGV[1]) == 1 then return 'quantity_exceeded' end
 local holder = redis.call('GET', KEYS[4])
 if holder and holder ~= ARGV[2] then return 'locked_by_session' end
