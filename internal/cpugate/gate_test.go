@@ -1,6 +1,7 @@
 package cpugate
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -117,6 +118,25 @@ func TestContextOutlivesItsTask(t *testing.T) {
 		outer.Resume()
 		Suspend(ctx).Resume()
 		enter(t, g)
+	})
+}
+
+func TestAttachKeepsEarlierContexts(t *testing.T) {
+	inBubble(t, func(t *testing.T, g *Gate) {
+		ticket := enter(t, g)
+		parent, cancel := context.WithCancel(t.Context())
+		first, second := ticket.Attach(parent), ticket.Attach(t.Context())
+
+		cancel()
+		if first.Err() == nil || second.Err() != nil {
+			t.Errorf("errors = %v and %v, want only the first context cancelled", first.Err(), second.Err())
+		}
+
+		for _, ctx := range []context.Context{first, second} {
+			pause := Suspend(ctx)
+			enter(t, g).Leave()
+			pause.Resume()
+		}
 	})
 }
 

@@ -18,6 +18,8 @@ type Ticket struct {
 	wake  chan bool // set once a goroutine waits; capacity 1
 	since time.Time // start of the current wait or run
 	left  bool
+
+	attached ticketContext // the first result of Attach, which then allocates nothing
 }
 
 // NewTicket returns a ticket that has not entered the gate.
@@ -25,9 +27,29 @@ func (g *Gate) NewTicket() *Ticket { return &Ticket{gate: g} }
 
 type ticketKey struct{}
 
-// Attach returns a context through which Suspend finds t.
+// ticketContext is a context that carries a ticket.
+type ticketContext struct {
+	context.Context
+	ticket *Ticket
+}
+
+func (c *ticketContext) Value(key any) any {
+	if key == (ticketKey{}) {
+		return c.ticket
+	}
+
+	return c.Context.Value(key)
+}
+
+// Attach returns a context through which Suspend finds t. Only the ticket's owner may call it.
 func (t *Ticket) Attach(ctx context.Context) context.Context {
-	return context.WithValue(ctx, ticketKey{}, t)
+	if t.attached.ticket != nil {
+		return &ticketContext{ctx, t}
+	}
+
+	t.attached = ticketContext{ctx, t}
+
+	return &t.attached
 }
 
 // TryEnter takes a core if one is free and no task is waiting.
