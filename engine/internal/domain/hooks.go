@@ -59,6 +59,8 @@ type jobRunner interface {
 type debtLedger interface {
 	// Debts lists what was spent of the points and rewards that a journal record reverses.
 	Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error)
+	// HasEarnings reports whether a project has had earning rules or rewards. Only those cause debts.
+	HasEarnings(project uint32) bool
 }
 
 // noFeatures is the default for every hook, so that packages can be tested in isolation.
@@ -83,3 +85,5 @@ func (noFeatures) Generation(c *core.Call, _ *catalog.Project, _ *catalog.Campai
 func (noFeatures) Debts(context.Context, *core.ShardGroup, uint64) ([]wire.Debt, error) {
 	return nil, nil
 }
+
+func (noFeatures) HasEarnings(uint32) bool { return false }

@@ -19,7 +19,11 @@ const debtReportTimeout = 2 * time.Second
 
 // DebtsAfter lists the debts that a committed record causes. A failure must not fail the request,
 // which has taken effect: the worker still records the debt and emits its event.
-func (svc *Service) DebtsAfter(ctx context.Context, g *core.ShardGroup, seq uint64) []wire.Debt {
+func (svc *Service) DebtsAfter(ctx context.Context, g *core.ShardGroup, project uint32, seq uint64) []wire.Debt {
+	if !svc.Hooks.Loyalty.HasEarnings(project) {
+		return nil
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, debtReportTimeout)
 	defer cancel()
 	debts, err := svc.Hooks.Loyalty.Debts(ctx, g, seq)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -34,9 +33,6 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 	var rec shard.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, err
-	}
-	if _, earns := ly.core.Catalog.View().DocumentByRef(rec.Project, catalog.DocumentEarnings, earningsKey); !earns {
-		return nil, nil
 	}
 	c := core.SystemCall(rec.Project)
 	// A worker's write between reading a claim and its card would count twice, so a result is

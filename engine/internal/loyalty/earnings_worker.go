@@ -41,7 +41,7 @@ func followedKinds() []shard.Kind {
 
 // followOrders starts settling a project's orders from the current position.
 func (ly *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
-	if _, ok := ly.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentEarnings, earningsKey); ok {
+	if ly.HasEarnings(c.Caller.Project) {
 		return nil
 	}
 	var now earningsCheckpoint
@@ -232,4 +232,11 @@ func (ly *Loyalty) maybeCheckpoint(ctx context.Context, run *earningsRun) error 
 	}
 	run.noted, run.notedAt = slices.Clone(run.after), time.Now()
 	return nil
+}
+
+// HasEarnings reports whether the worker follows the project's journal.
+func (ly *Loyalty) HasEarnings(project uint32) bool {
+	_, found := ly.core.Catalog.View().DocumentByRef(project, catalog.DocumentEarnings, earningsKey)
+
+	return found
 }

@@ -203,7 +203,7 @@ func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.Shard
 	}
 
 	if rec.Ref != (coupon.ID{}) || len(o.Redemptions) > 0 { // a new order reverses nothing
-		out.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
+		out.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	}
 
 	return out, nil

@@ -100,7 +100,7 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 		return nil, err
 	}
 	out.Replayed = reply.Replayed
-	out.Debts = e.domain.DebtsAfter(ctx, g, rec.Seq)
+	out.Debts = e.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	e.redemption.Metrics.Returns.Inc()
 	if err := r.cancelReturnedCards(ctx, out); err != nil {
 		return nil, orderstate.ErrCardsPending(c, err)

@@ -52,7 +52,7 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 		return nil, err
 	}
 	whole.Replayed = reply.Replayed
-	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
+	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order}
 	if rec.Kind == shard.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)

@@ -79,7 +79,7 @@ func (svc *Service) renderOrderChange(ctx context.Context, c *core.Call, g *core
 	d.Fill(out)
 	restoreOriginalResponse(out)
 	if out.Order != nil {
-		out.Order.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
+		out.Order.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 		if out.Order.Notice, err = svc.orderState.ChangeNotice(g, rec); err != nil {
 			return domain.HistoryError(c, err)
 		}
