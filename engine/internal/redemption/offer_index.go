@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -41,7 +42,7 @@ func (in *Input) effectiveItems() []wire.OrderItem {
 func (q Qualifier) Index() *offerindex.Index { return q.Service.offers.At(q.View, q.Project.Ordinal) }
 
 func (in *Input) matchingEntries(items []wire.OrderItem, query offerindex.Query) []*offerindex.Entry {
-	return in.Service.offers.At(in.View, in.Project.Ordinal).Match(in.indexLines(items), query)
+	return in.matchIn(in.Service.offers.At(in.View, in.Project.Ordinal), items, query)
 }
 
 func (in *Input) offersOf(entries []*offerindex.Entry) []Offer {
@@ -62,7 +63,26 @@ func (in *Input) OfferOfEntry(e *offerindex.Entry) Offer {
 	return in.Service.offerOfDocument(in.Project, e.Document)
 }
 
-func (in *Input) indexLines(items []wire.OrderItem) []offerindex.Line {
+// indexCart is the pooled memory of one search of the index.
+type indexCart struct {
+	resolved []indexLine
+	lines    []offerindex.Line // point into resolved
+}
+
+// matchIn returns the entries of an index that may apply to the items.
+func (in *Input) matchIn(index *offerindex.Index, items []wire.OrderItem, query offerindex.Query) []*offerindex.Entry {
+	cart := fromPool[indexCart](&in.Service.indexCarts)
+	in.resolveCart(cart, items)
+
+	entries := index.Match(cart.lines, query)
+
+	clear(cart.resolved)
+	in.Service.indexCarts.Put(cart)
+
+	return entries
+}
+
+func (in *Input) resolveCart(cart *indexCart, items []wire.OrderItem) {
 	var ev *Evaluation // only collections need one
 
 	if in.View.CountDocuments(in.Project.Ordinal, catalog.DocumentCollection) > 0 {
@@ -71,20 +91,19 @@ func (in *Input) indexLines(items []wire.OrderItem) []offerindex.Line {
 	}
 
 	hasProducts := in.Service.domain.HasProducts(in.View, in.Project.Ordinal)
-	resolved, lines := make([]indexLine, len(items)), make([]offerindex.Line, len(items))
+	cart.resolved = slices.Grow(cart.resolved[:0], len(items))[:len(items)]
+	cart.lines = cart.lines[:0]
 
 	for i := range items {
-		line := &resolved[i]
+		line := &cart.resolved[i]
 		line.ev, line.item = ev, &items[i]
 
 		if hasProducts {
 			line.CatalogItem = in.Service.domain.LineProduct(in.View, in.Project.Ordinal, line.item)
 		}
 
-		lines[i] = line
+		cart.lines = append(cart.lines, line)
 	}
-
-	return lines
 }
 
 // indexLine implements offerindex.Line.

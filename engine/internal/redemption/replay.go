@@ -91,7 +91,7 @@ func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer 
 func (r *Replayer) MatchingTiers() (ids []string) {
 	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}
 
-	for _, entry := range r.index().Match(r.co.indexLines(r.request.Order.Items), query) {
+	for _, entry := range r.co.matchIn(r.index(), r.request.Order.Items, query) {
 		ids = append(ids, entry.Document.ID)
 	}
 
