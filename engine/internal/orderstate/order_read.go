@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -263,15 +262,13 @@ func (o *ShopOrder) renderAsWritten(out *wire.OrderCalculated) error {
 		return err
 	}
 
-	var res promo.Result
-	render.DiscountLines(&shard.Record{Order: amount}, items, &res)
-
 	*out, _ = render.OrderHead(nil, o.Sale)
 	out.Amount, out.InitialAmount = amount, wire.Some(amount)
 
 	out.Items = slices.Grow(out.Items, len(items))[:len(items)]
 	for i := range items {
-		render.FillItem(&out.Items[i], &items[i], &res.Lines[i])
+		line := render.LineOf(&items[i])
+		render.FillItem(&out.Items[i], &items[i], &line)
 	}
 
 	return nil

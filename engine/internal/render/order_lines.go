@@ -1,6 +1,7 @@
 package render
 
 import (
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -99,4 +100,21 @@ func WithoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 		it.ReturnedQuantity = wire.Opt[int64]{}
 	}
 	return plain
+}
+
+// LineOf returns the amounts of a stored line, without its share of an order discount.
+func LineOf(stored *wire.OrderItem) promo.Line {
+	item := domain.ToItem(stored)
+	if !item.HasAmount {
+		item.Amount = item.Price * item.Quantity
+	}
+
+	return promo.Line{
+		Quantity:         item.Quantity,
+		InitialQuantity:  stored.InitialQuantity.Or(item.Quantity),
+		DiscountQuantity: stored.DiscountQuantity.Or(0),
+		Amount:           item.Amount,
+		InitialAmount:    stored.InitialAmount.Or(item.Amount),
+		DiscountAmount:   stored.DiscountAmount.Or(0),
+	}
 }

@@ -230,13 +230,7 @@ func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result)
 		ItemsAppliedDiscountAmount: rec.Applied - rec.Discount,
 		TotalAmount:                rec.Order - rec.Applied}
 	for i := range items {
-		it := domain.ToItem(&items[i])
-		l := promo.Line{Quantity: it.Quantity, InitialQuantity: items[i].InitialQuantity.Or(it.Quantity), Amount: it.Amount,
-			DiscountQuantity: items[i].DiscountQuantity.Or(0), DiscountAmount: items[i].DiscountAmount.Or(0)}
-		if !it.HasAmount {
-			l.Amount = it.Price * it.Quantity
-		}
-		l.InitialAmount = items[i].InitialAmount.Or(l.Amount)
+		l := LineOf(&items[i])
 		res.InitialAmount -= l.Amount - l.InitialAmount
 		if i < len(rec.Lines) {
 			l.OrderShare = rec.Lines[i]
