@@ -216,6 +216,7 @@ func (g *Group[R]) close() error {
 		g.transport.shut()
 	}
 	err := g.raft.Shutdown().Error()
+	g.log.close()
 	close(g.prop.results)
 	<-g.prop.resultsDone
 	g.reads.rounds.Wait()

@@ -2,10 +2,12 @@ package raftstore
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/hashicorp/raft"
 )
 
 // Without it: nothing works.
@@ -27,6 +29,19 @@ func TestProposeAppliesAndSurvivesRestart(t *testing.T) {
 		t.Fatalf("after restart: %v", n.ledger.counts)
 	}
 	mustPropose(t, n, 4)
+}
+
+// raft's metrics goroutine can outlive the group, and Pebble panics once it is closed.
+func TestLogIsNotReadAfterClose(t *testing.T) {
+	n := start(t, testConfig(t, vfs.NewMem(), nil))
+	for i := range uint64(recentMax) { // evicts the first entry from the cache
+		mustPropose(t, n, i)
+	}
+	mustClose(t, n)
+
+	if err := n.log.GetLog(1, new(raft.Log)); !errors.Is(err, ErrClosed) {
+		t.Errorf("error = %v, want %v", err, ErrClosed)
+	}
 }
 
 // Without it: many callers at once lose, mix up or double answers.

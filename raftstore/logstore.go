@@ -42,6 +42,9 @@ type logStore struct {
 	// afterward.
 	running atomic.Bool
 
+	reading sync.RWMutex // held for reading while db is read; guards closed
+	closed  bool
+
 	mu          sync.RWMutex // guards the fields below
 	first, last uint64       // both 0 when the log is empty
 	recent      [recentMax]raft.Log
@@ -127,14 +130,30 @@ func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 			return nil
 		}
 	}
-	if err != nil && err != raft.ErrLogNotFound && s.running.Load() {
+	isDamaged := err != nil && err != raft.ErrLogNotFound && !errors.Is(err, ErrClosed)
+	if isDamaged && s.running.Load() {
 		s.failStop.halt("group %d: read log entry %d: %v", s.group, index, err)
 	}
 	return err
 }
 
+// close waits for reads of the database, and rejects later ones. raft's shutdown does not
+// wait for the leader's metrics goroutine, which reads the oldest entry.
+func (s *logStore) close() {
+	s.reading.Lock()
+	defer s.reading.Unlock()
+
+	s.closed = true
+}
+
 // read gets one entry from Pebble and verifies it.
 func (s *logStore) read(index uint64, l *raft.Log) error {
+	s.reading.RLock()
+	defer s.reading.RUnlock()
+	if s.closed {
+		return ErrClosed
+	}
+
 	key := makeKey(s.group, kindLog, index)
 	v, closer, err := s.db.Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {
