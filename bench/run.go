@@ -163,6 +163,9 @@ func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, e
 	}
 	result := newResult(run, &p.load, tally)
 	result.Memory = peak
+	if tally.Sent == 0 && tally.WarmUp > 0 {
+		b.note("run %d of %s measured nothing, because it ended during the warm-up; shorten that, or allow more requests", run+1, p.label)
+	}
 	if sent := tally.Sent + tally.WarmUp; sent > 0 && b.Target.Address != "" {
 		result.GeneratorCPU = float64((cpuTime() - before).Microseconds()) / float64(sent)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/internal/shopload"
@@ -33,6 +34,12 @@ func (s *shopScenario) prepare(ctx context.Context, b *bench) error {
 	s.shop = shopload.New(b.prefix, carts, b.Promotions, b.Seed)
 	b.report.Settings.Answers = "full"
 	b.note("%s", s.shop)
+	if b.Promotions > 0 && b.OrdersFile != "" && s.shop.MatchesPerCart() < 1 {
+		b.note("the average cart matches less than one promotion; use a file with more products, or map its product column to items.source_id")
+	}
+
+	// The codes are valid for any cart, so they must not follow from a seed such as 1.
+	b.codes = NewCodes(rand.Uint64())
 
 	for run := range b.Runs {
 		set := b.newSet(fmt.Sprintf("shop-%d", run+1), max(1, b.Codes/uint64(b.Runs)))

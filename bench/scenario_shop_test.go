@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/wire"
@@ -174,5 +175,37 @@ func TestShopDoesNotRedeemRealPromotions(t *testing.T) {
 	}
 	if run := r.Phases[0].Runs[0]; run.Kind("reserve-for-payment") != nil || run.Audit.Listed != 0 {
 		t.Error("a visit reserved or redeemed the promotion")
+	}
+}
+
+func TestShopCodesDoNotFollowFromTheSeed(t *testing.T) {
+	w := newWorld(t)
+	c := small(t, scenarioShop, w.http)
+	c.Runs, c.Codes, c.Promotions, c.Load.Requests = 1, 1, 0, 1
+	measure(t, c)
+
+	codes := NewCodes(c.Seed)
+	guess := string(codes.Append(nil, 0))
+	if _, err := w.http.Admin.Voucher(t.Context(), guess); !client.IsNotFound(err) {
+		t.Errorf("reading the seed's code: error = %v, want not found", err)
+	}
+}
+
+func TestShopNotesARunWithoutMeaning(t *testing.T) {
+	w := newWorld(t)
+	c := small(t, scenarioShop, w.http)
+	c.Seed, c.Runs, c.Promotions = 1, 1, 1
+	c.Load.Requests, c.Load.WarmUp = 1, time.Hour
+	c.OrdersFile = writeOrders(t, "Order,Date,SKU,Quantity,Unit price\n1,2025-01-02,cup,1,10.00\n2,2025-01-02,pot,1,10.00\n")
+
+	r, err := Run(t.Context(), c)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, want := range []string{"measured nothing", "less than one promotion"} {
+		if !strings.Contains(strings.Join(r.Notes, "\n"), want) {
+			t.Errorf("notes = %q, want one with %q", r.Notes, want)
+		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 type benchCmd struct {
 	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"orders"`
 
-	Target   string        `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or a server URL." default:"spawn" placeholder:"TARGET"`
+	Target   string        `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or an http:// server URL." default:"spawn" placeholder:"TARGET"`
 	AppID    string        `name:"app-id" help:"API key ID for a server URL. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
 	AppToken server.Secret `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
 	Data     string        `help:"Data directory of the target server, used for credentials and to measure its disk." placeholder:"DIR" env:"SCRIP_DATA"`
@@ -37,7 +37,7 @@ type benchCmd struct {
 	Duration    time.Duration `short:"d" help:"Measured duration of each run." default:"10s"`
 	WarmUp      time.Duration `help:"Unmeasured warm-up before each run." default:"2s"`
 	Runs        int           `help:"Number of runs." default:"3"`
-	Requests    int64         `help:"Stop a run after this many requests, or visits for shop."`
+	Requests    int64         `help:"Stop a run after this many requests, or visits for shop, including those of the warm-up."`
 	Wait        time.Duration `help:"Response timeout." default:"10s"`
 
 	Codes      uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`

@@ -88,6 +88,9 @@ func (c *benchCmd) offerCleanup(a *app, t *bench.Target, left *bench.Leftover) e
 		return nil
 	}
 	a.notef("\nBenchmark data left on %s, with the name prefix %s: %s", c.Target, left.Name, describeLeftover(left))
+	if left.Codes > 0 {
+		a.notef("Its codes are valid for real orders until you delete them.")
+	}
 	if !a.confirm("Delete everything except the redemptions, which are permanent?") {
 		a.notef("To delete everything except the redemptions, which are permanent: %s", left.Delete)
 		return nil

@@ -109,17 +109,26 @@ func (s *Shop) cart(visit uint64) *pricedCart { return &s.carts[visit%uint64(len
 // Total returns what a visit pays with the promotions and the code, under default stacking rules.
 func (s *Shop) Total(visit uint64) int64 { return s.cart(visit).total }
 
-// String describes the average cart.
-func (s *Shop) String() string {
-	var lines, matches float64
+// MatchesPerCart returns the number of promotions that the average cart matches.
+func (s *Shop) MatchesPerCart() float64 {
+	return s.average(func(c pricedCart) int { return c.matches })
+}
+
+func (s *Shop) average(count func(pricedCart) int) float64 {
+	sum := 0
 	for _, cart := range s.carts {
-		lines += float64(cart.lines)
-		matches += float64(cart.matches)
+		sum += count(cart)
 	}
 
-	n := float64(len(s.carts))
+	return float64(sum) / float64(len(s.carts))
+}
+
+// String describes the average cart.
+func (s *Shop) String() string {
+	lines := s.average(func(c pricedCart) int { return c.lines })
+
 	return fmt.Sprintf("%d carts; on average, one has %.1f lines and matches %.1f of %d promotions",
-		len(s.carts), lines/n, matches/n, len(s.Promotions))
+		len(s.carts), lines, s.MatchesPerCart(), len(s.Promotions))
 }
 
 // Campaign returns the request that creates a promotion.
