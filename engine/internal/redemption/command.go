@@ -58,7 +58,8 @@ func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
 	}
 	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
 		h.Flags |= shard.FlagPaid
-		if h.Flags&shard.FlagDerived == 0 && co.hasGiftCard() { // indexes the payment by its order
+		paysByCard := !co.quote && co.hasGiftCard()
+		if h.Flags&shard.FlagDerived == 0 && paysByCard { // indexes the payment by its order
 			h.Flags |= shard.FlagOrder
 		}
 	}

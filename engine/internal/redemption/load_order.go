@@ -62,7 +62,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if len(name) == 0 || err != nil || first == nil && wire.Unnamed(ld.req.Order.SourceID) {
 		return err
 	}
-	if !ld.readOnly && !ld.quote {
+	if !ld.readOnly { // a reservation too, since the shop charges its total
 		if ld.priorOrder.checked, err = ld.Service.OrdersEnabled(ctx); err != nil {
 			return domain.WireError(ld.Call, err)
 		}

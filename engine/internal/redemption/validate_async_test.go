@@ -75,3 +75,34 @@ func TestReserveLaterLosesARace(t *testing.T) {
 		t.Errorf("valid = %v, want only the first", valid)
 	}
 }
+
+// The wave makes the reservation read the order before its first redemption is applied, as a lagging
+// follower does.
+func TestReservationIncludesEarlierRedemptionsOfItsOrder(t *testing.T) {
+	s := newStorefront(t)
+	s.Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":400},"redemption":{"quantity":null}}`)
+	s.Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+	s.Create("CARD", `{"gift":{"amount":250}}`)
+
+	for code, want := range map[string]int64{"HALF": 300, "CARD": 350} {
+		order := orderOf(s.newName(), "1*hat@1000")
+		first, second := s.request(withCodes("FIRST"), order), s.request(withCodes(code), order)
+		first.Options.AutomaticPromotions, second.Options.AutomaticPromotions = false, false
+
+		var total int64
+		redeemed := make(chan error, 1)
+
+		wave := s.Redemption.BeginWave()
+		_, err := s.Redemption.RedeemLater(s.Context(), s.Call, first, new(wire.RedeemResponse), answerFunc(func(err error) { redeemed <- err }))
+		reserved := s.reserveLater(second, func(out *wire.ValidationResponse) { total = out.Order.TotalAmount })
+		wave.End()
+
+		s.OK(err)
+		s.OK(<-redeemed)
+		s.OK(<-reserved)
+
+		if total != want {
+			t.Errorf("%s: total = %d, want %d", code, total, want)
+		}
+	}
+}
