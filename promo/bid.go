@@ -61,7 +61,16 @@ func (s *Stack) Bid(d *Discount) *Bid { return s.BidWith(d, d.Use()) }
 
 // BidWith is Bid for another use of the discount.
 func (s *Stack) BidWith(d *Discount, use Use) *Bid {
-	b := &Bid{discount: d, stack: s, use: use, coin: s.coin()}
+	b := &Bid{discount: d, stack: s, use: use}
+	b.prepare()
+
+	return b
+}
+
+// prepare completes a bid that has its discount, stack and use.
+func (b *Bid) prepare() {
+	s := b.stack
+	b.coin = s.coin()
 
 	if !b.reuseMatches() {
 		b.matchLines()
@@ -76,8 +85,6 @@ func (s *Stack) BidWith(d *Discount, use Use) *Bid {
 			b.sameBenefit = b.sameBenefit.With(i)
 		}
 	}
-
-	return b
 }
 
 // Use returns the use of the bid. With it, the same discount on the same stack and order does not

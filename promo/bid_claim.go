@@ -111,6 +111,18 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 	return Saving{Amount: run.Count * b.amountOff(run.Price)}
 }
 
+// Try is Discount for a step that will be rewound. The step must not be stored or kept, because the
+// stack reuses the memory of its discount.
+func (s *Stack) Try(d *Discount, use Use) coupon.Outcome {
+	for len(s.trials) <= len(s.steps) {
+		s.trials = append(s.trials, new(discountInUse))
+	}
+
+	use.trial = true
+
+	return s.Discount(s.trials[len(s.steps)].set(d, use))
+}
+
 // Rewind removes all but the first n steps.
 func (s *Stack) Rewind(n int) {
 	if n < len(s.steps) {

@@ -24,6 +24,7 @@ type Stack struct {
 	steps   []Step
 	lines   []Line // result.Lines before the current step
 	runs    runHistory
+	trials  []*discountInUse // by step; see Try
 }
 
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,

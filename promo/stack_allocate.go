@@ -15,7 +15,8 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	)
 
 	if !d.coversWholeOrder() || d.Buy.Quantity > 0 {
-		bid := s.Bid(d)
+		bid := Bid{discount: d, stack: s, use: d.Use()}
+		bid.prepare()
 
 		var outcome coupon.Outcome
 		if g, outcome = bid.evaluate(); outcome != coupon.OK {
@@ -233,7 +234,7 @@ const resolvedLinesMax = 64
 // storable returns d as its step records it; see forOrder.
 func (s *Stack) storable(d *Discount, marks *allocation) *Discount {
 	use := d.Use()
-	if use.Trial {
+	if use.trial {
 		return d
 	}
 

@@ -27,8 +27,8 @@ type Use struct {
 	// Excluded units take no part. They are not recorded.
 	Excluded units.Set
 
-	// Trial skips the preparation of the step for storage.
-	Trial bool
+	// trial skips the preparation of the step for storage; see Stack.Try.
+	trial bool
 
 	// matched is an earlier bid of the same discount; see Bid.Use.
 	matched *Bid
@@ -60,14 +60,19 @@ func (b Benefit) Is(other Benefit) bool {
 }
 
 // WithUse returns a copy of d for the given use.
-func (d *Discount) WithUse(use Use) *Discount {
-	both := &struct { // one allocation
-		discount Discount
-		use      Use
-	}{*d, use}
-	both.discount.use = &both.use
+func (d *Discount) WithUse(use Use) *Discount { return new(discountInUse).set(d, use) }
 
-	return &both.discount
+// discountInUse holds a discount and its use in one allocation.
+type discountInUse struct {
+	discount Discount
+	use      Use
+}
+
+func (u *discountInUse) set(d *Discount, use Use) *Discount {
+	u.discount, u.use = *d, use
+	u.discount.use = &u.use
+
+	return &u.discount
 }
 
 // Use returns the argument of WithUse, or the zero value. d may be nil.

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -192,13 +193,9 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
 		minParts = 0
 	}
-	for range n {
-		if len(parts) < cap(parts) {
-			parts = parts[:len(parts)+1]
-		} else {
-			parts = append(parts, Part{})
-		}
-		c.part(&parts[len(parts)-1])
+	parts = slices.Grow(parts, n)[:n]
+	for i := range parts {
+		c.part(&parts[i])
 	}
 	r.Parts = parts
 	switch {

@@ -161,7 +161,7 @@ func (ev *Evaluation) screenCandidate(p *Part) {
 // offerDiscount takes the place of applying a discount during screening.
 func (ev *Evaluation) offerDiscount(p *Part, d *promo.Discount) coupon.Outcome {
 	p.use.Applied, p.use.Units = 1, 1
-	p.selection.offer.Discount = d.WithUse(promo.Use{Benefit: p.benefit(), Once: ev.rules.ProductsMode == wire.ProductsOnce})
+	p.selection.offer.Discount = ev.withSharingRules(p, d)
 
 	return coupon.OK
 }

@@ -86,6 +86,11 @@ func (ev *Evaluation) withUse(p *Part, d *promo.Discount) *promo.Discount {
 		return d.WithUse(p.selection.use)
 	}
 
+	return ev.withSharingRules(p, d)
+}
+
+// withSharingRules is withUse before any competition between promotions.
+func (ev *Evaluation) withSharingRules(p *Part, d *promo.Discount) *promo.Discount {
 	use := promo.Use{Benefit: p.benefit(), Once: ev.rules.ProductsMode == wire.ProductsOnce}
 	if !use.Once && use.Benefit == (promo.Benefit{}) {
 		return d

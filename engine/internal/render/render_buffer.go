@@ -27,6 +27,8 @@ type Buffer struct {
 	record   shard.Record // aliases encoded
 	customer shard.CustomerView
 	result   promo.Result
+	children slab[shard.Record]
+	cart     slab[promo.Item]
 }
 
 // ResponseMemory is the part of a Buffer that a response points into.
@@ -76,13 +78,15 @@ const pooledItemsMax = 512
 
 // Recycle returns b to its pool, which invalidates the response that was rendered into it.
 func (svc *Service) Recycle(b *Buffer) {
-	if cap(b.items) > pooledItemsMax || cap(b.Text)+cap(b.encoded) > 2*BufferBytesMax {
+	if max(cap(b.items), cap(b.cart)) > pooledItemsMax || cap(b.Text)+cap(b.encoded) > 2*BufferBytesMax {
 		return
 	}
 	b.Text, b.Orders, b.items = b.Text[:0], b.Orders[:0], b.items[:0]
 	b.Vouchers, b.lists, b.customers = b.Vouchers[:0], b.lists[:0], b.customers[:0]
 	b.results, b.discounts, b.tiers = b.results[:0], b.discounts[:0], b.tiers[:0]
 	b.Steps, b.Tiers = nil, b.Tiers[:0]
+	clear(b.children)
+	b.children, b.cart = b.children[:0], b.cart[:0]
 	b.Lines, b.Profile = nil, domain.DecryptedProfile{}
 	svc.Buffers.Put(b)
 }
@@ -102,6 +106,24 @@ func (b *Buffer) newItems(n int) []wire.OrderItemCalculated {
 		return make([]wire.OrderItemCalculated, n)
 	}
 	return b.items.make(n)
+}
+
+// newChildren returns n empty records.
+func (b *Buffer) newChildren(n int) []shard.Record {
+	if b == nil {
+		return make([]shard.Record, n)
+	}
+
+	return b.children.make(n)
+}
+
+// cartOf converts stored lines for pricing.
+func (b *Buffer) cartOf(lines []wire.OrderItem) []promo.Item {
+	if b == nil {
+		return domain.AppendItems(nil, lines)
+	}
+
+	return domain.AppendItems(b.cart.make(len(lines))[:0], lines)
 }
 
 // NewResults returns n results for the caller to overwrite.

@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/indexset"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -123,7 +122,7 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s Orde
 		return s, err
 	}
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
-	s.Order.Items = domain.AppendItems(nil, s.Items)
+	s.Order.Items = b.cartOf(s.Items)
 	return s, nil
 }
 

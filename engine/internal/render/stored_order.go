@@ -57,7 +57,7 @@ const typicalStackSize = 5
 // ReadStoredOrder loads the children and steps of a parent record.
 func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *shard.Record) (*StoredOrder, error) {
 	ids := shard.Children(make([]coupon.ID, 0, typicalStackSize), parent)
-	s := &StoredOrder{Parent: parent, Children: make([]shard.Record, len(ids))}
+	s := &StoredOrder{Parent: parent, Children: b.newChildren(len(ids))}
 	for i, id := range ids {
 		if ok, err := domain.Event(g, id, &s.Children[i]); !ok {
 			return nil, fmt.Errorf("a redemption of an order: %w", errors.Join(node.ErrHistory, err))

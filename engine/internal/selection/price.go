@@ -153,14 +153,13 @@ func (s *selector) applyCodes(result *Result, stage promo.Stage) {
 
 // apply adds an offer to the cart and to the result.
 func (s *selector) apply(result *Result, pick Pick) {
-	offer, trial := &s.offers[pick.Offer], pick.Use
-	trial.Trial = true
+	offer := &s.offers[pick.Offer]
 
 	s.work.spend(len(s.cart.Runs()) / runsScannedPerStep)
 
 	hasEffect := false
 
-	if s.cart.Discount(offer.Discount.WithUse(trial)) == coupon.OK {
+	if s.cart.Try(offer.Discount, pick.Use) == coupon.OK {
 		step := &s.cart.Steps()[len(s.cart.Steps())-1]
 		pick.Saving = step.Taken()
 		hasEffect = pick.Saving > 0 || len(step.Units) > 0
