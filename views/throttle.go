@@ -7,10 +7,8 @@ import "time"
 // While a journal grows faster than busyRate, its follower pauses after each time slice, so that
 // all followers together use a share of one core. The share rises from shareMin to a full core at a
 // lag of behindMax records or behindTime. Lag is unbounded only if a full core cannot keep up.
-// Between steadyRate and busyRate, a follower pauses only once it has caught up and committed.
 // There are no pauses while a caller is in WaitFor or the existence filter is loading.
 const (
-	steadyRate = 400  // records a second
 	busyRate   = 2000 // records a second
 	slice      = 500 * time.Microsecond
 	shareMin   = 0.25 // of one core
@@ -19,8 +17,6 @@ const (
 	// restMin is the minimum pause once caught up, which amortizes cold CPU caches over more
 	// records.
 	restMin = 20 * time.Millisecond
-	// restSteady lets several records share a wakeup and a commit.
-	restSteady = 10 * time.Millisecond
 	// restMax caps the pause after a preempted slice.
 	restMax = 50 * time.Millisecond
 	// rateWindow is the measurement window for journal growth.
@@ -52,13 +48,8 @@ func (t *throttle) busy() bool { return t.rate > busyRate }
 // rest returns the pause after a slice, given the lag in records. It is 0 under light load.
 func (t *throttle) rest(worked time.Duration, behind uint64) time.Duration {
 	if !t.busy() {
-		if t.rate > steadyRate && behind == 0 {
-			return restSteady
-		}
-
 		return 0
 	}
-
 	lag := max(float64(behind)/behindMax, float64(behind)/t.rate/behindTime.Seconds())
 	share := (shareMin + (1-shareMin)*min(1, lag)) / float64(t.followers)
 	if lag >= 1 {

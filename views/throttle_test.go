@@ -18,8 +18,6 @@ func TestPaceLeavesTheCoresToRedemptions(t *testing.T) {
 	}
 	const ms = time.Millisecond
 	f("idle", busyRate, ms, 10, 1, 0)
-	f("light", steadyRate, ms, 0, 1, 0)
-	f("steady", steadyRate+1, ms, 0, 1, restSteady)
 	f("busy", 20_000, ms, 1, 1, 3*ms)
 	f("busy, two shards", 20_000, ms, 1, 2, 7*ms)
 	f("caught up", 20_000, ms/10, 0, 1, restMin)
