@@ -2,6 +2,7 @@ package cli
 
 import (
 	"os"
+	"os/signal"
 	"path/filepath"
 	"strconv"
 	"syscall"
@@ -34,6 +35,12 @@ func terminal(t *testing.T) (screen, program *os.File) {
 // Without it: a server lives on, seen by nobody, when the window that it was started in is closed.
 func TestServerExitsWithTerminal(t *testing.T) {
 	t.Parallel()
+
+	// Under nohup, the server would inherit an ignored SIGHUP. It does not inherit a handler.
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+
 	screen, in := terminal(t)
 	p := startWith(t, func(p *process) {
 		p.cmd.Stdin = in
