@@ -266,7 +266,7 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of 
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
-bench-cluster: build bin/scrip-wrongclock ## failover time, into docs/concepts/benchmarks.md, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
+bench-cluster: build bin/scrip-wrongclock ## failover time, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)
 
 # A separate module keeps other databases' drivers out of the product's dependencies.

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# bench-cluster.sh [PART...]: benchmarks a local cluster and prints the results. The part silence also
-# updates docs/concepts/benchmarks.md.
+# bench-cluster.sh [PART...]: benchmarks a local cluster and prints the results.
 #
 #   silence  downtime after a leader failure, measured TIMES times
 #   cluster  CPU time per redemption on each of three nodes, by target node, compared with a
@@ -16,7 +15,7 @@ shopt -s inherit_errexit
 cd "$(dirname "$0")/.."
 
 seconds=${SECONDS_EACH:-4} rounds=${ROUNDS:-10} codes=${CODES:-10000000} joins=${JOINS:-3}
-port=${PORT:-21000} page=docs/concepts/benchmarks.md
+port=${PORT:-21000}
 mkdir -p tmp
 dir=$(mktemp -d tmp/cluster.XXXXXX)
 
@@ -155,11 +154,5 @@ for part in "$@"; do
 		echo
 		"$part"
 	} >"$dir/part"
-	awk -v name="$part" -v part="$dir/part" '
-		$0 == "<!-- end of " name " -->" {while ((getline line <part) > 0) print line; print ""; skip = 0}
-		!skip
-		$0 == "<!-- measured: " name " -->" {skip = 1; print ""}
-	' "$page" >"$dir/page"
-	cp "$dir/page" "$page"
 	cat "$dir/part"
 done
