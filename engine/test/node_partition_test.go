@@ -95,3 +95,30 @@ func TestAnOrderCanBeRolledBackWhereItIsNotKnownYet(t *testing.T) {
 		}
 	})
 }
+
+// The commit does not verify the balance in the response, so a lagging node must catch up first.
+func TestReservationReportsTheCurrentBalance(t *testing.T) {
+	c := newCluster(t, 3, func(cfg *Config) { cfg.HeartbeatTimeout = 20 * time.Second }) // a stays the leader
+	a, b := c.nodes[0], c.nodes[1]
+	a.shop().Create("CARD", `{"gift":{"amount":1000}}`)
+	b.shop().Voucher("CARD")
+
+	const reservation = `,"order":{"amount":100},"session":{"type":"LOCK","key":"cart"}`
+
+	b.core.Shards[0].State.BetweenEntries(func() { // b applies nothing meanwhile
+		_, err := a.shop().Try("earlier", "CARD", `,"order":{"amount":300}`)
+		a.ok(err)
+
+		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
+		defer cancel()
+
+		err = b.redemption.Validate(ctx, b.c, bootstraptest.Request(t, "CARD", reservation), new(wire.ValidationResponse))
+		if key, _ := wire.Lookup(bootstraptest.KeyOf(err)); key.Family != wire.FamilyRetry {
+			t.Errorf("error = %v, want one that shows that nothing was proposed", err)
+		}
+	})
+
+	if balance := b.shop().Validate("CARD", reservation).Redeemables[0].Result.Gift.Balance.Value; balance != 700 {
+		t.Errorf("balance = %d, want 700", balance)
+	}
+}
