@@ -96,7 +96,7 @@ const (
 	// For a single voter this only delays startup.
 	defaultHeartbeatTimeout = 150 * time.Millisecond
 	// Followers detect a lost leader after 1.5 timeouts; see monitorLeader.
-	// docs/concepts/benchmarks.md has failover times.
+	// `make bench-cluster PARTS=silence` measures failover times.
 	clusterHeartbeatTimeout = 650 * time.Millisecond
 	// About 100 times a healthy fsync, and below client timeouts.
 	defaultStallLimit   = 10 * time.Second
