@@ -173,7 +173,7 @@ func (s *Shard) reset() {
 }
 
 // Close frees the shard's memory. The shard must not be used afterward.
-func (s *Shard) Close() { s.closeArenas() }
+func (s *Shard) Close() { closeArenas(s.arenas) }
 
 // Apply executes the commands of a committed entry, without retaining them. replies must be nil or
 // as long as commands. stamp is the leader's clock in Unix milliseconds. Only one goroutine may

@@ -81,7 +81,7 @@ func (r *snapshotReader) bytes(limit int) []byte {
 func (s *Shard) Restore(in io.Reader) error {
 	s.dropSnapshot()
 	invariant.Check(s.snapshot == nil, "S10: restored while a snapshot is written")
-	s.closeArenas()
+	closeArenas(s.arenas)
 	s.reset()
 	r := &snapshotReader{r: bufio.NewReaderSize(in, flushBytes)}
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"math/bits"
+	"runtime"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
@@ -34,8 +35,12 @@ func (s *Shard) openArenas() {
 	}
 }
 
-func (s *Shard) closeArenas() {
-	for _, a := range s.arenas {
+// CloseWhenUnreachable is Close for a shard that may still have readers. Do not call Close or Restore
+// afterward.
+func (s *Shard) CloseWhenUnreachable() { runtime.AddCleanup(s, closeArenas, s.arenas) }
+
+func closeArenas(arenas []*arena.Arena) {
+	for _, a := range arenas {
 		a.Close()
 	}
 }

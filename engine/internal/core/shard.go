@@ -2,7 +2,6 @@ package core
 
 import (
 	"fmt"
-	"runtime"
 	"sync"
 	"sync/atomic"
 
@@ -39,13 +38,11 @@ type ShardGroup struct {
 	Read    bool       // readers may exist; guarded by Loading
 }
 
-// free frees the shard from a finalizer, because in-flight requests may still read it after Close.
-func (g *ShardGroup) free() { runtime.SetFinalizer(g.State, (*shard.Shard).Close) }
-
 // Release releases the shard's memory and history.
 func (g *ShardGroup) Release() (err error) {
 	if g.State != nil {
-		g.freeOnce.Do(g.free)
+		// In-flight requests may still read the shard.
+		g.freeOnce.Do(g.State.CloseWhenUnreachable)
 	}
 	if g.History != nil {
 		g.Writing.Lock()

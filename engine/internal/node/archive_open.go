@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"time"
-	"weak"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -43,7 +42,7 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Dir
 func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	stored, snapshotErr := storedArchive(n.FS, n.Settings.Dir, g)
 	cfg.FS, cfg.Dir = stored.FS, stored.Dir
-	cfg.OnDamage = damageReporter(weak.Make(n), weak.Make(g))
+	cfg.OnDamage = func(name string) { n.archiveHealth.suspect(archiveSegment{g, name}) }
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {
 		// The needed records are unknown. Opening the log handles the unreadable snapshots.
@@ -58,16 +57,6 @@ func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	n.openArchives.Add(1)
 
 	return nil
-}
-
-// damageReporter returns the archive's callback for a failed read. The shard refers to its archive and
-// has a finalizer, so a strong reference back to it would keep a closed engine in memory forever.
-func damageReporter(node weak.Pointer[Node], group weak.Pointer[core.ShardGroup]) func(name string) {
-	return func(name string) {
-		if n, g := node.Value(), group.Value(); n != nil && g != nil {
-			n.archiveHealth.suspect(archiveSegment{g, name})
-		}
-	}
 }
 
 func (n *Node) openRepaired(g *core.ShardGroup, cfg history.Config, stored history.Directory) (*history.Store, error) {
