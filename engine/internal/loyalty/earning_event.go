@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -92,7 +91,7 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 		return err
 	}
 	entry := shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Stands: points}
-	if has, err := ly.hasEarned(card, rec, &entry); has || err != nil {
+	if has, err := ly.hasEarned(card, rec, d.Ordinal); has || err != nil {
 		return err
 	}
 	key := binary.LittleEndian.AppendUint32([]byte(ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
@@ -106,25 +105,6 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 		err = core.Declined(c, reply.Outcome, "")
 	}
 	return err
-}
-
-// hasEarned reports whether a card was already credited for an event and rule.
-func (ly *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shard.Earned) (bool, error) {
-	page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: domain.LedgerScanMax,
-		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
-	if err != nil {
-		return false, err
-	}
-	for _, ref := range page.Refs {
-		var item shard.Record
-		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &item); !ok {
-			return false, domain.HistoryError((&core.Call{}), err)
-		}
-		if earned, ok := item.Earned(); ok && earned.Cause == entry.Cause && earned.Rule == entry.Rule {
-			return true, nil
-		}
-	}
-	return false, nil
 }
 
 // pointsOfEvent returns 0 if the validation rule fails or is unreadable.

@@ -43,7 +43,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 		if err := ly.rewardReferrer(ctx, c, program, by.Code, name); err != nil {
 			return err
 		}
-		return ly.creditReferee(ctx, c, program, rec.Customer, name)
+		return ly.creditReferee(ctx, c, program, rec, name)
 	case byEvent:
 		return nil
 	case rec.IsPast(): // historical redemptions are not rewarded
@@ -102,7 +102,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 		return err
 	}
 	if o == nil {
-		return ly.creditReferee(ctx, c, program, rec.Customer, name)
+		return ly.creditReferee(ctx, c, program, rec, name)
 	}
 	reward, rule := program.RefereeReward, referralRule(campaign)
 	if reward == nil {
@@ -146,17 +146,28 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	return ly.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
 }
 
-// creditReferee credits the referee for a referral without an order.
-func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, customer coupon.ID, name string) error {
+// reasonReferral is stored in ledger entries and compared by hasRefereeCredit. Do not reword it.
+const reasonReferral = "referral"
+
+// creditReferee credits the referee once for a referral without an order.
+func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, referral *shard.Record, name string) error {
 	reward := program.RefereeReward
 	if reward == nil {
 		return nil
 	}
-	card, err := ly.cardOfReferee(ctx, c, reward, customer)
+
+	if credited, err := ly.hasRefereeCredit(ctx, referral, name); credited || err != nil {
+		return err
+	}
+
+	card, err := ly.cardOfReferee(ctx, c, reward, referral.Customer)
 	if err != nil {
 		return err
 	}
-	_, err = ly.vouchers.ChangeBalance(ctx, *c, ly.domain.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: "referral"})
+
+	credit := &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: reasonReferral}
+	_, err = ly.vouchers.ChangeBalance(ctx, *c, ly.domain.VoucherID(card.Slot, card.Ordinal), credit)
+
 	return err
 }
 
