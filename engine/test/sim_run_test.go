@@ -54,6 +54,7 @@ func (s *simulation) run(t *testing.T) {
 
 	s.endEpisode()
 	s.checkRecovered()
+	s.replayWorkers()
 	s.checkReplicas()
 	s.checkBackups()
 	s.closeBooks()

@@ -2,6 +2,9 @@ package shopsim
 
 import "strings"
 
+// ReferralProgram is the name of the referral campaign, in shops that have one.
+const ReferralProgram = "Friends"
+
 const (
 	membersPerShop   = 3
 	memberCardPrefix = "CLUB-"
@@ -58,7 +61,7 @@ func (s *shop) addReferralProgram() {
 	}
 
 	s.setUp(post("/v1/campaigns", object{
-		"name":          "Friends",
+		"name":          ReferralProgram,
 		"campaign_type": "REFERRAL_PROGRAM",
 		"voucher":       reusable(tenPercent()),
 		"referral_program": object{
@@ -67,8 +70,8 @@ func (s *shop) addReferralProgram() {
 		},
 	}))
 
-	s.assignCode("Friends", referralCode, customers[0])
-	s.assignCode("Friends", barrierReferral, "barrier-referrer")
+	s.assignCode(ReferralProgram, referralCode, customers[0])
+	s.assignCode(ReferralProgram, barrierReferral, "barrier-referrer")
 	s.assignCode("Wallet", barrierWallet, barrierCustomer)
 }
 
@@ -82,6 +85,17 @@ func (s *shop) addEarningsBarrier() {
 func (s *shop) assignCode(campaign, code, owner string) {
 	s.addCode(campaign, code)
 	s.setUp(post("/v1/publications", object{"voucher": code, "customer": object{"source_id": owner}}))
+}
+
+func (s *shop) barriers() []Barrier {
+	switch {
+	case s.has(featureReferrals):
+		return []Barrier{referralBarrier(), earningsBarrier()}
+	case s.has(featurePoints):
+		return []Barrier{earningsBarrier()}
+	default:
+		return nil
+	}
 }
 
 func earningsBarrier() Barrier {

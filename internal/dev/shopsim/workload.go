@@ -38,6 +38,8 @@ type Workload struct {
 	Closing []Operation
 	// Audit reads all balances, counters and budgets. It may run at any time after Setup.
 	Audit []Operation
+	// Barriers await all background workers that the shop uses.
+	Barriers []Barrier
 
 	seed uint64
 }
@@ -54,7 +56,7 @@ func GenerateOrders(seed uint64, orders int) Workload {
 
 func generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	g := generator{shop: newShop(seed)}
-	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), seed: seed}
+	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), Barriers: g.shop.barriers(), seed: seed}
 
 	for _, op := range g.shop.setup {
 		w.Setup = append(w.Setup, g.schedule(op))
