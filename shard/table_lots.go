@@ -181,6 +181,18 @@ func (v *CodeView) advanceTo(now int64) {
 	}
 }
 
+// PointsUntil returns the points that expire at the given time. They remain after that time until a
+// record of the expiration is written.
+func (v *CodeView) PointsUntil(until int64) (points int64) {
+	for i := range v.lots.len() {
+		if v.lots.until(i) == until {
+			points += v.lots.amount(i)
+		}
+	}
+
+	return points
+}
+
 // EachEnd calls f for each unexpired lot, in order of expiration.
 func (v *CodeView) EachEnd(f func(until, points int64)) {
 	left := v.Ended

@@ -43,12 +43,15 @@ func (ly *Loyalty) expiredUnspent(ctx context.Context, by *ruleEarnings, shortfa
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return 0, err
 	}
-	expired := card.Ended // these have no ledger entry yet
+
+	unrecorded := card.PointsUntil(by.until) // expired, but without a ledger entry yet
+	expired := unrecorded
+
 	err := ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: by.until}, func(rec *shard.Record) bool {
 		if entry, ok := rec.Earned(); ok && entry.ExpiredAt == by.until {
 			expired -= entry.Expired
 		}
-		if rec.Kind == shard.KindExpire && (card.Ended == 0 || rec.Seq <= seen) {
+		if rec.Kind == shard.KindExpire && (unrecorded == 0 || rec.Seq <= seen) {
 			shard.EachLot(rec, func(until, points int64) {
 				if until == by.until {
 					expired += points

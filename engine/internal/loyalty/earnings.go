@@ -274,6 +274,12 @@ func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by
 	if entry == nil || err != nil {
 		return err
 	}
+
+	// Refunds come first, so that the reversal draws on them whether or not the request has finished.
+	if err := ly.orders.FinishCancellation(ctx, o.Sale); err != nil {
+		return err
+	}
+
 	// restart the pending period
 	if entry.Stands > by.newest.Stands && by.pending.Amount == 0 && by.hadPending && by.sum == 0 {
 		by.from, by.until = ly.restoredValidity(by.newest.Rule, cause.Stamp)

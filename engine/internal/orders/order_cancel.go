@@ -137,6 +137,15 @@ func (svc *Service) FindPendingRollbacks(ctx context.Context, index int, after, 
 	return after
 }
 
+// FinishCancellation completes the rollbacks that an order record requests, if any. sale may be nil.
+func (svc *Service) FinishCancellation(ctx context.Context, sale *shard.Record) error {
+	if sale == nil || !sale.GivesBack() {
+		return nil
+	}
+
+	return svc.rollBackOrder(ctx, cancelledOrder{svc.core.ShardOf(sale.ID.Slot).Index, sale.Seq})
+}
+
 // rollBackOrder rolls back the active redemptions that precede a cancellation.
 func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 	var sale shard.Record
