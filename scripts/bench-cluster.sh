@@ -148,11 +148,8 @@ join() {
 [ $# -gt 0 ] || set -- silence cluster join
 for part in "$@"; do
 	[[ $part =~ ^(silence|cluster|join)$ ]] || { echo "bench-cluster: $part is not silence, cluster or join" >&2; exit 2; }
-	{
-		echo "- measured: $(date -u '+%Y-%m-%d %H:%M UTC'), by \`make bench-cluster PARTS=$part\`, commit $(git describe --always 2>/dev/null || echo unknown)"
-		echo "- machine: $(sed -n 's/^model name.*: //p' /proc/cpuinfo | head -1), $(nproc) cores, Linux $(uname -r). All nodes and clients share it"
-		echo
-		"$part"
-	} >"$dir/part"
-	cat "$dir/part"
+	echo "- measured: $(date -u '+%Y-%m-%d %H:%M UTC'), by \`make bench-cluster PARTS=$part\`, commit $(git describe --always 2>/dev/null || echo unknown)"
+	echo "- machine: $(sed -n 's/^model name.*: //p' /proc/cpuinfo | head -1), $(nproc) cores, Linux $(uname -r). All nodes and clients share it"
+	echo
+	"$part"
 done
