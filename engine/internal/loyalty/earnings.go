@@ -92,7 +92,7 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 	}
 	at := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == rec.ID })
 	if o.counts && at >= 0 {
-		then, err := ly.orderAsOf(c, o, rec)
+		then, err := ly.purchaseAsOf(c, o, triggers[:at+1])
 		if err != nil {
 			return err
 		}
@@ -100,7 +100,15 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 			return err
 		}
 	}
-	return ly.settleReferrers(ctx, c, o, at >= 0 && rec.Kind == shard.KindSale)
+
+	switch {
+	case !o.isActive():
+		return ly.settleReferrers(ctx, c, o)
+	case at >= 0:
+		return ly.restoreReferrals(ctx, c, o, rec)
+	default:
+		return nil
+	}
 }
 
 // hasSettled reports whether an entry was made after a record of the order, or by it.
@@ -137,7 +145,13 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 	if err := ly.summarizeOrder(c, o); err != nil || o.customer == (coupon.ID{}) {
 		return nil, err
 	}
-	o.emptied = o.returned > 0 && ly.allGoodsReturned(rec.Project, o.shown.Items)
+
+	emptied, err := ly.isEmptied(c, o)
+	if err != nil {
+		return nil, err
+	}
+	o.emptied = emptied
+
 	return o, nil
 }
 
@@ -162,7 +176,7 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 			}
 			continue // from an earlier placement
 		}
-		returned, err := returnedValue(r.Group, &r.Rec, o.until)
+		returned, err := o.returnedValue(r.Group, &r.Rec)
 		if err != nil {
 			return err
 		}
@@ -182,14 +196,15 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 	return nil
 }
 
-// returnedValue returns the pre-discount value of a redemption's items returned by until.
-func returnedValue(g *core.ShardGroup, red *shard.Record, until domain.Moment) (value int64, err error) {
+// returnedValue returns the pre-discount value of a redemption's returned items. A later change
+// states what the customer keeps, so it supersedes them.
+func (o *earningOrder) returnedValue(g *core.ShardGroup, red *shard.Record) (value int64, err error) {
 	var reversal shard.Record
 	if ok, err := domain.NewestReversal(g, shard.KindReturn, red, &reversal); !ok {
 		return 0, err
 	}
 	done, err := orderstate.DecodeReturn(&reversal)
-	for err == nil && until.IsBefore(&reversal) {
+	for err == nil && o.until.IsBefore(&reversal) {
 		if done.Before == 0 {
 			return 0, nil
 		}
@@ -198,7 +213,7 @@ func returnedValue(g *core.ShardGroup, red *shard.Record, until domain.Moment) (
 		}
 		done, err = orderstate.DecodeReturn(&reversal)
 	}
-	if err != nil {
+	if err != nil || o.IsChangedSince(&reversal) {
 		return 0, err
 	}
 	sold, err := orderstate.SaleOf(g, red.ID, red.Project)

@@ -21,6 +21,9 @@ func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earne
 
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
 func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (int64, error) {
+	if isReferral(by.newest.Rule) {
+		return ly.refereeCreditDue(c, o, by)
+	}
 	if !ly.reevaluates(c, o, &by.newest) {
 		return o.due(&by.newest), nil
 	}
@@ -106,12 +109,6 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 	}
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
 	return &retained
-}
-
-// allGoodsReturned reports whether an order had goods and only shipping or fees remain.
-func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
-	isGoods := func(line wire.OrderItemCalculated) bool { return ly.redemption.IsMerchandise(project, &line.OrderItem) }
-	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(orderstate.UnreturnedLines(lines, nil), isGoods)
 }
 
 // undiscountedValue returns the part of a sale's amount, before discounts, that was returned. As in a

@@ -171,3 +171,21 @@ func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (
 	then.customer = o.customer
 	return then, nil
 }
+
+// purchaseAsOf returns the order for which the last trigger earns. A payment that lowers the amount
+// after a return only restates that return, so the order before it counts, as in applyTriggers.
+func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTrigger) (*earningOrder, error) {
+	last := len(triggers) - 1
+
+	then, err := ly.orderAsOf(c, o, triggers[last].rec)
+	if err != nil || last == 0 || then.returned == 0 {
+		return then, err
+	}
+
+	earlier, err := ly.purchaseAsOf(c, o, triggers[:last])
+	if err != nil || then.amount < earlier.amount {
+		return earlier, err
+	}
+
+	return then, nil
+}

@@ -112,7 +112,7 @@ func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*s
 		channel, red, err := ly.originOf(code)
 		reversed, byServer := false, false
 		if err == nil && channel == referralChannel && code.Disabled {
-			byServer, err = ly.disabledByServer(c, code)
+			byServer, err = ly.disabledBy(code, core.ActorServer)
 		}
 		if err == nil && byServer && red != nil {
 			reversed, err = ly.isReversed(ctx, c, red)
@@ -132,13 +132,13 @@ func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*s
 	return owed, withheld, unused, nil
 }
 
-// disabledByServer reports whether a worker, not a user or client, last disabled a code.
-func (ly *Loyalty) disabledByServer(c *core.Call, code *shard.CodeView) (byServer bool, err error) {
+// disabledBy reports whether one of the actors last disabled a code.
+func (ly *Loyalty) disabledBy(code *shard.CodeView, actors ...uint32) (found bool, err error) {
 	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
-		byServer = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && rec.Actor == ly.core.ShardActor(c)
+		found = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && slices.Contains(actors, rec.Actor)
 		return rec.Kind != shard.KindEnable
 	})
-	return byServer, err
+	return found, err
 }
 
 // isReversed reports whether the redemption of a referral code was rolled back, or its order was

@@ -51,7 +51,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 	case rec.Kind == shard.KindRedeem:
 		ly.rewarding.Lock()
 		defer ly.rewarding.Unlock()
-		err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, program, g, rec) })
+		err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, rec) })
 		return cmp.Or(err, ly.customers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
 		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
@@ -78,54 +78,6 @@ func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record
 		}
 	}
 	return true, nil
-}
-
-// rewardRedemption rewards both parties, unless the order or the redemption on it has been
-// reversed.
-func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
-	o, err := ly.readEarning(ctx, c, g, rec)
-	if err != nil || o != nil && !o.isActive() {
-		return err
-	}
-	var rollback shard.Record
-	if returned, err := domain.NewestRollback(g, rec, &rollback); err != nil || o != nil && returned && rollback.Flags&shard.RecordEnd != 0 {
-		return err // the order was placed again
-	}
-	if o != nil { // an older node accepts several referral codes on one order
-		active, err := ly.referralsOn(o, campaign.Ordinal)
-		if err != nil || len(active) > 0 && active[0].ID != rec.ID {
-			return err
-		}
-	}
-	name := ly.domain.RedemptionID(rec.ID)
-	if err := ly.rewardReferrer(ctx, c, program, shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, name); err != nil {
-		return err
-	}
-	if o == nil {
-		return ly.creditReferee(ctx, c, program, rec, name)
-	}
-	reward, rule := program.RefereeReward, referralRule(campaign)
-	if reward == nil {
-		return nil
-	}
-	if by := o.earnedBy(rule); by != nil && (by.newest.Stands > 0 || by.hasSettled(rec.ID)) {
-		return nil // already credited for this placement
-	}
-	card, err := ly.cardOfReferee(ctx, c, reward, rec.Customer)
-	if err != nil {
-		return err
-	}
-	entry := &shard.Earned{Rule: rule, Cause: rec.ID, First: reward.Amount.Value, Of: o.amount}
-	if entry.Stands = o.due(entry); entry.Stands == 0 {
-		return nil
-	}
-	ends := ly.domain.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, rec.Stamp)
-	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, until: ends}, entry.Stands, entry)
-}
-
-// isActive reports whether the order is neither canceled nor fully returned.
-func (o *earningOrder) isActive() bool {
-	return o.counts && !o.emptied && (o.amount == 0 || o.returned < o.amount)
 }
 
 // rewardReferrer assigns a reward code to the referral code's holder.
@@ -244,13 +196,10 @@ func (ly *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.
 	return ly.settleCharge(ctx, c, func() (*charge, error) { return ly.chargeForFriendCredit(ctx, reward, red) })
 }
 
-// settleReferrers disables referrer rewards when an order is fully reversed, and enables them if it
-// is paid again.
-func (ly *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder, paid bool) error {
+// settleReferrers disables referrer rewards when an order is fully reversed, and enables them
+// otherwise.
+func (ly *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder) error {
 	live := o.isActive()
-	if live && !paid {
-		return nil
-	}
 	v := ly.core.Catalog.View()
 	return o.EachCode(func(red *shard.Record, _ int64, used bool) error {
 		program := domain.ReferralProgramOf(v.Campaign(red.Campaign))
@@ -291,15 +240,32 @@ func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign,
 			return domain.HistoryError(c, err)
 		}
 		for _, code := range shard.Published(nil, &rec) {
-			var l shard.Look
-			g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
-			if !l.View.Found || l.View.Disabled != on {
-				continue
-			}
-			if _, err := ly.vouchers.SetVoucherEnabled(ctx, *c, ly.domain.VoucherID(code.Slot, code.Ordinal), on); err != nil {
+			if err := ly.setRewardCodeEnabled(ctx, c, ly.codeAt(rec.Project, code.Slot, code.Ordinal), on); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// setRewardCodeEnabled enables or disables a code. One that the shop disabled stays disabled.
+func (ly *Loyalty) setRewardCodeEnabled(ctx context.Context, c *core.Call, code *shard.CodeView, on bool) error {
+	if !code.Found || code.Disabled != on {
+		return nil
+	}
+
+	if on {
+		if err := ly.customers.AwaitViews(ctx); err != nil {
+			return err
+		}
+
+		const unnamedActor = 0 // the workers of v1.1.0
+		if byServer, err := ly.disabledBy(code, core.ActorServer, unnamedActor); !byServer {
+			return err
+		}
+	}
+
+	_, err := ly.vouchers.SetVoucherEnabled(ctx, *c, ly.domain.VoucherID(code.Slot, code.Ordinal), on)
+
+	return err
 }

@@ -100,3 +100,16 @@ func TestReplayedEventFindsItsCreditInALongLedger(t *testing.T) {
 		t.Errorf("balance = %d, want %d", balance, domain.LedgerScanMax+1)
 	}
 }
+
+func TestReplayedPaymentKeepsARewardThatTheShopDisabled(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Redeem(w.referral(""), orderOf("bob", "one"))
+	w.rewards("bob", "[ACTIVE]", 500)
+
+	w.cancel("one")
+	w.PutOrder(`{"source_id":"one","status":"PAID"}`)
+	w.rewards("bob", "[ACTIVE]", 500)
+
+	w.disable(w.thanks("ann")[0].Code)
+	w.rewards("bob", "[DISABLED]", 500)
+}

@@ -35,7 +35,7 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 		var back shard.Record
 		if found, err := domain.NewestReversal(on.Group, shard.KindReturn, sold, &back); err != nil {
 			return err
-		} else if !found || o.isChangedSince(&back) {
+		} else if !found || o.IsChangedSince(&back) {
 			continue
 		}
 		done, err := DecodeReturn(&back)
@@ -58,9 +58,9 @@ func (o *ShopOrder) isAbandoned(at int) bool {
 	})
 }
 
-// isChangedSince reports whether a change followed a return. The return's redemption may have been
+// IsChangedSince reports whether a change followed a return. The return's redemption may have been
 // rolled back instead of replaced.
-func (o *ShopOrder) isChangedSince(back *shard.Record) bool {
+func (o *ShopOrder) IsChangedSince(back *shard.Record) bool {
 	return slices.ContainsFunc(o.Redemptions, func(next RedeemedOn) bool { return IsChange(&next.Rec) && domain.MomentOf(back).IsBefore(&next.Rec) })
 }
 

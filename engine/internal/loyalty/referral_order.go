@@ -1,0 +1,203 @@
+package loyalty
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A referral on an order is rewarded while the order is active and has the code, even if a change has
+// replaced its redemption. The referral worker issues the rewards and the earnings worker adjusts
+// them. Either may lag, so both decide by the order's current state.
+
+// isActive reports whether the order is neither canceled nor fully returned.
+func (o *earningOrder) isActive() bool { return o.counts && !o.emptied }
+
+// rewardRedemption issues the missing rewards of a referral code's original redemption.
+func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *shard.Record) error {
+	o, err := ly.readEarning(ctx, c, ly.core.ShardOf(referral.ID.Slot), referral)
+	if err != nil {
+		return err
+	}
+
+	if o != nil {
+		current, err := ly.currentReferral(o, campaign.Ordinal)
+		if current == nil || current.ID != referral.ID {
+			return err
+		}
+	}
+
+	program, name := domain.ReferralProgramOf(campaign), ly.domain.RedemptionID(referral.ID)
+
+	if o == nil || o.isActive() {
+		code := shard.CodePlace{Slot: referral.ID.Slot, Ordinal: referral.Ordinal}
+		if err := ly.rewardReferrer(ctx, c, program, code, name); err != nil {
+			return err
+		}
+	}
+
+	if o == nil {
+		return ly.creditReferee(ctx, c, program, referral, name)
+	}
+
+	return ly.creditRefereeForOrder(ctx, c, campaign, o, referral)
+}
+
+// currentReferral returns the original redemption of the program's code on an order, or nil. An older
+// node accepts several codes, of which the first counts.
+func (ly *Loyalty) currentReferral(o *earningOrder, program uint32) (*shard.Record, error) {
+	active, err := ly.referralsOn(o, program)
+	if len(active) == 0 || err != nil {
+		return nil, err
+	}
+
+	return active[0], nil
+}
+
+func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, campaign *catalog.Campaign, o *earningOrder, referral *shard.Record) error {
+	reward, rule := domain.ReferralProgramOf(campaign).RefereeReward, referralRule(campaign)
+	if reward == nil || o.earnedBy(rule).coversReferral(referral) {
+		return nil
+	}
+
+	amount, err := ly.referredAmount(c, o, referral)
+	if err != nil {
+		return err
+	}
+
+	entry := &shard.Earned{Rule: rule, Cause: referral.ID, First: reward.Amount.Value, Of: amount}
+	entry.Stands = o.due(entry)
+	if entry.Stands == 0 {
+		return nil
+	}
+
+	card, err := ly.cardOfReferee(ctx, c, reward, referral.Customer)
+	if err != nil {
+		return err
+	}
+
+	expiry := ly.domain.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, referral.Stamp)
+
+	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, until: expiry}, entry.Stands, entry)
+}
+
+// coversReferral reports whether the friend's credit was issued for a referral, or remains from an
+// earlier one on the order. by may be nil.
+func (by *ruleEarnings) coversReferral(referral *shard.Record) bool {
+	return by != nil && (by.newest.Stands > 0 || slices.Contains(by.causes, referral.ID))
+}
+
+// referredAmount returns the amount for which the friend gets the whole credit: that of the order at
+// the referral, or at its last change since.
+func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard.Record) (int64, error) {
+	basis := referral
+
+	for i := range o.Redemptions {
+		if rec := &o.Redemptions[i].Rec; orderstate.IsChange(rec) && domain.MomentOf(basis).IsBefore(rec) {
+			basis = rec
+		}
+	}
+
+	sales, err := ly.salesOf(c, o.ShopOrder)
+	if err != nil {
+		return 0, err
+	}
+	for _, rec := range sales {
+		if rec.IsChanged() && domain.MomentOf(basis).IsBefore(rec) {
+			basis = rec
+		}
+	}
+
+	then, err := ly.orderAsOf(c, o, basis)
+	if err != nil {
+		return 0, err
+	}
+
+	return then.amount, nil
+}
+
+// refereeCreditDue returns how much of an issued credit the friend retains. Of 4.00 for an order of
+// 40.00, that is 3.00 after a return of 10.00, and nothing once the code is rolled back.
+func (ly *Loyalty) refereeCreditDue(c *core.Call, o *earningOrder, by *ruleEarnings) (int64, error) {
+	referral, err := ly.currentReferral(o, by.newest.Rule&^referralBit)
+	if referral == nil || !by.coversReferral(referral) {
+		return 0, err
+	}
+
+	amount, err := ly.referredAmount(c, o, referral)
+	if err != nil {
+		return 0, err
+	}
+
+	return o.due(&shard.Earned{First: by.newest.First, Of: amount}), nil
+}
+
+// restoreReferrals restores the rewards of an active order if a trigger may have reopened it.
+func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earningOrder, trigger *shard.Record) error {
+	reopened, err := o.mayBeReopenedBy(trigger)
+	if err != nil {
+		return err
+	}
+
+	// Any payment counts here, because o.Sales omits some records of an order with very many.
+	if reopened || trigger.Kind == shard.KindSale {
+		err = ly.settleReferrers(ctx, c, o)
+	}
+	if err != nil || !reopened {
+		return err
+	}
+
+	return ly.issueSkippedRewards(ctx, c, o)
+}
+
+// mayBeReopenedBy reports whether a trigger is a payment or change that follows a cancellation or return.
+func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record) (bool, error) {
+	if trigger.Kind != shard.KindSale && !orderstate.IsChange(trigger) {
+		return false, nil
+	}
+
+	reversals, err := o.returns()
+	if err != nil {
+		return false, err
+	}
+
+	for _, sale := range o.Sales {
+		if isCanceled := sale.Counted().Settled && sale.Uses == 0; isCanceled {
+			reversals = append(reversals, sale)
+		}
+	}
+
+	return slices.ContainsFunc(reversals, func(rec *shard.Record) bool { return domain.MomentOf(rec).IsBefore(trigger) }), nil
+}
+
+// issueSkippedRewards issues the rewards that the referral worker skipped because the order was not
+// active at the time.
+func (ly *Loyalty) issueSkippedRewards(ctx context.Context, c *core.Call, o *earningOrder) error {
+	return o.EachCode(func(redemption *shard.Record, _ int64, active bool) error {
+		campaign := ly.core.Catalog.View().Campaign(redemption.Campaign)
+		program := domain.ReferralProgramOf(campaign)
+		if !active || program == nil || program.ConversionEventType == wire.EventOfCustomEvent {
+			return nil
+		}
+
+		referral, err := ly.original(redemption)
+		if err != nil || referral.IsPast() {
+			return err
+		}
+
+		err = ly.rewardRedemption(ctx, c, campaign, referral)
+		if isCodeUnavailable(err) {
+			ly.core.Log.Warn("failed to issue a referral reward", "record", referral.Seq, "error", err)
+			return nil
+		}
+
+		return cmp.Or(err, ly.customers.AwaitViews(ctx))
+	})
+}

@@ -1,0 +1,151 @@
+package loyalty
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+// A schedule determines when the referral (r) and earnings (e) workers run: after each action, and
+// at the end. Slashes separate the sequences of consecutive actions, which repeat.
+type schedule struct{ afterAction, atEnd string }
+
+var schedules = []schedule{
+	{afterAction: "re"},
+	{afterAction: "er"},
+	{afterAction: "r", atEnd: "e"},
+	{afterAction: "e", atEnd: "re"},
+	{afterAction: "/re", atEnd: "re"},
+	{afterAction: "r//er", atEnd: "re"},
+	{atEnd: "er"},
+}
+
+// run performs each lifecycle on its own order. It returns the orders and their rewards, and checks
+// that a replay changes none.
+func (s schedule) run(t *testing.T, lifecycles [][]string) (orders []*referredOrder, rewards []orderRewards) {
+	w := newWorld(t, 1)
+	w.referral("")
+	w.club(pointForEuro)
+	w.Create(discountCode, tenPercent)
+
+	steps := 0
+	for i, actions := range lifecycles {
+		orders = append(orders, w.newReferredOrder(fmt.Sprint("order-", i)))
+		steps = max(steps, len(actions))
+	}
+
+	sequences := strings.Split(s.afterAction, "/")
+
+	var earnings earningsRun
+	for step := range steps {
+		w.Advance(time.Minute)
+
+		for i, actions := range lifecycles {
+			if step < len(actions) {
+				orders[i].try(actions[step])
+			}
+		}
+
+		w.runWorkers(sequences[step%len(sequences)], &earnings)
+	}
+	w.runWorkers(s.atEnd, &earnings)
+
+	for _, o := range orders {
+		rewards = append(rewards, o.earned())
+	}
+
+	w.Advance(longOutage)
+	w.settleAll()
+
+	for i, o := range orders {
+		if got := o.earned(); got != rewards[i] {
+			t.Errorf("%v, %+v: after a replay, rewards = %+v, want %+v", o.history, s, got, rewards[i])
+		}
+	}
+
+	return orders, rewards
+}
+
+func (w *world) runWorkers(sequence string, earnings *earningsRun) {
+	for _, worker := range sequence {
+		w.OK(w.Customers.AwaitViews(w.Context()))
+
+		if worker == 'r' {
+			w.OK(w.loyalty.settleReferrals(w.Context(), referralPrograms(w.Core.Catalog.View())[0]))
+		} else {
+			w.OK(w.loyalty.settleOrders(w.Context(), earnings))
+		}
+	}
+}
+
+func TestRewardsOfOrderLifecycles(t *testing.T) {
+	// The order starts with four mugs at 10.00. The friend gets 4.00, and a point for each 1.00.
+	want := map[string]orderRewards{
+		"refer grow":                                 {400, 50, 1},
+		"refer shrink return":                        {200, 10, 1},
+		"refer cancel pay":                           {400, 40, 1},
+		"refer undo-referral pay":                    {0, 40, 0},
+		"refer undo-referral discount":               {0, 40, 0},
+		"refer cancel undo-referral pay":             {0, 40, 0},
+		"refer return return return pay-less":        {100, 10, 1},
+		"refer return return return pay-less return": {0, 0, 0},
+		"refer shrink return return grow":            {400, 30, 1},
+		"refer return cancel pay-less":               {100, 10, 1},
+
+		"discount refer pay return undo-discount shrink": {400, 20, 1},
+	}
+
+	names := slices.Sorted(maps.Keys(want))
+
+	var lifecycles [][]string
+	for _, name := range names {
+		lifecycles = append(lifecycles, strings.Fields(name))
+	}
+
+	for _, s := range schedules {
+		orders, got := s.run(t, lifecycles)
+
+		for i, name := range names {
+			if !slices.Equal(orders[i].history, lifecycles[i]) {
+				t.Errorf("%s: only %v succeeded", name, orders[i].history)
+			}
+			if got[i] != want[name] {
+				t.Errorf("[%s], %+v: rewards = %+v, want %+v", name, s, got[i], want[name])
+			}
+		}
+	}
+}
+
+//test:norace
+func TestRewardsDoNotDependOnTheSchedule(t *testing.T) {
+	const seed = 1
+	random := rand.New(rand.NewPCG(seed, seed))
+	actions := slices.Sorted(maps.Keys(orderActions))
+
+	lifecycles := make([][]string, suite.Size(60, 1500))
+	for i := range lifecycles {
+		lifecycles[i] = strings.Fields([]string{"refer", "discount refer", "discount"}[i%3])
+
+		for range 1 + random.IntN(8) {
+			lifecycles[i] = append(lifecycles[i], actions[random.IntN(len(actions))])
+		}
+	}
+
+	_, want := schedules[0].run(t, lifecycles)
+
+	for _, s := range schedules[1:] {
+		orders, got := s.run(t, lifecycles)
+
+		for i, o := range orders {
+			if got[i] != want[i] {
+				t.Errorf("%v, %+v: rewards = %+v, want %+v", o.history, s, got[i], want[i])
+			}
+		}
+	}
+}
