@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -72,7 +71,7 @@ func (w *world) cancelWithoutRollbacks(order string) {
 	write := &orderstate.OrderWrite{Ref: order, Req: new(wire.OrderPut), ID: core.Identity{Key: core.GenerateKey()}}
 	w.OK(write.Req.Decode([]byte(`{"status":"CANCELED"}`)))
 
-	stored, g, seen, err := w.Orders.OrderToChange(w.Context(), &w.Call, project, write)
+	stored, _, seen, err := w.Orders.OrderToChange(w.Context(), &w.Call, project, write)
 	w.OK(err)
 	sale, err := w.OrderState.ComposeSale(&w.Call, project, write, stored)
 	w.OK(err)
@@ -81,9 +80,5 @@ func (w *world) cancelWithoutRollbacks(order string) {
 	header := w.Core.Header(&w.Call, shard.KindSale, w.OrderState.SlotOfOrder(project, write, stored), write.ID, view.Index())
 	header.Seen = seen
 
-	reply, err := w.Core.Propose(w.Context(), g, shard.AppendSale(core.StartCommand(&header), sale))
-	w.OK(err)
-	if reply.Outcome != coupon.OK {
-		w.Fatalf("outcome = %s, want %s", reply.Outcome, coupon.OK)
-	}
+	w.commit(shard.AppendSale(core.StartCommand(&header), sale))
 }

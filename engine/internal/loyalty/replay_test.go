@@ -4,23 +4,49 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/events"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // longOutage outlasts every idempotency key.
 const longOutage = 72 * time.Hour
 
-// track records a custom event. Call it once per world.
-func (w *world) track(body string) {
+// track records a custom event, as package events does. referralCode may be empty.
+func (w *world) track(event, customer, referralCode string) {
 	w.Helper()
-	tracker := events.New(w.Base, nil, w.loyalty, nil, nil)
 
-	_, err := tracker.TrackEvent(w.Context(), w.Call, bootstraptest.Decode[wire.CustomEvent](w, body))
+	id, ok := w.Core.Secret.ParseID(coupon.PrefixCustomer, w.Customer(`{"source_id":"`+customer+`"}`).ID)
+	if !ok {
+		w.Fatalf("customer %s has no ID", customer)
+	}
+	happening := shard.Happening{Project: w.Call.Caller.Project, Customer: id, Details: shard.AppendDetail(nil, shard.TagEvent, []byte(event))}
+
+	if referralCode != "" {
+		request := bootstraptest.Decode[wire.CustomEvent](w, `{"event":"`+event+`","referral":{"code":"`+referralCode+`"}}`)
+		referred, err := w.loyalty.ReferredBy(w.Context(), &w.Call, request, id)
+		w.OK(err)
+		happening.Details = shard.AppendReferred(happening.Details, referred)
+	}
+
+	header := w.Core.Header(&w.Call, shard.KindHappening, id.Slot, core.Identity{Key: core.GenerateKey()}, w.Core.Catalog.View().Index())
+	w.commit(shard.AppendHappening(core.StartCommand(&header), &happening))
+}
+
+// commit applies a command to the only shard.
+func (w *world) commit(command []byte) {
+	w.Helper()
+
+	reply, err := w.Core.Propose(w.Context(), w.Core.Shards[0], command)
 	w.OK(err)
+
+	if reply.Outcome != coupon.OK {
+		w.Fatalf("outcome = %s, want %s", reply.Outcome, coupon.OK)
+	}
 }
 
 func (w *world) disable(code string) {
@@ -36,7 +62,7 @@ func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {
 		"redemption": func(w *world) { w.Redeem(w.referral(""), `,"customer":"bob"`) },
 		"event": func(w *world) {
 			code := w.referral(`"conversion_event_type":"custom_event","custom_event":{"name":"signed_up"},`)
-			w.track(`{"event":"signed_up","customer":{"source_id":"bob"},"referral":{"code":"` + code + `"}}`)
+			w.track("signed_up", "bob", code)
 		},
 	}
 
@@ -60,10 +86,7 @@ func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {
 	}
 }
 
-const (
-	pointForReview = `[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`
-	reviewByAnn    = `{"event":"review","customer":{"source_id":"ann"}}`
-)
+const pointForReview = `[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`
 
 func TestReplayedEventCreditsNoOtherCard(t *testing.T) {
 	w := newWorld(t, 1)
@@ -73,7 +96,7 @@ func TestReplayedEventCreditsNoOtherCard(t *testing.T) {
 	const membership = `{"customer":{"source_id":"ann"},"campaign":"club"}`
 	first, second := w.publish(membership).Voucher.Code, w.publish(membership).Voucher.Code
 
-	w.track(reviewByAnn)
+	w.track("review", "ann", "")
 	w.settleAll()
 	w.disable(first)
 	w.settleAll()
@@ -87,7 +110,7 @@ func TestReplayedEventFindsItsCreditInALongLedger(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForReview)
 
-	w.track(reviewByAnn)
+	w.track("review", "ann", "")
 	for range domain.LedgerScanMax {
 		w.give(card, 1)
 	}
