@@ -140,8 +140,8 @@ type stackingFilter struct {
 }
 
 // newFilter begins a pass by counting the codes that the order already has. A code that conflicts
-// with them, or that an earlier pass left out, excludes no other. The only code of an order is
-// always applied, since every limit allows one.
+// with them, has no room beside them, or was left out by an earlier pass excludes no other. The only
+// code of an order is always applied, since every limit allows one.
 func (ev *Evaluation) newFilter() (f stackingFilter) {
 	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].exists) {
 		return f
@@ -149,7 +149,7 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 	f = ev.orderFilter()
 	competes := func(p *Part) bool {
 		isNew := !p.automatic && !ev.isOmitted(p) && !ev.isOnOrder(p)
-		return isNew && !f.conflictsWithOrder(p.stackedCode())
+		return isNew && !f.conflictsWithOrder(p.stackedCode()) && f.exceededLimit(p.stackedCode()) == ""
 	}
 	if i := slices.IndexFunc(ev.sorted, func(p *Part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
 		f.alone = ev.sorted[i]
@@ -197,26 +197,39 @@ func (f *stackingFilter) skip(p *Part) string {
 	if f.StackingRules == nil {
 		return ""
 	}
+
 	code := p.stackedCode()
-	category := code.category
-	exclusive := slices.Contains(f.ExclusiveCategories, category)
-	same := f.byCategory[category]
+	isOrdinary := !slices.Contains(f.ExclusiveCategories, code.category) && !slices.Contains(f.JointCategories, code.category)
+
+	if f.isDisplacedByExclusive(p) || f.conflictsWithOrder(code) || f.excludes && isOrdinary {
+		return wire.SkipExclusion
+	}
+
+	limit := f.exceededLimit(code)
+	if limit == "" {
+		f.count(code)
+	}
+
+	return limit
+}
+
+// exceededLimit returns the skip key of the first limit that has no room for a code, or "".
+func (f *stackingFilter) exceededLimit(code stackedCode) string {
+	exclusive := slices.Contains(f.ExclusiveCategories, code.category)
+	same := f.byCategory[code.category]
+
 	switch {
-	case f.isDisplacedByExclusive(p), f.conflictsWithOrder(code):
-		return wire.SkipExclusion
-	case f.excludes && !exclusive && !slices.Contains(f.JointCategories, category):
-		return wire.SkipExclusion
 	case exclusive && f.exclusive >= f.ApplicableExclusive:
 		return wire.SkipExclusiveLimit
 	case exclusive && same >= f.ApplicableExclusivePerCategory:
 		return wire.SkipExclusiveCategoryLimit
 	case f.countsInTotal(code) && f.applied >= f.ApplicableLimit:
 		return wire.SkipLimit
-	case f.countsInCategory(code) && category != "" && same >= f.ApplicablePerCategory:
+	case f.countsInCategory(code) && code.category != "" && same >= f.ApplicablePerCategory:
 		return wire.SkipCategoryLimit
+	default:
+		return ""
 	}
-	f.count(code)
-	return ""
 }
 
 func (f *stackingFilter) countsInTotal(code stackedCode) bool {
