@@ -66,9 +66,15 @@ func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int6
 			if err != nil {
 				return 0, err
 			}
-			if !rolledBack {
-				sum += min(left, cost)
+			if rolledBack {
+				continue
 			}
+
+			returned, err := o.ReturnedFreeCost(s.Children[k].ID, lines)
+			if err != nil {
+				return 0, err
+			}
+			sum += min(left, max(cost-returned, 0))
 		}
 	}
 	return sum, nil
@@ -154,4 +160,68 @@ func IncludesAdded(o *wire.Order, cost int64) bool {
 	initial, ok := o.InitialAmount.Get()
 
 	return ok && initial >= 0 && o.Amount.Value-cost == initial
+}
+
+// ReturnedFreeCost returns the cost of the returned units that a redemption added and lines lack.
+//
+// Its remaining discount can exceed the cost of the others. If a free unit and a purchased one of
+// 60.00 share a line, a KEEP return refunds their average, which leaves 30.00 off the purchased unit.
+func (o *ShopOrder) ReturnedFreeCost(redemption coupon.ID, lines []wire.OrderItemCalculated) (cost int64, err error) {
+	err = o.eachReturn(func(g *core.ShardGroup, rec *shard.Record, done *ReturnTotals) error {
+		sold, err := SaleOfReturn(g, rec)
+		if err != nil || sold == nil {
+			return errors.Join(node.ErrHistory, err)
+		}
+
+		returned := slices.Clone(done.Sum.Units)
+
+		for step := range sold.Steps {
+			for _, added := range sold.AddedBy(step) {
+				if added.Line >= len(returned) || !added.IsUnlisted(lines) {
+					continue
+				}
+
+				units := min(returned[added.Line], added.Units)
+				returned[added.Line] -= units
+
+				if sold.Children[step].ID == redemption {
+					share, _ := coupon.MulDivHalfUp(added.Cost, units, added.Units) // at most added.Cost
+					cost += share
+				}
+			}
+		}
+
+		return nil
+	})
+
+	return cost, err
+}
+
+// unitsIn returns how many of the returned units belong to lines. Free units that a code added to a
+// purchased line count as returned first, and lines may lack them.
+func (r *ReturnedUnits) unitsIn(lines []wire.OrderItemCalculated) int64 {
+	units := r.Units
+
+	for step := range r.Sold.Steps {
+		for _, added := range r.Sold.AddedBy(step) {
+			if added.Line == r.Line && added.IsUnlisted(lines) {
+				units -= added.Units
+			}
+		}
+	}
+
+	return max(units, 0)
+}
+
+// Purchased returns how many of the returned units no code had added.
+func (r *ReturnedUnits) Purchased() int64 { return r.unitsIn(nil) }
+
+// AsCalculated converts the lines of a request, without adding any amounts.
+func AsCalculated(items []wire.OrderItem) []wire.OrderItemCalculated {
+	lines := make([]wire.OrderItemCalculated, len(items))
+	for i := range lines {
+		lines[i].OrderItem = items[i]
+	}
+
+	return lines
 }

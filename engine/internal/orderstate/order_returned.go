@@ -155,9 +155,10 @@ func renderReturnedUnits(o *ShopOrder, lines []wire.OrderItemCalculated) error {
 	returned, _, err := ReturnedLines(o)
 	for i := range returned {
 		r := &returned[i]
-		if k, ok := r.from(len(lines), func(i int) *wire.OrderItem { return &lines[i].OrderItem }); ok {
+		units := r.unitsIn(lines)
+		if k, ok := r.from(len(lines), func(i int) *wire.OrderItem { return &lines[i].OrderItem }); ok && units > 0 {
 			line := &lines[k].OrderItem
-			line.ReturnedQuantity = wire.Some(min(line.ReturnedQuantity.Or(0)+r.Units, max(line.Quantity.Or(1), 1)))
+			line.ReturnedQuantity = wire.Some(min(line.ReturnedQuantity.Or(0)+units, max(line.Quantity.Or(1), 1)))
 		}
 	}
 	return err
@@ -229,6 +230,7 @@ func (on *ShopOrder) SubtractReturned(o *wire.Order, givenBack int64) error {
 	before, known := OrderAmount(&wire.Order{Items: o.Items}), len(o.Items) > 0
 	beside := max(o.Amount.Value-before, 0)
 	tax := totalTax(o.Items)
+	listed := AsCalculated(o.Items)
 	for i := range returned {
 		r := &returned[i]
 		k, ok := r.from(len(o.Items), func(i int) *wire.OrderItem { return &o.Items[i] })
@@ -236,7 +238,7 @@ func (on *ShopOrder) SubtractReturned(o *wire.Order, givenBack int64) error {
 			continue // added by a code
 		}
 		known = known && (o.Items[k].Amount.Set || o.Items[k].Price.Set)
-		if it, some := lessUnits(o.Items[k], r.Units); some {
+		if it, some := lessUnits(o.Items[k], r.unitsIn(listed)); some {
 			o.Items[k] = it
 		} else {
 			o.Items = slices.Delete(o.Items, k, k+1)

@@ -202,10 +202,7 @@ func (ev *Evaluation) omittedAmount() int64 {
 	}
 
 	// The amounts alone cannot tell a free item from one that the customer has since added.
-	lines := make([]wire.OrderItemCalculated, len(ev.Order.Items))
-	for i := range lines {
-		lines[i].OrderItem = ev.Order.Items[i]
-	}
+	lines := orderstate.AsCalculated(ev.Order.Items)
 
 	var unlisted int64
 	for _, added := range ev.paid.freeItems {

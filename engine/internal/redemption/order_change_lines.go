@@ -121,7 +121,7 @@ func (rep *replacement) unitsBefore(thing *promo.Item) (units int64) {
 	}
 	for _, back := range rep.returned {
 		if back.Of.IsSame(thing) {
-			units -= back.Units
+			units -= back.Purchased()
 		}
 	}
 	return max(units, 0)

@@ -1,0 +1,55 @@
+package redemption_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A code adds a free jacket to the line of a purchased one, and the customer returns one of the two.
+func TestReturnOfAFreeUnitLeavesThePurchasedOne(t *testing.T) {
+	order := orderOf("o", "1*jacket@6000")
+
+	checks := map[string]func(s storefront, remaining int64){
+		"card": func(s storefront, remaining int64) {
+			s.Create("CARD", `{"gift":{"amount":10000}}`)
+			s.sell(0, withCodes("CARD"), order)
+			s.Ledger("CARD", 10000-remaining)
+		},
+		"discount": func(s storefront, remaining int64) {
+			s.sell(remaining-500, withCodes(s.offer(amountOffOrder(500))), order)
+		},
+		"change": func(s storefront, remaining int64) {
+			changed, err := s.changeOrder("o", `"redeemables":[]`)
+			s.OK(err)
+
+			if due := changed.DifferenceDue.Value; due != 6000-remaining {
+				s.Errorf("difference due = %d, want %d", due, 6000-remaining)
+			}
+		},
+		"read": func(s storefront, remaining int64) {
+			read := s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+			if total := read.TotalAmount - read.ReturnedAmount.Value; total != remaining {
+				s.Errorf("net total = %d, want %d", total, remaining)
+			}
+
+			line := read.Items[0]
+			if kept := line.Quantity.Value - line.ReturnedQuantity.Value; kept != 1 {
+				s.Errorf("units kept = %d, want 1", kept)
+			}
+		},
+	}
+
+	for policy, refund := range map[string]int64{wire.PolicyRecompute: 0, wire.PolicyKeep: 3000} {
+		for name, check := range checks {
+			t.Run(policy+"/"+name, func(t *testing.T) {
+				s := newStorefront(t)
+				freeJacket := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"jacket","effect":"ADD_NEW_ITEMS"}`)
+				sale := s.sell(6000, withCodes(freeJacket), order)
+
+				s.takeBack(refund, sale, "jacket", policy)
+				check(s, 6000-refund)
+			})
+		}
+	}
+}
