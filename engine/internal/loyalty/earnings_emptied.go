@@ -14,8 +14,8 @@ import (
 
 // isEmptied reports whether all goods of an order were returned.
 //
-// A shop may record the return of two of four units, and then update the order to the other two. The
-// returns must therefore also cover the order as it was before them.
+// A shop may record the return of 20.00 of 40.00, and then lower the order to 15.00. The customer still
+// has goods, so the returns must also cover the order as it was before them.
 func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
 	returnsCover := func(order *wire.OrderCalculated) bool {
 		amount := order.InitialAmount.Or(order.Amount)
