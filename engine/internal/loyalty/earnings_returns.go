@@ -13,10 +13,10 @@ import (
 )
 
 // reevaluates reports whether the order's returns re-evaluate an earning rule. Before evaluation 3,
-// and for referral credits, a return removes points in proportion to its amount.
+// a return removes points in proportion to its amount.
 func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
 	project := domain.ProjectOf(c, ly.core.Catalog.View())
-	return o.returned > 0 && o.due(entry) > 0 && !isReferral(entry.Rule) && domain.EvaluationOf(project) >= wire.Evaluation3
+	return o.returned > 0 && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
 }
 
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
