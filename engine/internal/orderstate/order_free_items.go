@@ -6,11 +6,9 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,41 +78,6 @@ func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int6
 	return sum, nil
 }
 
-// UnlistedReturns returns the cost of returned free units that lines lack. charged are those that
-// the customer keeps and pays for, because a return voided the code's condition.
-func (o *ShopOrder) UnlistedReturns(lines []wire.OrderItemCalculated) (sum int64, charged []wire.OrderItem, err error) {
-	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *ReturnTotals) error {
-		s, err := SaleOfReturn(g, back)
-		if err != nil || s == nil {
-			return errors.Join(node.ErrHistory, err)
-		}
-		for k := range s.Steps {
-			lapsed := int64(0)
-			if k < len(done.Sum.Steps) {
-				lapsed = done.Sum.Steps[k]
-			}
-			var remaining []render.AddedUnits
-			for _, units := range s.AddedBy(k) {
-				if units.Line < len(done.Sum.Units) && units.IsUnlisted(lines) {
-					gone := min(done.Sum.Units[units.Line], units.Units)
-					part, _ := coupon.MulDivHalfUp(units.Cost, gone, units.Units)
-					units.Units, units.Cost = units.Units-gone, units.Cost-part
-					sum, lapsed, remaining = sum+part, lapsed-part, append(remaining, units)
-				}
-			}
-			for _, units := range remaining {
-				if pays := min(lapsed, units.Cost); pays > 0 {
-					lapsed -= pays
-					charged = append(charged, wire.OrderItem{SourceID: units.Of.SourceID, ProductID: units.Of.ProductID, SKUID: units.Of.SKUID,
-						Quantity: wire.Some(units.Units), Amount: wire.Some(pays)})
-				}
-			}
-		}
-		return nil
-	})
-	return sum, charged, err
-}
-
 // WithoutAdded removes added free units from response lines.
 func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
 	requested := make([]wire.OrderItem, 0, len(items))
@@ -160,41 +123,6 @@ func IncludesAdded(o *wire.Order, cost int64) bool {
 	initial, ok := o.InitialAmount.Get()
 
 	return ok && initial >= 0 && o.Amount.Value-cost == initial
-}
-
-// ReturnedFreeCost returns the cost of the returned units that a redemption added and lines lack.
-//
-// Its remaining discount can exceed the cost of the others. If a free unit and a purchased one of
-// 60.00 share a line, a KEEP return refunds their average, which leaves 30.00 off the purchased unit.
-func (o *ShopOrder) ReturnedFreeCost(redemption coupon.ID, lines []wire.OrderItemCalculated) (cost int64, err error) {
-	err = o.eachReturn(func(g *core.ShardGroup, rec *shard.Record, done *ReturnTotals) error {
-		sold, err := SaleOfReturn(g, rec)
-		if err != nil || sold == nil {
-			return errors.Join(node.ErrHistory, err)
-		}
-
-		returned := slices.Clone(done.Sum.Units)
-
-		for step := range sold.Steps {
-			for _, added := range sold.AddedBy(step) {
-				if added.Line >= len(returned) || !added.IsUnlisted(lines) {
-					continue
-				}
-
-				units := min(returned[added.Line], added.Units)
-				returned[added.Line] -= units
-
-				if sold.Children[step].ID == redemption {
-					share, _ := coupon.MulDivHalfUp(added.Cost, units, added.Units) // at most added.Cost
-					cost += share
-				}
-			}
-		}
-
-		return nil
-	})
-
-	return cost, err
 }
 
 // unitsIn returns how many of the returned units belong to lines. Free units that a code added to a

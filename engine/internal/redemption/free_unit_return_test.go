@@ -1,12 +1,13 @@
 package redemption_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A code adds a free jacket to the line of a purchased one, and the customer returns one of the two.
+// Each code adds a free jacket to the line of a purchased one, and the customer returns one jacket.
 func TestReturnOfAFreeUnitLeavesThePurchasedOne(t *testing.T) {
 	order := orderOf("o", "1*jacket@6000")
 
@@ -40,15 +41,28 @@ func TestReturnOfAFreeUnitLeavesThePurchasedOne(t *testing.T) {
 		},
 	}
 
-	for policy, refund := range map[string]int64{wire.PolicyRecompute: 0, wire.PolicyKeep: 3000} {
+	for _, tc := range []struct {
+		policy string
+		codes  int
+		refund int64
+	}{
+		{wire.PolicyRecompute, 1, 0},
+		{wire.PolicyRecompute, 2, 0},
+		{wire.PolicyKeep, 1, 3000},
+		{wire.PolicyKeep, 2, 2000},
+	} {
 		for name, check := range checks {
-			t.Run(policy+"/"+name, func(t *testing.T) {
+			t.Run(fmt.Sprintf("%s/%d/%s", tc.policy, tc.codes, name), func(t *testing.T) {
 				s := newStorefront(t)
-				freeJacket := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"jacket","effect":"ADD_NEW_ITEMS"}`)
-				sale := s.sell(6000, withCodes(freeJacket), order)
 
-				s.takeBack(refund, sale, "jacket", policy)
-				check(s, 6000-refund)
+				var codes []string
+				for range tc.codes {
+					codes = append(codes, s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"jacket","effect":"ADD_NEW_ITEMS"}`))
+				}
+
+				sale := s.sell(6000, withCodes(codes...), order)
+				s.takeBack(tc.refund, sale, "jacket", tc.policy)
+				check(s, 6000-tc.refund)
 			})
 		}
 	}
