@@ -25,11 +25,14 @@ import (
 // Without it a crash of either side loses an event, or a warehouse reads of a code that was switched on before it was made.
 func TestKillNineKafka(t *testing.T) {
 	t.Parallel()
+	port := suite.FreePorts(t, 1)
 	options := []kfake.Opt{kfake.DataDir(t.TempDir()), kfake.SyncWrites(), kfake.NumBrokers(1), kfake.SeedTopics(4, "scrip"),
-		kfake.Ports(suite.FreePorts(t, 1)), kfake.BrokerConfigs(map[string]string{"message.max.bytes": "2000"})}
+		kfake.Ports(port), kfake.BrokerConfigs(map[string]string{"message.max.bytes": "2000"})}
 	var q *kfake.Cluster
 	begin := func() {
 		t.Helper()
+		suite.AwaitClosed(t, port)
+
 		var err error
 		if q, err = kfake.NewCluster(options...); err != nil {
 			t.Fatal(err)

@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/dev/ports"
 )
 
 const (
@@ -128,13 +130,18 @@ func cpuTimeOf(pids []int) (sum time.Duration, err error) {
 	return sum, nil
 }
 
-// freeAddress returns an unused loopback address. Another process may claim it first.
+// reservations keeps the reserved ports from being garbage collected.
+var reservations sync.Map
+
+// freeAddress reserves a loopback address until the program exits.
 func freeAddress() (string, error) {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	reservation, err := ports.Reserve(1)
 	if err != nil {
 		return "", err
 	}
-	return ln.Addr().String(), ln.Close()
+	reservations.Store(reservation.First, reservation)
+
+	return ports.Address(reservation.First), nil
 }
 
 func residentBytes(pid int) (int64, error) {

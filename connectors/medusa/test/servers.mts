@@ -4,9 +4,9 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { once } from 'node:events'
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import http from 'node:http'
-import net from 'node:net'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { freePort } from '../../testing/ports.cjs'
 import { StripeStandIn } from '../../testing/stripe.mjs'
 
 // Answers of both APIs. The tests say what they expect of them.
@@ -36,14 +36,6 @@ export async function call(method: string, url: string, headers: Record<string, 
 export function success({ status, body }: { status: number; body: Json }): Json {
   if (status < 300) return body
   throw Object.assign(new Error(body.message ?? body), { status, code: body.code ?? body.key, details: body.details })
-}
-
-async function freePort(): Promise<number> {
-  const server = net.createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as net.AddressInfo
-  await once(server.close(), 'close')
-  return port
 }
 
 const answers = (url: string) => fetch(url).then((answer) => answer.ok, () => false)

@@ -1,15 +1,15 @@
-// The real program, on a port that the system chooses, with a data directory of its own.
+// The real program, on a reserved port, with a data directory of its own.
 
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Address, httpTransport, type Transport } from '../src/http'
 import { type Body, explain, type Request, succeeded } from '../src/wire'
 
 export const root = join(__dirname, '../../../..')
+const { freePort } = require(join(root, 'connectors/testing/ports.cjs')) as { freePort: () => Promise<number> }
 const program = process.env.SCRIP_PROGRAM ?? join(root, 'bin/scrip')
 // Only a test that fails waits so long.
 export const patientMs = 60_000
@@ -89,12 +89,4 @@ export async function until(holds: () => Promise<boolean>): Promise<void> {
     if (Date.now() > end) throw new Error(`never came true: ${holds.toString()}`)
     await new Promise((resolve) => setTimeout(resolve, 20))
   }
-}
-
-async function freePort(): Promise<number> {
-  const listener = createServer().listen(0, '127.0.0.1')
-  await once(listener, 'listening')
-  const { port } = listener.address() as AddressInfo
-  await new Promise((resolve) => listener.close(resolve))
-  return port
 }

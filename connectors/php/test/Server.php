@@ -8,7 +8,7 @@ use Closure;
 use RuntimeException;
 use Scrip\Connector\Curl;
 
-/** The real program, on a port that the system chooses, with a data directory of its own. */
+/** The real program, on a reserved port, with a data directory of its own. */
 final class Server
 {
     /** Only a test that fails waits so long. */
@@ -103,11 +103,30 @@ final class Server
         return $this->admin?->send(['method' => 'GET', 'path' => '/v1/project'], self::PATIENT_MILLIS)->succeeded() ?? false;
     }
 
+    /** Reserves an address until the process exits. internal/dev/ports explains the range and the lock. */
     private static function freeAddress(): string
     {
-        $listener = stream_socket_server('tcp://127.0.0.1:0');
-        $address = stream_socket_get_name($listener, false);
-        fclose($listener);
-        return $address;
+        static $locks = [];
+
+        for ($attempt = 0; $attempt < 100; $attempt++) {
+            $address = '127.0.0.1:' . random_int(12_000, 19_999);
+            if (isset($locks[$address])) {
+                continue; // PHP sets SO_REUSEADDR, so its locks do not exclude each other.
+            }
+
+            set_error_handler(static fn (): bool => true, E_WARNING); // $error receives the cause
+            $lock = stream_socket_server("udp://$address", $code, $error, STREAM_SERVER_BIND);
+            $probe = $lock ? stream_socket_server("tcp://$address", $code, $error) : false;
+            restore_error_handler();
+
+            if ($probe) {
+                fclose($probe);
+                $locks[$address] = $lock;
+
+                return $address;
+            }
+        }
+
+        throw new RuntimeException("no free port: $error");
     }
 }

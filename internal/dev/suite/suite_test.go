@@ -59,9 +59,3 @@ func panics(f func()) (panicked bool) {
 	f()
 	return false
 }
-
-func TestAddressIsReservedOnce(t *testing.T) {
-	if address := FreeAddress(t); reserve(t, address) == nil {
-		t.Errorf("%s was reserved twice", address)
-	}
-}

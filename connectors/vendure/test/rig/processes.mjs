@@ -1,10 +1,10 @@
 // Processes and ports of the tests. Whatever is started here ends with the test's process.
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { createServer } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
+export { freePort } from '../../../testing/ports.cjs'
 export const run = promisify(execFile)
 
 const children = new Set()
@@ -28,14 +28,6 @@ export async function end(child, signal = 'SIGKILL') {
 }
 
 export const endAll = () => Promise.all([...children].map((child) => end(child)))
-
-export async function freePort() {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address()
-  await once(server.close(), 'close')
-  return port
-}
 
 /** Asks until the answer is truthy and no error. The deadline only ends a test that would hang. */
 export async function until(what, ask) {
