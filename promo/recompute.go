@@ -34,6 +34,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	var recomputed Stack
 	var goods Goods
 	given := s.freeUnits(len(order.Items), -1)
+	gifts := newKeptGifts(s, sold, returned)
 	recomputed.Start(order)
 	retained.stack = &recomputed
 	for i := range s.Steps {
@@ -49,7 +50,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 			}
 			limit := int64(coupon.AmountMax)
 			if step.Discount.OfGoods || step.Discount.limitsUnits { // otherwise returning the free socks would make the coat free
-				unwanted = recomputed.returnedFreeCost(step, returned)
+				unwanted = gifts.claim(&recomputed, i)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
 			discount := s.discountForRecompute(i)
@@ -69,26 +70,8 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	owed := r.amountsDue()
 	copy(retained.lines, owed[:len(order.Items)])
 	retained.lines[len(sold.Lines)] = owed[len(owed)-1]
-	for i := range sold.Lines {
-		retained.lines[i] += unearnedUnitsCost(sold, r, i, returned.Units[i], len(order.Items))
-	}
+	gifts.chargeUnearned(r, &retained)
 	return retained
-}
-
-// returnedFreeCost returns the cost of free units, such as a gift or shipping, that the step would add
-// again although they were returned.
-func (s *Stack) returnedFreeCost(step *Step, returned *Refund) (cost int64) {
-	if step.Discount.Kind != Unit || s.Discount(step.Discount) != coupon.OK {
-		return 0
-	}
-	for _, u := range s.steps[len(s.steps)-1].Units {
-		cost += u.Cost
-	}
-	s.Undo()
-	for _, u := range step.Units {
-		cost -= partOf(u.Cost, max(u.Added-at(returned.Units, u.Line), 0), &Line{Quantity: u.Added})
-	}
-	return max(cost, 0)
 }
 
 // freeUnits returns the free units per line, excluding one step.
@@ -136,25 +119,4 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 		retained.AlreadyDiscounted, _ = coupon.MulDivHalfUp(min(retained.AlreadyDiscounted, sold.InitialAmount), retained.Amount, sold.InitialAmount)
 	}
 	return &retained, some
-}
-
-// unearnedUnitsCost returns the price of added units that the customer keeps but no longer earns.
-func unearnedUnitsCost(sold, recomputed *Result, i int, returned int64, items int) int64 {
-	line := &sold.Lines[i]
-	retained := line.Quantity - line.InitialQuantity - returned
-	if i < items {
-		retained -= recomputed.Lines[i].Quantity - recomputed.Lines[i].InitialQuantity
-	} else {
-		previous := sold.Added[i-items]
-		for j := range recomputed.Added {
-			now := recomputed.Added[j]
-			if now.ProductID == previous.ProductID && now.SKUID == previous.SKUID && now.SourceID == previous.SourceID {
-				retained -= now.Quantity
-			}
-		}
-	}
-	if retained <= 0 {
-		return 0
-	}
-	return partOf(line.Amount, retained, line)
 }
