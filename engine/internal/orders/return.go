@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"fmt"
-	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -294,71 +292,4 @@ func (r *ItemReturn) attachArchived(q *shard.Reversal, amounts []int64) error {
 		q.Empty = append(q.Empty, named)
 	}
 	return nil
-}
-
-// units resolves the requested lines and rejects more units than remain.
-func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
-	res, err := r.Sold.Replay()
-	if err != nil {
-		return nil, domain.HistoryError(r.Call, err)
-	}
-	items, units := r.Sold.LinesOf(res), make([]int64, len(res.Lines))
-	for i := range r.Req.Items {
-		requested, field := &r.Req.Items[i], fmt.Sprintf("items[%d]", i)
-		line, reason := r.findLine(items, requested)
-		if reason != "" {
-			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field, reason)
-		}
-		n, left := requested.Quantity.Or(1), done.Left(res, line)-units[line]
-		if n < 1 || n > left {
-			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
-			if left == 0 {
-				reason = "is too large: all units were already returned"
-			}
-			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity", reason)
-		}
-		units[line] += n
-	}
-	return units, nil
-}
-
-// findLine finds the single requested line, or explains why there is none. If no line matches field
-// by field, any of its IDs may match, since the order and request can mix Scrip's IDs and source
-// IDs.
-func (r *ItemReturn) findLine(items []promo.Item, requested *wire.ReturnItem) (line int, reason string) {
-	exact := func(i int) bool {
-		it := &items[i]
-		return (requested.SourceID == "" || requested.SourceID == it.SourceID) && (requested.ProductID == "" || requested.ProductID == it.ProductID) &&
-			(requested.SKUID == "" || requested.SKUID == it.SKUID)
-	}
-	called := func(i int) bool {
-		names := []string{"", items[i].SourceID, items[i].ProductID, items[i].SKUID}
-		if i < len(r.Sold.Items) {
-			known := &r.Sold.Items[i]
-			names = append(names, known.Product.ID, known.Product.SourceID, known.SKU.ID, known.SKU.SourceID)
-		}
-		return slices.Contains(names, requested.SourceID) && slices.Contains(names, requested.ProductID) && slices.Contains(names, requested.SKUID)
-	}
-	if line, reason = onlyLine(items, requested, exact); line < 0 {
-		line, reason = onlyLine(items, requested, called)
-	}
-	return line, reason
-}
-
-// onlyLine returns the single matching line, or -1 if there is none.
-func onlyLine(items []promo.Item, requested *wire.ReturnItem, meant func(i int) bool) (line int, reason string) {
-	line = -1
-	for i := range items {
-		if n, ok := requested.Line.Get(); ok && n != int64(i) || !meant(i) {
-			continue
-		}
-		if line >= 0 {
-			return 0, "matches several order items: specify the position in line"
-		}
-		line = i
-	}
-	if line < 0 {
-		return line, "does not match any item that the order had at redemption"
-	}
-	return line, ""
 }

@@ -2,20 +2,19 @@ package orderstate
 
 import (
 	"errors"
-	"slices"
 	"sync"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // renderAddedUnits adds the free units of the order's other requests to out. v1.1.0 discounts are
 // excluded.
 func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedOn) error {
-	own := slices.Clone(out.Items)
+	own := LinesAsOrdered(out.Items)
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 		if on == shown || on.EndedAt != (domain.Moment{}) {
@@ -48,7 +47,7 @@ func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedO
 }
 
 // unlistedDiscount returns the discount on added units that lines lack.
-func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int64, err error) {
+func (svc *Service) unlistedDiscount(o *ShopOrder, lines []wire.OrderItemCalculated) (sum int64, err error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 		s, err := on.sale()
@@ -60,22 +59,33 @@ func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int6
 			if cost == 0 {
 				continue
 			}
-			left, rolledBack, err := Refundable(on.Group, &s.Children[k], coupon.AmountMax)
+			left, err := svc.remainingDiscount(on, &s.Children[k])
 			if err != nil {
 				return 0, err
-			}
-			if rolledBack {
-				continue
 			}
 
-			returned, err := o.ReturnedFreeCost(s.Children[k].ID, lines)
+			settled, err := o.settledFreeCost(s.Children[k].ID, lines)
 			if err != nil {
 				return 0, err
 			}
-			sum += min(left, max(cost-returned, 0))
+			sum += min(left, max(cost-settled, 0))
 		}
 	}
 	return sum, nil
+}
+
+// remainingDiscount returns a redemption's discount, less its rollbacks up to on.Until.
+func (svc *Service) remainingDiscount(on *RedeemedOn, redemption *shard.Record) (int64, error) {
+	var rollback shard.Record
+
+	switch found, err := svc.lastRollback(on, redemption, &rollback); {
+	case !found:
+		return redemption.Applied, err
+	case rollback.Flags&shard.RecordEnd != 0:
+		return 0, err
+	default:
+		return redemption.Applied - rollback.Applied, err
+	}
 }
 
 // WithoutAdded removes added free units from response lines.
@@ -94,6 +104,16 @@ func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
 		requested = append(requested, it)
 	}
 	return requested
+}
+
+// LinesAsOrdered is WithoutAdded for calculated lines, of which it keeps only the request's fields.
+func LinesAsOrdered(lines []wire.OrderItemCalculated) []wire.OrderItemCalculated {
+	items := make([]wire.OrderItem, len(lines))
+	for i := range lines {
+		items[i] = lines[i].OrderItem
+	}
+
+	return AsCalculated(WithoutAdded(items))
 }
 
 // amountWithoutAdded returns the amount without added units, which o.Amount may already exclude.

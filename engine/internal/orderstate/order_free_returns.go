@@ -46,16 +46,32 @@ func (o *ShopOrder) UnlistedReturns(lines []wire.OrderItemCalculated) (sum int64
 	return sum, charged, err
 }
 
-// ReturnedFreeCost returns the cost of the returned units that a redemption added and lines lack.
+// KeptFreeCost returns the cost of the units that a redemption's step added and that are still free.
+func (o *ShopOrder) KeptFreeCost(redemption coupon.ID, step *promo.Step) (int64, error) {
+	var added int64
+	for _, units := range step.Units {
+		added += units.Cost
+	}
+	if added == 0 {
+		return 0, nil
+	}
+
+	settled, err := o.settledFreeCost(redemption, nil)
+
+	return max(added-settled, 0), err
+}
+
+// settledFreeCost returns the cost of the units that a redemption added and lines lack, as far as
+// returns have taken them back or charged for them.
 //
 // That can exceed the discount that was reversed. If a free unit and a purchased one of 60.00 share
 // a line, a KEEP return refunds their average, which leaves 30.00 off the purchased unit.
-func (o *ShopOrder) ReturnedFreeCost(redemption coupon.ID, lines []wire.OrderItemCalculated) (cost int64, err error) {
+func (o *ShopOrder) settledFreeCost(redemption coupon.ID, lines []wire.OrderItemCalculated) (cost int64, err error) {
 	all, err := o.unlistedFreeUnits(lines)
 
 	for _, free := range all {
 		if free.redemption == redemption {
-			cost += free.returnedCost
+			cost += free.returnedCost + free.chargedCost
 		}
 	}
 

@@ -1,6 +1,7 @@
 package orderstate
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -24,6 +25,10 @@ type PurchasedOrder struct {
 	GrossAmount int64       // amount before returns
 	returned    bool
 	Deductions  []int64 // cumulative deduction after each request, then the total of all discounts
+
+	HasFreeUnits bool             // an active request has free units
+	soldLines    []wire.OrderItem // before returns
+	chargedGifts []wire.OrderItem // free units that a return has charged for; not in Order
 }
 
 // Purchase returns the zero value for an order without redemptions.
@@ -44,7 +49,7 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 		if err != nil {
 			return b, err
 		}
-		off, ofCards, err := on.deduction(s)
+		off, ofCards, err := o.deduction(on, s)
 		if err != nil {
 			return b, err
 		}
@@ -53,7 +58,13 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 		}
 		taken, discounts = taken+off, discounts+off-ofCards
 		b.Deductions = append(b.Deductions, taken)
-		if sale == nil || CompareSales(&OrderRequest{StoredOrder: s}, &OrderRequest{StoredOrder: sale}) >= 0 {
+		b.HasFreeUnits = b.HasFreeUnits || hasFreeUnits(s)
+
+		supersedes, err := o.Supersedes(s, sale)
+		if err != nil {
+			return b, err
+		}
+		if supersedes {
 			sale, b.on = s, on
 		}
 	}
@@ -65,16 +76,48 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 	}
 	b.Order = wire.Order{Items: purchasedLines(sale), Amount: wire.Some(sale.Order.Amount)}
 	b.GrossAmount, b.Deductions = sale.Order.Amount, append(b.Deductions, discounts)
-	cost, err := ReturnedCost(o) // including returns that refunded no code
-	if b.returned = cost > 0; b.returned && err == nil {
-		err = o.SubtractReturned(&b.Order, cost)
-	}
+	err = b.applyReturns(o)
+
 	return b, err
+}
+
+// Supersedes reports whether a request describes the order in place of an earlier one, which may be nil.
+// Among equal amounts the later lines count, except that returns refer to the first. A request that
+// follows a return has only the remaining items, even if charged gifts make up the amount.
+func (o *ShopOrder) Supersedes(request, earlier *render.StoredOrder) (bool, error) {
+	if earlier == nil {
+		return true, nil
+	}
+
+	order := compareSales(&OrderRequest{StoredOrder: request}, &OrderRequest{StoredOrder: earlier})
+	if order != 0 || AreSameLines(request.Order.Items, earlier.Order.Items) {
+		return order >= 0, nil
+	}
+
+	returned, err := ReturnedCost(o)
+
+	return returned == 0, err
+}
+
+func (b *PurchasedOrder) applyReturns(o *ShopOrder) error {
+	cost, err := ReturnedCost(o) // including returns that refunded no code
+	if cost == 0 || err != nil {
+		return err
+	}
+	b.returned, b.soldLines = true, b.Order.Items
+
+	if b.HasFreeUnits && len(b.soldLines) > 0 {
+		if _, b.chargedGifts, err = o.UnlistedReturns(AsCalculated(b.soldLines)); err != nil {
+			return err
+		}
+	}
+
+	return o.SubtractReturned(&b.Order, cost)
 }
 
 // deduction returns a redemption's remaining deduction, excluding free items it added, and the part
 // paid by cards.
-func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err error) {
+func (o *ShopOrder) deduction(r *RedeemedOn, s *render.StoredOrder) (off, ofCards int64, err error) {
 	ended, endedAt := 0, domain.Moment{}
 	members := s.Members()
 	for k := range members {
@@ -92,10 +135,11 @@ func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err e
 		if red.IsEmptySelection() {
 			continue
 		}
-		amount := red.Applied + red.Money() - rec.Applied
-		for _, u := range s.Steps[k].Units {
-			amount -= u.Cost
+		free, err := o.KeptFreeCost(red.ID, &s.Steps[k])
+		if err != nil {
+			return 0, 0, err
 		}
+		amount := red.Applied + red.Money() - rec.Applied - free
 		if off += max(amount, 0); !red.IsDiscount() {
 			ofCards += max(amount, 0)
 		}
@@ -114,7 +158,48 @@ func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
 // Intended returns the full order that a request refers to, or nil to use the request as is. isLess
 // reports a lower amount that is not a balance due.
 func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess bool) {
-	same := len(requested.Items) == 0 || len(b.Order.Items) == 0 || areSameItems(requested.Items, b.Order.Items)
+	if len(b.chargedGifts) == 0 {
+		return b.complete(requested)
+	}
+
+	// The charged gifts are part of the order, whether or not the request includes them.
+	whole := *b
+	whole.Order.Items = slices.Concat(b.Order.Items, b.chargedGifts)
+	whole.Order.Amount.Value += OrderAmount(&wire.Order{Items: b.chargedGifts})
+
+	completed, _ := b.complete(requested)
+	own := *cmp.Or(completed, requested)
+
+	if omitsGifts := OrderAmount(&own) == b.Order.Amount.Value; !omitsGifts {
+		return whole.complete(requested)
+	}
+
+	own.Items, own.Amount = slices.Concat(own.Items, b.chargedGifts), whole.Order.Amount
+
+	return &own, false
+}
+
+// hasLines reports whether lines are the remaining ones, or the sold ones as a response shows them.
+func (b *PurchasedOrder) hasLines(lines []wire.OrderItem) bool {
+	showsReturns := slices.ContainsFunc(lines, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
+	lines = withoutEmpty(lines)
+
+	return areSameItems(lines, withoutEmpty(b.Order.Items)) || showsReturns && areSameItems(lines, withoutEmpty(b.soldLines))
+}
+
+// withoutEmpty drops the lines that held only free units.
+func withoutEmpty(lines []wire.OrderItem) []wire.OrderItem {
+	isEmpty := func(it wire.OrderItem) bool { return it.Quantity.Or(1) == 0 && it.Amount.Value == 0 }
+	if !slices.ContainsFunc(lines, isEmpty) {
+		return lines
+	}
+
+	return slices.DeleteFunc(slices.Clone(lines), isEmpty)
+}
+
+// complete implements Intended for b.Order.
+func (b *PurchasedOrder) complete(requested *wire.Order) (as *wire.Order, isLess bool) {
+	same := len(requested.Items) == 0 || len(b.Order.Items) == 0 || b.hasLines(requested.Items)
 	amount, priced := OrderAmount(requested), requested.Amount.Set || len(requested.Items) > 0 && !LacksPrice(requested.Items)
 	beside := !requested.Amount.Set && amount == OrderAmount(&wire.Order{Items: b.Order.Items})
 	now := b.Order.Amount.Value

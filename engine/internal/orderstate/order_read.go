@@ -306,7 +306,7 @@ func (svc *Service) renderAmounts(o *ShopOrder, out *wire.OrderCalculated, off i
 	if as, err := o.renderLineShares(scratch, out, off); as || err != nil {
 		return err
 	}
-	beside, err := o.unlistedDiscount(out.Items)
+	beside, err := svc.unlistedDiscount(o, out.Items)
 	if err != nil {
 		return err
 	}
@@ -400,13 +400,7 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 	for i := range codes {
 		record, id := &codes[i], codes[i].ID
 		took := record.Applied + record.Money()
-		returned, err := domain.NewestRollback(r.Group, record, &back)
-		if returned && r.Until.IsBefore(&back) {
-			returned = false // an empty selection has no earlier, partial rollback
-			if !record.IsEmptySelection() {
-				returned, err = svc.domain.RollbackAsOf(record, r.Until, &back)
-			}
-		}
+		returned, err := svc.lastRollback(r, record, &back)
 		if err != nil {
 			return out, 0, err
 		}
@@ -439,4 +433,17 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 		r.EndedAt = endedAt
 	}
 	return out, left, nil
+}
+
+// lastRollback reads the last rollback of one of r's members up to r.Until.
+func (svc *Service) lastRollback(r *RedeemedOn, member, rollback *shard.Record) (found bool, err error) {
+	found, err = domain.NewestRollback(r.Group, member, rollback)
+	if !found || !r.Until.IsBefore(rollback) {
+		return found, err
+	}
+	if member.IsEmptySelection() {
+		return false, err // it has no earlier, partial rollback
+	}
+
+	return svc.domain.RollbackAsOf(member, r.Until, rollback)
 }

@@ -32,15 +32,9 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 		if sold != &on.Rec {
 			bare = sold.ID
 		}
-		var back shard.Record
-		if found, err := domain.NewestReversal(on.Group, shard.KindReturn, sold, &back); err != nil {
-			return err
-		} else if !found || o.IsChangedSince(&back) {
-			continue
-		}
-		done, err := DecodeReturn(&back)
-		if err == nil {
-			err = show(on.Group, &back, &done)
+		last, err := o.CurrentReturn(on, sold)
+		if last != nil {
+			err = show(on.Group, &last.Record, &last.Totals)
 		}
 		if err != nil {
 			return err

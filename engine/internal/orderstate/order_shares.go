@@ -39,7 +39,7 @@ func renderJoined(active []*RedeemedOn) (*wire.OrderCalculated, error) {
 		if err != nil || !s.HasOrder || on.Reversed || on.Group != active[0].Group {
 			return nil, err
 		}
-		if request := (&OrderRequest{StoredOrder: s}); base == nil || CompareSales(request, base) > 0 {
+		if request := (&OrderRequest{StoredOrder: s}); base == nil || compareSales(request, base) > 0 {
 			base = request
 		}
 		for k, use := range s.Uses() {

@@ -147,8 +147,11 @@ func (p *Payment) RolledBack(requests []*OrderRequest, lines []wire.OrderItemCal
 // LargestSale returns the paid request that describes most of the order, or nil.
 func (p *Payment) LargestSale(requests []*OrderRequest) (largest *OrderRequest) {
 	for _, s := range requests {
-		counts := s.IsActiveEmptySelection() || s.has(p.Uses) && (p.Inferred || s.Continues(requests))
-		if counts && (largest == nil || CompareSales(s, largest) > 0) {
+		// The returns of an earlier placement do not fit the current payment.
+		describesOrder := p.Inferred && s.LastReturn == nil || s.Continues(requests)
+
+		counts := s.IsActiveEmptySelection() || s.has(p.Uses) && describesOrder
+		if counts && (largest == nil || compareSales(s, largest) > 0) {
 			largest = s
 		}
 	}

@@ -72,9 +72,7 @@ func (h *paymentHistory) latestSettlement() settlement {
 		consider(settlement{s.LastReturn, s})
 	}
 
-	// A return implies payment, so a status that follows it adds nothing.
-	isReturned := latest.record != nil && latest.record.Kind == shard.KindReturn && h.isCurrent(latest.request)
-	if h.lastPaid == nil || h.lastPaid.IsChanged() || isReturned {
+	if h.lastPaid == nil || h.lastPaid.IsChanged() || h.impliesStatus(latest) {
 		return latest
 	}
 
@@ -84,6 +82,16 @@ func (h *paymentHistory) latestSettlement() settlement {
 	}
 
 	return latest
+}
+
+// impliesStatus reports whether s is a return to which the order's paid status adds nothing. Such a
+// status records no payment, so it does not count after the order is placed again either.
+func (h *paymentHistory) impliesStatus(s settlement) bool {
+	if s.record == nil || s.record.Kind != shard.KindReturn {
+		return false
+	}
+
+	return h.isCurrent(s.request) || !shard.HasField(h.lastPaid.Details, shard.TagPayment)
 }
 
 // isCoveredBy reports whether a payment that was recorded at a moment is that of exactly these

@@ -14,9 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// CompareSales prefers an order with lines, then the larger amount, since a request may send only
+// compareSales prefers an order with lines, then the larger amount, since a request may send only
 // the balance due. slices.MaxFunc takes the first of equals.
-func CompareSales(a, b *OrderRequest) int {
+func compareSales(a, b *OrderRequest) int {
 	if some, others := len(a.Order.Items) > 0, len(b.Order.Items) > 0; some != others {
 		if some {
 			return 1

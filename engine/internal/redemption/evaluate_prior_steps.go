@@ -60,9 +60,11 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 			if left == prior.Taken() {
 				prior.items = s.Order.Items
 			}
-			if err := prior.subtractFreeUnits(o, red.ID); err != nil {
+			free, err := o.KeptFreeCost(red.ID, &prior.Step)
+			if err != nil {
 				return err
 			}
+			prior.off -= free
 			if prior.off > 0 || prior.items != nil && left > 0 {
 				ld.paid.steps = append(ld.paid.steps, prior)
 			}
@@ -72,22 +74,6 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 		}
 	}
 	return nil
-}
-
-// subtractFreeUnits removes the discount on the units that the step added and the customer still has.
-func (p *priorStep) subtractFreeUnits(o *orderstate.ShopOrder, redemption coupon.ID) error {
-	var added int64
-	for _, units := range p.Units {
-		added += units.Cost
-	}
-	if added == 0 {
-		return nil
-	}
-
-	returned, err := o.ReturnedFreeCost(redemption, nil)
-	p.off -= max(added-returned, 0)
-
-	return err
 }
 
 // replayPriorSteps applies the earlier steps, except as far as the request's amount already reflects

@@ -162,6 +162,13 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	if b.GrossAmount == 0 || ld.reconciled() != nil || !ld.mayContinueOrder(o) {
 		return
 	}
+
+	// The free units of earlier requests were not bought, even if the shop sends them back.
+	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return hasAddedUnits(&it) })
+	if isEcho && b.HasFreeUnits && !ld.req.Sold {
+		ld.paid.intended = orderstate.AsOrdered(ld.effectiveOrder())
+	}
+
 	ev := NewEvaluation(&ld.Input) // completes the lines from the catalog
 	defer ev.Release()
 	meant, isLess := b.Intended(ev.Order)
@@ -170,9 +177,9 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || orderstate.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Deductions)
 	}
 	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
-		meant.Items = ld.req.Order.Items // otherwise too large to store
+		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store
 	}
-	ld.paid.intended = meant
+	ld.paid.intended = cmp.Or(meant, ld.paid.intended)
 }
 
 // mayContinueOrder reports whether the request may refer to the order as already redeemed. That excludes

@@ -191,13 +191,16 @@ func (rep *replacement) compose(e *Service, c *core.Call) error {
 		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, rep.order.ID)
 	}
 	rep.target = was
+	purchased := was.Items
 	rep.wasPaid = was.Status == wire.OrderPaid || was.Status == wire.OrderFulfilled
 	if requested := rep.req.Order; requested != nil {
 		if err := rep.edit(e, c, withoutEchoedAmount(requested, shown)); err != nil {
 			return err
 		}
 	}
-	rep.addChargedFreeItems(gifts)
+	if err := rep.addChargedGifts(shown, purchased); err != nil {
+		return domain.HistoryError(c, err)
+	}
 	if rep.order.Sale == nil && len(rep.redeemables(e)) > 0 {
 		return nil
 	}
@@ -216,20 +219,6 @@ func withoutEchoedAmount(requested *wire.Order, shown *wire.OrderCalculated) *wi
 	return &own
 }
 
-// addChargedFreeItems adds formerly free items that the customer has since been charged for.
-func (rep *replacement) addChargedFreeItems(gifts []wire.OrderItem) {
-	o := rep.target
-	for _, gift := range gifts {
-		one := domain.ToItem(&gift)
-		if slices.ContainsFunc(o.Items, func(line wire.OrderItem) bool { it := domain.ToItem(&line); return it.IsSame(&one) }) {
-			continue
-		}
-		if o.Amount.Value += gift.Amount.Value; len(o.Items) > 0 {
-			o.Items = append(o.Items, gift)
-		}
-	}
-}
-
 // base returns the current order in request form, net of returns. A non-nil first argument
 // overrides its lines and amount.
 func (rep *replacement) base(recorded *render.StoredOrder, returned int64) (*wire.Order, error) {
@@ -243,7 +232,11 @@ func (rep *replacement) base(recorded *render.StoredOrder, returned int64) (*wir
 		if err != nil || s == nil {
 			return nil, errors.Join(node.ErrHistory, err)
 		}
-		if s.HasOrder && (newest == nil || orderstate.CompareSales(&orderstate.OrderRequest{StoredOrder: s}, &orderstate.OrderRequest{StoredOrder: newest}) >= 0) {
+		supersedes, err := rep.order.Supersedes(s, newest)
+		if err != nil {
+			return nil, err
+		}
+		if s.HasOrder && supersedes {
 			newest = s
 		}
 	}

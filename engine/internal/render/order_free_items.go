@@ -24,10 +24,7 @@ func (s *StoredOrder) AddedBy(step int) (all []AddedUnits) {
 		if u.Added == 0 {
 			continue
 		}
-		units := AddedUnits{Of: u.New, Line: u.Line, Units: u.Added, Cost: u.Cost}
-		if u.Line < len(s.Order.Items) {
-			units.Of = s.Order.Items[u.Line]
-		}
+		units := AddedUnits{Of: s.itemOn(u.Line), Line: u.Line, Units: u.Added, Cost: u.Cost}
 		for i := range s.Order.Items {
 			if s.Order.Items[i].IsSame(&units.Of) {
 				units.ordered += s.Order.Items[i].Quantity
@@ -36,6 +33,23 @@ func (s *StoredOrder) AddedBy(step int) (all []AddedUnits) {
 		all = append(all, units)
 	}
 	return all
+}
+
+// itemOn returns the item of a line. Only the step that added a line stores its item.
+func (s *StoredOrder) itemOn(line int) promo.Item {
+	if line < len(s.Order.Items) {
+		return s.Order.Items[line]
+	}
+
+	for i := range s.Steps {
+		for _, u := range s.Steps[i].Units {
+			if u.Line == line {
+				return u.New
+			}
+		}
+	}
+
+	return promo.Item{}
 }
 
 // IsUnlisted reports whether lines lack the added units.

@@ -1,0 +1,105 @@
+package orders
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// units resolves the requested lines and rejects more units than remain.
+func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
+	res, err := r.Sold.Replay()
+	if err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
+
+	items, units := r.Sold.LinesOf(res), make([]int64, len(res.Lines))
+
+	for i := range r.Req.Items {
+		requested, field := &r.Req.Items[i], fmt.Sprintf("items[%d]", i)
+
+		lines, reason := r.findLines(items, requested)
+		if reason != "" {
+			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field, reason)
+		}
+
+		var left int64
+		for _, line := range lines {
+			left += done.Left(res, line) - units[line]
+		}
+
+		wanted := requested.Quantity.Or(1)
+		if wanted < 1 || wanted > left {
+			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
+			if left == 0 {
+				reason = "is too large: all units were already returned"
+			}
+
+			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity", reason)
+		}
+
+		for _, line := range lines {
+			taken := min(wanted, done.Left(res, line)-units[line])
+			units[line] += taken
+			wanted -= taken
+		}
+	}
+
+	return units, nil
+}
+
+// findLines finds the requested line, or explains why there is none. If no line matches field by
+// field, any of its IDs may match, since the order and request can mix Scrip's IDs and source IDs.
+//
+// It returns several lines only if separate requests added the same free item, which the order shows as
+// one line.
+func (r *ItemReturn) findLines(items []promo.Item, requested *wire.ReturnItem) (lines []int, reason string) {
+	lines = matchingLines(items, requested, func(i int) bool { return hasIDsOf(&items[i], requested) })
+	if len(lines) == 0 {
+		lines = matchingLines(items, requested, func(i int) bool { return r.isKnownAs(&items[i], i, requested) })
+	}
+	if len(lines) == 0 {
+		return nil, "does not match any item that the order had at redemption"
+	}
+
+	areAdded := lines[0] >= len(r.Sold.Order.Items)
+	differ := slices.ContainsFunc(lines, func(i int) bool { return !items[i].IsSame(&items[lines[0]]) })
+
+	if len(lines) > 1 && (!areAdded || differ) {
+		return nil, "matches several order items: specify the position in line"
+	}
+
+	return lines, ""
+}
+
+func matchingLines(items []promo.Item, requested *wire.ReturnItem, matches func(line int) bool) (lines []int) {
+	for i := range items {
+		if requested.Line.Or(int64(i)) == int64(i) && matches(i) {
+			lines = append(lines, i)
+		}
+	}
+
+	return lines
+}
+
+// hasIDsOf reports whether an item has each ID of the request in the same field.
+func hasIDsOf(it *promo.Item, requested *wire.ReturnItem) bool {
+	return (requested.SourceID == "" || requested.SourceID == it.SourceID) &&
+		(requested.ProductID == "" || requested.ProductID == it.ProductID) &&
+		(requested.SKUID == "" || requested.SKUID == it.SKUID)
+}
+
+// isKnownAs reports whether a line has each ID of the request in any field.
+func (r *ItemReturn) isKnownAs(it *promo.Item, line int, requested *wire.ReturnItem) bool {
+	names := []string{"", it.SourceID, it.ProductID, it.SKUID}
+	if line < len(r.Sold.Items) {
+		known := &r.Sold.Items[line]
+		names = append(names, known.Product.ID, known.Product.SourceID, known.SKU.ID, known.SKU.SourceID)
+	}
+
+	return slices.Contains(names, requested.SourceID) && slices.Contains(names, requested.ProductID) && slices.Contains(names, requested.SKUID)
+}
