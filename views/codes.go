@@ -14,6 +14,8 @@ type CodeQuery struct {
 	Standalone bool
 	// Holder selects a customer's codes in assignment order; Created is then the assignment time.
 	Holder coupon.ID
+	// IncludeFormer adds the codes that were deleted, or are no longer assigned to Holder.
+	IncludeFormer bool
 
 	// From and Until bound Created, unix milliseconds: [From, Until). A zero Until
 	// is no bound.
@@ -60,6 +62,10 @@ func (v *Views) Codes(q CodeQuery) (page CodePage, err error) {
 	case q.Campaign != 0 || q.Standalone:
 		s = campaignScope(q.Project, q.Campaign)
 	}
+	selected := selectUnmarked
+	if q.IncludeFormer {
+		selected = selectAll
+	}
 	err = v.read(func(sn *snapshot) error {
 		var streams []*stream
 		for i := range v.followers {
@@ -67,7 +73,7 @@ func (v *Views) Codes(q CodeQuery) (page CodePage, err error) {
 			if err != nil {
 				return err
 			}
-			streams = append(streams, newStream(i, l, selectUnmarked, true))
+			streams = append(streams, newStream(i, l, selected, true))
 		}
 		w := window{after: q.After, offset: q.Offset, limit: q.Limit, from: q.From, until: q.Until, descending: q.Descending}
 		items, info, err := w.read(streams, keep)

@@ -3,6 +3,7 @@ package loyalty
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -113,18 +114,31 @@ func (ly *Loyalty) identities(customer coupon.ID) []coupon.ID {
 }
 
 // codesOf returns a customer's most recent codes in a campaign, or in all campaigns for zero.
-func (ly *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) (codes []*shard.CodeView, err error) {
-	for _, id := range ly.identities(holder) {
-		page, err := ly.domain.Views.Codes(views.CodeQuery{Project: project, Campaign: campaign, Holder: id, Descending: true, Limit: domain.LedgerScanMax})
+func (ly *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) ([]*shard.CodeView, error) {
+	codes, err := ly.heldCodes(views.CodeQuery{Project: project, Campaign: campaign, Holder: holder})
+
+	return slices.DeleteFunc(codes, func(code *shard.CodeView) bool { return code.Deleted }), err
+}
+
+// heldCodes returns the most recent codes that match q, for each identity of its holder.
+func (ly *Loyalty) heldCodes(q views.CodeQuery) (codes []*shard.CodeView, err error) {
+	q.Descending, q.Limit = true, domain.LedgerScanMax
+
+	for _, id := range ly.identities(q.Holder) {
+		q.Holder = id
+
+		page, err := ly.domain.Views.Codes(q)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, ref := range page.Codes {
-			if code := ly.codeAt(project, ref.Slot, ref.Ordinal); code.Found && !code.Deleted {
+			if code := ly.codeAt(q.Project, ref.Slot, ref.Ordinal); code.Found {
 				codes = append(codes, code)
 			}
 		}
 	}
+
 	return codes, nil
 }
 

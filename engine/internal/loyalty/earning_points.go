@@ -76,6 +76,9 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 			}
 		}
 		if entry.Stands == 0 {
+			if err := ly.recordLostPoints(ctx, c, o, card, entry); err != nil {
+				return err
+			}
 			continue
 		}
 		from := ly.activationTime(program, r, rec.Stamp)
@@ -85,6 +88,16 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 		ly.ordersEarned.Inc()
 	}
 	return nil
+}
+
+// recordLostPoints writes an entry without points for an order that lost them before the worker reached
+// it, so that a later record can restore them.
+func (ly *Loyalty) recordLostPoints(ctx context.Context, c *core.Call, o *earningOrder, card *shard.CodeView, entry *shard.Earned) error {
+	if isFinal := o.returned >= entry.Of; isFinal {
+		return nil
+	}
+
+	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card}, 0, entry)
 }
 
 // rulesAt returns the earning rules active at rec's time for a custom event, or for orders if event

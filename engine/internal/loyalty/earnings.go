@@ -3,7 +3,6 @@ package loyalty
 import (
 	"cmp"
 	"context"
-	"errors"
 	"math/bits"
 	"slices"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -57,6 +55,7 @@ type ruleEarnings struct {
 
 	basis    coupon.ID // the order's record for which newest.First was evaluated
 	canceled bool      // the newest entry reversed a cancelled order
+	credited bool      // an entry left the order with points
 	indebted bool      // an entry created debt
 }
 
@@ -104,7 +103,7 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 	switch {
 	case !o.isActive():
 		return ly.settleReferrers(ctx, c, o)
-	case at >= 0:
+	case at >= 0 || rec.Kind == shard.KindSale:
 		return ly.restoreReferrals(ctx, c, o, rec)
 	default:
 		return nil
@@ -176,7 +175,7 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 			}
 			continue // from an earlier placement
 		}
-		returned, err := o.returnedValue(r.Group, &r.Rec)
+		returned, err := o.returnedValue(r)
 		if err != nil {
 			return err
 		}
@@ -194,37 +193,6 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 		o.customer = ly.domain.CanonicalCustomerID(o.customer)
 	}
 	return nil
-}
-
-// returnedValue returns the pre-discount value of a redemption's returned items. A later change
-// states what the customer keeps, so it supersedes them.
-func (o *earningOrder) returnedValue(g *core.ShardGroup, red *shard.Record) (value int64, err error) {
-	var reversal shard.Record
-	if ok, err := domain.NewestReversal(g, shard.KindReturn, red, &reversal); !ok {
-		return 0, err
-	}
-	done, err := orderstate.DecodeReturn(&reversal)
-	for err == nil && o.until.IsBefore(&reversal) {
-		if done.Before == 0 {
-			return 0, nil
-		}
-		if ok, err := domain.Record(g, done.Before, &reversal); !ok {
-			return 0, errors.Join(node.ErrHistory, err)
-		}
-		done, err = orderstate.DecodeReturn(&reversal)
-	}
-	if err != nil || o.IsChangedSince(&reversal) {
-		return 0, err
-	}
-	sold, err := orderstate.SaleOf(g, red.ID, red.Project)
-	if err != nil || sold == nil {
-		return 0, err
-	}
-	res, err := sold.Replay()
-	if err != nil {
-		return 0, err
-	}
-	return undiscountedValue(res, orderstate.LineTaxes(sold.Items), &done.Sum), nil
 }
 
 // shareOf returns n × part ÷ whole, rounded down, with part capped at whole.
@@ -258,15 +226,19 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		}
 		i := slices.IndexFunc(o.earned, func(by *ruleEarnings) bool { return by.newest.Rule == entry.Rule })
 		if i < 0 {
-			i, o.earned = len(o.earned), append(o.earned, &ruleEarnings{since: rec.Stamp, until: domain.ExpiryOf(&rec)})
+			i, o.earned = len(o.earned), append(o.earned, &ruleEarnings{since: rec.Stamp})
 		}
 		by := o.earned[i]
 		by.card.Slot, by.card.Ordinal, by.card.Project = rec.ID.Slot, rec.Ordinal, rec.Project
+		if !by.credited {
+			by.until = domain.ExpiryOf(&rec)
+		}
 		by.trackPending(&rec)
 		if entry.First != by.newest.First || entry.Of != by.newest.Of {
 			by.basis = entry.Cause
 		}
 		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
+		by.credited = by.credited || entry.Stands > 0
 		by.indebted = by.indebted || domain.NetCredit(&rec) != rec.Gift
 		by.newest, by.sum, by.causes = entry, by.sum+domain.NetCredit(&rec), append(by.causes, entry.Cause)
 	}
@@ -295,8 +267,8 @@ func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by
 		return err
 	}
 
-	// restart the pending period
-	if entry.Stands > by.newest.Stands && by.pending.Amount == 0 && by.hadPending && by.sum == 0 {
+	restartsPending := by.hadPending && by.pending.Amount == 0 && by.sum == 0
+	if entry.Stands > by.newest.Stands && (restartsPending || !by.credited) {
 		by.from, by.until = ly.restoredValidity(by.newest.Rule, cause.Stamp)
 	}
 	return ly.changeEarned(ctx, c, o, by, points, entry)

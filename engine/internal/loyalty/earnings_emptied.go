@@ -1,12 +1,10 @@
 package loyalty
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -48,38 +46,4 @@ func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
 func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
 	isGoods := func(line wire.OrderItemCalculated) bool { return ly.redemption.IsMerchandise(project, &line.OrderItem) }
 	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(orderstate.UnreturnedLines(lines, nil), isGoods)
-}
-
-// returns lists the returns of all the order's redemptions, oldest first.
-func (o *earningOrder) returns() (all []*shard.Record, err error) {
-	for i := range o.Redemptions {
-		if all, err = appendReturns(all, &o.Redemptions[i]); err != nil {
-			return nil, err
-		}
-	}
-
-	slices.SortFunc(all, func(a, b *shard.Record) int { return domain.MomentOf(a).Compare(domain.MomentOf(b)) })
-
-	return all, nil
-}
-
-func appendReturns(all []*shard.Record, redemption *orderstate.RedeemedOn) ([]*shard.Record, error) {
-	rec := new(shard.Record)
-	if found, err := domain.NewestReversal(redemption.Group, shard.KindReturn, &redemption.Rec, rec); !found {
-		return all, err
-	}
-
-	for {
-		all = append(all, rec)
-
-		totals, err := orderstate.DecodeReturn(rec)
-		if err != nil || totals.Before == 0 {
-			return all, err
-		}
-
-		rec = new(shard.Record)
-		if found, err := domain.Record(redemption.Group, totals.Before, rec); !found {
-			return nil, errors.Join(node.ErrHistory, err)
-		}
-	}
 }

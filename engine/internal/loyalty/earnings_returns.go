@@ -16,7 +16,9 @@ import (
 // a return removes points in proportion to its amount.
 func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
 	project := domain.ProjectOf(c, ly.core.Catalog.View())
-	return o.returned > 0 && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
+	hasReturns := o.returned > 0 || o.shown.ReturnedAmount.Set // a free unit has no value, but may be refunded
+
+	return hasReturns && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
 }
 
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
@@ -42,13 +44,39 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 	return min(points, by.newest.Stands), nil
 }
 
-// pointsAfterReturns evaluates a rule for the goods that the customer keeps. It scales the points earned at
+// pointsAfterReturns returns the points that an order with returns retains. If the shop has also lowered
+// its amount by more than the returns, that caps them in proportion.
+func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+	if o.amount == entry.Of {
+		return ly.pointsOfKeptGoods(ctx, c, o, entry, basis)
+	}
+
+	records := *o.ShopOrder
+	if records.Sale, err = ly.saleAsOf(c, o.ShopOrder, domain.MomentOf(basis)); err != nil {
+		return 0, false, err
+	}
+
+	asSold := &earningOrder{ShopOrder: &records, emptied: o.emptied}
+	if err := ly.summarizeOrder(c, asSold); err != nil || asSold.amount != entry.Of {
+		return o.due(entry), false, err
+	}
+	asSold.customer, asSold.counts = o.customer, o.counts
+
+	points, exact, err = ly.pointsOfKeptGoods(ctx, c, asSold, entry, basis)
+	if isLowered := entry.Of-o.amount > o.returned; isLowered {
+		points = min(points, o.due(entry))
+	}
+
+	return points, exact, err
+}
+
+// pointsOfKeptGoods evaluates a rule for the goods that the customer keeps. It scales the points earned at
 // basis by the ratio of the rule's results with and without the returns, which preserves the tier
 // and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
-func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
 	d := ly.core.Catalog.View().Document(entry.Rule)
 	rule, ok := ly.domain.Earnings.Of(d)
-	if !ok || o.amount != entry.Of {
+	if !ok {
 		return o.due(entry), false, nil
 	}
 	sold, whole, err := ly.pointsAsOf(ctx, c, rule, o, basis)
@@ -79,7 +107,7 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 	}
 	at := domain.MomentOf(basis)
 	for _, t := range triggers { // a turn that earns the same points does not advance basis
-		if (t.placed || t.rec.IsChanged()) && at.IsBefore(t.rec) {
+		if (t.placed || t.reopens || t.rec.IsChanged()) && at.IsBefore(t.rec) {
 			at = domain.MomentOf(t.rec)
 		}
 	}

@@ -149,3 +149,36 @@ func TestReturnedTaxLosesItsPoints(t *testing.T) {
 		})
 	}
 }
+
+func TestReturnOfAFreeUnitLeavesThePointsOfTheAmountPaid(t *testing.T) {
+	const pot = `{"product_id":"pot","quantity":1,"price":5000}`
+
+	for name, tc := range map[string]struct {
+		lines        string
+		refund, want int64
+	}{
+		"own line":    {pot, 0, 50},
+		"shared line": {pot + `,{"source_id":"mug","quantity":2,"price":1000}`, 667, 63},
+	} {
+		for _, changed := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, ", changed=", changed), func(t *testing.T) {
+				w := newWorld(t, 1)
+				w.club(pointForEuroPaid)
+				w.Product(`{"source_id":"mug","name":"Mug","price":1000}`)
+				w.Create("MUG", `{"discount":{"type":"UNIT","unit_type":"mug","unit_off":1,"effect":"ADD_NEW_ITEMS"}}`)
+
+				sale := w.Redeem("MUG", `,"customer":"ann","order":{"source_id":"o","items":[`+tc.lines+`]}`)
+				w.sell("o", `,"status":"PAID"`)
+				if changed {
+					w.changeOrder("o", `{"order":{}}`)
+				}
+				w.settleAll()
+
+				if refund := w.returnOne(sale.ID, "mug").Amount; refund != tc.refund {
+					t.Errorf("refund = %d, want %d", refund, tc.refund)
+				}
+				w.points(tc.want)
+			})
+		}
+	}
+}

@@ -20,6 +20,8 @@ type earnTrigger struct {
 	rec *shard.Record
 	// placed is set if rec placed the order, initially or again.
 	placed bool
+	// reopens is set if rec pays an order that was canceled, or whose redemptions were rolled back.
+	reopens bool
 	// purchase determines the rules and tier: rec, or for a change the purchase that it amends.
 	purchase *shard.Record
 }
@@ -36,11 +38,12 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 		slices.SortFunc(sales, func(a, b *shard.Record) int { return domain.MomentOf(a).Compare(domain.MomentOf(b)) })
 	}
 	var purchase *shard.Record
-	add := func(rec *shard.Record, placed bool) {
-		if purchase == nil || !orderstate.IsChange(rec) {
-			purchase = rec
+	add := func(t earnTrigger) {
+		if purchase == nil || !orderstate.IsChange(t.rec) {
+			purchase = t.rec
 		}
-		triggers = append(triggers, earnTrigger{rec, placed, purchase})
+		t.purchase = purchase
+		triggers = append(triggers, t)
 	}
 	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
 	for i := range o.Redemptions {
@@ -52,11 +55,12 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 		if placed {
 			triggers = triggers[:0]
 		}
-		add(rec, placed)
+		add(earnTrigger{rec: rec, placed: placed})
 	}
-	for _, s := range sales {
+	for i, s := range sales {
 		if before := s.Before(); s.Uses > 0 && (before.Orders == 0 || before.Customer == coupon.ID{} || s.IsChanged()) {
-			add(s, false)
+			wasUndone := i > settled || o.IsPlacedAgain(s)
+			add(earnTrigger{rec: s, reopens: wasUndone && !s.IsChanged()})
 		}
 	}
 	return triggers, nil
@@ -80,7 +84,11 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 			return nil, err
 		}
 		same := !t.placed && then.amount == by.newest.Of
-		if same && !t.rec.IsChanged() || !t.placed && then.amount < by.newest.Of && then.returned > 0 {
+		repriced, err := ly.isRepriced(c, o, then, by, t)
+		if err != nil {
+			return nil, err
+		}
+		if same && !repriced || !t.placed && then.amount < by.newest.Of && then.returned > 0 {
 			continue
 		}
 		before := *by
@@ -96,6 +104,26 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 		}
 	}
 	return cause, nil
+}
+
+// isRepriced reports whether a trigger changed the order, or reopened it with another total than it
+// earned for. then is the order as of t.
+func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (bool, error) {
+	if !t.reopens {
+		return t.rec.IsChanged(), nil
+	}
+
+	basis, err := ly.record(by.basis)
+	if err != nil {
+		return false, err
+	}
+
+	earnedFor, err := ly.orderAsOf(c, o, basis)
+	if err != nil {
+		return false, err
+	}
+
+	return earnedFor.shown.TotalAmount != then.shown.TotalAmount, nil
 }
 
 // isEarlierPlacement reports whether r was rolled back before the order was placed again. That excludes
@@ -148,7 +176,7 @@ func (ly *Loyalty) saleAsOf(c *core.Call, o *orderstate.ShopOrder, at domain.Mom
 	return found, err
 }
 
-// orderAsOf returns the order as of rec.
+// orderAsOf returns the order as of rec, with the total that was paid before any returns.
 func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
 	at := domain.MomentOf(rec)
 	sale, err := ly.saleAsOf(c, o.ShopOrder, at)
@@ -169,7 +197,11 @@ func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (
 		return nil, err
 	}
 	then.customer = o.customer
-	return then, nil
+
+	reversed, err := then.reversedByReturns()
+	then.shown.TotalAmount = max(then.shown.TotalAmount-reversed, 0)
+
+	return then, err
 }
 
 // purchaseAsOf returns the order for which the last trigger earns. A payment that lowers the amount

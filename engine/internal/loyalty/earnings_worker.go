@@ -23,8 +23,7 @@ type earningsCheckpoint struct {
 
 const (
 	earningsPollInterval = 200 * time.Millisecond
-	// checkpointRecords bounds replay after a restart. checkpointInterval also bounds it in time: a
-	// reward's code is the only evidence that it was issued, and may later be deleted.
+	// checkpointRecords bounds replay after a restart. checkpointInterval also bounds it in time.
 	checkpointRecords  = 10_000
 	checkpointInterval = time.Minute
 	// earningsKey is the key of a project's checkpoint.

@@ -157,7 +157,8 @@ func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earnin
 	return ly.issueSkippedRewards(ctx, c, o)
 }
 
-// mayBeReopenedBy reports whether a trigger is a payment or change that follows a cancellation or return.
+// mayBeReopenedBy reports whether a trigger is a write or change that follows a cancellation, a return
+// or an amount of zero.
 func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record) (bool, error) {
 	if trigger.Kind != shard.KindSale && !orderstate.IsChange(trigger) {
 		return false, nil
@@ -169,7 +170,7 @@ func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record) (bool, error) {
 	}
 
 	for _, sale := range o.Sales {
-		if isCanceled := sale.Counted().Settled && sale.Uses == 0; isCanceled {
+		if isCanceled := sale.Counted().Settled && sale.Uses == 0; isCanceled || sale.Order == 0 {
 			reversals = append(reversals, sale)
 		}
 	}
@@ -193,7 +194,10 @@ func (ly *Loyalty) issueSkippedRewards(ctx context.Context, c *core.Call, o *ear
 		}
 
 		err = ly.rewardRedemption(ctx, c, campaign, referral)
-		if isCodeUnavailable(err) {
+		if core.IsKey(err, wire.KeyVoucherDisabled) {
+			err = ly.deferReferral(ctx, c, campaign, referral)
+		}
+		if domain.IsPermanentError(err) {
 			ly.core.Log.Warn("failed to issue a referral reward", "record", referral.Seq, "error", err)
 			return nil
 		}

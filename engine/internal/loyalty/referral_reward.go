@@ -15,8 +15,8 @@ import (
 )
 
 // The referrer's reward is a publication whose source ID is the redemption or event, which
-// deduplicates it for as long as the reward code exists. The referee gets card credits. With an
-// order these are earnings (shard.Earned) and are reversed proportionally, like points.
+// deduplicates it. The referee gets card credits. With an order these are earnings (shard.Earned)
+// and are reversed proportionally, like points.
 
 // referralRule returns the pseudo rule ordinal for referral credits. It matches no catalog
 // document.
@@ -51,12 +51,19 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 	case rec.Kind == shard.KindRedeem:
 		ly.rewarding.Lock()
 		defer ly.rewarding.Unlock()
-		err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, rec) })
-		return cmp.Or(err, ly.customers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
+		return ly.rewardAndIndex(ctx, c, campaign, rec)
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
 		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
 	}
 	return nil
+}
+
+// rewardAndIndex issues a redemption's rewards, and waits until the next holder of ly.rewarding can read
+// them.
+func (ly *Loyalty) rewardAndIndex(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *shard.Record) error {
+	err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, referral) })
+
+	return cmp.Or(err, ly.customers.AwaitViews(ctx))
 }
 
 // isFirstReferral reports whether rec is the customer's first referral in the program, across
@@ -90,8 +97,15 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	if l.View.Holder == (coupon.ID{}) {
 		return nil
 	}
-	_, err := ly.publications.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)},
-		Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
+	if err := ly.customers.AwaitViews(ctx); err != nil {
+		return err
+	}
+
+	issued, err := ly.wasPublished(c.Caller.Project, referralChannel, name)
+	if err == nil && !issued {
+		_, err = ly.publications.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)},
+			Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
+	}
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package loyalty
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -64,8 +65,7 @@ func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	return all
 }
 
-// settleReferrals settles a campaign's referrals and rollbacks since its checkpoint. Errors are
-// retryable.
+// settleReferrals settles everything that is due in a referral program. Errors are retryable.
 func (ly *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaign) error {
 	ly.referrals.Lock()
 	defer ly.referrals.Unlock()
@@ -73,6 +73,12 @@ func (ly *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campai
 	if err := ly.followOrders(ctx, &c); err != nil { // cancellations also revoke rewards
 		return err
 	}
+
+	return errors.Join(ly.settleNewReferrals(ctx, c, campaign), ly.settleDeferredReferrals(ctx, &c, campaign))
+}
+
+// settleNewReferrals settles a campaign's referrals and rollbacks since its checkpoint.
+func (ly *Loyalty) settleNewReferrals(ctx context.Context, c core.Call, campaign *catalog.Campaign) error {
 	for {
 		var at referralCheckpoint
 		d, ok := ly.core.Catalog.View().DocumentByRef(campaign.Project, catalog.DocumentReferral, campaign.ID)

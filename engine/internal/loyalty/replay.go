@@ -2,10 +2,12 @@ package loyalty
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -25,7 +27,7 @@ func (ly *Loyalty) hasEarned(card *shard.CodeView, event *shard.Record, rule uin
 
 	if _, namesCard := event.Card(); !namesCard {
 		var err error
-		if cards, err = ly.codesOf(event.Project, card.Campaign, event.Customer); err != nil {
+		if cards, err = ly.cardsEverHeld(event.Project, card.Campaign, event.Customer); err != nil {
 			return false, err
 		}
 	}
@@ -44,17 +46,45 @@ func (ly *Loyalty) hasRefereeCredit(ctx context.Context, referral *shard.Record,
 		return false, err
 	}
 
-	codes, err := ly.codesOf(referral.Project, 0, referral.Customer)
+	cards, err := ly.cardsEverHeld(referral.Project, 0, referral.Customer)
 	if err != nil {
 		return false, err
 	}
-	cards := slices.DeleteFunc(codes, func(code *shard.CodeView) bool { return !code.IsGift })
 
 	return ly.hasCredit(cards, referral, func(entry *shard.Record) bool {
 		isReferralCredit := entry.Kind == shard.KindBalance && string(shard.DetailOf(entry.Details, shard.TagReason)) == reasonReferral
 
 		return isReferralCredit && string(shard.DetailOf(entry.Details, shard.TagSource)) == source
 	})
+}
+
+// cardsEverHeld is codesOf for cards, including those that were deleted or reassigned.
+func (ly *Loyalty) cardsEverHeld(project, campaign uint32, holder coupon.ID) ([]*shard.CodeView, error) {
+	codes, err := ly.heldCodes(views.CodeQuery{Project: project, Campaign: campaign, Holder: holder, IncludeFormer: true})
+
+	return slices.DeleteFunc(codes, func(code *shard.CodeView) bool { return !code.IsGift }), err
+}
+
+// wasPublished reports whether a reward was published under a source ID. The shard forgets that when the
+// code is deleted, and does not compare campaigns with each other. The caller waits for the views.
+func (ly *Loyalty) wasPublished(project uint32, channel, source string) (bool, error) {
+	page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Publications, Project: project, Name: source, Limit: domain.LedgerScanMax})
+	if err != nil {
+		return false, err
+	}
+
+	for _, ref := range page.Refs {
+		var publication shard.Record
+		if found, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &publication); !found {
+			return false, errors.Join(node.ErrHistory, err)
+		}
+
+		if string(shard.DetailOf(publication.Details, shard.TagChannel)) == channel {
+			return true, nil
+		}
+	}
+
+	return false, nil
 }
 
 // hasCredit reports whether any card has a matching ledger entry that follows cause. It leaves the

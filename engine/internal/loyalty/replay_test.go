@@ -56,6 +56,11 @@ func (w *world) disable(code string) {
 	w.OK(err)
 }
 
+func (w *world) deleteCode(code string) {
+	w.Helper()
+	w.OK(w.Vouchers.DeleteVoucher(w.Context(), w.Call, code))
+}
+
 func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {
 	referrals := map[string]func(*world){
 		"order":      func(w *world) { w.Redeem(w.referral(""), orderOf("bob", "one")) },
@@ -82,6 +87,10 @@ func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {
 			replacement := w.publish(`{"customer":{"source_id":"bob"},"campaign":"Wallet"}`).Voucher.Code
 			w.settleAll()
 			w.Ledger(replacement, 100)
+
+			w.deleteCode(wallet.Data[0].RedeemableID)
+			w.deleteCode(w.thanks("ann")[0].Code)
+			w.rewards("bob", "[]", 100)
 		})
 	}
 }
@@ -102,6 +111,10 @@ func TestReplayedEventCreditsNoOtherCard(t *testing.T) {
 	w.settleAll()
 
 	w.Ledger(first, 1)
+	w.Ledger(second, 0)
+
+	w.deleteCode(first)
+	w.settleAll()
 	w.Ledger(second, 0)
 }
 
@@ -135,4 +148,23 @@ func TestReplayedPaymentKeepsARewardThatTheShopDisabled(t *testing.T) {
 
 	w.disable(w.thanks("ann")[0].Code)
 	w.rewards("bob", "[DISABLED]", 500)
+}
+
+func TestReplayedPurchaseDoesNotReplaceADeletedReward(t *testing.T) {
+	w := newWorld(t, 1)
+	thanks := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
+	card := w.club(pointForReview)
+	w.give(card, 30)
+
+	reward := w.priced(`"parameters":{"campaign":{"id":"`+thanks.ID+`"}}`, `"parameters":{"loyalty":{"points":30}}`)
+	w.Redeem(card, `,"customer":"ann","reward":{"id":"`+reward+`"}`)
+	w.settleAll()
+
+	w.deleteCode(w.thanks("ann")[0].Code)
+	w.Advance(longOutage)
+	w.settleAll()
+
+	if held := w.thanks("ann"); len(held) != 0 {
+		t.Errorf("Ann has %d rewards, want none", len(held))
+	}
 }

@@ -57,6 +57,9 @@ func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *sh
 	}
 	switch rec.Kind {
 	case shard.KindRedeem:
+		if issued, err := ly.wasPublished(rec.Project, rewardChannel, ly.domain.RedemptionID(rec.ID)); issued || err != nil {
+			return err
+		}
 		if err := ly.issueReward(ctx, g, rec); !isCodeUnavailable(err) {
 			return err
 		}

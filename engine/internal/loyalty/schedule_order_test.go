@@ -1,11 +1,12 @@
 package loyalty
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 )
 
 // referredOrder is an order with its own friend and referrer. The friend has a wallet and earns points.
@@ -16,6 +17,7 @@ type referredOrder struct {
 	walletCard, memberCard string
 
 	mugs        int
+	giftCard    string            // the latest one used
 	redemptions map[string]string // the latest ID, by code
 	history     []string          // the actions that succeeded
 }
@@ -50,6 +52,11 @@ func (w *world) newReferredOrder(name string) *referredOrder {
 var orderActions = map[string]func(*referredOrder) error{
 	"refer":           func(o *referredOrder) error { return o.redeem(o.referralCode) },
 	"discount":        func(o *referredOrder) error { return o.redeem(discountCode) },
+	"card":            func(o *referredOrder) error { return o.payByCard(100_00) },
+	"card-part":       func(o *referredOrder) error { return o.payByCard(30_00) },
+	"undo-card":       func(o *referredOrder) error { return o.undo(o.giftCard) },
+	"pay-nothing":     func(o *referredOrder) error { return o.update(`{"status":"PAID","amount":0}`) },
+	"pay-all":         func(o *referredOrder) error { return o.update(`{"status":"PAID",` + mugLines(o.mugs) + `}`) },
 	"undo-referral":   func(o *referredOrder) error { return o.undo(o.referralCode) },
 	"undo-discount":   func(o *referredOrder) error { return o.undo(discountCode) },
 	"pay":             func(o *referredOrder) error { return o.update(`{"status":"PAID"}`) },
@@ -85,6 +92,13 @@ func (o *referredOrder) redeem(code string) error {
 	return err
 }
 
+func (o *referredOrder) payByCard(balance int64) error {
+	o.giftCard = cmp.Or(o.giftCard, o.name) + "-card"
+	o.Create(o.giftCard, fmt.Sprintf(`{"gift":{"amount":%d}}`, balance))
+
+	return o.redeem(o.giftCard)
+}
+
 func (o *referredOrder) undo(code string) error {
 	_, err := o.Orders.Rollback(o.Context(), o.Call, o.redemptions[code], new(wire.RollbackRequest))
 
@@ -101,8 +115,9 @@ func (o *referredOrder) update(body string) error {
 }
 
 func (o *referredOrder) returnMug() error {
+	sale := cmp.Or(o.redemptions[o.referralCode], o.redemptions[o.giftCard], o.redemptions[discountCode])
 	request := &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}}
-	_, err := o.Orders.Return(o.Context(), o.Call, o.redemptions[o.referralCode], request)
+	_, err := o.Orders.Return(o.Context(), o.Call, sale, request)
 
 	return err
 }

@@ -28,10 +28,10 @@ var schedules = []schedule{
 
 // run performs each lifecycle on its own order. It returns the orders and their rewards, and checks
 // that a replay changes none.
-func (s schedule) run(t *testing.T, lifecycles [][]string) (orders []*referredOrder, rewards []orderRewards) {
+func (s schedule) run(t *testing.T, earningRules string, lifecycles [][]string) (orders []*referredOrder, rewards []orderRewards) {
 	w := newWorld(t, 1)
 	w.referral("")
-	w.club(pointForEuro)
+	w.club(earningRules)
 	w.Create(discountCode, tenPercent)
 
 	steps := 0
@@ -86,7 +86,7 @@ func (w *world) runWorkers(sequence string, earnings *earningsRun) {
 
 func TestRewardsOfOrderLifecycles(t *testing.T) {
 	// The order starts with four mugs at 10.00. The friend gets 4.00, and a point for each 1.00.
-	want := map[string]orderRewards{
+	checkLifecycles(t, pointForEuro, map[string]orderRewards{
 		"refer grow":                                 {400, 50, 1},
 		"refer shrink return":                        {200, 10, 1},
 		"refer cancel pay":                           {400, 40, 1},
@@ -99,7 +99,27 @@ func TestRewardsOfOrderLifecycles(t *testing.T) {
 		"refer return cancel pay-less":               {100, 10, 1},
 
 		"discount refer pay return undo-discount shrink": {400, 20, 1},
-	}
+	})
+}
+
+const pointForEuroPaid = `[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_TOTAL_AMOUNT",
+	"order":{"total_amount":{"every":100,"points":1}}}}]`
+
+func TestPointsOfOrdersPaidByCard(t *testing.T) {
+	checkLifecycles(t, pointForEuroPaid, map[string]orderRewards{
+		"card return pay":                   {points: 0},
+		"card return pay undo-card":         {points: 0},
+		"card return undo-card pay":         {points: 30},
+		"card-part undo-card pay":           {points: 40},
+		"card-part pay undo-card":           {points: 10},
+		"card-part cancel undo-card pay":    {points: 40},
+		"card-part pay pay-nothing pay-all": {points: 10},
+	})
+}
+
+// checkLifecycles checks the rewards of each lifecycle on every schedule.
+func checkLifecycles(t *testing.T, earningRules string, want map[string]orderRewards) {
+	t.Helper()
 
 	names := slices.Sorted(maps.Keys(want))
 
@@ -109,7 +129,7 @@ func TestRewardsOfOrderLifecycles(t *testing.T) {
 	}
 
 	for _, s := range schedules {
-		orders, got := s.run(t, lifecycles)
+		orders, got := s.run(t, earningRules, lifecycles)
 
 		for i, name := range names {
 			if !slices.Equal(orders[i].history, lifecycles[i]) {
@@ -124,23 +144,28 @@ func TestRewardsOfOrderLifecycles(t *testing.T) {
 
 //test:norace
 func TestRewardsDoNotDependOnTheSchedule(t *testing.T) {
-	const seed = 1
+	t.Run("amount", func(t *testing.T) { compareSchedules(t, pointForEuro, 1) })
+	t.Run("total", func(t *testing.T) { compareSchedules(t, pointForEuroPaid, 2) })
+}
+
+func compareSchedules(t *testing.T, earningRules string, seed uint64) {
+	beginnings := []string{"refer", "discount refer", "discount", "card", "card-part", "card return"}
 	random := rand.New(rand.NewPCG(seed, seed))
 	actions := slices.Sorted(maps.Keys(orderActions))
 
 	lifecycles := make([][]string, suite.Size(60, 1500))
 	for i := range lifecycles {
-		lifecycles[i] = strings.Fields([]string{"refer", "discount refer", "discount"}[i%3])
+		lifecycles[i] = strings.Fields(beginnings[i%len(beginnings)])
 
 		for range 1 + random.IntN(8) {
 			lifecycles[i] = append(lifecycles[i], actions[random.IntN(len(actions))])
 		}
 	}
 
-	_, want := schedules[0].run(t, lifecycles)
+	_, want := schedules[0].run(t, earningRules, lifecycles)
 
 	for _, s := range schedules[1:] {
-		orders, got := s.run(t, lifecycles)
+		orders, got := s.run(t, earningRules, lifecycles)
 
 		for i, o := range orders {
 			if got[i] != want[i] {
