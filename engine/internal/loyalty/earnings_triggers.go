@@ -106,11 +106,16 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 	return cause, nil
 }
 
-// isRepriced reports whether a trigger changed the order, or reopened it with another total than it
-// earned for. then is the order as of t.
+// isRepriced reports whether a trigger changed the order, reopened it with another total than it earned
+// for, or paid a total that rollbacks have raised. then is the order as of t.
 func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (bool, error) {
-	if !t.reopens {
-		return t.rec.IsChanged(), nil
+	if t.rec.IsChanged() {
+		return true, nil
+	}
+
+	hasRollbacks := slices.ContainsFunc(then.Redemptions, func(r orderstate.RedeemedOn) bool { return r.Reversed })
+	if !t.reopens && !hasRollbacks {
+		return false, nil
 	}
 
 	basis, err := ly.record(by.basis)
@@ -123,7 +128,9 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 		return false, err
 	}
 
-	return earnedFor.shown.TotalAmount != then.shown.TotalAmount, nil
+	rise := then.shown.TotalAmount - earnedFor.shown.TotalAmount
+
+	return rise > 0 || t.reopens && rise < 0, nil
 }
 
 // isEarlierPlacement reports whether r was rolled back before the order was placed again. That excludes

@@ -104,3 +104,23 @@ func TestPointsFollowAChangeOfCodes(t *testing.T) {
 		w.points(step.want)
 	}
 }
+
+func TestChangeBelowTheMinimumProratesTheFriendsCredit(t *testing.T) {
+	w := newWorld(t, 1)
+	code := w.referral("")
+
+	minimum, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t,
+		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[3000]}}}}`))
+	w.OK(err)
+	_, err = w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Friends", bootstraptest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+minimum.ID+`"]}`))
+	w.OK(err)
+
+	w.Redeem(code, `,"customer":"bob","order":{"source_id":"o","amount":4000}`)
+	w.rewards("bob", "[ACTIVE]", initialWalletValue+400)
+
+	w.changeOrder("o", `{"order":{"amount":1000}}`)
+	w.rewards("bob", "[ACTIVE]", initialWalletValue+100)
+
+	w.changeOrder("o", `{"order":{"amount":3000}}`)
+	w.rewards("bob", "[ACTIVE]", initialWalletValue+400)
+}

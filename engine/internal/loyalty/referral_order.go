@@ -95,9 +95,41 @@ func (by *ruleEarnings) coversReferral(referral *shard.Record) bool {
 }
 
 // referredAmount returns the amount for which the friend gets the whole credit: that of the order at
-// the referral, or at its last change since.
+// its last change, or at the referral if the changed order does not qualify for the code.
 func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard.Record) (int64, error) {
 	basis := referral
+
+	qualifies, err := o.stillQualifies(referral)
+	if err == nil && qualifies {
+		basis, err = ly.lastChangeSince(c, o, referral)
+	}
+	if err != nil {
+		return 0, err
+	}
+
+	then, err := ly.orderAsOf(c, o, basis)
+	if err != nil {
+		return 0, err
+	}
+
+	return then.amount, nil
+}
+
+// stillQualifies reports whether the order's changes have left the referral code its discount, if it had one.
+func (o *earningOrder) stillQualifies(referral *shard.Record) (qualifies bool, err error) {
+	qualifies = referral.Applied == 0
+
+	err = o.EachCode(func(redemption *shard.Record, _ int64, active bool) error {
+		qualifies = qualifies || active && redemption.Campaign == referral.Campaign && redemption.Applied > 0
+		return nil
+	})
+
+	return qualifies, err
+}
+
+// lastChangeSince returns the last record of the order's changes after since, or since if there are none.
+func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *shard.Record) (*shard.Record, error) {
+	basis := since
 
 	for i := range o.Redemptions {
 		if rec := &o.Redemptions[i].Rec; orderstate.IsChange(rec) && domain.MomentOf(basis).IsBefore(rec) {
@@ -107,7 +139,7 @@ func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard
 
 	sales, err := ly.salesOf(c, o.ShopOrder)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 	for _, rec := range sales {
 		if rec.IsChanged() && domain.MomentOf(basis).IsBefore(rec) {
@@ -115,12 +147,7 @@ func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard
 		}
 	}
 
-	then, err := ly.orderAsOf(c, o, basis)
-	if err != nil {
-		return 0, err
-	}
-
-	return then.amount, nil
+	return basis, nil
 }
 
 // refereeCreditDue returns how much of an issued credit the friend retains. Of 4.00 for an order of

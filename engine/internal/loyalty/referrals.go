@@ -114,15 +114,25 @@ func (ly *Loyalty) settleNewReferrals(ctx context.Context, c core.Call, campaign
 			return nil
 		}
 		at.After = page.At[settled-1][:]
-		body := &catalog.PutDocument{Key: campaign.ID, Campaign: campaign.Ordinal}
-		if d != nil {
-			body.Document, body.Basis = d.Ordinal, d.Version
-		}
-		if body.Body, err = json.Marshal(&at); err != nil {
-			return err
-		}
-		if _, err := ly.core.PutDocument(ctx, &c, referralKind, at, body); err != nil {
+		if err := ly.saveReferralCheckpoint(ctx, &c, campaign, d, at); err != nil {
 			return err
 		}
 	}
+}
+
+// saveReferralCheckpoint replaces a program's checkpoint. previous is nil for the first.
+func (ly *Loyalty) saveReferralCheckpoint(ctx context.Context, c *core.Call, campaign *catalog.Campaign, previous *catalog.Document, at referralCheckpoint) error {
+	body, err := json.Marshal(&at)
+	if err != nil {
+		return err
+	}
+
+	put := &catalog.PutDocument{Key: campaign.ID, Campaign: campaign.Ordinal, Body: body}
+	if previous != nil {
+		put.Document, put.Basis = previous.Ordinal, previous.Version
+	}
+
+	_, err = ly.core.PutDocument(ctx, c, referralKind, at, put)
+
+	return err
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/wire"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // referredOrder is an order with its own friend and referrer. The friend has a wallet and earns points.

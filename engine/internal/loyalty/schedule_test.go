@@ -111,6 +111,7 @@ func TestPointsOfOrdersPaidByCard(t *testing.T) {
 		"card return pay undo-card":         {points: 0},
 		"card return undo-card pay":         {points: 30},
 		"card-part undo-card pay":           {points: 40},
+		"card-part discount undo-card pay":  {points: 36},
 		"card-part pay undo-card":           {points: 10},
 		"card-part cancel undo-card pay":    {points: 40},
 		"card-part pay pay-nothing pay-all": {points: 10},

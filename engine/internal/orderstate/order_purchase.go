@@ -1,7 +1,6 @@
 package orderstate
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -153,74 +152,6 @@ func (o *ShopOrder) deduction(r *RedeemedOn, s *render.StoredOrder) (off, ofCard
 // isBalanceDue reports whether amount is a balance due that an earlier response returned.
 func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
 	return slices.ContainsFunc(b.Deductions, func(off int64) bool { return amount == max(of-off, 0) })
-}
-
-// Intended returns the full order that a request refers to, or nil to use the request as is. isLess
-// reports a lower amount that is not a balance due.
-func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess bool) {
-	if len(b.chargedGifts) == 0 {
-		return b.complete(requested)
-	}
-
-	// The charged gifts are part of the order, whether or not the request includes them.
-	whole := *b
-	whole.Order.Items = slices.Concat(b.Order.Items, b.chargedGifts)
-	whole.Order.Amount.Value += OrderAmount(&wire.Order{Items: b.chargedGifts})
-
-	completed, _ := b.complete(requested)
-	own := *cmp.Or(completed, requested)
-
-	if omitsGifts := OrderAmount(&own) == b.Order.Amount.Value; !omitsGifts {
-		return whole.complete(requested)
-	}
-
-	own.Items, own.Amount = slices.Concat(own.Items, b.chargedGifts), whole.Order.Amount
-
-	return &own, false
-}
-
-// hasLines reports whether lines are the remaining ones, or the sold ones as a response shows them.
-func (b *PurchasedOrder) hasLines(lines []wire.OrderItem) bool {
-	showsReturns := slices.ContainsFunc(lines, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
-	lines = withoutEmpty(lines)
-
-	return areSameItems(lines, withoutEmpty(b.Order.Items)) || showsReturns && areSameItems(lines, withoutEmpty(b.soldLines))
-}
-
-// withoutEmpty drops the lines that held only free units.
-func withoutEmpty(lines []wire.OrderItem) []wire.OrderItem {
-	isEmpty := func(it wire.OrderItem) bool { return it.Quantity.Or(1) == 0 && it.Amount.Value == 0 }
-	if !slices.ContainsFunc(lines, isEmpty) {
-		return lines
-	}
-
-	return slices.DeleteFunc(slices.Clone(lines), isEmpty)
-}
-
-// complete implements Intended for b.Order.
-func (b *PurchasedOrder) complete(requested *wire.Order) (as *wire.Order, isLess bool) {
-	same := len(requested.Items) == 0 || len(b.Order.Items) == 0 || b.hasLines(requested.Items)
-	amount, priced := OrderAmount(requested), requested.Amount.Set || len(requested.Items) > 0 && !LacksPrice(requested.Items)
-	beside := !requested.Amount.Set && amount == OrderAmount(&wire.Order{Items: b.Order.Items})
-	now := b.Order.Amount.Value
-	own := *requested
-	switch {
-	case priced && amount == now && len(requested.Items) > 0:
-		return nil, false
-	case same && (!priced || amount == now || amount == b.GrossAmount || beside || b.isBalanceDue(amount, now)):
-		if own.Amount = b.Order.Amount; len(b.Order.Items) > 0 {
-			own.Items = b.Order.Items
-		}
-	case !priced:
-		return nil, false
-	case amount < now || b.returned:
-		return nil, true
-	case len(requested.Items) == 0:
-		own.Items = b.Order.Items
-	default:
-		return nil, false
-	}
-	return &own, false
 }
 
 // areSameItems compares products and quantities, ignoring prices.

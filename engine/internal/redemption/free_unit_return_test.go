@@ -67,3 +67,23 @@ func TestReturnOfAFreeUnitLeavesThePurchasedOne(t *testing.T) {
 		}
 	}
 }
+
+func TestChargedGiftJoinsThePurchasedLine(t *testing.T) {
+	for _, variant := range []string{"empty", "echo"} {
+		t.Run(variant, func(t *testing.T) {
+			s := newStorefront(t)
+			o := placeGiftOrder(s, 5000, 2, "new-for-pot")
+
+			for _, action := range []string{"pot/RECOMPUTE", "change/" + variant} {
+				s.OK(o.perform(action))
+			}
+			for range 3 {
+				s.OK(o.returnOne("mug", wire.PolicyKeep))
+			}
+
+			if o.cash != 2000 {
+				t.Errorf("paid for the tea = %d, want 2000", o.cash)
+			}
+		})
+	}
+}
