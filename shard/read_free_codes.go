@@ -133,8 +133,16 @@ func (s *Shard) IsFree(p CodePlace, shared bool) bool {
 		return false
 	}
 	extra := s.extraOf(p.Slot, row)
-	return extra == nil || extra.i64(extraHolder) == 0 && (shared || extra.i64(extraUsed) == 0) &&
+	return extra == nil || !extra.isHandedOut() && (shared || extra.i64(extraUsed) == 0) &&
 		(extra.mask()&SpecUntil == 0 || s.time.Load() < extra.i64(extraUntil))
+}
+
+// isHandedOut reports whether a code has a holder, or is a card whose holder was erased. Such a card
+// keeps SpecHolder with a zero ID.
+func (b extraBlock) isHandedOut() bool {
+	const cardWithHolder = SpecGift | SpecHolder
+
+	return b.i64(extraHolder) != 0 || b.mask()&cardWithHolder == cardWithHolder
 }
 
 // Reopened returns the sequence of the last change that may have freed a code of the campaign.

@@ -34,8 +34,7 @@ func (svc *Service) checkDebtKeepsOwner(c *core.Call, card *shard.CodeView, q *s
 		return nil
 	}
 
-	project := svc.core.Catalog.View().Project(card.Project)
-	if !svc.domain.FindCustomer(project, svc.domain.CustomerID(card.Holder), new(shard.CustomerView)) {
+	if !svc.hasOwner(card) {
 		return nil // an erasure unassigns the customer's cards
 	}
 

@@ -154,3 +154,22 @@ func (svc *Service) unassignCardsOf(ctx context.Context, project uint32, holder 
 		q.After = page.Next
 	}
 }
+
+// keepHandedOut makes an update that unassigns an erased customer's card store an empty holder instead
+// of none. They still have the code, so its campaign must not publish or export it again.
+func (svc *Service) keepHandedOut(card *shard.CodeView, q *shard.Update) {
+	unassigns := q.Clear&card.Mask&shard.SpecHolder != 0
+	if !card.IsGift || !unassigns || svc.hasOwner(card) {
+		return
+	}
+
+	q.Clear &^= shard.SpecHolder
+	q.Set.Mask |= shard.SpecHolder
+}
+
+// hasOwner reports whether a code is assigned to a customer who has not been erased.
+func (svc *Service) hasOwner(code *shard.CodeView) bool {
+	project := svc.core.Catalog.View().Project(code.Project)
+
+	return code.Holder != coupon.ID{} && svc.domain.FindCustomer(project, svc.domain.CustomerID(code.Holder), new(shard.CustomerView))
+}

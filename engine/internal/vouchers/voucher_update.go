@@ -95,6 +95,7 @@ func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, 
 		}
 		q.Set.Holder = holder.ID
 	}
+	svc.keepHandedOut(&l.View, &q)
 	if err := svc.updateTerms(ctx, &c, &l.View, now, req); err != nil {
 		return nil, err
 	}
