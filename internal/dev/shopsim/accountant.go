@@ -147,6 +147,8 @@ func (a *Accountant) recordStaffAction(x *exchange) {
 		for _, book := range a.orders {
 			book.quote = nil // it may be bound to that customer
 		}
+	case x.Kind == kindEdit && len(x.sent.Limits) > 0:
+		a.noteEditedLimit(path.Base(x.Path))
 	case x.sent.discount() != discountTerms{}:
 		a.terms[cmp.Or(x.sent.Name, path.Base(x.Path))] = x
 	case x.sent.Voucher.Gift.Amount > 0:

@@ -64,8 +64,8 @@ func (t *till) divide(due, reserved int) {
 	t.cash = due - t.uncaptured
 }
 
-// open starts the order, or starts it again after a full rollback.
-func (t *till) open() {
+// reopen starts the order again after a full rollback.
+func (t *till) reopen() {
 	t.hasReturns = false
 	t.uncaptured = 0
 }

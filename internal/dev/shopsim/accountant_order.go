@@ -196,8 +196,8 @@ func (b *orderBook) recordRedemption(x *exchange) {
 		b.units = nil
 	}
 
-	if isFirst {
-		b.till.open()
+	if isFirst && len(b.uses) > 0 {
+		b.till.reopen()
 	}
 	if !b.till.hasReturns {
 		b.recordAmount(order.Initial)

@@ -16,7 +16,21 @@ var quoteBreakers = []string{"voucher_disabled", "promotion_inactive", "voucher_
 // quote is a paying reservation that awaits its redemption.
 type quote struct {
 	*exchange
-	until time.Time
+	until          time.Time
+	hasEditedLimit bool // of an offer that it names, which may now be below what is reserved
+}
+
+// noteEditedLimit marks the open quotes that name a campaign's code or tier.
+func (a *Accountant) noteEditedLimit(campaign string) {
+	isOfCampaign := func(named struct{ ID string }) bool {
+		return named.ID == campaign || named.ID == a.ids[placeholder(campaign+".tier")]
+	}
+
+	for _, book := range a.orders {
+		if q := book.quote; q != nil && slices.ContainsFunc(q.sent.Redeemables, isOfCampaign) {
+			q.hasEditedLimit = true
+		}
+	}
 }
 
 // checkQuote compares a redemption with the quote that directly preceded it on the order. Once
@@ -27,7 +41,7 @@ func (b *orderBook) checkQuote(x *exchange, now time.Time) {
 
 	if x.Kind == kindReserve {
 		if x.sent.Session.Paying && x.succeeded() && !b.amended {
-			b.quote = &quote{x, now.Add(reservationTTL)}
+			b.quote = &quote{exchange: x, until: now.Add(reservationTTL)}
 		}
 
 		return
@@ -53,8 +67,9 @@ func (b *orderBook) requireQuote(quoted *quote, x *exchange) {
 
 func (q *quote) binds(x *exchange, now time.Time) bool {
 	sameRequest := x.sent.Session == q.sent.Session && slices.Equal(x.sent.Redeemables, q.sent.Redeemables)
+	exceedsNewLimit := q.hasEditedLimit && slices.Contains([]string{"budget_exceeded", "quantity_exceeded"}, x.reply.Key)
 
-	return sameRequest && now.Before(q.until) && !slices.Contains(quoteBreakers, x.reply.Key)
+	return sameRequest && now.Before(q.until) && !exceedsNewLimit && !slices.Contains(quoteBreakers, x.reply.Key)
 }
 
 // reservedCard returns the loyalty card that pays in the quote, or "".

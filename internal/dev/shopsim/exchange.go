@@ -31,6 +31,7 @@ type requestBody struct {
 	}
 	Name    string
 	Amount  int
+	Limits  []struct{}
 	Action  struct{ Discount discountTerms }
 	Voucher struct {
 		Discount discountTerms
