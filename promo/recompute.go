@@ -55,7 +55,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 			}
 			discount := s.discountForRecompute(i)
 			retained.units[i] = recomputed.CountUnits(discount)
-			outcome = recomputed.DiscountAtMost(discount, limit, step.Lines)
+			outcome = recomputed.DiscountAtMost(discount, limit, gifts.linesToFillFirst(step))
 		} else {
 			outcome = recomputed.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}

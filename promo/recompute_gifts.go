@@ -59,6 +59,20 @@ func (g *keptGifts) claim(recomputed *Stack, index int) (unwanted int64) {
 	return max(unwanted, 0)
 }
 
+// linesToFillFirst returns the allocation that a step keeps first if earlier returns cap its discount.
+// Added lines come before ordered ones, because no payment covers them.
+func (g *keptGifts) linesToFillFirst(step *Step) []int64 {
+	ordered := len(g.sold.Lines) - len(g.sold.Added)
+	if !slices.ContainsFunc(step.Units, func(u StepUnits) bool { return u.Line >= ordered }) {
+		return step.Lines
+	}
+
+	// The recomputed order may add other lines, at most one for each item of the step.
+	added := slices.Repeat([]int64{coupon.AmountMax}, len(g.sold.Added)+len(step.Units))
+
+	return append(make([]int64, ordered), added...)
+}
+
 // isRefunded reports whether earlier returns have reversed all of a step's discount.
 func (g *keptGifts) isRefunded(step int) bool {
 	return at(g.sale.Refunded.Steps, step) >= g.sale.Steps[step].Taken()

@@ -87,3 +87,18 @@ func TestChargedGiftJoinsThePurchasedLine(t *testing.T) {
 		})
 	}
 }
+
+// The code gives a mug and one of two caps. A KEEP return of a cap leaves half of the cap's discount.
+func TestCappedDiscountKeepsItsGiftFree(t *testing.T) {
+	s := newStorefront(t)
+	s.Product(`{"source_id":"mug","name":"Mug","price":6000}`)
+
+	code := s.offer(`{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[
+		{"effect":"ADD_MISSING_ITEMS","unit_off":1,"unit_type":"cap"},{"effect":"ADD_NEW_ITEMS","unit_off":1,"unit_type":"mug"}]}`)
+	sale := s.sell(3000, withCodes(code), orderOf("o", "2*cap@1000 1*tea@2000"))
+
+	s.takeBack(500, sale, "cap", wire.PolicyKeep)
+	s.takeBack(2000, sale, "tea", wire.PolicyRecompute)
+	s.takeBack(0, sale, "mug", wire.PolicyKeep)
+	s.takeBack(500, sale, "cap", wire.PolicyKeep)
+}
