@@ -11,9 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// pointsAtTrigger evaluates a rule by which o has earned before for then, the order as of t. A change
-// keeps the rate of the purchase: if the rule no longer yields the recorded points, they are
-// rescaled as for a return. ok is false if the rule no longer matches the original order.
+// pointsAtTrigger evaluates a rule by which o has earned before for then, the order as of t. A change,
+// or a payment of the same amount, keeps the rate of the purchase: if the rule no longer yields the
+// recorded points, they are rescaled as for a return. ok is false if the rule no longer matches the
+// original order.
 func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog.Document, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (points int64, ok bool, err error) {
 	rule, ok := ly.domain.Earnings.Of(d)
 	if !ok || !isRuleActive(rule, d, t.purchase.Stamp) {
@@ -26,7 +27,8 @@ func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog
 		return 0, false, err
 	}
 	points, err = ly.applyTier(ctx, c, &card.View, d, t.purchase, after)
-	if err != nil || !orderstate.IsChange(t.rec) {
+	keepsRate := orderstate.IsChange(t.rec) || !t.placed && then.amount == by.newest.Of
+	if err != nil || !keepsRate {
 		return points, true, err
 	}
 	basis, err := ly.record(by.basis)
