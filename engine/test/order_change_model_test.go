@@ -101,7 +101,8 @@ func (b *bought) rollBack() {
 	if out.Gift != nil {
 		b.cards[out.Voucher.Code] -= out.Gift.Amount
 	}
-	if !req.Amount.Set {
+	// A refund of everything that the card paid may be a full rollback.
+	if isEmptied := out.Gift != nil && b.cards[out.Voucher.Code] == 0; isEmptied || !req.Amount.Set {
 		b.together[at] = slices.Delete(slices.Clone(ids), i, i+1)
 	}
 	b.says("%v by cards", b.cards)
