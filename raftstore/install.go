@@ -45,6 +45,7 @@ func (g *Group[R]) receiveSnapshot(ctx context.Context, from string, f network.F
 			return nil, fmt.Errorf("fetch snapshot dependencies: %w", err)
 		}
 	}
+	defer g.snapshots.setActivePart("")
 	r, err := g.snapshots.receive(body, q, begins)
 	if err != nil {
 		return nil, err

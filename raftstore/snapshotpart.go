@@ -50,14 +50,26 @@ func (t *peerTransport) skipReceived(node string, q *raft.InstallSnapshotRequest
 	return io.CopyN(io.Discard, body, from)
 }
 
-// dropParts removes all partial snapshots except the named one.
-func (s *snapshotStore) dropParts(but string) error {
+// setActivePart protects a part from dropParts, or none if name is empty.
+func (s *snapshotStore) setActivePart(name string) {
+	s.partsMu.Lock()
+	defer s.partsMu.Unlock()
+
+	s.activePart = name
+}
+
+// dropParts removes all partial snapshots except the active one. A local snapshot calls it, and can
+// finish during a transfer.
+func (s *snapshotStore) dropParts() error {
+	s.partsMu.Lock()
+	defer s.partsMu.Unlock()
+
 	names, err := s.fs.List(s.dir)
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		if strings.HasSuffix(name, partSuffix) && name != but {
+		if strings.HasSuffix(name, partSuffix) && name != s.activePart {
 			if err := s.fs.Remove(s.fs.PathJoin(s.dir, name)); err != nil {
 				return err
 			}

@@ -24,7 +24,9 @@ var _ raft.SnapshotSink = (*receivedSnapshot)(nil)
 // if interrupted. Calls must be serialized.
 func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, from int64) (*receivedSnapshot, error) {
 	name := partName(q)
-	if err := s.dropParts(name); err != nil {
+	s.setActivePart(name) // the caller clears it after the installation
+
+	if err := s.dropParts(); err != nil {
 		return nil, err
 	}
 	if held := s.receivedBytes(q); from > held {

@@ -54,6 +54,9 @@ type snapshotStore struct {
 
 	received atomic.Pointer[receivedSnapshot] // being installed; see install.go
 
+	partsMu    sync.Mutex
+	activePart string // being received or awaiting installation; guarded by partsMu
+
 	use     atomic.Pointer[diskspace.Use] // for the next snapshot
 	failure atomic.Pointer[error]         // the last snapshot's error, which raft flattens to text
 
@@ -320,7 +323,7 @@ func (s *snapshotStore) add(k retainedSnapshot) error {
 		older = min(older, index)
 	}
 	s.mu.Unlock()
-	if err := errors.Join(s.drop(drop), s.dropParts("")); err != nil {
+	if err := errors.Join(s.drop(drop), s.dropParts()); err != nil {
 		return err
 	}
 	if older == 0 {
