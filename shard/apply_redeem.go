@@ -96,7 +96,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		r.Outcome = coupon.NotFound // regardless of the customer
 		return nil
 	}
-	if !s.evaluationCurrent(h, o) {
+	if !s.evaluationCurrent(h, o) || s.missedErasure(h, o.customer) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
@@ -184,6 +184,17 @@ func (s *Shard) evaluationCurrent(h *Header, o *redemption) bool {
 		return false
 	}
 	return s.periodsCurrent(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)
+}
+
+// missedErasure reports whether a command was evaluated for a customer who no longer exists.
+func (s *Shard) missedErasure(h *Header, customer coupon.ID) bool {
+	if h.Flags&FlagCustomerGuard == 0 || !s.owns(customer.Slot) {
+		return false
+	}
+
+	row, _ := s.customerOf(customer)
+
+	return row == nil
 }
 
 // periodsCurrent reports whether every limit's period is still current. An elapsed period is accepted

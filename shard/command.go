@@ -86,6 +86,9 @@ const (
 	FlagWhole uint16 = 1 << 4
 	// FlagKeyCheck marks a command that ends in a key check; see WithKeyCheck.
 	FlagKeyCheck uint16 = 1 << 5
+	// FlagCustomerGuard makes the reply to a redemption or reservation Reevaluate if its customer
+	// has been erased.
+	FlagCustomerGuard uint16 = 1 << 6
 	// FlagOrderGuard makes a change, update, return or rollback of an order conditional: it is not
 	// applied if a conflicting operation on the order follows the record Seen.
 	FlagOrderGuard uint16 = 1 << 7

@@ -68,7 +68,18 @@ func (r *CustomerRef) EffectiveID() coupon.ID {
 	return r.ID
 }
 
-// IdentifyCustomer resolves a request's customer without writing anything.
+// IdentifyCurrent is IdentifyCustomer on state that includes every acknowledged write (P1).
+func (svc *Service) IdentifyCurrent(ctx context.Context, c *core.Call, p *catalog.Project, requested *wire.Customer) (CustomerRef, error) {
+	if requested != nil && !svc.core.IsStandalone() {
+		if err := svc.core.AwaitShards(ctx, c); err != nil {
+			return CustomerRef{}, err
+		}
+	}
+
+	return svc.IdentifyCustomer(c, p, requested)
+}
+
+// IdentifyCustomer resolves a request's customer on this node's state, without writing anything.
 func (svc *Service) IdentifyCustomer(c *core.Call, p *catalog.Project, requested *wire.Customer) (CustomerRef, error) {
 	switch requested = svc.promoteSourceID(p, svc.NormalizeCustomerIDs(requested)); {
 	case requested == nil:

@@ -32,7 +32,7 @@ func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate
 		return nil, err
 	}
 	var err error
-	if ch.Customer, err = svc.customers.IdentifyCustomer(c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
+	if ch.Customer, err = svc.customers.IdentifyCurrent(ctx, c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
 		return nil, err
 	}
 	if ch.Guard, err = svc.orderState.OrderGuard(ctx, c); err != nil {
@@ -246,6 +246,9 @@ func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.O
 	}
 	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
+		return nil, err
+	}
+	if err := svc.core.AwaitShards(ctx, &c); err != nil {
 		return nil, err
 	}
 	o, err := svc.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, v), ref)

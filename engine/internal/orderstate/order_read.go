@@ -63,8 +63,8 @@ func (svc *Service) HasOrder(c *core.Call, number string) bool {
 	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
 }
 
-// FindOrder reads an order by ID or source ID, including all acknowledged writes. A missing order
-// has a zero ID.
+// FindOrder reads an order by ID or source ID, including all writes that this node has applied. A
+// missing order has a zero ID.
 func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
 	o, first, err := svc.resolveOrder(c, p, ref)
 	if first == nil {

@@ -56,7 +56,7 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 		return nil, err
 	}
 	n.Service, n.Project = svc, domain.ProjectOf(n.Call, svc.core.Catalog.View())
-	if err := n.identify(); err != nil {
+	if err := n.identify(ctx); err != nil {
 		return nil, err
 	}
 	if out, err := n.replay(); out != nil || err != nil {
@@ -80,8 +80,8 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 }
 
 // identify resolves the customer, shard and idempotency key.
-func (pub *Request) identify() (err error) {
-	if pub.customer, err = pub.Service.customers.IdentifyCustomer(pub.Call, pub.Project, pub.Req.Customer); err != nil {
+func (pub *Request) identify(ctx context.Context) (err error) {
+	if pub.customer, err = pub.Service.customers.IdentifyCurrent(ctx, pub.Call, pub.Project, pub.Req.Customer); err != nil {
 		return err
 	}
 	if pub.customer.Source.IsZero() && pub.customer.Missing == nil {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -161,7 +160,7 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 		action = actionDecline
 	case co.readOnly, co.quote && !co.changesSession():
 		action = actionReport
-	case co.isVerifiedByCommit():
+	case co.Evaluation.isVerifiedByCommit():
 		return ActionCommit, nil
 	}
 	if co.needsClockTick() {
@@ -174,15 +173,6 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 		return 0, errReload
 	}
 	return action, nil
-}
-
-// isVerifiedByCommit reports whether the shard checks all the state that the response depends on. It
-// does not check the offers that were left out, or the balances that a reservation reports.
-func (co *Checkout) isVerifiedByCommit() bool {
-	isCard := func(p *Part) bool { return p.Look.View.IsGift }
-	reportsBalance := co.quote && slices.ContainsFunc(co.Evaluation.chosen, isCard)
-
-	return !co.Evaluation.anyOmitted() && !co.automatic.enabled && !reportsBalance
 }
 
 // declineError converts a declined reply to an error. It passes err through.

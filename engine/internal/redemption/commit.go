@@ -84,7 +84,8 @@ func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 		}
 		return false, nil
 	case coupon.Reevaluate, coupon.LookAgain:
-		return false, nil
+		_, err := co.refreshCustomer()
+		return err != nil, err
 	case coupon.TooLate:
 		return true, core.Fail(co.Call, wire.KeyUnavailable, "The command waited too long in the queue")
 	}
@@ -116,6 +117,9 @@ func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	}
 	if reply.Take > 0 && p.units.counted {
 		return false, nil // fewer units may remain
+	}
+	if p.offersAllPoints() {
+		return false, nil // fewer points may remain
 	}
 	p.check, p.failedLimit = check, reply.Take
 	return true, nil

@@ -385,13 +385,3 @@ func (ev *Evaluation) Declined() (*shard.Check, *Part) {
 	}
 	return nil, nil
 }
-
-// anyOmitted reports whether the evaluation withholds a code or units, which the shard cannot recheck.
-func (ev *Evaluation) anyOmitted() bool {
-	for _, p := range ev.sorted {
-		if p.check.Refuses || p.units.partial {
-			return true
-		}
-	}
-	return false
-}

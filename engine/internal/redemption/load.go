@@ -87,19 +87,6 @@ func (ld *loader) resolve(ctx context.Context, role string) error {
 	return nil
 }
 
-func (ld *loader) resolveCustomer() error {
-	customer, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
-	if err != nil {
-		return err
-	}
-	ld.Customer = customer
-	ld.Customer.Spare = &ld.buf.customer
-	if ld.Group != nil {
-		ld.Customer.Colocate(ld.Service.customers, ld.Group)
-	}
-	return nil
-}
-
 // loadCatalog moves to the current catalog version, in which the caller's rights, the project's
 // settings or a promotion stack may have changed.
 func (ld *loader) loadCatalog() error {
@@ -204,7 +191,10 @@ func (ld *loader) confirm(ctx context.Context) error {
 	if ld.Confirmed {
 		return nil
 	}
-	if err := ld.confirmLeadership(ctx); err != nil {
+	if err := ld.awaitReadIndex(ctx); err != nil {
+		return err
+	}
+	if err := reloadIf(ld.refreshCustomer()); err != nil {
 		return err
 	}
 	if ld.Service.core.Catalog.View().Index() != ld.View.Index() || ld.Group != nil && ld.Group.Log.Applied() != ld.applied {
@@ -213,8 +203,19 @@ func (ld *loader) confirm(ctx context.Context) error {
 	return nil
 }
 
-// confirmLeadership waits for the read index, so that later reads are at least as recent as the request.
+// confirmLeadership is confirm for a request that has not loaded its codes yet.
 func (ld *loader) confirmLeadership(ctx context.Context) error {
+	if err := ld.awaitReadIndex(ctx); err != nil {
+		return err
+	}
+
+	_, err := ld.refreshCustomer()
+
+	return err
+}
+
+// awaitReadIndex makes later reads at least as recent as the request.
+func (ld *loader) awaitReadIndex(ctx context.Context) error {
 	ld.Confirmed = true
 	if !ld.Service.core.IsStandalone() {
 		if err := ld.Service.core.AwaitReadIndex(ctx, ld.Call, ld.Service.core.CatLog); err != nil {
@@ -237,7 +238,8 @@ func (ld *loader) tick(ctx context.Context) error {
 		return err
 	}
 	ld.Confirmed = true // an entry proposed after the request arrived was applied here
-	return nil
+	_, err := ld.refreshCustomer()
+	return err
 }
 
 // optimisticReadsMax bounds the optimistic reads before a load blocks the apply loop.

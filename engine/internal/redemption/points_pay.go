@@ -16,6 +16,9 @@ func (p *Redeemable) paysWithPoints() bool {
 	return p.reward != nil && p.reward.coin != nil || p.previous != nil && p.previous.inPoints()
 }
 
+// offersAllPoints reports whether the request leaves the number of points to the card's balance.
+func (p *Redeemable) offersAllPoints() bool { return p.paysWithPoints() && p.points() == 0 }
+
 // payWithPoints deducts the value of the requested points, or of all available ones. It spends only
 // as many as the order needs, rounded up.
 func (ev *Evaluation) payWithPoints(p *Part) coupon.Outcome {

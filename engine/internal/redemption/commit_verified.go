@@ -1,0 +1,51 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+)
+
+// A follower may evaluate a request on stale state. The shard checks that the command takes no more
+// than is available. It cannot check that the evaluation was right to take less, or the customer's
+// profile. Such a result is proposed only after the follower has caught up (P1, docs/adr/0065).
+
+// isVerifiedByCommit reports whether the evaluation can be proposed without confirming its input.
+func (ev *Evaluation) isVerifiedByCommit() bool {
+	if ev.automatic.enabled || slices.ContainsFunc(ev.sorted, ev.reportsUnverifiedState) {
+		return false
+	}
+
+	// A single server has applied every acknowledged write.
+	if ev.Service.core.IsStandalone() {
+		return true
+	}
+
+	readsProfile := ev.profile != nil
+
+	return !readsProfile && !slices.ContainsFunc(ev.sorted, ev.readsUnverifiedState)
+}
+
+// reportsUnverifiedState reports whether the response shows a decline, withheld units or a balance.
+// Like any result that bypasses the log, these must come from a single state.
+func (ev *Evaluation) reportsUnverifiedState(p *Part) bool {
+	reportsBalance := ev.quote && p.Look.View.IsGift
+
+	return p.check.Refuses || p.units.partial || reportsBalance
+}
+
+func (ev *Evaluation) readsUnverifiedState(p *Part) bool {
+	return p.skip != "" || p.offersAllPoints() || ev.followsReservation(p)
+}
+
+// followsReservation reports whether the session's reservation, or its absence, can affect what a
+// redemption takes. A reservation caps payments and units, and selects the period of a limit.
+func (ev *Evaluation) followsReservation(p *Part) bool {
+	if ev.session.name.IsZero() || ev.session.reserves() {
+		return false
+	}
+
+	hasPeriod := func(limit *domain.Limit) bool { return limit.Period != "" }
+
+	return p.Look.View.IsGift || p.units.counted || slices.ContainsFunc(p.limits, hasPeriod)
+}

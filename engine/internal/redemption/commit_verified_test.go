@@ -1,0 +1,75 @@
+package redemption_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func TestStaleFollowerFollowsTheCurrentReservation(t *testing.T) {
+	// Each code is worth three units at 10.00.
+	offers := map[string]string{
+		"card":       `"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`,
+		"unit limit": `"limits":[{"scope":"per_code","units":3}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + everyItemFree + `,"redemption":{"quantity":null}}`,
+	}
+
+	reserve := func(units int64) func(*bootstraptest.World) {
+		return func(w *bootstraptest.World) { w.Validate("SALE", saleCart("ann", units, 1000)+saleSession("cart")) }
+	}
+	release := func(w *bootstraptest.World) { w.OK(w.Redemption.EndSession(w.Context(), w.Call, "cart")) }
+
+	cases := map[string]struct {
+		applied, missed func(*bootstraptest.World)
+		want            int64
+	}{
+		"created":   {release, reserve(1), 1000},
+		"increased": {reserve(1), reserve(2), 2000},
+		"decreased": {reserve(3), reserve(2), 2000},
+		"released":  {reserve(1), release, 3000},
+	}
+
+	for kind, offer := range offers {
+		for name, c := range cases {
+			t.Run(kind+"/"+name, func(t *testing.T) {
+				cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader)
+				leader, follower := cluster.Nodes[0], cluster.Nodes[1]
+
+				leader.Campaign(`{"name":"sale",` + offer + `}`)
+				leader.Add("sale", "SALE", `{}`)
+				c.applied(leader)
+
+				req := bootstraptest.Request(t, "SALE", saleCart("ann", 3, 1000)+saleSession("cart"))
+				response := follower.RedeemWhileStale(req, func() { c.missed(leader) })
+
+				if got := response.Order.TotalDiscountAmount; got != c.want {
+					t.Errorf("deduction = %d, want %d", got, c.want)
+				}
+			})
+		}
+	}
+}
+
+func TestStaleFollowerDoesNotCountInThePeriodOfAReleasedReservation(t *testing.T) {
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader)
+	leader, follower := cluster.Nodes[0], cluster.Nodes[1]
+
+	leader.Campaign(`{"name":"sale","limits":[{"scope":"per_campaign","redemptions":1,"period":"day"}],` +
+		`"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + everyItemFree + `,"redemption":{"quantity":null}}}`)
+	leader.Add("sale", "SALE", `{}`)
+
+	const day = 24 * time.Hour
+	now := leader.Clock.Now()
+	cart := saleCart("ann", 1, 1000) + saleSession("cart")
+
+	cluster.Advance(now.Truncate(day).Add(day - time.Minute).Sub(now))
+	leader.Validate("SALE", cart)
+	cluster.Advance(2 * time.Minute)
+
+	follower.RedeemWhileStale(bootstraptest.Request(t, "SALE", cart), func() {
+		leader.OK(leader.Redemption.EndSession(t.Context(), leader.Call, "cart"))
+	})
+
+	_ = leader.Declined("SALE", saleCart("bob", 1, 1000), wire.KeyQuantityExceeded)
+}
