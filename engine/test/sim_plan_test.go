@@ -16,6 +16,7 @@ const (
 	// Conditions hold for a whole run.
 	simTinyMemory       = "tiny memory budget"
 	simContinuousBackup = "continuous backup"
+	simLaggingFollowers = "lagging followers"
 
 	simLostResponse = "lost response"
 )
@@ -72,6 +73,10 @@ func newSimPlan(seed uint64, steps int) simPlan {
 		}
 
 		plan.steps = append(plan.steps, newSimStep(rng, op, episode))
+	}
+
+	if rng.IntN(2) == 0 {
+		plan.conditions = append(plan.conditions, simLaggingFollowers)
 	}
 
 	return plan
@@ -136,7 +141,7 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simLostResponse, simRestored}
+	names := []string{simTinyMemory, simLaggingFollowers, simLostResponse, simRestored}
 	for _, fault := range simFaults() {
 		names = append(names, fault.name)
 	}

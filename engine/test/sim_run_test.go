@@ -99,9 +99,11 @@ func (s *simulation) runStep(step simStep) {
 	}
 
 	s.activity = step.String()
+	s.lagFollowers()
 	s.advance(step.op.Delay, s.twin, s.cluster)
 
 	if step.chore != nil {
+		s.endLag()
 		step.chore.run(s)
 	}
 	if step.episode != s.episode {
@@ -117,10 +119,17 @@ func (s *simulation) runStep(step simStep) {
 	faults := slices.Concat(step.faults(), s.plan.conditions)
 	s.compare(step.op, step.node, faults, s.cluster)
 
+	node := step.node
 	for _, extra := range step.op.Extras {
+		// The previous request has brought its node up to date.
+		if s.plan.has(simLaggingFollowers) {
+			node = (node + 1) % simClusterSize
+		}
+
 		s.activity = fmt.Sprintf("%s\nat: %s", step, extra)
+		s.lagFollowers()
 		s.advance(extra.Delay, s.twin, s.cluster)
-		s.compare(extra, step.node, faults, s.cluster)
+		s.compare(extra, node, faults, s.cluster)
 	}
 }
 
@@ -157,6 +166,7 @@ func (s *simulation) endEpisode() {
 	}
 
 	s.activity = "heal " + s.episode.fault.name
+	s.endLag()
 	s.checkReadiness(s.cluster.victim)
 	s.heal()
 
