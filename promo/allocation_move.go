@@ -43,6 +43,24 @@ func (s *Step) OnLines(from, to []Item) (Step, bool) {
 	return moved, moved.Items == ordered
 }
 
+// SharesOnLines is OnLines for an order-level discount: the share of each line follows its units.
+func (s *Step) SharesOnLines(from, to []Item) (Step, bool) {
+	if !s.ByUnit || s.Discount == nil || s.Order == 0 {
+		return Step{}, false
+	}
+
+	moved := Step{Discount: s.Discount, ByUnit: true, Order: s.Order, Lines: make([]int64, len(to))}
+
+	for line, spans := range matchLayouts(from, to) {
+		share := portion{amount: at(s.Lines, line), of: from[line].Quantity}
+		for _, span := range spans {
+			moved.Lines[span.Line] += share.take(span.Count)
+		}
+	}
+
+	return moved, sum(moved.Lines) == sum(s.Lines)
+}
+
 // layout lists, for each line of an order, the new positions of its units.
 type layout [][]units.Span
 

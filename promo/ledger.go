@@ -19,7 +19,7 @@ import (
 //	2      100.00  100.00
 //
 // A sale's ledger follows from its allocation. A RECOMPUTE return changes the prices, and stores a
-// new one.
+// new one. So does the first return after a further discount; see ledger_late.go.
 type ledger struct {
 	// returned and restReturned are the Refund.Units and Refund.Rest that the entries exclude.
 	returned     []int64
@@ -38,7 +38,7 @@ type ledgerEntry struct {
 	units []int64 // the units that each step discounted
 }
 
-// currentLedger returns the ledger of the last RECOMPUTE return, or else that of the sale.
+// currentLedger returns the ledger that a return stored last, or else that of the sale.
 func (s *Sale) currentLedger(paid []int64) *ledger {
 	if s.Refunded.ledger != nil {
 		return s.Refunded.ledger

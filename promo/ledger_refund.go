@@ -10,6 +10,14 @@ import (
 // paid is what the customer paid for each line.
 func (s *Sale) refundByUnit(f *Refund, sold *Result, returned *Refund, paid []int64, policy Policy) {
 	current := s.currentLedger(paid)
+	if s.hasLateDiscount() {
+		current = s.ledgerWithLateDiscounts(sold)
+
+		if len(current.entries)*len(s.Steps) <= lateLedgerCellsMax {
+			f.ledger = current
+		}
+	}
+
 	remaining := current.after(s, sold, returned)
 
 	var retained retainedAmounts
@@ -44,6 +52,13 @@ func (s *Sale) repricedLedger(sold *Result, kept *ledger, retained *retainedAmou
 	l := retained.stack.ledger(ordered, retained.lines)
 	l.returned, l.restReturned = kept.returned, kept.restReturned
 
+	sequence := Sequence(s.Steps, s.CardsLast)
+	recomputed := asListed(retained.stack.steps, sequence)
+
+	for _, entry := range l.allEntries() {
+		entry.steps, entry.units = asListed(entry.steps, sequence), asListed(entry.units, sequence)
+	}
+
 	// The recomputed order may add other free units than the customer has, so the last entry of
 	// each line takes the remaining count.
 	left := make([]int64, len(sold.Lines))
@@ -72,7 +87,7 @@ func (s *Sale) repricedLedger(sold *Result, kept *ledger, retained *retainedAmou
 		entry.count, entry.paid = added.count, retained.lines[added.line]
 
 		for i := range s.Steps {
-			if len(retained.stack.steps[i].Units) > 0 {
+			if len(recomputed[i].Units) > 0 {
 				entry.steps[i] = min(added.steps[i], retained.steps[i])
 				entry.units[i] = min(added.units[i], retained.units[i])
 			}

@@ -37,7 +37,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	gifts := newKeptGifts(s, sold, returned)
 	recomputed.Start(order)
 	retained.stack = &recomputed
-	for i := range s.Steps {
+	for _, i := range Sequence(s.Steps, s.CardsLast) {
 		step, outcome, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)

@@ -35,6 +35,9 @@ type Sale struct {
 	// Tax holds, per line, the part of the unitemized amount that is refunded with that line.
 	Tax []int64
 
+	// CardsLast makes Recompute apply the cards after all discounts, whatever their position.
+	CardsLast bool
+
 	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
 	// Recompute uses it; nil skips the check.
 	Meets func(step int, retained *Goods) bool
@@ -51,7 +54,7 @@ type Refund struct {
 	Steps []int64
 
 	// These are set only for a sale that was priced by unit.
-	ledger        *ledger // the prices since the last Recompute return, or nil
+	ledger        *ledger // the current prices, or nil if they are those of the sale
 	retainedUnits []int64 // see Sale.RetainedUnits; not stored
 }
 
@@ -158,7 +161,7 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 type retainedAmounts struct {
 	lines, steps []int64
 	units        []int64 // that each step with a unit limit discounts
-	stack        *Stack  // the recomputed order, with a step for each of the sale; may be nil
+	stack        *Stack  // the recomputed order, with the steps in their Sequence; may be nil
 }
 
 // computeRefund refunds the amount paid, less earlier refunds and the retained amounts. A line whose

@@ -232,7 +232,8 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	sale := promo.Sale{Order: s.OrderOrNil(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
+	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
+	sale.CardsLast = orderstate.PaysCardsLast(s)
 	back, decline := sale.Refund(units, r.Req.Rest, policy)
 	switch decline {
 	case coupon.OK:

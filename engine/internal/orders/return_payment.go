@@ -1,10 +1,13 @@
 package orders
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 func (r *ItemReturn) hasRecordedPayment() bool { return r.payment != nil && !r.payment.Inferred }
@@ -42,6 +45,22 @@ func (r *ItemReturn) loadPayment(order []byte, requests []*orderstate.OrderReque
 	}
 
 	return nil
+}
+
+// orderToRefund returns the sold order, or nil. A sale without discounts stores no allocation, and needs
+// none to be refunded by unit, which makes the refunds of cash and cards add up to the item's price.
+func (r *ItemReturn) orderToRefund() *promo.Order {
+	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red shard.Record) bool { return red.IsDiscount() })
+	project := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+
+	if hasDiscount || !r.hasRecordedPayment() || domain.EvaluationOf(project) < wire.Evaluation3 {
+		return r.Sold.OrderOrNil()
+	}
+
+	order := r.Sold.Order
+	order.ByUnit = true
+
+	return &order
 }
 
 // refundCash limits a refund to the cash paid, and returns the details that record the remainder.

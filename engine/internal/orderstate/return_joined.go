@@ -46,6 +46,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 	steps := make([]promo.Step, len(with))
 	for i := range with {
 		steps[i] = of[i].Steps[at[i]]
+		out.Children = append(out.Children, of[i].Children[at[i]])
 	}
 	out.Order.ByUnit = promo.PricedByUnit(steps)
 	for i := range with { // restore shipping and fee roles
@@ -58,8 +59,9 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		return nil, render.ErrSteps
 	}
 	added := map[*render.StoredOrder][]int{} // positions of each request's added lines
-	for i, use := range with {
-		red, step := &of[i].Children[at[i]], &of[i].Steps[at[i]]
+	sequence := promo.Sequence(steps, PaysCardsLast(out))
+	for _, i := range sequence {
+		use, red, step := with[i], &of[i].Children[at[i]], &of[i].Steps[at[i]]
 		// A later request's card paid the discounted lines, which its record does not have.
 		if use.Amount < render.DeductionOf(red) || step.Discount == nil && of[i] != of[0] {
 			again.Repeat(&promo.Step{Discount: step.Discount, Order: use.Amount}, false)
@@ -68,15 +70,36 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
 			if fits {
 				added[of[i]], step = moved.Added, &moved.Step
-			} else if onBase, ok := step.OnLines(of[i].Order.Items, base.Order.Items); ok && out.Order.ByUnit {
+			} else if onBase, ok := stepOnBase(step, of[i], base); ok && out.Order.ByUnit {
 				step, fits = &onBase, true
 			}
 			again.Repeat(step, fits)
 		}
-		out.Children = append(out.Children, *red)
 	}
-	out.Steps, out.Paid, out.Pays = again.Steps(), with, render.PaymentsOf(out.Children)
+	out.Steps, out.Paid, out.Pays = again.StepsAsListed(sequence), with, render.PaymentsOf(out.Children)
 	return out, nil
+}
+
+// PaysCardsLast reports whether a joined sale lists a card before a discount that precedes it in
+// pricing. A return fixes the positions of the redemptions so far, and later ones follow them.
+func PaysCardsLast(s *render.StoredOrder) bool {
+	firstCard := slices.IndexFunc(s.Children, isCardPayment)
+	if !s.IsJoined || !s.Order.ByUnit || firstCard < 0 {
+		return false
+	}
+
+	return slices.ContainsFunc(s.Children[firstCard:], func(red shard.Record) bool { return !isCardPayment(red) })
+}
+
+// stepOnBase moves a step of a request to the lines of base. An order-level discount is otherwise
+// spread over all lines, which must not include those that were returned before it.
+func stepOnBase(step *promo.Step, request, base *render.StoredOrder) (promo.Step, bool) {
+	followsReturn := request.Parent.Seq > base.Parent.Seq && request.Order.Amount < base.Order.Amount
+	if step.Order != 0 && followsReturn {
+		return step.SharesOnLines(request.Order.Items, base.Order.Items)
+	}
+
+	return step.OnLines(request.Order.Items, base.Order.Items)
 }
 
 func AddsNothing(s *promo.Step) bool {

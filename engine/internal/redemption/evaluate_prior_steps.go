@@ -1,6 +1,8 @@
 package redemption
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -15,8 +17,9 @@ import (
 // priorStep is the step of a code in an earlier request.
 type priorStep struct {
 	promo.Step
-	off   int64        // net of rollbacks and added units
-	items []promo.Item // the lines at that time; nil if partly rolled back
+	redemption coupon.ID
+	off        int64        // net of rollbacks and added units
+	items      []promo.Item // the lines at that time; nil if partly rolled back
 }
 
 // dependsOnPriorSteps reports whether earlier redemptions affect the request's codes.
@@ -56,7 +59,7 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 				(ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil { // this request prices it again
 				continue
 			}
-			prior := priorStep{Step: s.Steps[k], off: left}
+			prior := priorStep{Step: s.Steps[k], redemption: red.ID, off: left}
 			if left == prior.Taken() {
 				prior.items = s.Order.Items
 			}
@@ -73,6 +76,31 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 			ld.paid.initial = max(ld.paid.initial, s.Order.Amount)
 		}
 	}
+	return ld.paid.placeRetainedSteps(o)
+}
+
+// placeRetainedSteps keeps an item discount on its own lines after a return has reduced it. It would
+// otherwise be replayed as an amount off the whole order.
+func (p *priorPayments) placeRetainedSteps(o *orderstate.ShopOrder) error {
+	isReduced := func(prior priorStep) bool { return prior.items == nil && prior.Items > 0 }
+	if !slices.ContainsFunc(p.steps, isReduced) {
+		return nil
+	}
+
+	all, err := o.RetainedSteps()
+	if err != nil {
+		return err
+	}
+
+	for i := range p.steps {
+		prior := &p.steps[i]
+
+		retained, found := all[prior.redemption]
+		if found && isReduced(*prior) && retained.Step.Items == prior.off {
+			prior.Step, prior.items = retained.Step, retained.Lines
+		}
+	}
+
 	return nil
 }
 

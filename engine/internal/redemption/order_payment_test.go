@@ -279,3 +279,16 @@ func TestReturnAfterAJoinedOrderIsRolledBack(t *testing.T) {
 		s.Wants(err, coupon.AlreadyRolledBack.Key())
 	}
 }
+
+func TestCashAndCardRefundsAddUpWithoutADiscount(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":499}}`)
+	sale := w.Redeem("CARD", `,"order":{"source_id":"o","items":[{"product_id":"mug","quantity":2,"price":500}]}`)
+
+	refund, err := w.Orders.Return(t.Context(), w.Call, sale.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+	w.OK(err)
+
+	if credited := w.Voucher("CARD").Gift.Balance.Value; refund.Amount != 251 || credited != 249 {
+		t.Errorf("refund = %d in cash and %d to the card, want 251 and 249", refund.Amount, credited)
+	}
+}

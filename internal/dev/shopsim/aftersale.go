@@ -9,6 +9,10 @@ func (o *order) followUp() {
 		o.rollBack, o.rollBackCode, o.cancel, o.resend, o.read)
 
 	event()
+
+	if o.pending[len(o.pending)-1].Kind == kindReturn {
+		o.vary(20, o.discountLate)
+	}
 }
 
 func (o *order) salePath() string { return "/v1/redemptions/" + placeholder(o.id) }

@@ -101,3 +101,12 @@ func (o *order) payLate() {
 
 	pick(s.dice, o.returnItem, o.change)()
 }
+
+// discountLate redeems a further offer on what a return has left, and then returns another item.
+func (o *order) discountLate() {
+	body := o.checkoutBody(pick(o.shop.dice, o.shop.offers...))
+	body["order"] = object{"source_id": o.id}
+
+	o.addWrite(Operation{Kind: kindRedeemMore, Request: post("/v1/redemptions", body)})
+	o.returnItem()
+}

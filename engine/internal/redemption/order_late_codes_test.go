@@ -1,0 +1,163 @@
+package redemption_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// halvedOrder models a paid order whose discounts each halve the price of some products. Its prices
+// can be halved five times without rounding.
+type halvedOrder struct {
+	*world
+	name    string
+	history []string
+
+	products []string         // by line
+	held     []int64          // units, by line
+	prices   map[string]int64 // after discounts
+
+	unsent string // order fields that only the first request has
+	sale   string
+	card   string
+}
+
+const shippingProduct = "prod_5h1pp1ng"
+
+// Each unit is refunded at its discounted price, however codes and returns alternate.
+//
+//test:norace
+func TestCodesAfterReturnsApplyToTheKeptUnits(t *testing.T) {
+	const seed = 1
+	random := rand.New(rand.NewPCG(seed, seed))
+	scopes := [][]string{nil, nil, {"pot"}, {"mug"}, {"pot", "tea"}}
+	policies := []string{wire.PolicyKeep, wire.PolicyKeep, wire.PolicyRecompute}
+
+	w := newWorld(t, 1)
+
+	for number := range suite.Size(100, 2000) {
+		o := newHalvedOrder(w, number, random)
+
+		for range 1 + random.IntN(4) {
+			if random.IntN(4) == 0 {
+				o.payByCard(1 + random.Int64N(50))
+			} else {
+				o.halve(scopes[random.IntN(len(scopes))])
+			}
+
+			for range random.IntN(3) {
+				o.returnUnit(1+random.IntN(len(o.held)-1), policies[random.IntN(len(policies))])
+			}
+		}
+
+		for _, line := range slices.Repeat(random.Perm(len(o.held)), 3) {
+			o.returnUnit(line, wire.PolicyKeep)
+		}
+	}
+}
+
+func newHalvedOrder(w *world, number int, random *rand.Rand) *halvedOrder {
+	o := &halvedOrder{
+		world:    w,
+		name:     fmt.Sprint("ORDER-", number),
+		products: []string{"cup", "pot", "mug", "tea", "pot", shippingProduct},
+		prices:   map[string]int64{"cup": 6400, "pot": 5120, "mug": 960, "tea": 1920, shippingProduct: 495},
+		card:     fmt.Sprint("CARD-", number),
+	}
+
+	var items []string
+	for line, product := range o.products {
+		o.held = append(o.held, 1+random.Int64N(3))
+		items = append(items, fmt.Sprintf(`{"product_id":%q,"price":%d,"quantity":%d}`, product, o.prices[product], o.held[line]))
+	}
+
+	o.history = []string{fmt.Sprint(o.held)}
+	o.unsent = `,"status":"PAID","items":[` + strings.Join(items, ",") + `]`
+	w.Create(o.card, `{"gift":{"amount":1000}}`)
+
+	return o
+}
+
+func (o *halvedOrder) redeem(code, more string) {
+	o.sale = o.Redeem(code, more+`,"order":{"source_id":"`+o.name+`"`+o.unsent+`}`).ID
+	o.unsent = ""
+}
+
+func (o *halvedOrder) payByCard(credits int64) {
+	o.history = append(o.history, fmt.Sprint("card ", credits))
+	o.redeem(o.card, paidBy(credits))
+}
+
+// halve takes 50% off some products or, given none, off the order.
+func (o *halvedOrder) halve(products []string) {
+	terms := ""
+	if products != nil {
+		terms = `,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"` + strings.Join(products, `"},{"source_id":"`) + `"}]`
+	} else {
+		products = []string{"cup", "pot", "mug", "tea"}
+	}
+
+	applies := false
+	for line, product := range o.products {
+		applies = applies || o.held[line] > 0 && slices.Contains(products, product)
+	}
+	if !applies {
+		return
+	}
+
+	o.history = append(o.history, fmt.Sprint("halve ", products))
+	for _, product := range products {
+		o.prices[product] /= 2
+	}
+
+	code := fmt.Sprint(o.name, "-", len(o.history))
+	o.Create(code, `{"discount":{"type":"PERCENT","percent_off":50`+terms+`}}`)
+	o.redeem(code, "")
+}
+
+func (o *halvedOrder) returnUnit(line int, policy string) {
+	if o.held[line] == 0 {
+		return
+	}
+
+	o.held[line]--
+	o.history = append(o.history, fmt.Sprint(policy, " ", line))
+
+	before := o.Voucher(o.card).Gift.Balance.Value
+	items := []wire.ReturnItem{{Line: wire.Some(int64(line))}}
+
+	refund, err := o.Orders.Return(o.Context(), o.Call, o.sale, &wire.ReturnRequest{Policy: policy, Items: items})
+	o.OK(err)
+
+	got := refund.Amount + o.Voucher(o.card).Gift.Balance.Value - before
+	if want := o.prices[o.products[line]]; got != want {
+		o.Errorf("%q: refund = %d, want %d", o.history, got, want)
+	}
+}
+
+func TestDiscountAfterAReturnPrecedesTheCard(t *testing.T) {
+	o := &halvedOrder{
+		world:    newWorld(t, 1),
+		name:     "ORDER",
+		products: []string{"pot", "mug"},
+		held:     []int64{2, 2},
+		prices:   map[string]int64{"pot": 5000, "mug": 1000},
+		unsent:   `,"status":"PAID","items":[{"product_id":"pot","price":5000,"quantity":2},{"product_id":"mug","price":1000,"quantity":2}]`,
+		card:     "CARD",
+	}
+	o.Create(o.card, `{"gift":{"amount":10000}}`)
+
+	// The card leaves 2.50 of each mug, which is less than its discount.
+	o.payByCard(9000)
+	o.returnUnit(0, wire.PolicyKeep)
+	o.halve([]string{"mug"})
+
+	o.returnUnit(1, wire.PolicyKeep)
+	o.returnUnit(1, wire.PolicyRecompute)
+	o.returnUnit(0, wire.PolicyKeep)
+}
