@@ -19,9 +19,10 @@ import (
 
 // PurchasedOrder is an order according to its active redemptions.
 type PurchasedOrder struct {
-	on          *RedeemedOn // the source; the newest redemption if none is active
-	Order       wire.Order  // lines and amount, net of returns
-	GrossAmount int64       // amount before returns
+	on          *RedeemedOn         // the source; the newest redemption if none is active
+	Sale        *render.StoredOrder // the source's request, or nil if none is active; read-only
+	Order       wire.Order          // lines and amount, net of returns
+	GrossAmount int64               // amount before returns
 	returned    bool
 	Deductions  []int64 // cumulative deduction after each request, then the total of all discounts
 
@@ -73,11 +74,61 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 		}
 		return b, nil
 	}
+
+	placed, err := o.placedBefore(sale)
+	if err != nil {
+		return b, err
+	}
+	if placed != nil {
+		b.on = placed
+	}
+	if sale, err = b.on.sale(); err != nil {
+		return b, err
+	}
+
+	b.Sale = sale
 	b.Order = wire.Order{Items: purchasedLines(sale), Amount: wire.Some(sale.Order.Amount)}
 	b.GrossAmount, b.Deductions = sale.Order.Amount, append(b.Deductions, discounts)
 	err = b.applyReturns(o)
 
 	return b, err
+}
+
+// IsFromRolledBack reports whether the order is active, but has the lines of a rolled-back request.
+func (b *PurchasedOrder) IsFromRolledBack() bool {
+	return b.Sale != nil && b.on.EndedAt != domain.Moment{}
+}
+
+// placedBefore returns the rolled-back request that still describes the order in place of an active
+// one, or nil. The order's returns refer to its lines, whereas later requests have only the kept items.
+func (o *ShopOrder) placedBefore(active *render.StoredOrder) (*RedeemedOn, error) {
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+
+		isRolledBack := on.EndedAt != (domain.Moment{}) && !on.Replaced
+		if !isRolledBack || o.isAbandoned(i) {
+			continue
+		}
+
+		last, err := o.CurrentReturn(on, &on.Rec)
+		if err != nil {
+			return nil, err
+		}
+		if last == nil {
+			continue
+		}
+
+		placed, err := on.sale()
+		if err != nil {
+			return nil, err
+		}
+
+		if superseded, err := o.Supersedes(active, placed); !superseded || err != nil {
+			return on, err
+		}
+	}
+
+	return nil, nil
 }
 
 // Supersedes reports whether a request describes the order in place of an earlier one, which may be nil.

@@ -252,6 +252,10 @@ func (o *ShopOrder) renderAsRedeemed(out *wire.OrderCalculated) error {
 	}
 	*out = *order
 
+	if b.IsFromRolledBack() {
+		undiscount(out, true) // its free items left the order with its rollback
+	}
+
 	return o.renderAddedUnits(out, b.on)
 }
 

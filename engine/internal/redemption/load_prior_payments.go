@@ -77,14 +77,17 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 			return ld.addPriorRedemption(red, back, active && ld.codeFor(red) != nil)
 		}))
 	}
+	bought, err := o.Purchase()
+	if err != nil {
+		return domain.WireError(ld.Call, err)
+	}
+	if bought.IsFromRolledBack() {
+		ld.paid.amount, ld.paid.initial = bought.GrossAmount, bought.GrossAmount
+	}
 	err = o.EachCode(ld.addPriorRedemption)
 	if err == nil && follows {
 		err = ld.loadPriorSteps(o)
 	}
-	if err != nil {
-		return domain.WireError(ld.Call, err)
-	}
-	bought, err := o.Purchase()
 	if err == nil {
 		err = ld.paid.subtractReturned(o)
 	}

@@ -2,14 +2,12 @@ package redemption
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -222,31 +220,18 @@ func withoutEchoedAmount(requested *wire.Order, shown *wire.OrderCalculated) *wi
 // base returns the current order in request form, net of returns. A non-nil first argument
 // overrides its lines and amount.
 func (rep *replacement) base(recorded *render.StoredOrder, returned int64) (*wire.Order, error) {
-	var newest *render.StoredOrder
-	for i := range rep.order.Redemptions {
-		on := &rep.order.Redemptions[i]
-		if on.EndedAt != (domain.Moment{}) {
-			continue
-		}
-		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, rep.project.Ordinal)
-		if err != nil || s == nil {
-			return nil, errors.Join(node.ErrHistory, err)
-		}
-		supersedes, err := rep.order.Supersedes(s, newest)
-		if err != nil {
-			return nil, err
-		}
-		if s.HasOrder && supersedes {
-			newest = s
-		}
+	purchase, err := rep.order.Purchase()
+	if err != nil {
+		return nil, err
 	}
+
 	out := &wire.Order{SourceID: string(rep.order.Name), Status: orderstate.OrderCreated}
 	if !rep.order.HasSourceID() {
 		out.SourceID = ""
 	}
-	if newest != nil {
-		out = newest.AsRequest()
-		out.Items, out.Amount = newest.PurchasedLines(), wire.Some(newest.Order.Amount)
+	if sold := purchase.Sale; sold != nil {
+		out = sold.AsRequest()
+		out.Items, out.Amount = sold.PurchasedLines(), wire.Some(sold.Order.Amount)
 	}
 	if sale := rep.order.Sale; sale != nil {
 		head, _ := render.OrderHead(nil, sale)

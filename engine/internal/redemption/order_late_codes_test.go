@@ -161,3 +161,45 @@ func TestDiscountAfterAReturnPrecedesTheCard(t *testing.T) {
 	o.returnUnit(1, wire.PolicyRecompute)
 	o.returnUnit(0, wire.PolicyKeep)
 }
+
+// Only the first request has the lines to which the return refers.
+func TestReturnCountsOnceAfterTheFirstRequestIsRolledBack(t *testing.T) {
+	const cart = `"source_id":"o","items":[{"product_id":"pot","price":5000,"quantity":3}]`
+	const byID = `,"order":{"source_id":"o"}`
+
+	for _, status := range []string{"", "CREATED", "PAID"} {
+		t.Run("status="+status, func(t *testing.T) {
+			w := newWorld(t, 1)
+			for _, code := range []string{"FIRST", "SECOND", "THIRD"} {
+				w.Create(code, `{"discount":{"type":"AMOUNT","amount_off":300}}`)
+			}
+
+			first := w.Redeem("FIRST", `,"order":{`+cart+`}`)
+			if status != "" {
+				w.PutOrder(`{"status":"` + status + `",` + cart + `}`)
+			}
+
+			_, err := w.Orders.Return(t.Context(), w.Call, first.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "pot"}}})
+			w.OK(err)
+			w.Redeem("SECOND", byID)
+			_, err = w.Orders.Rollback(t.Context(), w.Call, first.ID, new(wire.RollbackRequest))
+			w.OK(err)
+
+			if total := w.Redeem("THIRD", byID).Order.TotalAmount; total != 9400 {
+				t.Errorf("total of the redemption = %d, want 9400", total)
+			}
+
+			shown, err := w.Orders.Order(t.Context(), w.Call, "o")
+			w.OK(err)
+			if total := shown.TotalAmount - shown.ReturnedAmount.Value; total != 9400 {
+				t.Errorf("net total of the order = %d, want 9400", total)
+			}
+
+			changed, err := w.changeOrder("o", `"difference_due":0`)
+			w.OK(err)
+			if total := changed.Order.TotalAmount; total != 9400 {
+				t.Errorf("total of an empty change = %d, want 9400", total)
+			}
+		})
+	}
+}
