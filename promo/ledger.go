@@ -134,6 +134,20 @@ func (s *Stack) withheldEntries() map[int]*ledgerEntry {
 	return entries
 }
 
+// cut removes some units from the entry, and returns them with their share of its amounts.
+func (e *ledgerEntry) cut(steps []Step, count int64) ledgerEntry {
+	part := e.share(steps, count, e.count)
+	part.line, part.count = e.line, count
+
+	for _, discounted := range e.units {
+		part.units = append(part.units, max(discounted-(e.count-count), 0))
+	}
+
+	e.subtract(&part)
+
+	return part
+}
+
 func (e *ledgerEntry) subtract(part *ledgerEntry) {
 	e.count -= part.count
 	e.paid -= part.paid
@@ -224,6 +238,34 @@ func (p *portion) take(weight int64) int64 {
 	p.of -= weight
 
 	return share
+}
+
+// allEntries returns the entries of all lines, and the unitemized one.
+func (l *ledger) allEntries() []*ledgerEntry {
+	return append(l.where(func(*ledgerEntry) bool { return true }), &l.unitemized)
+}
+
+func (l *ledger) where(selects func(*ledgerEntry) bool) (entries []*ledgerEntry) {
+	for i := range l.entries {
+		if selects(&l.entries[i]) {
+			entries = append(entries, &l.entries[i])
+		}
+	}
+
+	return entries
+}
+
+// linesOf returns the amounts of a step on the first lines.
+func (l *ledger) linesOf(step, lines int) []int64 {
+	amounts := make([]int64, lines)
+
+	for _, entry := range l.entries {
+		if entry.line < lines {
+			amounts[entry.line] += entry.steps[step]
+		}
+	}
+
+	return amounts
 }
 
 // totals sums the entries by line and by step.

@@ -45,10 +45,24 @@ func (s *Sale) ledgerWithLateDiscounts(sold *Result) *ledger {
 	s.foldCards(l)
 
 	for index := len(s.Refunded.Steps); index < len(s.Steps); index++ {
-		if s.Steps[index].Discount != nil {
-			unbooked := s.bookLateDiscount(l, index)
-			deduct(l.allEntries(), index, unbooked)
+		step := &s.Steps[index]
+		if step.Discount == nil {
+			continue
 		}
+
+		unbooked := deduct([]*ledgerEntry{&l.unitemized}, index, step.Taken()-sum(step.Lines))
+
+		// The sale lists a gift as free, so the step's lines lack its share once a return has charged it.
+		isChargedGift := func(entry *ledgerEntry) bool { return entry.paid > 0 && addedUnits(&sold.Lines[entry.line]) > 0 }
+
+		if step.isOrderDiscount() && len(l.where(isChargedGift)) > 0 {
+			shared := l.where(func(entry *ledgerEntry) bool { return at(step.Lines, entry.line) > 0 || isChargedGift(entry) })
+			unbooked += deduct(shared, index, sum(step.Lines))
+		} else {
+			unbooked += s.bookLateDiscount(l, index)
+		}
+
+		deduct(l.allEntries(), index, unbooked)
 	}
 
 	return l
@@ -70,12 +84,14 @@ func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
 		}
 	}
 
+	withheld := s.separateWithheld(l, step)
+
 	for line, amount := range amounts {
 		if amount <= 0 {
 			continue
 		}
 
-		entries := l.entriesOf(func(other int) bool { return s.isSameArticle(line, other) })
+		entries := l.where(func(entry *ledgerEntry) bool { return s.isSameArticle(line, entry.line) && !withheld[entry] })
 		unbooked += deduct(entries, index, amount)
 
 		discounted := step.DiscountedUnits(line) - added[line]
@@ -86,7 +102,40 @@ func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
 		}
 	}
 
-	return unbooked + deduct([]*ledgerEntry{&l.unitemized}, index, step.Taken()-sum(step.Lines))
+	return unbooked
+}
+
+// separateWithheld gives the units that a step's unit limit left out their own entries, and returns them.
+func (s *Sale) separateWithheld(l *ledger, step *Step) (withheld map[*ledgerEntry]bool) {
+	counts := make([]int64, len(l.entries))
+
+	// The step's positions include returned units, so any kept unit of the article takes their place.
+	for _, span := range step.allocation.withheld {
+		for k, entry := range slices.Backward(l.entries) {
+			if s.isSameArticle(span.Line, entry.line) {
+				count := min(span.Count, entry.count-counts[k])
+				counts[k] += count
+				span.Count -= count
+			}
+		}
+	}
+
+	withheld = map[*ledgerEntry]bool{}
+	entries := make([]ledgerEntry, 0, 2*len(l.entries)) // never reallocated, so the pointers stay valid
+
+	for k, entry := range l.entries {
+		if counts[k] > 0 {
+			entries = append(entries, entry.cut(s.Steps, counts[k]))
+			withheld[&entries[len(entries)-1]] = true
+		}
+		if entry.count > 0 {
+			entries = append(entries, entry)
+		}
+	}
+
+	l.entries = entries
+
+	return withheld
 }
 
 // isSameArticle reports whether two lines have the same product at the same price.
@@ -97,21 +146,6 @@ func (s *Sale) isSameArticle(a, b int) bool {
 	}
 
 	return items[a].IsSame(&items[b]) && items[a].IsAtPriceOf(&items[b])
-}
-
-// allEntries returns the entries of all lines, and the unitemized one.
-func (l *ledger) allEntries() []*ledgerEntry {
-	return append(l.entriesOf(func(int) bool { return true }), &l.unitemized)
-}
-
-func (l *ledger) entriesOf(selects func(line int) bool) (entries []*ledgerEntry) {
-	for i := range l.entries {
-		if selects(l.entries[i].line) {
-			entries = append(entries, &l.entries[i])
-		}
-	}
-
-	return entries
 }
 
 // addFreeUnits adds the units that a step gave away to the last entry of their line.
@@ -159,7 +193,7 @@ func (s *Sale) RetainedSteps() (lines []Item, steps map[int]Step) {
 	}
 
 	kept, _ := s.retainedOrder(&sold, s.returnedBefore(&sold))
-	entries := s.heldLedger(&sold).entriesOf(func(line int) bool { return line < len(kept.Items) })
+	held := s.heldLedger(&sold)
 	steps = map[int]Step{}
 
 	for i := range s.Steps {
@@ -167,11 +201,8 @@ func (s *Sale) RetainedSteps() (lines []Item, steps map[int]Step) {
 			continue
 		}
 
-		retained := Step{Discount: s.Steps[i].Discount, Lines: make([]int64, len(kept.Items))}
-		for _, entry := range entries {
-			retained.Lines[entry.line] += entry.steps[i]
-			retained.Items += entry.steps[i]
-		}
+		retained := Step{Discount: s.Steps[i].Discount, Lines: held.linesOf(i, len(kept.Items))}
+		retained.Items = sum(retained.Lines)
 
 		// Repeating the step allocates its line amounts to the units.
 		var stack Stack

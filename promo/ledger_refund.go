@@ -22,7 +22,7 @@ func (s *Sale) refundByUnit(f *Refund, sold *Result, returned *Refund, paid []in
 
 	var retained retainedAmounts
 	if policy == Recompute {
-		retained = s.recomputed(sold, returned)
+		retained = s.recomputed(sold, returned, remaining)
 	} else {
 		retained = remaining.totals(len(sold.Lines))
 
@@ -87,7 +87,7 @@ func (s *Sale) repricedLedger(sold *Result, kept *ledger, retained *retainedAmou
 		entry.count, entry.paid = added.count, retained.lines[added.line]
 
 		for i := range s.Steps {
-			if len(recomputed[i].Units) > 0 {
+			if len(recomputed[i].Units) > 0 || s.Steps[i].isOrderDiscount() {
 				entry.steps[i] = min(added.steps[i], retained.steps[i])
 				entry.units[i] = min(added.units[i], retained.units[i])
 			}

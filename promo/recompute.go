@@ -24,8 +24,9 @@ func (r *Result) shares() []int64 {
 	return out
 }
 
-// recomputed re-evaluates the codes on the retained items. No card pays more than it did.
-func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
+// recomputed re-evaluates the codes on the retained items. No card pays more than it did. kept has
+// those items at their previous prices, and is nil unless the sale was priced by unit.
+func (s *Sale) recomputed(sold *Result, returned *Refund, kept *ledger) retainedAmounts {
 	retained := retainedAmounts{lines: make([]int64, len(sold.Lines)+1), steps: make([]int64, len(s.Steps)), units: make([]int64, len(s.Steps))}
 	order, some := s.retainedOrder(sold, returned)
 	if !some {
@@ -55,7 +56,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 			}
 			discount := s.discountForRecompute(i)
 			retained.units[i] = recomputed.CountUnits(discount)
-			outcome = recomputed.DiscountAtMost(discount, limit, gifts.linesToFillFirst(step))
+			outcome = recomputed.DiscountAtMost(discount, limit, gifts.linesToFillFirst(i, kept))
 		} else {
 			outcome = recomputed.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}
@@ -71,6 +72,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund) retainedAmounts {
 	copy(retained.lines, owed[:len(order.Items)])
 	retained.lines[len(sold.Lines)] = owed[len(owed)-1]
 	gifts.chargeUnearned(r, &retained)
+	s.keepDiscountsOnGifts(kept, &retained)
 	return retained
 }
 

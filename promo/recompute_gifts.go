@@ -61,7 +61,14 @@ func (g *keptGifts) claim(recomputed *Stack, index int) (unwanted int64) {
 
 // linesToFillFirst returns the allocation that a step keeps first if earlier returns cap its discount.
 // Added lines come before ordered ones, because no payment covers them.
-func (g *keptGifts) linesToFillFirst(step *Step) []int64 {
+func (g *keptGifts) linesToFillFirst(index int, kept *ledger) []int64 {
+	step := &g.sale.Steps[index]
+
+	// The share of returned units has no claim to stay on their line.
+	if kept != nil && len(step.Units) == 0 {
+		return kept.linesOf(index, len(g.sale.Order.Items))
+	}
+
 	ordered := len(g.sold.Lines) - len(g.sold.Added)
 	if !slices.ContainsFunc(step.Units, func(u StepUnits) bool { return u.Line >= ordered }) {
 		return step.Lines
@@ -134,6 +141,29 @@ func (g *keptGifts) keepDiscount(line int, units int64, retained *retainedAmount
 				retained.steps[i] += partOf(u.Cost, kept, &Line{Quantity: u.Added})
 				units -= kept
 			}
+		}
+	}
+}
+
+// keepDiscountsOnGifts retains what order discounts took off the gifts that an earlier return
+// charged, since the recomputed order lacks those lines. It reduces the gifts' entries in kept,
+// which may be nil, to the amounts that remain.
+func (s *Sale) keepDiscountsOnGifts(kept *ledger, retained *retainedAmounts) {
+	if kept == nil {
+		return
+	}
+
+	for _, gift := range kept.where(func(entry *ledgerEntry) bool { return entry.line >= len(s.Order.Items) }) {
+		for i := range s.Steps {
+			if !s.Steps[i].isOrderDiscount() {
+				continue
+			}
+
+			unused := max(s.Steps[i].Taken()-at(s.Refunded.Steps, i)-retained.steps[i], 0)
+			gift.steps[i] = min(gift.steps[i], unused, retained.lines[gift.line])
+
+			retained.steps[i] += gift.steps[i]
+			retained.lines[gift.line] -= gift.steps[i]
 		}
 	}
 }

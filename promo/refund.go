@@ -143,7 +143,7 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 	}
 	var retained retainedAmounts
 	if policy == Recompute && s.Order != nil {
-		retained = s.recomputed(&sold, &returned)
+		retained = s.recomputed(&sold, &returned, nil)
 	} else {
 		retained = s.prorateRetained(&sold, &returned)
 		if !returned.IsAll(&sold) {

@@ -37,6 +37,8 @@ type StepUnits struct {
 // Taken returns the step's total amount.
 func (s *Step) Taken() int64 { return s.Order + s.Items }
 
+func (s *Step) isOrderDiscount() bool { return s.Discount != nil && s.Order > 0 }
+
 // record sets s to the difference between r and the snapshot in before and lines.
 func (s *Step) record(before, r *Result, lines []Line) {
 	s.Base = before.TotalAmount

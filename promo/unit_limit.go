@@ -47,7 +47,7 @@ func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy)
 	case returned.IsAll(&sold), own.Taken() > 0 && returned.Steps[step] >= own.Taken():
 		return 0
 	case policy == Recompute:
-		return s.recomputed(&sold, &returned).units[step]
+		return s.recomputed(&sold, &returned, nil).units[step]
 	}
 	order := *s.Order
 	order.Items = slices.Clone(order.Items)

@@ -203,3 +203,46 @@ func TestReturnCountsOnceAfterTheFirstRequestIsRolledBack(t *testing.T) {
 		})
 	}
 }
+
+func TestRefundsAfterALateDiscount(t *testing.T) {
+	const (
+		half       = `{"type":"PERCENT","percent_off":50}`
+		halfOfPots = `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"pot"}]}`
+		giftForAll = `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS","buy":{"quantity":3,"of":[{"source_id":"pot"}]}}`
+		cart       = `,"order":{"source_id":"o","items":[{"product_id":"pot","price":5000,"quantity":3},{"product_id":"tea","price":2500,"quantity":2}]}`
+	)
+
+	// The late code follows the first return. A return is a policy, a line and the expected refund.
+	cases := map[string]struct{ first, late, lateLimits, returns string }{
+		"charged gift":             {giftForAll, half, "", "RECOMPUTE 0 4000, KEEP 0 2500, KEEP 2 500, KEEP 1 1250"},
+		"charged gift, recomputed": {giftForAll, half, "", "RECOMPUTE 0 4000, RECOMPUTE 0 2500, RECOMPUTE 1 1250, KEEP 2 500"},
+		"unit limit":               {half, halfOfPots, `{"scope":"per_campaign","units":1}`, "KEEP 0 2500, KEEP 0 2500, KEEP 0 1250"},
+
+		// 60.00 remain off 150.00, and 60.00 were paid. Without a tea, the pots cost 26.00 and the other tea 13.00.
+		"reduced amount": {`{"type":"AMOUNT","amount_off":8000}`, halfOfPots, "", "KEEP 0 3000, RECOMPUTE 1 2100"},
+	}
+
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			s := newLimitedSale(t, c.late, c.lateLimits)
+			s.Product(`{"source_id":"mug","name":"Mug","price":1000}`)
+			s.Create("FIRST", `{"discount":`+c.first+`}`)
+			sale := s.Redeem("FIRST", cart)
+
+			for i, step := range strings.Split(c.returns, ",") {
+				var policy string
+				var line, want int64
+
+				_, err := fmt.Sscan(step, &policy, &line, &want)
+				s.OK(err)
+
+				if got := s.returnOne(sale, line, policy); got != want {
+					t.Errorf("refund %d = %d, want %d", i+1, got, want)
+				}
+				if i == 0 {
+					s.Redeem("SALE", `,"order":{"source_id":"o"}`)
+				}
+			}
+		})
+	}
+}
