@@ -155,7 +155,11 @@ func (o *Ops) serveStarting(ctx *fasthttp.RequestCtx, path string) {
 		}
 		o.text(ctx, fasthttp.StatusServiceUnavailable, text)
 	default: // JSON, for the CLI
-		o.fail(ctx, wire.KeyUnavailable, "This node is starting")
+		details := "This node is starting"
+		if reason := o.waitReason.Load(); reason != nil {
+			details += ", and is waiting for " + *reason
+		}
+		o.fail(ctx, wire.KeyUnavailable, details)
 	}
 }
 

@@ -65,7 +65,7 @@ func TestOpsPortDuringStartup(t *testing.T) {
 	f("/readyz?verbose", 503, "starting")
 	ops.Waits("its place: scrip cluster replace n1 n1")
 	f("/readyz", 503, "- starting\n- waiting for its place: scrip cluster replace n1 n1\n")
-	f("/status", 503, "starting")
+	f("/status", 503, "starting, and is waiting for its place")
 	f("/backup", 503, "starting")
 	f("/metrics", 200, "")
 	ops.Operate(newFake())

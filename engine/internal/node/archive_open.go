@@ -81,6 +81,8 @@ func (n *Node) openRepaired(g *core.ShardGroup, cfg history.Config, stored histo
 		return nil, err
 	}
 
+	n.Log.Info("the archive is repaired", "shard", g.Index)
+
 	return history.Open(cfg)
 }
 
@@ -111,7 +113,7 @@ func (n *Node) repairBeforeStart(g *core.ShardGroup, repair func() error) error 
 			return err
 		}
 
-		n.reportWaiting("other nodes: none has supplied the damaged part of the archive of " + g.Name())
+		n.reportWaiting("other nodes: none has supplied the damaged part of the archive of " + g.Name() + ". The log names the repair command")
 		n.Log.Error("the archive is not repaired yet; retrying", "shard", g.Index, "error", err)
 
 		select {
