@@ -161,7 +161,7 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 	case co.readOnly, co.quote && !co.changesSession():
 		action = actionReport
 	case co.Evaluation.isVerifiedByCommit():
-		return ActionCommit, nil
+		return ActionCommit, co.confirmProducts(ctx)
 	}
 	if co.needsClockTick() {
 		return 0, cmp.Or(co.tick(ctx), errReload)

@@ -1,9 +1,12 @@
 package redemption
 
 import (
+	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
 )
 
 // A follower may evaluate a request on stale state. The shard checks that the command takes no more
@@ -48,4 +51,31 @@ func (ev *Evaluation) followsReservation(p *Part) bool {
 	hasPeriod := func(limit *domain.Limit) bool { return limit.Period != "" }
 
 	return p.Look.View.IsGift || p.units.counted || slices.ContainsFunc(p.limits, hasPeriod)
+}
+
+// confirmProducts is confirm for the catalog alone, if the evaluation depends on stored products.
+// Their changes raise no fence, because an import would then keep invalidating every checkout.
+func (co *Checkout) confirmProducts(ctx context.Context) error {
+	node := co.Service.core
+	if node.IsStandalone() || co.Confirmed || co.productsConfirmed || !co.Evaluation.dependsOnProducts() {
+		return nil
+	}
+
+	co.productsConfirmed = true
+	err := node.AwaitReadIndex(ctx, co.Call, node.CatLog)
+
+	return reloadIf(node.Catalog.View().Index() != co.View.Index(), err)
+}
+
+// dependsOnProducts reports whether stored products supply a price, or decide what a line matches.
+func (ev *Evaluation) dependsOnProducts() bool {
+	order := ev.effectiveOrder()
+	needsPrice := order != nil && orderstate.LacksPrice(order.Items)
+	givesUnits := func(p *Part) bool { return p.discount != nil && p.discount.Kind == promo.Unit }
+
+	if needsPrice || slices.ContainsFunc(ev.chosen, givesUnits) {
+		return ev.readProducts || ev.Service.domain.HasProducts(ev.View, ev.Project.Ordinal)
+	}
+
+	return ev.readProducts
 }

@@ -81,6 +81,7 @@ func (svc *Service) hasCollections(v catalog.View, p *catalog.Project) bool {
 
 // In satisfies promo.Known.
 func (k *resolvedLine) In(collection string) promo.Answer {
+	k.ev.readProducts = true
 	v := k.ev.View
 	d, ok := v.DocumentByRef(k.ev.Project.Ordinal, catalog.DocumentCollection, collection)
 	if !ok {
@@ -171,6 +172,7 @@ func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *domain.C
 
 // Is satisfies promo.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
+	k.ev.readProducts = true
 	d := k.Product
 	if sku {
 		d = k.Sku
@@ -204,6 +206,7 @@ func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, price
 	if len(ev.lines) == 0 {
 		return nil, 0, false
 	}
+	ev.readProducts = true
 	k := &ev.lines[line]
 	price, priced = k.Price(ev.Project, ev.Cart.Currency.String())
 	return k.Metadata(), price, priced

@@ -30,6 +30,7 @@ type Input struct {
 
 	Customer         customers.CustomerRef
 	profile          *profileCache   // decrypted when a rule first needs it
+	readProducts     bool            // an evaluation has used the stored products
 	orderHistory     customerHistory // the customer's order history
 	session          session
 	openReservations int64       // the customer's other reservations

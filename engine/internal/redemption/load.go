@@ -33,7 +33,8 @@ type loader struct {
 	consistent bool   // no entry was applied while the codes were read
 	Confirmed  bool   // leadership was confirmed after the request arrived
 
-	viewsTimedOut bool // the request has waited for the views in vain
+	productsConfirmed bool // see confirmProducts
+	viewsTimedOut     bool // the request has waited for the views in vain
 }
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
