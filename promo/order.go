@@ -51,6 +51,8 @@ type Item struct {
 
 	// position is the 1-based index in an order recomputed from its record, and 0 otherwise.
 	position int32
+	// hadGift marks a line of such an order to which the sale added free units.
+	hadGift bool
 
 	// Role and Given, the units that the request's other codes make free, apply only to OfGoods
 	// discounts. Neither is recorded here.

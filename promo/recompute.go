@@ -11,7 +11,7 @@ func (r *Result) amountsDue() []int64 {
 		named += r.Lines[i].Amount
 		r.parts = append(r.parts, part{weight: r.Lines[i].TotalAmount()})
 	}
-	r.parts = append(r.parts, part{weight: max(0, r.Amount-named) - r.UnitemisedDiscount})
+	r.parts = append(r.parts, part{weight: max(0, r.Amount-named-r.UnitemisedDiscount)})
 	r.allocate(r.TotalAmount)
 	return r.shares()
 }
@@ -102,7 +102,7 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 			continue
 		}
 		it, ordered := &retained.Items[i], Line{Quantity: line.InitialQuantity}
-		it.position = int32(i + 1)
+		it.position, it.hadGift = int32(i+1), addedUnits(line) > 0
 		returnedUnits := max(0, returned.Units[i]-(line.Quantity-line.InitialQuantity))
 		it.Quantity = max(0, it.Quantity-returnedUnits)
 		it.Amount -= partOf(it.Amount, returnedUnits, &ordered)

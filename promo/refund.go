@@ -260,8 +260,9 @@ func (s *Sale) adjustForEarlierReturns(before *retainedAmounts, owed []int64, re
 	var left int64
 	for i := range r.parts {
 		left += r.parts[i].weight
+		r.parts[i].weight = max(r.parts[i].weight, 0) // a later code can cover more than the cash that was left
 	}
-	r.allocate(prorate(left, s.paidOf(retained), s.paidOf(before)))
+	r.allocate(prorate(max(left, 0), s.paidOf(retained), s.paidOf(before)))
 	for i := range s.Steps {
 		if s.Steps[i].Discount == nil {
 			retained.steps[i] = r.parts[i+1].off

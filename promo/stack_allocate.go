@@ -163,6 +163,14 @@ func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin 
 		r.Lines[line].OrderShare += shares[line]
 	}
 
+	// Added units have no run, but cost something if their discount was capped.
+	rest := amount - sum(shares)
+	for line := 0; rest > 0 && line < len(r.Lines); line++ {
+		share := min(rest, r.Lines[line].TotalAmount())
+		r.Lines[line].OrderShare += share
+		rest -= share
+	}
+
 	r.UnitemisedDiscount += shares[lines]
 	r.addDiscount(amount, 0)
 }

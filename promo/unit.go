@@ -97,9 +97,15 @@ func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	return price, -1
 }
 
-// isBefore picks among a product's lines independently of their order.
+// isBefore picks among a product's lines independently of their order. A return changes their
+// quantities, which must not move a gift to another line.
 func isBefore(a, b *Item) bool {
-	return cmp.Or(cmp.Compare(a.Price, b.Price), compareNames(a, b), cmp.Compare(a.Quantity, b.Quantity)) < 0
+	return cmp.Or(
+		cmp.Compare(a.Price, b.Price),
+		compareNames(a, b),
+		falseFirst(!a.hadGift, !b.hadGift),
+		cmp.Compare(a.Quantity, b.Quantity),
+	) < 0
 }
 
 // matches reports whether the line is the free product. A SKU does not match sibling SKUs.

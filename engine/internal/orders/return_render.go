@@ -41,7 +41,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	if err != nil {
 		return nil, err
 	}
-	refundable, err := refundableAfter(rec, res.TotalAmount-r.Sum.Total())
+	refundable, err := refundableAfter(rec, max(res.TotalAmount-r.Sum.Total(), 0))
 	if err != nil {
 		return nil, err
 	}

@@ -246,3 +246,28 @@ func TestRefundsAfterALateDiscount(t *testing.T) {
 		})
 	}
 }
+
+func TestReturnAfterFreeUnitsExceedTheCashLeft(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Product(`{"source_id":"mug","name":"Mug","price":1000}`)
+	w.Create("CARD", `{"gift":{"amount":9000}}`)
+	w.Create("FREE", `{"discount":{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[
+		{"unit_off":1,"unit_type":"p2000","effect":"ADD_MISSING_ITEMS"},{"unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}]}}`)
+
+	sale := w.Redeem("CARD", `,"order":{"source_id":"o",`+saleItems(1, 3500, 1, 5000, 1, 2000)+`}`)
+
+	for line, want := range []struct{ cash, refundable, balance int64 }{{500, 1000, 3000}, {0, 0, 8000}, {0, 0, 9000}} {
+		items := []wire.ReturnItem{{Line: wire.Some(int64(line))}}
+
+		refund, err := w.Orders.Return(t.Context(), w.Call, sale.ID, &wire.ReturnRequest{Items: items})
+		w.OK(err)
+
+		balance := w.Voucher("CARD").Gift.Balance.Value
+		if refund.Amount != want.cash || refund.RefundableAmount != want.refundable || balance != want.balance {
+			t.Errorf("line %d: cash, refundable, balance = %d, %d, %d, want %v", line, refund.Amount, refund.RefundableAmount, balance, want)
+		}
+		if line == 0 {
+			w.Redeem("FREE", `,"order":{"source_id":"o"}`)
+		}
+	}
+}

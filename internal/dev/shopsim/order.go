@@ -17,6 +17,7 @@ type order struct {
 	customer string
 	lines    []line
 	features []Feature
+	named    []string // IDs of the redeemables in its requests
 
 	sale    *Operation // the first redemption request, once generated
 	pending []Operation
@@ -89,6 +90,7 @@ func (o *order) name(redeemables []redeemable) []object {
 	var entries []object
 	for _, r := range redeemables {
 		entries = append(entries, r.entry)
+		o.named = append(o.named, r.id)
 		o.features = append(o.features, r.features...)
 	}
 

@@ -104,7 +104,13 @@ func (o *order) payLate() {
 
 // discountLate redeems a further offer on what a return has left, and then returns another item.
 func (o *order) discountLate() {
-	body := o.checkoutBody(pick(o.shop.dice, o.shop.offers...))
+	// Activities interleave, so the checkout may not have redeemed its own offers yet.
+	offer := pick(o.shop.dice, o.shop.offers...)
+	if slices.Contains(o.named, offer.id) {
+		return
+	}
+
+	body := o.checkoutBody(offer)
 	body["order"] = object{"source_id": o.id}
 
 	o.addWrite(Operation{Kind: kindRedeemMore, Request: post("/v1/redemptions", body)})
