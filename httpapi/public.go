@@ -146,6 +146,7 @@ func publicRedeemVoucher(x *exchange) error {
 	if err := queryTracking(x, &pair.req.TrackingID, wire.KeyInvalidPayload); err != nil {
 		return err
 	}
+	x.call.SingleRedemption = true
 	if err := x.redeemPublic(pair); err != nil {
 		return err
 	}

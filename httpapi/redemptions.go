@@ -212,6 +212,7 @@ func redeemNamed(x *exchange, object, id string) error {
 		return err
 	}
 	x.reachedEngine = true
+	x.call.SingleRedemption = true
 	if err := x.server.engine.Redeem(x.ctx, x.call, &pair.req, &pair.out); err != nil {
 		return err
 	}

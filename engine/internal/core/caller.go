@@ -96,6 +96,9 @@ type Call struct {
 	Languages string
 	// Minimal lets Redeem and RedeemBatch fill only the fields that AppendMinimal writes.
 	Minimal bool
+	// SingleRedemption limits the response to the redemption of the request's only code, even if it
+	// replays one that was stacked with others.
+	SingleRedemption bool
 	// Stale allows reading local state without contacting other nodes. Engine.DataAge bounds its
 	// age.
 	Stale bool

@@ -75,3 +75,24 @@ func TestRetryIsReplayedAfterItsCustomerWasErasedAndReturned(t *testing.T) {
 	redeem()
 	s.uses(code, 2)
 }
+
+func TestBatchItemReplaysACodeThatAChangeAdded(t *testing.T) {
+	s := newStorefront(t)
+	s.Create("TEN", `{"discount":`+percentOffOrder(10)+`}`)
+	s.Create("FIVE", `{"discount":`+percentOffOrder(5)+`}`)
+	s.Redeem("TEN", ","+orderOf("o", "1*a@1000"))
+
+	sale, err := s.changeOrder("o", withCodes("TEN", "FIVE"))
+	s.OK(err)
+
+	item := wire.BatchItem{RedeemRequest: *s.request(withCodes("FIVE"), orderOf("o", "1*a@1000"))}
+	item.IdempotencyKey = "again"
+
+	var out wire.BatchResponse
+	s.OK(s.Redemption.RedeemBatch(s.Context(), s.Call, &wire.BatchRequest{Redemptions: []wire.BatchItem{item}}, &out))
+
+	got, want := out.Results[0].Redemption, sale.Redemptions[1].ID
+	if got == nil || got.ID != want || !got.Replayed {
+		t.Errorf("result = %s, want a replay of %s", jsonOf(t, out.Results[0]), want)
+	}
+}

@@ -91,7 +91,7 @@ func (b *batch) resolve(c core.Call, v catalog.View, item *wire.BatchItem) (*Red
 	case len(item.Redeemables) > 1:
 		return nil, core.Field(&c, wire.KeyNotSupported, "redeemables[1]", "Each batch item must redeem exactly one voucher")
 	}
-	c.Key = item.IdempotencyKey
+	c.Key, c.SingleRedemption = item.IdempotencyKey, true
 	r := b.e.NewRedemption(&c, &item.RedeemRequest)
 	r.UseView(v)
 	err := r.resolveCodes()
@@ -204,7 +204,17 @@ func (b *batch) render(it *batchItem, out *wire.Redemption) error {
 	if !ok {
 		return domain.HistoryError(it.r.Call, err)
 	}
-	return it.r.render(&b.buffer, rec, it.reply.Replayed, out)
+	if rec.Kind != shard.KindOrder {
+		return it.r.render(&b.buffer, rec, it.reply.Replayed, out)
+	}
+
+	var stacked wire.RedeemResponse
+	if err := it.r.Answer(&it.reply, &stacked); err != nil {
+		return err
+	}
+	*out = stacked.Redemptions[0]
+
+	return nil
 }
 
 // batchProposedMax bounds one proposal of a batch to an eighth of a shard's queue.

@@ -35,8 +35,24 @@ func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replaye
 	if err != nil {
 		return core.AsWire(r.Call, err)
 	}
+	if r.Call.SingleRedemption && !r.isStacked() {
+		return r.keepOwnRedemption(s, out)
+	}
 	out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(r.Call, rec)
 	return err
+}
+
+// keepOwnRedemption removes the other codes from the response to a replay.
+func (r *Redemption) keepOwnRedemption(s *render.StoredOrder, out *wire.RedeemResponse) error {
+	own := slices.IndexFunc(s.Children, func(red shard.Record) bool { return r.codeFor(&red) != nil })
+	if own < 0 {
+		return r.errKeyConflict(s.Parent, "")
+	}
+
+	id := r.Service.domain.RedemptionID(s.Children[own].ID)
+	out.Redemptions = slices.DeleteFunc(out.Redemptions, func(red wire.Redemption) bool { return red.ID != id })
+
+	return nil
 }
 
 // renderStackedRedemption renders the parent redemption and each child with the order after that step.
