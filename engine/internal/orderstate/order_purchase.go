@@ -60,7 +60,7 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 		b.Deductions = append(b.Deductions, taken)
 		b.HasFreeUnits = b.HasFreeUnits || hasFreeUnits(s)
 
-		supersedes, err := o.Supersedes(s, sale)
+		supersedes, err := o.supersedes(s, sale)
 		if err != nil {
 			return b, err
 		}
@@ -123,7 +123,7 @@ func (o *ShopOrder) placedBefore(active *render.StoredOrder) (*RedeemedOn, error
 			return nil, err
 		}
 
-		if superseded, err := o.Supersedes(active, placed); !superseded || err != nil {
+		if superseded, err := o.supersedes(active, placed); !superseded || err != nil {
 			return on, err
 		}
 	}
@@ -131,10 +131,10 @@ func (o *ShopOrder) placedBefore(active *render.StoredOrder) (*RedeemedOn, error
 	return nil, nil
 }
 
-// Supersedes reports whether a request describes the order in place of an earlier one, which may be nil.
+// supersedes reports whether a request describes the order in place of an earlier one, which may be nil.
 // Among equal amounts the later lines count, except that returns refer to the first. A request that
 // follows a return has only the remaining items, even if charged gifts make up the amount.
-func (o *ShopOrder) Supersedes(request, earlier *render.StoredOrder) (bool, error) {
+func (o *ShopOrder) supersedes(request, earlier *render.StoredOrder) (bool, error) {
 	if earlier == nil {
 		return true, nil
 	}
