@@ -53,7 +53,8 @@ func (r *ItemReturn) orderToRefund() *promo.Order {
 	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red shard.Record) bool { return red.IsDiscount() })
 	project := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
 
-	if hasDiscount || !r.hasRecordedPayment() || domain.EvaluationOf(project) < wire.Evaluation3 {
+	hasOlderArithmetic := !r.hasRecordedPayment() || domain.EvaluationOf(project) < wire.Evaluation3
+	if !r.Sold.HasOrder || hasDiscount || hasOlderArithmetic {
 		return r.Sold.OrderOrNil()
 	}
 

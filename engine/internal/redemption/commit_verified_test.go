@@ -1,9 +1,14 @@
 package redemption_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -72,4 +77,40 @@ func TestStaleFollowerDoesNotCountInThePeriodOfAReleasedReservation(t *testing.T
 	})
 
 	_ = leader.Declined("SALE", saleCart("bob", 1, 1000), wire.KeyQuantityExceeded)
+}
+
+func TestBatchItemsShareAReadIndex(t *testing.T) {
+	const items = 100
+
+	registries := map[string]*prometheus.Registry{}
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader, func(cfg *bootstrap.Config) {
+		registries[cfg.Membership.Node] = prometheus.NewRegistry()
+		cfg.Registerer = registries[cfg.Membership.Node]
+	})
+
+	follower := cluster.Nodes[1]
+	follower.Create("CARD", `{"gift":{"amount":100000}}`)
+
+	readIndexes := func() (count float64) {
+		for labels, value := range bootstraptest.Gathered(t, registries["b"], "scrip_raftstore_proofs_total") {
+			if strings.Contains(labels, "shard") {
+				count += value
+			}
+		}
+
+		return count
+	}
+
+	item := wire.BatchItem{RedeemRequest: *bootstraptest.Request(t, "CARD", `,"order":{"amount":100}`+saleSession("cart"))}
+	batch := &wire.BatchRequest{Redemptions: slices.Repeat([]wire.BatchItem{item}, items)}
+
+	before := readIndexes()
+	follower.OK(follower.Redemption.RedeemBatch(t.Context(), follower.Call, batch, new(wire.BatchResponse)))
+
+	if got := readIndexes() - before; got != 1 {
+		t.Errorf("read indexes = %v, want 1", got)
+	}
+	if balance := follower.Voucher("CARD").Gift.Balance.Value; balance != 90000 {
+		t.Errorf("balance = %d, want 90000", balance)
+	}
 }

@@ -61,6 +61,8 @@ type batch struct {
 	items     []batchItem
 	responses []wire.Redemption
 	buffer    render.Buffer // owned by the response
+
+	confirmed *core.ShardGroup // the shard that an item confirmed last, or nil
 }
 
 // batchItem is one redemption of a batch.
@@ -118,11 +120,20 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 	if it.err != nil {
 		return
 	}
+
+	// The items arrived together, so one round trip to the leader serves them all.
+	it.r.productsConfirmed = true
+	it.r.Confirmed = b.confirmed != nil && b.confirmed == it.r.Group
+
 	if it.err = it.r.identify(); it.err != nil {
 		return
 	}
 	var known bool
 	it.reply, known, it.err = it.r.Decide(ctx)
+	if it.r.Confirmed && it.err == nil && !b.e.core.IsStandalone() {
+		b.confirmed = it.r.Group
+	}
+
 	it.ready = !known
 	if it.ready && it.r.Customer.Requested == nil {
 		it.cmd, it.err = it.r.Prepare(ctx)
