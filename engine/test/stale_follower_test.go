@@ -2,6 +2,7 @@ package test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -139,8 +140,9 @@ func (s *simulation) catchUp() {
 			defer cancel()
 
 			p := s.processOf(n)
+			call := p.campaigns.Default()
 
-			return p.core.SyncShards(ctx, new(p.campaigns.Default()))
+			return errors.Join(p.core.AwaitReadIndex(ctx, &call, p.core.CatLog), p.core.SyncShards(ctx, &call))
 		})
 	}
 }
