@@ -8,7 +8,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -82,17 +81,14 @@ func TestStaleFollowerDoesNotCountInThePeriodOfAReleasedReservation(t *testing.T
 func TestBatchItemsShareAReadIndex(t *testing.T) {
 	const items = 100
 
-	registries := map[string]*prometheus.Registry{}
-	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader, func(cfg *bootstrap.Config) {
-		registries[cfg.Membership.Node] = prometheus.NewRegistry()
-		cfg.Registerer = registries[cfg.Membership.Node]
-	})
+	metrics := prometheus.NewRegistry()
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader, bootstraptest.MetricsOf("b", metrics))
 
 	follower := cluster.Nodes[1]
 	follower.Create("CARD", `{"gift":{"amount":100000}}`)
 
 	readIndexes := func() (count float64) {
-		for labels, value := range bootstraptest.Gathered(t, registries["b"], "scrip_raftstore_proofs_total") {
+		for labels, value := range bootstraptest.Gathered(t, metrics, "scrip_raftstore_proofs_total") {
 			if strings.Contains(labels, "shard") {
 				count += value
 			}

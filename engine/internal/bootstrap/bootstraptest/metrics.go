@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 )
 
 // Gathered returns a metric's values by label. For a histogram it returns the count.
@@ -28,4 +30,13 @@ func Gathered(t testing.TB, reg prometheus.Gatherer, name string) map[string]flo
 		}
 	}
 	return out
+}
+
+// MetricsOf registers the metrics of one node of a cluster.
+func MetricsOf(node string, reg prometheus.Registerer) func(*bootstrap.Config) {
+	return func(cfg *bootstrap.Config) {
+		if cfg.Membership.Node == node {
+			cfg.Registerer = reg
+		}
+	}
 }
