@@ -153,7 +153,7 @@ func missing(found []string, path string, then, now any) []string {
 
 var volatileFields = []string{"as_of", "request_id", "next_cursor", "cursor", "message", "details", "warning", "processing_time"}
 
-// Normalize removes volatile fields, and those matched by drop, from a response.
+// Normalize removes volatile fields, and those whose name or value drop matches, from a response.
 func Normalize(response []byte, drop func(value any) bool) (json.RawMessage, error) {
 	if len(response) == 0 {
 		return nil, nil
@@ -170,7 +170,7 @@ func clean(v any, drop func(any) bool) {
 	switch v := v.(type) {
 	case map[string]any:
 		for name, member := range v {
-			if slices.Contains(volatileFields, name) || drop(member) {
+			if slices.Contains(volatileFields, name) || drop(name) || drop(member) {
 				delete(v, name)
 				continue
 			}
