@@ -25,7 +25,7 @@ func TestCommandsRequireLogVersion(t *testing.T) {
 	f(&PutDocument{Kind: newestKinds[2].document + 1}, 3)
 	f(&PutDocument{Kind: DocumentTill}, 3)
 	f(&PutDocument{Kind: DocumentTill + 1}, 4)
-	f(&PutDocument{Kind: DocumentBacktestReport + 1}, 5)
+	f(&PutDocument{Kind: DocumentBacktestReport + 1}, 6)
 	f(&Note{}, 2)
 	f(&DeleteDocument{Kind: next}, 2)
 	f(&PutDocuments{Documents: []DocumentEntry{{Kind: DocumentProduct}, {Kind: next}}}, 2)

@@ -2,10 +2,10 @@ package shard
 
 import "encoding/binary"
 
-// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 and 4.
+// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 to 5.
 const (
 	lastKindOfFormat2 = KindPending
-	lastKindOfFormat4 = KindTakeOver
+	lastKindOfFormat5 = KindTakeOver
 )
 
 // Since returns the first active version in which every node can read cmd, which starts with a
@@ -16,8 +16,8 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat4:
-		return 5
+	case kind > lastKindOfFormat5:
+		return 6
 	case flagsOf(cmd)&FlagKeyCheck != 0:
 		return 4
 	case kind > lastKindOfFormat2 || cmd[1] == versionWithLocation:
