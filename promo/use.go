@@ -112,6 +112,46 @@ func (d *Discount) Stage() Stage {
 	return StageItems
 }
 
+// StageIn is Stage for an order with these lines. A shop names its shipping methods itself, so only
+// the lines show that a discount on a product, SKU or collection is one on shipping.
+func (d *Discount) StageIn(items []Item) Stage {
+	stage := d.Stage()
+	if stage == StageShipping || d.coversWholeOrder() {
+		return stage
+	}
+
+	if d.discountsAny(items, (*Item).IsShipping) && !d.discountsAny(items, isNotShipping) {
+		return StageShipping
+	}
+
+	return stage
+}
+
+// StageOf returns the stage of a discount in the stack's order.
+func (s *Stack) StageOf(d *Discount) Stage { return d.StageIn(s.order.Items) }
+
+func isNotShipping(it *Item) bool { return !it.IsShipping() }
+
+// discountsAny reports whether the discount applies to one of the selected lines. Several free
+// products never count, since they can add lines.
+func (d *Discount) discountsAny(items []Item, selected func(*Item) bool) bool {
+	for i := range items {
+		it := &items[i]
+
+		switch {
+		case !selected(it):
+		case d.Kind == Unit:
+			if d.Effect != AddManyItems && d.Gives(it) {
+				return true
+			}
+		case d.inScope(it):
+			return true
+		}
+	}
+
+	return false
+}
+
 func (d *Discount) discountsOnlyShipping() bool {
 	isOther := func(t Target) bool { return !isShipping(t.ID) && !isShipping(t.SourceID) }
 

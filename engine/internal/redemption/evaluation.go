@@ -63,6 +63,7 @@ type Part struct {
 	before           orderAmounts      // of the order before this code, if it has rules
 	converted        bool              // the discount has several currencies, and one was selected
 	maxPayment       int64             // the most that a card may pay; see balanceDue
+	stageCache       stageCache
 	units            unitGrant
 	quoted           *quotedCode // its result in the session's quote, if that applies
 
@@ -83,6 +84,7 @@ func NewEvaluation(in *Input) *Evaluation {
 	ev.Parts = slices.Grow(ev.Parts, len(in.Codes))[:len(in.Codes)]
 	for i := range ev.Parts {
 		ev.Parts[i].copyFrom(&in.Codes[i])
+		ev.Parts[i].stageCache.cart = &ev.Cart.Order
 	}
 	ev.resolveLines()
 	ev.Cart.Fill(in.Project, ev.Order)

@@ -54,11 +54,25 @@ func compareStages(a, b *Part) int {
 	return cmp.Or(cmp.Compare(a.paymentRank(), b.paymentRank()), cmp.Compare(a.stage(), b.stage()))
 }
 
-func (p *Redeemable) stage() promo.Stage {
+// stage classifies the code's discount by the lines of the cart that it applies to.
+func (p *Part) stage() promo.Stage {
 	if p.discount == nil {
 		return promo.StageOrder
 	}
-	return p.discount.Stage()
+
+	// A quote or an order change can replace the discount.
+	if cached := &p.stageCache; cached.discount != p.discount {
+		cached.discount, cached.stage = p.discount, p.discount.StageIn(cached.cart.Items)
+	}
+
+	return p.stageCache.stage
+}
+
+// stageCache holds the stage of a discount in a cart, which sorting reads many times.
+type stageCache struct {
+	cart     *promo.Order
+	discount *promo.Discount
+	stage    promo.Stage
 }
 
 // paymentRank returns 0 for a discount, 1 for a payment with points and 2 for a gift card.

@@ -63,7 +63,7 @@ type selector struct {
 func Select(cart *promo.Stack, offers []Offer, rules *Rules, work *Work) Result {
 	s := &selector{cart: cart, offers: offers, rules: rules, work: work, stages: make([]promo.Stage, len(offers))}
 	for i := range offers {
-		s.stages[i] = offers[i].Discount.Stage()
+		s.stages[i] = cart.StageOf(offers[i].Discount)
 	}
 
 	lost := s.bid()
