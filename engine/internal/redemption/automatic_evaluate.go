@@ -25,7 +25,7 @@ type tierSelection struct {
 	use   promo.Use       // if it is picked
 	lost  string          // a wire.Lost reason if it is not
 
-	missingAmount int64 // see shortfall; set on request
+	missingAmount int64 // see measureNearMisses
 	unreserved    bool  // the request's session does not hold it
 }
 
@@ -58,6 +58,10 @@ func evaluateAutomatic(in *Input) *Evaluation {
 		if released := ev.releaseUnfundedUnits(picked); !failed && !released || !work.AllowsRepeat() {
 			break
 		}
+	}
+
+	if ev.quote && ev.req.Options.NearMisses {
+		ev.measureNearMisses(tiers)
 	}
 
 	ev.listResults(tiers)
@@ -252,6 +256,11 @@ func (ev *Evaluation) arrange(named []*Part, skips []string, picked, tiers []*Pa
 
 	ev.sorted = append(ev.sorted, named...)
 
+	slices.SortStableFunc(ev.sorted, comparePositions)
+}
+
+// comparePositions orders promotions, codes and payments by their stage.
+func comparePositions(a, b *Part) int {
 	// Item codes follow the gifts, because only the promotions compete.
 	position := func(p *Part) int {
 		if p.stage() == promo.StageItems && !p.automatic {
@@ -261,9 +270,7 @@ func (ev *Evaluation) arrange(named []*Part, skips []string, picked, tiers []*Pa
 		return 2 * int(p.stage())
 	}
 
-	slices.SortStableFunc(ev.sorted, func(a, b *Part) int {
-		return cmp.Or(cmp.Compare(a.paymentRank(), b.paymentRank()), cmp.Compare(position(a), position(b)))
-	})
+	return cmp.Or(cmp.Compare(a.paymentRank(), b.paymentRank()), cmp.Compare(position(a), position(b)))
 }
 
 // listResults reduces ev.sorted to what the response lists: the named redeemables, followed by the
