@@ -228,6 +228,10 @@ func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *Custome
 	return nil
 }
 
+// IsUnchanged reports whether EnsureCustomer wrote nothing, because this node already has the
+// requested profile.
+func (r *CustomerRef) IsUnchanged() bool { return r.Create == nil && r.Decrypted.Customer != nil }
+
 // Names appends the identifiers that this request gives the customer.
 func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Service) []shard.Name {
 	if r.Anonymous {

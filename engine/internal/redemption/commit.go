@@ -41,7 +41,7 @@ func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
 	if err := co.transferPooledPoints(ctx); err != nil {
 		return nil, err
 	}
-	if err := co.Service.customers.EnsureCustomer(ctx, co.Call, &co.Customer, co.Group); err != nil {
+	if err := co.saveCustomer(ctx); err != nil {
 		return nil, err
 	}
 	cmd, err := op.Command()

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
 )
 
 // A follower may evaluate a request on stale state. The shard checks that the command takes no more
@@ -71,11 +70,46 @@ func (co *Checkout) confirmProducts(ctx context.Context) error {
 func (ev *Evaluation) dependsOnProducts() bool {
 	order := ev.effectiveOrder()
 	needsPrice := order != nil && orderstate.LacksPrice(order.Items)
-	givesUnits := func(p *Part) bool { return p.discount != nil && p.discount.Kind == promo.Unit }
 
-	if needsPrice || slices.ContainsFunc(ev.chosen, givesUnits) {
+	if needsPrice || slices.ContainsFunc(ev.chosen, (*Part).readsLines) {
 		return ev.readProducts || ev.Service.domain.HasProducts(ev.View, ev.Project.Ordinal)
 	}
 
 	return ev.readProducts
+}
+
+// readsLines reports whether the code's discount or rules read the order's lines, which resolveLines
+// completes with the IDs and metadata of stored products.
+func (p *Part) readsLines() bool {
+	if p.discount != nil && p.discount.NeedsOrder() {
+		return true
+	}
+
+	return slices.ContainsFunc(p.Rules, func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
+}
+
+// saveCustomer creates the request's customer or updates their profile. The shard verifies an update,
+// but not the conclusion that none is needed, so that comparison is repeated on confirmed state.
+func (co *Checkout) saveCustomer(ctx context.Context) error {
+	node, service := co.Service.core, co.Service.customers
+
+	isCurrent := node.IsStandalone() || co.profilesConfirmed || co.Confirmed && len(node.Shards) == 1
+	if isCurrent || co.Customer.Requested == nil {
+		return service.EnsureCustomer(ctx, co.Call, &co.Customer, co.Group)
+	}
+
+	requested := co.Customer
+
+	err := service.EnsureCustomer(ctx, co.Call, &co.Customer, co.Group)
+	if err != nil || !co.Customer.IsUnchanged() {
+		return err
+	}
+
+	if err := node.SyncShards(ctx, co.Call); err != nil {
+		return err
+	}
+
+	co.Customer, co.profilesConfirmed = requested, true
+
+	return service.EnsureCustomer(ctx, co.Call, &co.Customer, co.Group)
 }

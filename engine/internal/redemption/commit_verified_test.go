@@ -1,6 +1,7 @@
 package redemption_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -109,4 +110,57 @@ func TestBatchItemsShareAReadIndex(t *testing.T) {
 	if balance := follower.Voucher("CARD").Gift.Balance.Value; balance != 90000 {
 		t.Errorf("balance = %d, want 90000", balance)
 	}
+}
+
+func TestStaleFollowerKeepsAProfileThatIsSetBack(t *testing.T) {
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader)
+	leader, follower := storefront{&world{World: cluster.Nodes[0]}}, cluster.Nodes[1]
+
+	code := leader.offer(amountOffOrder(100))
+	customer := func(newsletter string) string {
+		return `"order":{"amount":1000},"customer":{"source_id":"ann","metadata":{"newsletter":` + newsletter + `}}`
+	}
+
+	leader.sell(900, withCodes(code), customer("false"))
+
+	optOut := bootstraptest.Request(t, code, ","+customer("false"))
+	follower.RedeemWhileStale(optOut, func() { leader.sell(900, withCodes(code), customer("true")) })
+
+	stored, err := leader.Customers.Customer(t.Context(), leader.Call, "ann")
+	leader.OK(err)
+
+	if got, _ := stored.Metadata.Field("newsletter"); string(got) != "false" {
+		t.Errorf("newsletter = %s, want false", got)
+	}
+}
+
+func TestStaleFollowerReadsCurrentProductMetadata(t *testing.T) {
+	const order = `,"order":{"items":[{"product_id":"shirt","price":1000,"quantity":1}]}`
+
+	cluster := bootstraptest.NewCluster(t, 3, bootstraptest.StableLeader)
+	leader, follower := storefront{&world{World: cluster.Nodes[0]}}, cluster.Nodes[2]
+
+	leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
+	code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
+
+	follower.OK(follower.Core.AwaitReadIndex(t.Context(), &follower.Call, follower.Core.CatLog))
+	follower.OK(follower.Core.SyncShards(t.Context(), &follower.Call))
+
+	redemption := follower.Redemption.NewRedemption(&follower.Call, bootstraptest.Request(t, code, order))
+	defer redemption.Release()
+
+	follower.OK(redemption.Begin(t.Context()))
+
+	cluster.Net.Cut("a", "c")
+	leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"no"}}`)
+
+	// Without the leader's messages, a follower that confirms its products can only time out.
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	defer cancel()
+
+	if _, _, err := redemption.Decide(ctx); err == nil {
+		t.Error("the follower accepted the code on outdated metadata")
+	}
+
+	cluster.Net.Heal()
 }

@@ -34,6 +34,7 @@ type loader struct {
 	Confirmed  bool   // leadership was confirmed after the request arrived
 
 	productsConfirmed bool // see confirmProducts
+	profilesConfirmed bool // see saveCustomer
 	viewsTimedOut     bool // the request has waited for the views in vain
 }
 

@@ -39,11 +39,7 @@ func (svc *Service) RedeemBatch(ctx context.Context, c core.Call, req *wire.Batc
 		b.decide(ctx, &b.items[i])
 	}
 	b.createCustomers(ctx)
-	for i := range b.items {
-		if it := &b.items[i]; it.ready && it.cmd == nil && it.err == nil {
-			it.cmd, it.err = it.r.Prepare(ctx)
-		}
-	}
+	b.prepareRemaining(ctx)
 	b.proposeAll(ctx)
 	out.Results = out.Results[:0]
 	for i := range b.items {
@@ -137,6 +133,22 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 	it.ready = !known
 	if it.ready && it.r.Customer.Requested == nil {
 		it.cmd, it.err = it.r.Prepare(ctx)
+	}
+}
+
+// prepareRemaining encodes the commands of the items that create or update their customer.
+func (b *batch) prepareRemaining(ctx context.Context) {
+	profilesConfirmed := false // one round trip to the leader serves all items
+
+	for i := range b.items {
+		it := &b.items[i]
+		if !it.ready || it.cmd != nil || it.err != nil {
+			continue
+		}
+
+		it.r.profilesConfirmed = profilesConfirmed
+		it.cmd, it.err = it.r.Prepare(ctx)
+		profilesConfirmed = it.r.profilesConfirmed
 	}
 }
 
