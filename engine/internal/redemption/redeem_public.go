@@ -131,13 +131,19 @@ func (in *Input) redactDecline(p *Part, reason *wire.Error) *wire.Error {
 // redactError applies input.told to a redemption's final error.
 func (co *Checkout) redactError(err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
-	if core.AsShopper(co.Call) == nil || !ok || len(co.Codes) == 0 {
+	if core.AsShopper(co.Call) == nil || !ok {
 		return err
 	}
 	if _, refused := coupon.RefusalOf(e.Key); !refused || e.Key == wire.KeyCapacity || e.ResourceType == "customer" {
 		return err
 	}
-	return co.redactDecline(co.blamedPart(), e)
+
+	code := co.blamedPart()
+	if code == nil {
+		return err // the request names no code whose existence the error could reveal
+	}
+
+	return co.redactDecline(code, e)
 }
 
 // RedactCustomer removes customer data that an anonymous caller did not supply, since the ID gives
