@@ -101,9 +101,13 @@ func TestPayingValidationChecksTheMetadataThatItCarries(t *testing.T) {
 	_, err := s.Campaigns.PutMetadataSchema(s.Context(), s.Call, "", bootstraptest.Decode[wire.MetadataSchemaPut](s, schema))
 	s.OK(err)
 
-	s.price(900, codes, order, payingSession, `"metadata":{"store":7}`)
+	s.price(900, automatically, codes, order, payingSession, `"metadata":{"store":7}`)
 
-	invalid := s.request(codes, order, payingSession, `"metadata":{"store":"7"}`)
+	// Without automatic promotions, only the redemption is checked.
+	s.price(900, codes, order, payingSession, `"metadata":{"store":"7"}`)
+	s.rejects(wire.KeyInvalidPayload, codes, order, payingSession, `"metadata":{"store":"7","payment":"card"}`)
+
+	invalid := s.request(automatically, codes, order, payingSession, `"metadata":{"store":"7"}`)
 	s.Wants(s.Redemption.Validate(s.Context(), s.Call, invalid, new(wire.ValidationResponse)), wire.KeyInvalidPayload)
 }
 

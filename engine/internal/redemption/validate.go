@@ -172,7 +172,10 @@ func (val validation) begin(ctx context.Context) error {
 	}
 	val.encodeOrder()
 	val.prepareQueries()
-	if session := val.req.Session; session != nil && session.Paying {
+
+	// Clients that predate automatic promotions may send other metadata than they redeem with.
+	isPaying := val.req.Session != nil && val.req.Session.Paying
+	if isPaying && val.req.Options.AutomaticPromotions {
 		if err := val.checkSchemas(); err != nil {
 			return err
 		}
