@@ -10048,7 +10048,7 @@ components:
         banner: {type: string, description: 'The text to show to shoppers.'}
         campaign_id: {type: string, description: 'The ID of the campaign.'}
         discount: {$ref: '#/components/schemas/Discount'}
-        missing_amount: {type: integer, description: 'The additional order amount required, in minor units.'}
+        missing_amount: {type: integer, description: 'The difference to the minimum, in minor units. For a minimum on `order.total_amount`, it is an amount after discounts.'}
         message: {type: string, description: 'The missing amount as text, such as "12.00 more".'}
     PromotionValidationRequest:
       description: The order and customer to find promotions for. All other validation fields are also accepted.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,10 +12,7 @@ import (
 // them again as exchange.hide does is too slow.
 
 // echoesOnly reports whether responses may echo only the request's customer data.
-func (x *exchange) echoesOnly() bool {
-	c := &x.call.Caller
-	return c.Limits != 0 && !c.LegacyRights && !c.May(staff.Customers, staff.Read)
-}
+func (x *exchange) echoesOnly() bool { return x.call.Caller.EchoesOnly() }
 
 // redactRedemption reduces r to the request's customer data. A replay needs more redaction, since the
 // original request may have included more.

@@ -34,6 +34,12 @@ func (c *Caller) May(a staff.Area, right staff.Right) bool {
 	return c.Limits.May(a, right)
 }
 
+// EchoesOnly reports whether the caller is a key whose responses may contain only the customer data
+// of its own request.
+func (c *Caller) EchoesOnly() bool {
+	return c.Limits != 0 && !c.LegacyRights && !c.May(staff.Customers, staff.Read)
+}
+
 // callerState holds the caller state that only the engine may set.
 type callerState struct {
 	// Token identifies the presented token, so that access expires with it. 0 binds only to the

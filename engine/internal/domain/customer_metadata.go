@@ -96,6 +96,14 @@ func changeItems(requested []byte, change func(int, *wire.OrderItem)) []byte {
 	return wire.AppendItems(nil, items)
 }
 
+// PlaceholderKey marks the metadata that replaces a line's own for callers who may not read it.
+const PlaceholderKey = `"scrip_redacted":`
+
+// IsPlaceholder reports whether compacted metadata is such a replacement, or an edited one.
+func IsPlaceholder(metadata wire.Raw) bool {
+	return bytes.Contains(metadata, []byte(PlaceholderKey))
+}
+
 // HasStrings reports whether compacted metadata may contain a string.
 func HasStrings(metadata wire.Raw) bool {
 	return bytes.Contains(metadata, []byte(`:"`)) || bytes.ContainsRune(metadata, '[')

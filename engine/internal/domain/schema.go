@@ -142,7 +142,7 @@ func CheckOrderMetadata(o *wire.Order, prefix string, check func(object, field s
 		}
 	}
 	for i := range o.Items {
-		if len(o.Items[i].Metadata) == 0 {
+		if len(o.Items[i].Metadata) == 0 || IsPlaceholder(o.Items[i].Metadata) {
 			continue
 		}
 		if err := check(schemaOrderItem, prefix+"items["+strconv.Itoa(i)+"].metadata", o.Items[i].Metadata); err != nil {

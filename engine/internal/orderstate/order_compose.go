@@ -35,6 +35,12 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err := svc.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
 		return nil, err
 	}
+	if now.Items, err = svc.ResolvePlaceholders(c, was, now.Items); err != nil {
+		return nil, err
+	}
+	if err := CheckResolved(c, "items", now.Items); err != nil {
+		return nil, err
+	}
 	if err := was.checkCurrencyChange(c, in, now.Currency); err != nil {
 		return nil, err
 	}

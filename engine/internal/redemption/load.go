@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -183,6 +184,9 @@ func (ld *loader) checkLoaded(ctx context.Context) error {
 	}
 	if err := ld.loadMultiCapture(ctx); err != nil {
 		return err
+	}
+	if err := orderstate.CheckResolved(ld.Call, "order.items", ld.effectiveItems()); err != nil {
+		return cmp.Or(ld.confirm(ctx), err) // this node may have missed the order
 	}
 	return ld.checkCount()
 }

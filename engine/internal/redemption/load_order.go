@@ -81,6 +81,9 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if ld.priorOrder.withLines, err = ld.withStoredLines(o); err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}
+	if err := ld.resolvePlaceholders(o); err != nil {
+		return err
+	}
 	if ld.req.Order.Currency == "" || ld.reconciled() != nil {
 		return nil
 	}
@@ -221,4 +224,17 @@ func (ld *loader) withStoredLines(o *orderstate.ShopOrder) (*wire.Order, error) 
 		return nil, nil
 	}
 	return &own, nil
+}
+
+// resolvePlaceholders restores the metadata of lines that an earlier response has redacted.
+func (ld *loader) resolvePlaceholders(stored *orderstate.ShopOrder) (err error) {
+	if !orderstate.HasPlaceholders(ld.req.Order.Items) {
+		return nil
+	}
+
+	order := *cmp.Or(ld.priorOrder.withLines, ld.req.Order)
+	order.Items, err = ld.Service.orderState.ResolvePlaceholders(ld.Call, stored, order.Items)
+	ld.priorOrder.withLines = &order
+
+	return err
 }

@@ -176,6 +176,10 @@ func (ld *loader) isSelfContainedDiscount() bool {
 	}
 
 	order := ld.req.Order
+	if orderstate.HasPlaceholders(order.Items) {
+		return false
+	}
+
 	hasPricedLines := len(order.Items) > 0 && !orderstate.LacksPrice(order.Items)
 
 	return !ld.req.Past && (order.Amount.Set || hasPricedLines)

@@ -273,7 +273,10 @@ func (rep *replacement) edit(e *Service, c *core.Call, requested *wire.Order) er
 		if len(o.Items) == 0 {
 			beside = 0
 		}
-		items := orderstate.WithoutReturned(requested.Items)
+		items, err := e.orderState.ResolvePlaceholders(c, rep.order, orderstate.WithoutReturned(requested.Items))
+		if err != nil {
+			return err
+		}
 		if orderstate.HasTax(requested.Items) {
 			beside = orderstate.Retaxed(beside, o.Items, items)
 		}

@@ -208,6 +208,7 @@ func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResul
 	if it.err == nil {
 		red := &b.responses[i]
 		if it.err = b.render(it, red); it.err == nil {
+			it.r.redactOrderLines(red.Order)
 			b.e.Metrics.redeemed(it.reply.Replayed)
 			return wire.BatchResult{Status: http.StatusOK, Redemption: red}
 		}

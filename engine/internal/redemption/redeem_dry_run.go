@@ -73,6 +73,7 @@ func (co *Checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 	if out.Parent != nil {
 		out.Parent.Dry = true
 	}
+	co.redactResponseLines(out)
 	out.Inapplicable, out.Skipped, err = co.Service.decodeOmitted(co.Call, rec)
 	return err
 }

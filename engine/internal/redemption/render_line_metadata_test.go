@@ -1,0 +1,39 @@
+package redemption_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/staff"
+)
+
+func TestLineMetadataOfAnEarlierRedemption(t *testing.T) {
+	t.Parallel()
+
+	cases := map[string]struct {
+		format       uint32
+		legacyRights bool
+		wantShown    bool
+	}{
+		"checkout key":  {catalog.Format6, false, false},
+		"legacy rights": {catalog.Format6, true, true},
+		"older nodes":   {catalog.Format5, false, true},
+	}
+
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			s := storefront{&world{World: bootstraptest.New(t, 1, bootstraptest.Older(c.format))}}
+			first, second := s.offer(amountOffOrder(100)), s.offer(amountOffOrder(200))
+			s.sell(900, withCodes(first), `"order":{"source_id":"o","items":[{"source_id":"ring","price":1000,"quantity":1,"metadata":{"note":"private"}}]}`)
+
+			s.Call.Caller.Limits, s.Call.Caller.LegacyRights = staff.KeyLimits(staff.Checkout, nil), c.legacyRights
+			line := s.price(700, withCodes(second), `"order":{"source_id":"o"}`).Order.Items[0]
+
+			if shown := strings.Contains(string(line.Metadata), "private"); shown != c.wantShown {
+				t.Errorf("metadata = %s, want it shown: %t", line.Metadata, c.wantShown)
+			}
+		})
+	}
+}
