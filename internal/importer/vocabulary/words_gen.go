@@ -188,6 +188,15 @@ const End = " end until till thru through expire expiry expiration expiring vali
 // Target: A possible discount target column.
 const Target = " product item sku variant plan service course class ticket event department dept category categories collection brand treatment room membership subscription package group segment tier channel country countries region location type "
 
+// Restricting: What or whom a discount is for. An unknown column with one of these stops the import.
+const Restricting = " sku variant variation category categories subcategory vendor manufacturer supplier plan service course class classes ticket event treatment room membership subscription package bundle segment tier role customergroup usergroup customertype customertag paymentmethod shippingmethod deliverymethod allowed eligible applicable included except allowlist blocklist denylist produkte marken hersteller kategorien warengruppe warengruppen kollektion kundengruppe kundengruppen veranstaltung marque fabricant événement marca fabricante colección evento prodotti marchio produttore collezione merk merken producten collectie klantgroep marka producent produkty produto coleção značka výrobce varumärke ürün termék gyártó " + TargetNames
+
+// NotRestricting: Make a header with a Restricting word a label: Support ticket, Brand logo.
+const NotRestricting = " support agent manager ambassador note comment logo image date "
+
+// Places: Where a code is from. Only a list of them is a restriction: Regions, store_ids.
+const Places = " channel saleschannel region country market department location store shop branch outlet website "
+
 // Secret: A card's secret. The column is omitted unless it is mapped.
 const Secret = " pin pincode cvv cvc csc cvv2 password passcode secret securitycode validationcode verificationcode accesscode scratchcode cardsecuritycode geheimzahl passwort sicherheitscode codesecret motdepasse contraseña códigodeseguridad senha pinkod pinkód "
 
@@ -202,6 +211,21 @@ const LoginNames = " salt secret secretcode secretkey secretword secretanswer ac
 
 // LoginWords: Header words for customer credentials: Kunden-PIN, pw_hash.
 const LoginWords = " pin pins pincode pw pwd mdp pinkod pinkód "
+
+// HandleNames: Headers for the key that all variants of a product share.
+const HandleNames = " handle urlhandle producthandle "
+
+// ParentNames: Headers for the ID or SKU of a variant's parent row.
+const ParentNames = " parent parentid parentsku parentproduct parentproductid parentsourceid postparent variantof übergeordnetesprodukt vaterartikel superior genitore hoofd "
+
+// ProductClassNames: Headers that variants inherit, without digits or a leading "product".
+const ProductClassNames = " vendor brand brands brandname brandid manufacturer category categories categoryid subcategory collection collections tag tags department season gender taxproductcat taxproducttag taxproductbrand marke marken hersteller kategorie kategorien warengruppe schlagwörter marque marques catégorie catégories étiquettes marca marcas categoría categorías etiquetas marchio marchi merk merken categorieën marka marki kategoria tagi "
+
+// HandleSharedNames: Further headers that variants with one handle inherit.
+const HandleSharedNames = " type customproducttype standardizedproducttype standardproducttype status published publishedononlinestore giftcard optionname googleshoppinggoogleproductcategory "
+
+// DescriptionWords: Words in the header of page content, which may be shortened.
+const DescriptionWords = " description body html content excerpt text details features specifications instructions note notes images gallery beschreibung kurzbeschreibung produktbeschreibung artikelbeschreibung langtext bilder descripción imágenes descrizione immagini beschrijving omschrijving afbeeldingen opis descrição popis beskrivning beskrivelse açıklama leírás "
 
 // ReceiptNames: Fallback headers for "orders: source_id".
 const ReceiptNames = " id no nr receipt receiptnumber receiptno invoice invoicenumber invoiceno transactionid reference ref beleg belegnummer belegnr bon bonnummer bonnr rechnungsnummer rechnungsnr ticket ndeticket facture ndefacture référence factura númerodefactura referencia scontrino fattura factuurnummer numerfaktury paragon számlaszám " + NumberNames
@@ -223,6 +247,15 @@ const OrderShippingNames = " shipping shippingamount shippingtotal totalshipping
 
 // OrderTaxNames: Headers for tax on top of the prices. Do not list VAT, which consumer prices include.
 const OrderTaxNames = " tax taxes taxamount taxtotal totaltax salestax ordertax ordersalestax ordertotaltaxamount "
+
+// OrderFeeNames: Headers for fees that a customer was charged. Do not list "Fee", which the shop pays in Stripe's and Square's exports.
+const OrderFeeNames = " feeamount feetotal orderfee surcharge servicecharge servicecharges handlingfee codfee giftwrapfee zuschlag nachnahmegebühr "
+
+// ProvinceNames: Status headers that also name a part of an address.
+const ProvinceNames = " state état estado stato "
+
+// PostalWords: Words in the other headers of an address.
+const PostalWords = " city town zip zipcode postcode postal pincode country county region street suburb ville pays ciudad municipio país città provincia cidade cep "
 
 // OrderPaid: Order status: paid.
 const OrderPaid = " paid authorized processing complete completed shipped delivered succeeded success bezahlt abgeschlossen versendet versandt geliefert erledigt payé payée terminé terminée expédié expédiée livré livrée paiementaccepté pagado completado enviado entregado pagato completato spedito consegnato betaald afgerond verzonden geleverd opłacone zapłacone zrealizowane wysłane dostarczone pago concluído entregue ödendi tamamlandı teslimedildi zaplaceno dokončeno vyřízeno odesláno betald slutförd skickad levererad betalt gennemført afsendt leveret fullført levert fizetve kifizetve teljesítve kiszállítva "
@@ -531,6 +564,7 @@ var Products = []Column{
 var Orders = []Column{
 	{"source_id", " ordersourceid sourceid order ordernumber orderno ordernr orderid orderref orderreference bestellnummer bestellnr bestellung auftragsnummer auftragsnr auftrag commande numérodecommande ndecommande ncommande référencecommande pedido númerodepedido nºdepedido nºpedido ndepedido ordine numeroordine numerodordine nordine bestelnummer ordernummer bestelling zamówienie numerzamówienia nrzamówienia númerodopedido encomenda sipariş siparişno siparişnumarası objednávka čísloobjednávky beställningsnummer ordre ordrenummer ordrenr rendelés rendelésszám rendelésszáma rendelésazonosító "},
 	{"created_at", " createdat orderdate dateoforder orderedat orderedon placedat placedon purchasedate saledate datecreated created bestelldatum auftragsdatum bestelltam kaufdatum erstelltam datedecommande datedelacommande datedachat fechadelpedido fechadepedido fechadecompra dataordine datadellordine besteldatum orderdatum datazamówienia datadopedido sipariştarihi datumobjednávky beställningsdatum ordredato rendelésdátuma "},
+	{"created_time", " createdtime time ordertime saletime purchasetime transactiontime invoicetime timeofday timecreated uhrzeit zeit bestellzeit heure hora ora orario tijd tijdstip godzina saat čas tid klockslag idő időpont "},
 	{"total_amount", " totalamount total ordertotal grandtotal totalprice totalpaid amountpaid ordervalue gesamt gesamtbetrag gesamtsumme gesamtpreis summe endbetrag rechnungsbetrag bestellwert montanttotal totalttc totalpayé importetotal totaldelpedido totale importototale totaleordine totaal totaalbedrag suma razem wartośćzamówienia valortotal toplam toplamtutar geneltoplam celkem celkovácena totalt totalbelopp summa ialt totalbeløb totalbeløp végösszeg összesen fizetendő "},
 	{"discount_amount", " voucheramount totaldiscountamount discountamount discount discounts discounttotal totaldiscount couponamount rabatt rabattbetrag nachlass gutscheinbetrag remise réduction montantdelaremise descuento sconto korting rabat zniżka desconto indirim indirimtutarı sleva kedvezmény "},
 	{"refunded_amount", " refundedamount amountrefunded totalrefunded refunded refund refunds refundamount returned erstattet erstattung rückerstattung retoure remboursé remboursement reembolsado reembolso devolución rimborsato rimborso terugbetaald terugbetaling zwrot zwrócono iade iadetutarı vráceno återbetalt återbetalning refunderet refundert visszatérítés visszatérítve "},
