@@ -266,7 +266,8 @@ func (t *Talk) raiseCombined(some []*question, settled map[*question]bool) {
 		t.raised = append(t.raised, q)
 	}
 	for i, of := range some {
-		q.demoted = q.demoted || of.demoted && !of.advisory && !settled[of]
+		stops := of.required || of.demoted && !of.advisory
+		q.demoted = q.demoted || stops && !settled[of]
 		switch {
 		case !answered || settled[of]:
 		case slices.Contains(q.chosen, q.choices[i+1]):

@@ -20,6 +20,7 @@ type question struct {
 	priority  priority
 	demoted   bool // demoted by ownQuestionsMax, or a combined question with such a column
 	advisory  bool // the column may become metadata without an answer
+	required  bool // the column stops the import even from within a combined question
 	choices   []*choice
 	values    []*value // distinguished by the choices
 	ambiguity *wire.Doubt

@@ -122,6 +122,9 @@ func (l *Codes) Ask(t *Talk) {
 		if l.rejects(c) {
 			q.priority = max(q.priority, priorityCombined) // Q1
 		}
+		if l.hasDiscounts(kind) && c.isRestriction() {
+			q.require()
+		}
 		all = append(all, q)
 	}
 	t.raiseColumns(all)

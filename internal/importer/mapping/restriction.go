@@ -1,0 +1,38 @@
+package mapping
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
+
+// isRestriction reports whether an unknown column limits what, where or whom a discount is for.
+// Stored as metadata, it would turn 50% off one brand into 50% off everything.
+func (c *column) isRestriction() bool {
+	if c.field != "" || c.all(isNeutral) || c.headerMatches(vocabulary.NotRestricting) {
+		return false
+	}
+
+	name := spelling.Fold(c.header)
+	subject := strings.TrimSuffix(strings.TrimSuffix(name, "s"), "id")
+	if c.headerMatches(vocabulary.Restricting) || hasStem(vocabulary.Restricting, subject) {
+		return true
+	}
+
+	// One place labels a code. A list of places, or of unknown things, selects among them.
+	listsPlaces := name == subject+"s" && vocabulary.Has(vocabulary.Places, subject)
+	listsIDs := slices.Contains(vocabulary.Words(c.header), "ids")
+
+	return listsPlaces || listsIDs && (c.headerMatches(vocabulary.Places) || !c.isHarmless())
+}
+
+// require makes a question stop the import. It leaves the ranking of the other questions, and so
+// their IDs, unchanged.
+func (q *question) require() {
+	q.required, q.advisory = true, false
+	if q.priority == priorityNone {
+		q.priority = priorityExtra
+	}
+}
