@@ -47,6 +47,8 @@ type ImportParams struct {
 	// parser.
 	Rows    int64               `json:"rows,omitempty"`
 	Reading *wire.ImportReading `json:"reading,omitempty"`
+	// Variants completes each variant in a product file from its product. It requires catalog.Format6.
+	Variants bool `json:"variants,omitempty"`
 	// Named sends codes to their row's campaign. Into names one campaign for all codes.
 	Named bool   `json:"named,omitempty"`
 	Into  string `json:"into,omitempty"`

@@ -9,11 +9,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
-	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -50,7 +47,7 @@ func (w *jobRun) openRows(ctx context.Context) (src *source, rows int64, err err
 	if !isUploadName(w.job.Spool) {
 		return nil, 0, failf(wire.KeyInternalError, "the job has no spooled file")
 	}
-	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, reading: p.Reading}
+	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, reading: p.Reading, variants: p.Variants}
 	if err := src.checkDigest(w.job.Digest); err != nil {
 		return nil, 0, err
 	}
@@ -162,7 +159,12 @@ type RowsFile struct {
 // Rows visits each valid row of a spooled file. Rows must not be retained. An unreadable file
 // yields a *spreadsheet.FileError.
 func (r *Runner) Rows(ctx context.Context, name, kind, format string, visit func(*Row)) (f RowsFile, err error) {
-	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
+	return r.RowsWith(ctx, name, kind, &ImportParams{Format: format}, visit)
+}
+
+// RowsWith is like Rows, but reads the file as a job with the given parameters would.
+func (r *Runner) RowsWith(ctx context.Context, name, kind string, p *ImportParams, visit func(*Row)) (f RowsFile, err error) {
+	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading, variants: p.Variants}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
 	f.Notes, err = src.rows(func(row *Row, bad *csvrows.Error) error {
 		f.Header = row.Header
@@ -181,7 +183,7 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string, visit func
 // TryRows dry-runs a spooled file and adds the results to report. try returns each row's object
 // name and error.
 func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
-	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading}
+	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading, variants: p.Variants}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
 	rejects, row, before := make(rejectKinds), int64(0), r.written()
 	_, err := src.rows(func(entry *Row, unreadable *csvrows.Error) error {
@@ -246,37 +248,7 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 			return eachCells(slices.Clone(header), lines.Read, yield)
 		})
 	}
-	f, err := s.fs.Open(s.path, vfs.SequentialReadsOption)
-	if err != nil {
-		return nil, fmt.Errorf("open the spooled file: %w", err)
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	info, err := f.Stat()
-	if err != nil {
-		return nil, err
-	}
-	t, err := spreadsheet.Open(&contextReaderAt{s.ctx, f}, info.Size(), spreadsheet.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
-	var fileErr *spreadsheet.FileError
-	if errors.As(err, &fileErr) {
-		return nil, failf(wire.KeyInvalidPayload, "%s", fileErr.Message)
-	}
-	if err != nil {
-		return nil, err
-	}
-	if s.reading != nil {
-		t.Rewrite(mapping.Rewriter(t.Header(), s.reading.Map))
-	}
-	header := (&ImportParams{Reading: s.reading}).Meant(t.Header())
-	if key := s.key(header); key >= 0 {
-		t.Key(key)
-	}
-	err = eachCells(header, wholeVariants(header, t.Read), func(row *Row, bad *csvrows.Error) error {
-		if s.reading != nil {
-			row.Dates = s.reading.Dates
-		}
-		return yield(row, bad)
-	})
-	return t.Notes(), err
+	return s.tableRows(yield)
 }
 
 func eachCells(header []string, read func() ([]string, error), yield func(*Row, *csvrows.Error) error) error {

@@ -9,6 +9,8 @@ import (
 // wholeVariants normalizes a Shopify product export to one complete row per variant. It fills in
 // titles, skips image-only rows, and uses the handle for products without variants or SKU. Other
 // files pass through.
+//
+// It is the reader of jobs without ImportParams.Variants, which must count rows as v1.4.0 does.
 func wholeVariants(header []string, read func() ([]string, error)) func() ([]string, error) {
 	at := func(name string) int {
 		return slices.IndexFunc(header, func(cell string) bool { return strings.EqualFold(strings.TrimSpace(cell), name) })

@@ -32,6 +32,8 @@ type source struct {
 	collections, segments []string        // referenced by corrections
 	// reading is nil for legacy jobs.
 	reading *wire.ImportReading
+	// variants is ImportParams.Variants.
+	variants bool
 	// key returns the identifying column or -1. It is set only for non-legacy row jobs.
 	key func(header []string) int
 	// header maps a documented column name to the file's. It is nil for JSON.

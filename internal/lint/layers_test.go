@@ -18,7 +18,7 @@ var layers = [][]string{
 	{"internal/importer/csvrows", "internal/importer/extsort"},
 	{"wire", "internal/importer/spreadsheet"},
 	{"internal/importer/headers", "internal/eventtypes"},
-	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders"},
+	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},
 	{"internal/importer/mapping"},
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},

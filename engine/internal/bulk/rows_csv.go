@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/products"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -123,10 +124,16 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	if email, _ := object["email"].(string); email != "" && object["id"] == nil && coupon.EmailName(email, false) == "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "email", "is "+strconv.Quote(email)+", which is not an email address: use one like ann@shop.example, or leave it empty")
 	}
-	return joinObject(object, metadata, address)
+	return joinObject(k, object, metadata, address)
 }
 
-func joinObject(object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
+func joinObject(k *rowKind, object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
+	if k.isProduct() {
+		if _, err := products.FitMetadata(metadata); err != nil {
+			return nil, err
+		}
+	}
+
 	headers.JoinName(object)
 	if len(metadata) > 0 {
 		object["metadata"] = metadata

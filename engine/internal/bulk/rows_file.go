@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -71,6 +72,11 @@ func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 	if err := b.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
 		return err
 	}
+	if file.params.Variants {
+		if err := b.core.VersionFor(ctx, catalog.Format6); err != nil {
+			return core.Replication(c, err)
+		}
+	}
 	put.Total = file.params.Rows
 	if put.Params, err = file.params.Encode(); err != nil {
 		return core.AsWire(c, err)
@@ -96,6 +102,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	var list *mapping.Objects
 	var session *mapping.Talk
 	var last []string
+	var long longDescriptions
 	opts := new(wire.ImportReading)
 	begin := func(header []string) {
 		session = mapping.NewTalk(k.list, header, req.Answers, b.savedAnswers(c))
@@ -103,7 +110,8 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		session.Bind(k.detect(header), nil, opts)
 		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: opts}).Meant(header))
 	}
-	file, err := b.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
+	f.params.Variants = req.Kind == wire.AsyncProductsImport && b.core.AllowsVersion(catalog.Format6)
+	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {
 		if req.Format != FormatCSV {
 			return
 		}
@@ -112,9 +120,11 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		}
 		if cells := session.Observe(row.Cells); cells != nil {
 			list.Add(cells, 0)
+			long.add(&k, row.Header, session.Fields(), cells)
 			last = append(last[:0], cells...)
 		}
 	})
+	err = cmp.Or(err, long.err)
 	var bad *spreadsheet.FileError
 	switch {
 	case errors.As(err, &bad):
@@ -130,6 +140,8 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		begin(file.Header)
 	}
 	f.header, r.Notes = file.Header, append(r.Notes, file.Notes...)
+	r.Notes = append(r.Notes, long.notes()...)
+	f.settleVariants(&k)
 	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
 		list.Ask(session, opts)

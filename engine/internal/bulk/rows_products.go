@@ -1,0 +1,59 @@
+package bulk
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/products"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+func (k *rowKind) isProduct() bool {
+	return k.schema == domain.SchemaProduct || k.schema == domain.SchemaSKU
+}
+
+// settleVariants keeps ImportParams.Variants only if the file needs it.
+func (f *rowsFile) settleVariants(k *rowKind) {
+	hasVariants := k.schema == domain.SchemaProduct && products.HasVariants(f.header)
+	if hasVariants && !f.params.Variants {
+		f.report.Notes = append(f.report.Notes, "variants do not inherit from their product until the upgrade is finalized: import the file again then")
+	}
+
+	f.params.Variants = f.params.Variants && hasVariants
+}
+
+// longDescriptions counts the rows whose descriptions an import will shorten.
+type longDescriptions struct {
+	rows int
+	err  error
+}
+
+// add examines a row. fields holds the detected or mapped field of each column.
+func (l *longDescriptions) add(k *rowKind, header, fields, cells []string) {
+	if !k.isProduct() || l.err != nil {
+		return
+	}
+
+	var untyped *promo.Schema
+	metadata := map[string]json.RawMessage{}
+	for i, cell := range cells[:min(len(cells), len(header))] {
+		if name := metadataName(header[i]); cell != "" && (fields[i] == "" || fields[i] == "metadata") {
+			metadata[name] = untyped.FromText(name, cell)
+		}
+	}
+
+	shortened, err := products.FitMetadata(metadata)
+	if shortened {
+		l.rows++
+	}
+	l.err = err
+}
+
+func (l *longDescriptions) notes() []string {
+	if l.rows == 0 {
+		return nil
+	}
+
+	return []string{fmt.Sprintf("rows whose descriptions are shortened to fit the size limit of metadata: %d", l.rows)}
+}
