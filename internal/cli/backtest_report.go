@@ -62,6 +62,8 @@ var missingDataTexts = map[string]string{
 	"shipping": "a shipping amount",
 	"customer": "a customer",
 	"discount": "the lines or SKUs that the discount needs",
+
+	"validity_hours": "a time of day",
 }
 
 func warningText(w wire.BacktestWarning) string {

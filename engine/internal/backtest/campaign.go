@@ -33,8 +33,15 @@ func (r *run) loadCampaign(stored *catalog.Campaign) (*campaign, error) {
 	for _, assigned := range stored.Rules {
 		c.rules = append(c.rules, r.view.ValidationRule(assigned.Rule))
 	}
+
+	schedule, err := domain.ReadSchedule(stored.Schedule)
+	if err != nil {
+		return nil, err
+	}
+
 	if domain.IsPromotion(stored) {
 		c.tiers, c.needs = r.promotionOffers(r.view, stored.Ordinal)
+		c.needs.requireSchedule(schedule)
 		if len(c.tiers) == 0 {
 			return nil, core.Fail(r.call, wire.KeyInvalidPayload, "A promotion of the backtest has no enabled tier. Add or enable one")
 		}
@@ -58,6 +65,7 @@ func (r *run) loadCampaign(stored *catalog.Campaign) (*campaign, error) {
 	}
 	discount, _, err := promo.DecodeDiscount(encoded)
 	c.needs.require(&discount)
+	c.needs.requireSchedule(schedule)
 	return c, err
 }
 
@@ -68,6 +76,7 @@ func (s *Service) promotionOffers(v catalog.View, campaign uint32) (offers [][]s
 		if t, ok := s.base.Domain.Tiers.Of(d); ok && !t.Off {
 			offers = append(offers, []string{d.ID})
 			needs.require(&t.CompiledDiscount)
+			needs.requireSchedule(t.CompiledSchedule)
 		}
 	}
 	for _, d := range s.base.Domain.StacksOf(v, campaign) {

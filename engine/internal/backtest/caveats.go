@@ -20,12 +20,15 @@ const (
 )
 
 // exposure counts the orders that were offered a campaign, by the data that they lack.
-type exposure struct{ orders, guests, withoutItems, withoutProducts, withoutShipping, withoutMetadata int64 }
+type exposure struct{ orders, guests, withoutItems, withoutProducts, withoutShipping, withoutMetadata, withoutTime int64 }
 
 func (e *exposure) add(o *order, has orderData) {
 	e.orders++
 	if o.Customer == (coupon.ID{}) {
 		e.guests++
+	}
+	if o.lacksTime {
+		e.withoutTime++
 	}
 	if !has.items {
 		e.withoutItems++
@@ -52,6 +55,7 @@ func (r *run) caveatsOf(c *campaign, e *exposure) (all []wire.BacktestCaveat) {
 	add(c.needs.items && !c.needs.products, missingData, "", "discount", e.withoutItems)
 	add(c.needs.products, missingData, "", "discount", e.withoutProducts)
 	add(c.needs.shipping, missingData, "", "shipping", e.withoutShipping)
+	add(c.needs.timeOfDay, missingData, "", "validity_hours", e.withoutTime)
 	add(e.guests == e.orders && c.needsCustomer(), missingData, "", "customer", e.guests)
 	add(len(c.Branches) > 0, ignored, "", "branch_ids", e.orders)
 	add(c.Voucher.HolderOnly, ignored, "", "holder_only", e.orders)

@@ -15,6 +15,8 @@ type orderData struct {
 	items    bool // lines other than shipping
 	products bool // lines with a product ID
 	shipping bool
+
+	timeOfDay bool // only as a need; see order.lacksTime
 }
 
 func dataOf(p *catalog.Project, items []wire.OrderItem) (has orderData) {
@@ -47,6 +49,11 @@ func (needs *orderData) require(d *promo.Discount) {
 	needs.shipping = needs.shipping || onShipping
 	needs.products = needs.products || onProducts
 	needs.items = needs.items || d.Buy.Quantity > 0 || d.NeedsOrder() && !onShipping
+}
+
+// requireSchedule adds what a schedule needs. It may be nil.
+func (needs *orderData) requireSchedule(s *promo.Schedule) {
+	needs.timeOfDay = needs.timeOfDay || s != nil && len(s.Hours) > 0
 }
 
 // needsCustomer reports whether a limit or rule of the campaign depends on the customer.

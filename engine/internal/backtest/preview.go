@@ -68,11 +68,17 @@ func (f *fileSource) preview(ctx context.Context) (*wire.ImportReport, error) {
 
 // checkFormat rejects a request that an older node could not apply once it leads.
 func (s *Service) checkFormat(ctx context.Context, c *core.Call, req *wire.BacktestRequest) error {
-	if !req.AutomaticPromotions && !slices.ContainsFunc(req.Map, mapping.IsCartEntry) {
+	var need uint32
+	switch {
+	case mapping.NeedsFormat6(req.Map):
+		need = catalog.Format6
+	case req.AutomaticPromotions, slices.ContainsFunc(req.Map, mapping.IsCartEntry):
+		need = catalog.Format5
+	default:
 		return nil
 	}
 
-	if err := s.core.RequireVersion(ctx, c, catalog.Format5); err != nil {
+	if err := s.core.RequireVersion(ctx, c, need); err != nil {
 		return core.Replication(c, err)
 	}
 

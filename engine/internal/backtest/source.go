@@ -13,8 +13,9 @@ import (
 // order is an order to replay.
 type order struct {
 	orderstate.PlacedOrder
-	person   wire.Person // the customer's identifier in a file
-	progress int64       // percent of the source that has been read
+	person    wire.Person // the customer's identifier in a file
+	lacksTime bool        // a file has only its date
+	progress  int64       // percent of the source that has been read
 }
 
 // source yields orders up to the end of the period. yield must not retain an order or its items.

@@ -72,7 +72,7 @@ func (f *fileSource) openMapping(ctx context.Context) (*mapping.Carts, error) {
 func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error {
 	carts, err := f.openMapping(ctx)
 	if err != nil {
-		return err
+		return cmp.Or(f.in.err, err)
 	}
 
 	file, err := carts.Open()
@@ -88,6 +88,7 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 
 		out.Order = f.orderOf(c)
 		out.At, out.Redemptions = int64(c.Placed), int64(len(c.Codes))
+		out.lacksTime = isMidnight(c.Placed, f.zone)
 		out.person, out.progress = c.Customer, 100*f.in.offset/f.in.size
 		if out.Customer, err = f.identify(&c.Customer); err != nil {
 			return err
@@ -106,6 +107,12 @@ func (f *fileSource) orders(ctx context.Context, yield func(*order) error) error
 	}
 
 	return &spreadsheet.FileError{Message: "The file has no orders"}
+}
+
+func isMidnight(at wire.Time, zone *time.Location) bool {
+	hour, minute, second := time.UnixMilli(int64(at)).In(zone).Clock()
+
+	return hour+minute+second == 0
 }
 
 // admit counts a cart and reports whether to replay it.

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
@@ -26,10 +27,10 @@ import (
 // ImportHistory starts a job that imports historical orders or redemptions from another system. It
 // uses only the Dates and Answers hints.
 func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c, opts.Map); err != nil {
 		return nil, err
 	}
-	if err := b.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+	if err := b.core.VersionFor(ctx, historyVersion(opts.Map)); err != nil {
 		return nil, core.Replication(&c, err)
 	}
 	put, read, learned, err := b.spoolHistory(ctx, &c, opts, body)
@@ -52,7 +53,7 @@ func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportH
 
 // TryHistory is a dry run of ImportHistory.
 func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c, opts.Map); err != nil {
 		return nil, err
 	}
 	put, report, _, err := b.spoolHistory(ctx, &c, opts, body)
@@ -70,14 +71,24 @@ func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHint
 
 // authorizeHistoryImport checks permissions up front, because the job runs as the system. The balances
 // scope is needed since rolling back an imported card payment credits the card.
-func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call) error {
+func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call, entries []string) error {
 	if err := b.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
 	if !domain.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
-	return b.core.CheckWrite(c, catalog.OrdersVersion)
+	return b.core.CheckWrite(c, historyVersion(entries))
+}
+
+// historyVersion returns the format that an import needs. Its mapping is saved, and an older node
+// would ignore the fields that it lacks.
+func historyVersion(entries []string) uint32 {
+	if mapping.NeedsFormat6(entries) {
+		return catalog.Format6
+	}
+
+	return catalog.OrdersVersion
 }
 
 // spoolHistory parses an upload and spools its orders. The report is valid even on error; learned

@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"cmp"
 	"errors"
 	"io"
 
@@ -23,8 +24,17 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 	}
 	session := mapping.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
 	session.Map(hints.Map)
-	o.Generic, o.SumLines = session.Setting("format") != "", session.Setting("total") == "lines"
-	fields, format := orders.Detect(rows.Header(), o)
+	o.Generic = session.Setting("format") != ""
+	if o.Detection, err = orders.Detect(open, o); err != nil {
+		return nil, nil, err
+	}
+
+	fields, format, total := o.Detection.Fields, o.Detection.Format, session.Setting("total")
+	if o.Detection.ItemSales {
+		total = cmp.Or(total, "lines")
+	}
+	o.SumLines = total == "lines"
+
 	opts := wire.ImportReading{ImportHints: wire.ImportHints{Dates: hints.Dates}}
 	session.Bind(fields, nil, &opts)
 	rows.Rewrite(session.Observe)
@@ -51,7 +61,7 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 	if format != "" {
 		d.Settings["format"] = format
 	}
-	if session.Setting("total") == "" {
+	if total == "" {
 		d.Unconfirmed = map[string]string{"@total": "lines"}
 	}
 	jobs.TellQuestions(session, report)

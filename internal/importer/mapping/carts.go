@@ -43,20 +43,36 @@ func OfCarts(open TableOpener, entries []string, o orders.Options) (*Carts, erro
 	o.Generic = t.Setting("format") != ""
 	o.SumLines = t.Setting("total") != "zero"
 	o.Decimal = t.Setting(decimalSetting.name)
-	fields, format := orders.Detect(table.Header(), o)
+
+	o.Detection, err = orders.Detect(func() (*spreadsheet.Table, error) { return open(Rewriter(nil, nil)) }, o)
+	if err != nil {
+		return nil, err
+	}
 
 	var reading wire.ImportReading
-	t.Bind(fields, nil, &reading)
+	t.Bind(o.Detection.Fields, nil, &reading)
 	o.Dates, o.Amounts, o.Meanings = cmp.Or(reading.Dates, o.Dates), reading.Amounts, reading.Meanings
 
-	return &Carts{talk: t, open: open, options: o, format: format}, nil
+	return &Carts{talk: t, open: open, options: o, format: o.Detection.Format}, nil
 }
 
 // IsCartEntry reports whether a mapping entry has a field or setting that order imports lack.
 func IsCartEntry(text string) bool {
-	means := strings.ToLower(strings.TrimSpace(text[strings.LastIndex(text, "=")+1:]))
+	means := meaningOfEntry(text)
 
 	return slices.Contains(orders.CartFields(), means) || slices.Contains(strings.Fields(decimalSetting.options), means)
+}
+
+// NeedsFormat6 reports whether the mapping of an order file has a field that v1.4.0 lacks.
+func NeedsFormat6(entries []string) bool {
+	return slices.ContainsFunc(entries, func(text string) bool {
+		means := meaningOfEntry(text)
+		return means == "created_time" || means == "fee_amount"
+	})
+}
+
+func meaningOfEntry(text string) string {
+	return strings.ToLower(strings.TrimSpace(text[strings.LastIndex(text, "=")+1:]))
 }
 
 // Open returns the mapped file. It fails like orders.Open, and also if an entry is invalid.

@@ -38,7 +38,7 @@ var columnFields = map[string]string{
 		address.line_2 address.postal_code address.city address.state address.country metadata ignore`,
 	"products": "source_id name price currency attributes image_url metadata ignore",
 	"skus":     "source_id product_id sku price currency attributes image_url metadata ignore",
-	orderFile: `source_id created_at status cancelled_at currency total_amount amount discount_amount
+	orderFile: `source_id created_at created_time status cancelled_at currency total_amount amount discount_amount
 		refunded_amount voucher_code customer.source_id customer.email customer.phone items.source_id
 		items.name items.quantity items.price items.amount ignore`,
 }

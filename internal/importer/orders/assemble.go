@@ -34,6 +34,7 @@ func (a *assembler) add(r *row) error {
 		r.begin(a.order)
 	case a.order.Bad == "":
 		r.checkShared(a.order, &a.first)
+		r.addLineDiscount(a.order)
 		if r.has(object) {
 			r.addRedemption(a.order)
 		}

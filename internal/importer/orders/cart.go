@@ -12,7 +12,7 @@ import (
 // and Items is either complete or empty. Bad names a line and a column, but quotes no cell.
 type Cart struct {
 	Order
-	// Goods is the part of Amount that is neither shipping nor tax.
+	// Goods is the part of Amount that is not shipping, tax or a fee.
 	Goods int64
 	// Shipping is unset if the file does not state it.
 	Shipping wire.Opt[int64]
@@ -39,7 +39,7 @@ type cartAssembler struct {
 	rows  int // of the cart
 
 	// Each part is read on its own, so that a bad cell invalidates only its part (H6).
-	lines, totals, goods, shipping, tax Order
+	lines, totals, goods, shipping, tax, fee Order
 }
 
 func (a *cartAssembler) add(r *row) error {
@@ -79,11 +79,11 @@ func (a *cartAssembler) readFirstRow(r *row) {
 	}
 
 	empty, items := a.cart.Order, a.lines.Items[:0]
-	a.lines, a.totals, a.goods, a.shipping, a.tax = empty, empty, empty, empty, empty
+	a.lines, a.totals, a.goods, a.shipping, a.tax, a.fee = empty, empty, empty, empty, empty, empty
 	a.lines.Items = items
 
 	r.readMoney(&a.totals, is)
-	r.readLineList(&a.lines)
+	r.readLineList(&a.lines, a.totals.Discount)
 	for _, fld := range cartFields {
 		if cell := r.get(fld); cell != "" {
 			part := a.partOf(fld)
@@ -101,6 +101,10 @@ func (a *cartAssembler) readLaterRow(r *row) {
 		if part := a.partOf(c.field); !r.agrees(part, &a.first, c) {
 			part.fail(r.line, r.header[c.index]+" differs from the order's first row")
 		}
+	}
+
+	if r.isPerLine(tax) {
+		a.tax.Amount += r.money(&a.tax, tax, r.get(tax))
 	}
 
 	if r.has(object) {
@@ -135,6 +139,8 @@ func (a *cartAssembler) partOf(fld field) *Order {
 		return &a.shipping
 	case tax:
 		return &a.tax
+	case fee:
+		return &a.fee
 	}
 
 	return &a.cart.Order
@@ -167,6 +173,9 @@ func (a *cartAssembler) settleAmounts() {
 	charges := c.Shipping.Value
 	if a.tax.Bad == "" {
 		charges += a.tax.Amount
+	}
+	if a.fee.Bad == "" {
+		charges += a.fee.Amount
 	}
 
 	hasTotal := a.has(total, gross) && a.totals.Bad == ""

@@ -14,12 +14,15 @@ const (
 	goods    field = "goods_amount" // before discounts
 	shipping field = "shipping_amount"
 	tax      field = "tax_amount" // charged on top of the prices
+	fee      field = "fee_amount" // charged to the customer
 )
 
-var cartFields = []field{goods, shipping, tax}
+var cartFields = []field{goods, shipping, tax, fee}
 
 // CartFields returns the fields that a column can be mapped to only with Options.Carts.
-func CartFields() []string { return []string{string(goods), string(shipping), string(tax)} }
+func CartFields() []string {
+	return []string{string(goods), string(shipping), string(tax), string(fee)}
+}
 
 // IsCartHeader is like IsHeader, but requires no customer.
 func IsCartHeader(cells []string) bool {
@@ -48,11 +51,14 @@ func (f *format) detectColumns(header []string, carts bool) map[field][]int {
 		if rest := detect(others); rest[total] != nil {
 			indexes = rest
 			indexes[goods] = at
+		} else if len(slices.Concat(indexes[total], indexes[gross], indexes[quantity], indexes[lineTotal])) == 0 {
+			indexes[goods] = at
 		}
 	}
 
 	indexes[shipping] = findName(header, vocabulary.OrderShippingNames)
 	indexes[tax] = findName(header, vocabulary.OrderTaxNames)
+	indexes[fee] = findName(header, vocabulary.OrderFeeNames)
 	dropRefunds(indexes)
 
 	return indexes

@@ -27,6 +27,8 @@ func describeBadCell(fld field, cell string) string {
 		return " is not a valid order number"
 	case placed:
 		return " is not a date like 2026-03-01 09:00:00"
+	case timeOfDay:
+		return " is not a time like 14:30"
 	case status:
 		return " is not a known status: map its values"
 	case currency:

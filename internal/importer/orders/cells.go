@@ -19,7 +19,7 @@ var decimal = regexp.MustCompile(`^[0-9]{1,15}(\.([0-9]{1,2}|[0-9]{4,9}))?$`)
 func (r *row) money(o *Order, fld field, cell string) int64 {
 	text := cell
 	if fld == discount || fld == refunded || fld == refundList {
-		text = strings.TrimPrefix(text, "-")
+		text = withoutMinus(text)
 	}
 	if text == "" {
 		return 0
@@ -38,6 +38,20 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 		r.rejectCell(o, fld, cell, ", which "+problem)
 		return 0
 	}
+	return amount
+}
+
+// withoutMinus removes the sign of -1.00, 1.00- and (1.00).
+func withoutMinus(amount string) string {
+	if strings.HasPrefix(amount, "(") && strings.HasSuffix(amount, ")") {
+		return amount[1 : len(amount)-1]
+	}
+
+	amount = strings.TrimPrefix(strings.TrimPrefix(amount, "-"), "−")
+	if rest, signed := strings.CutSuffix(amount, "-"); signed && strings.TrimRight(rest, spelling.Digits) != rest { // 5,- is 5.00
+		return rest
+	}
+
 	return amount
 }
 
@@ -117,17 +131,16 @@ func isUnambiguousDate(cell string) bool {
 	return unclear == "" && times[0] != 0
 }
 
-func (r *row) date(o *Order) wire.Time {
-	cell := r.get(placed)
-	if at, ok := plainTime(cell, r.options.Zone); ok {
+func (r *row) parseDate(o *Order, cell string, zone *time.Location) wire.Time {
+	if at, ok := plainTime(cell, zone); ok {
 		return at
 	}
 	if at, err := time.Parse("2006-01-02 15:04:05 -0700", cell); err == nil {
 		return wire.Time(at.UnixMilli())
 	}
-	times, unclear := wire.ParseDates([]string{cell}, r.options.Zone)
+	times, unclear := wire.ParseDates([]string{cell}, zone)
 	if unclear != "" {
-		times, _ = wire.ParseDates([]string{cell, r.referenceDate}, r.options.Zone)
+		times, _ = wire.ParseDates([]string{cell, r.referenceDate}, zone)
 	}
 	if times[0] == 0 {
 		r.rejectCell(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")

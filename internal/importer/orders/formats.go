@@ -15,6 +15,7 @@ type field string
 const (
 	number    field = "source_id"
 	placed    field = "created_at"
+	timeOfDay field = "created_time"
 	status    field = "status"
 	cancelled field = "cancelled_at"
 	currency  field = "currency"
@@ -71,7 +72,7 @@ var formats = [...]format{
 	{title: "WooCommerce orders", signature: []string{"order_date", "order_total"}, columns: map[field][]string{
 		number: {"order_number", "order_id"}, placed: {"order_date"}, status: {"status"}, currency: {"order_currency"},
 		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
-		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
+		couponList: {"coupon_items"}, refundList: {"refund_items"}, refunded: {"refunded_total"}, lineList: {"line_item_#"},
 	}},
 	{title: "Magento's order table", signature: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, goodsNames: " subtotal", columns: map[field][]string{
 		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},

@@ -31,6 +31,7 @@ func genericIndexes(header []string) map[field][]int {
 			indexes[fld] = []int{at}
 		}
 	}
+	detectItemSales(header, indexes)
 	return indexes
 }
 
@@ -49,7 +50,7 @@ func missingColumns(indexes map[field][]int, allowsGuests bool) (names []string)
 
 func (f *File) initGeneric() error {
 	f.format = &format{title: "a list of orders", generic: true}
-	f.indexes = f.format.detectColumns(f.header, f.options.Carts)
+	f.indexes = f.format.detectColumns(f.options.Detection.names, f.options.Carts)
 	f.format.minor = f.options.Amounts == wire.AmountsMinor
 	f.applyMeanings()
 	if missing := missingColumns(f.indexes, f.options.Carts); missing != nil {

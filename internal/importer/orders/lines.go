@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -84,19 +83,12 @@ func (r *row) readLists(o *Order) {
 	for _, entry := range entries(r.get(refundList), "amount") {
 		o.Refunded += r.money(o, refundList, member(entry, "amount"))
 	}
-	r.readLineList(o)
-}
 
-func (r *row) readLineList(o *Order) {
-	for _, at := range r.indexes[lineList] {
-		switch entry := r.cell(at); {
-		case member(entry, "giftcard-name") != "":
-			o.addCode(Code{Code: member(entry, "giftcard-name"), Amount: r.money(o, lineList, member(entry, "used_balance")), Card: true})
-		case member(entry, "quantity") != "" && member(entry, "sub_total") != "": // "total" is after discounts
-			n, _ := r.units(o, lineList, member(entry, "quantity"))
-			o.addItem(cmp.Or(member(entry, "sku"), member(entry, "product_id")), member(entry, "name"), n, r.money(o, lineList, member(entry, "sub_total")))
-		}
+	var coupons int64
+	for _, c := range o.Codes {
+		coupons += c.Amount
 	}
+	r.readLineList(o, max(o.Discount, coupons))
 }
 
 // entries splits list at its leading key, since values may contain semicolons.

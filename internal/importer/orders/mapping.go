@@ -8,24 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Detect returns the field of each column ("" if unknown) and the title of the export format, if
-// any. It uses the options Generic and Carts.
-func Detect(header []string, o Options) (fields []string, title string) {
-	known := formatOf(header)
-	if known == nil || o.Generic {
-		known = &format{generic: true}
-	}
-
-	indexes := known.detectColumns(header, o.Carts)
-	fields = make([]string, len(header))
-	for fld, columns := range indexes {
-		for _, at := range columns {
-			fields[at] = string(fld)
-		}
-	}
-	return fields, known.title
-}
-
 func (f *format) columnIndexes(header []string) map[field][]int {
 	indexes := map[field][]int{}
 	for _, columns := range [...]map[field][]string{added, f.columns} {
@@ -34,6 +16,9 @@ func (f *format) columnIndexes(header []string) map[field][]int {
 				indexes[fld] = append(indexes[fld], find(header, name)...)
 			}
 		}
+	}
+	if indexes[refundList] != nil { // it itemizes the same refunds
+		delete(indexes, refunded)
 	}
 	return indexes
 }
@@ -89,6 +74,9 @@ func (f *File) Settings() map[string]string {
 	}
 	if f.hasOnlyLines() && !f.options.Carts {
 		all["total"] = "zero"
+		if f.options.SumLines {
+			all["total"] = "lines"
+		}
 	}
 	return all
 }

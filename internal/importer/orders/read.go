@@ -30,20 +30,23 @@ type Options struct {
 	Carts bool
 	// Decimal is the decimal separator in a file of carts: "point", "comma", or empty to detect it.
 	Decimal string
+	// Detection is the result of Detect. If it is nil, Open calls Detect.
+	Detection *Detection
 	// Sort provides the temporary files in which the rows of a large file are grouped by order.
 	Sort extsort.Config
 }
 
 // File is an order file with resolved columns.
 type File struct {
-	open    func() (*spreadsheet.Table, error)
-	options Options
-	format  *format
-	header  []string
-	indexes map[field][]int
-	mapped  []int
-	shared  []sharedColumn
-	grouped bool // see groupCheck
+	open      func() (*spreadsheet.Table, error)
+	options   Options
+	format    *format
+	header    []string
+	indexes   map[field][]int
+	mapped    []int
+	shared    []sharedColumn
+	grouped   bool // see groupCheck
+	itemSales bool // see isItemSales
 	// referenceDate is an unambiguous date that fixes the field order, if any.
 	referenceDate string
 	// unitKnown is set once the amount unit is known. Until then unitError holds any ambiguity error.
@@ -77,8 +80,13 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	if o.Detection == nil {
+		if o.Detection, err = Detect(open, o); err != nil {
+			return nil, err
+		}
+	}
 	f := &File{open: open, options: o, header: slices.Clone(t.Header()), indexes: map[field][]int{}, states: map[string]state{}}
-	if f.format = formatOf(f.header); f.format == nil || o.Generic {
+	if f.format = o.Detection.format; f.format.generic {
 		err = f.initGeneric()
 	} else {
 		err = f.initExport()
@@ -86,6 +94,7 @@ func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.itemSales = isItemSales(f.header, f.indexes)
 	f.mapped, f.shared = f.mappedIndexes(), f.sharedColumns()
 	if !o.Carts {
 		return f, f.analyze()

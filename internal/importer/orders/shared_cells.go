@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,8 +16,8 @@ import (
 var (
 	// identifierFields identify the customer, strongest first.
 	identifierFields = []field{sourceID, email, phone}
-	moneyFields      = []field{total, gross, discount, refunded, goods, shipping, tax}
-	otherFields      = []field{code, status, placed, cancelled, currency, couponList, refundList, lineList}
+	moneyFields      = []field{total, gross, discount, refunded, goods, shipping, tax, fee}
+	otherFields      = []field{code, status, placed, timeOfDay, cancelled, currency, couponList, refundList, lineList}
 )
 
 type sharedColumn struct {
@@ -33,6 +34,10 @@ func (f *File) sharedColumns() (columns []sharedColumn) {
 	}
 
 	for _, fld := range fields {
+		if f.isPerLine(fld) {
+			continue
+		}
+
 		for _, at := range f.indexes[fld] {
 			columns = append(columns, sharedColumn{fld, at, f.options.Carts && slices.Contains(moneyFields, fld)})
 		}
@@ -84,8 +89,9 @@ func (r *row) agrees(o *Order, first *row, c sharedColumn) bool {
 	switch {
 	case strings.EqualFold(own, other):
 		return true
-	case c.field == placed:
-		return o.addTime(r.date(o), r.options.Zone)
+	case c.field == placed, c.field == timeOfDay:
+		date, clock := cmp.Or(r.get(placed), first.get(placed)), cmp.Or(r.get(timeOfDay), first.get(timeOfDay))
+		return o.addTime(r.dateAndTime(o, date, clock), r.options.Zone)
 	case slices.Contains(moneyFields, c.field):
 		return r.money(o, c.field, own) == r.money(o, c.field, other)
 	case c.field == email: // only the strongest identifier is used (H3)

@@ -46,6 +46,7 @@ export const en = {
   terms: {
     discount: 'Product discount', applicable_to: 'Eligible products', branch_ids: 'Stores', holder_only: 'Assigned customer only', join_once: 'One code per customer',
     per_branch: 'Store limit', per_identifier: 'Device, card or address limit', per_code: 'Limit per code', shipping: 'Shipping', customer: 'Customer',
+    validity_hours: 'Time of day',
   },
   details: 'Declines and largest discounts',
   declines: 'Decline reason',
@@ -108,6 +109,7 @@ export const de: typeof en = {
   terms: {
     discount: 'Produktrabatt', applicable_to: 'Berechtigte Produkte', branch_ids: 'Filialen', holder_only: 'Nur zugewiesener Kunde', join_once: 'Ein Code pro Kunde',
     per_branch: 'Filiallimit', per_identifier: 'Limit pro Gerät, Karte oder Adresse', per_code: 'Limit pro Code', shipping: 'Versand', customer: 'Kunde',
+    validity_hours: 'Uhrzeit',
   },
   details: 'Ablehnungen und höchste Rabatte',
   declines: 'Ablehnungsgrund',
