@@ -31,7 +31,7 @@ BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAG
 # A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
 # use PGO=off. For the same reason the profile is not named default.pgo.
 PGO ?= cmd/scrip/checkout.pgo
-run cluster test test-repeat compat bench-pgo: PGO = off
+run cluster test explore test-repeat compat bench-pgo: PGO = off
 # Profile-guided inlining makes the state of each SHA-256 call escape to the heap.
 PGO_FLAGS = -pgo=$(PGO) -gcflags=crypto/...=-d=pgoinline=0
 
@@ -102,6 +102,7 @@ test-release: ## run every test at full size, with the race detector throughout;
 	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure
 	$(MAKE) sim
 	$(MAKE) nemesis-short
+	$(MAKE) explore
 
 .PHONY: test-race
 test-race: build test-deps ## run all concurrent packages at full size under the race detector
@@ -171,14 +172,22 @@ nemesis-short: bin/scrip-wrongclock ## inject each fault once into a three-node 
 
 TIME ?= 30m
 SEED ?=
+# Only the targets that explore use a new seed.
+NEW_SEED = $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM + 1))))
+
+.PHONY: explore
+explore: build test-deps ## run the Go tests, the simulation and the accountant on a new seed, or on SEED
+	@scripts/explore.sh $(NEW_SEED)
+
 .PHONY: nemesis
 nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load for TIME (30m); SEED repeats a round, SHARDS=1 uses one shard
-	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
+	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(NEW_SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 # TIME has a default for the nemesis, which does not apply here.
 STEPS ?= 160
 SHRINK ?= 20
-SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$(or $(SEED),0),$(if $(SEED),-sim.seed=$(SEED),-sim.seed=1 -sim.seeds=16))
+SEEDS ?= $(if $(SEED),1,16)
+SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$(NEW_SEED),-sim.seed=$(or $(SEED),1) -sim.seeds=$(SEEDS))
 .PHONY: sim
 sim: ## compare a cluster under faults with a healthy engine, on fixed seeds; TIME explores new ones, SEED repeats one
 	go test -vet=off -count=1 -timeout 24h -v -run '^TestSimulation$$' ./engine/test $(SIM_SEEDS) -sim.steps=$(STEPS) -sim.shrink=$(SHRINK)

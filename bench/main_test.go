@@ -2,8 +2,6 @@ package bench
 
 import (
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -25,14 +23,6 @@ func TestMain(m *testing.M) {
 // seeded prints its seed, and takes one from SCRIP_SEED.
 func seeded(t *testing.T) (*rand.Rand, uint64) {
 	t.Helper()
-	seed := rand.Uint64()
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		n, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatalf("SCRIP_SEED=%q: %v", s, err)
-		}
-		seed = n
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
+	seed := suite.Seed(t)
 	return rand.New(rand.NewPCG(seed, seed)), seed
 }

@@ -3,12 +3,12 @@ package bench
 import (
 	"context"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,8 +43,9 @@ func BenchmarkPublicRefusals(b *testing.B) {
 
 	classes := []string{"UNKNOWN", "EXPIRED", "OFF-OFF", "USED-UP"}
 	took := map[string][]time.Duration{}
+	random := suite.Rand(b)
 	for range b.N {
-		for _, i := range rand.Perm(len(classes)) {
+		for _, i := range random.Perm(len(classes)) {
 			req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+w.http.Address+"/client/v1/validate?code="+classes[i], nil)
 			must(b, err)
 			req.Header.Set("X-Client-Application-Id", key.AppID)

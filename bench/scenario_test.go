@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -12,10 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +31,7 @@ func newWorld(t testing.TB) *world {
 	t.Helper()
 	suite.Parallel(t)
 	log := slog.New(slog.DiscardHandler)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: log,
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), HeartbeatTimeout: 50 * time.Millisecond, Logger: log,
 		AppID: "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +68,11 @@ func newWorld(t testing.TB) *world {
 // that no clock decides what is tested.
 func small(t *testing.T, scenario string, target Target) *Config {
 	t.Helper()
-	_, seed := seeded(t)
+
+	// Measurements that share a server need different seeds, which name their campaigns and codes.
+	secret := suite.Secrets(t)()
+	seed := binary.LittleEndian.Uint64(secret[:])
+
 	rate, codes := 0.0, uint64(600)
 	if scenario == "flash-sale" {
 		rate, codes = 5000, 0 // its own would take three seconds

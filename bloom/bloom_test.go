@@ -5,25 +5,13 @@ import (
 	"encoding/binary"
 	"errors"
 	"math"
-	"math/rand/v2"
-	"os"
 	"slices"
-	"strconv"
 	"testing"
-	"time"
 
 	"github.com/bits-and-blooms/bloom/v3"
-)
 
-// random returns a source whose seed is printed and taken back from SCRIP_SEED.
-func random(t testing.TB) *rand.Rand {
-	seed := uint64(time.Now().UnixNano())
-	if s, err := strconv.ParseUint(os.Getenv("SCRIP_SEED"), 10, 64); err == nil {
-		seed = s
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, 1))
-}
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
 
 func newFilter(t testing.TB, cfg Config) *Filter {
 	t.Helper()
@@ -39,7 +27,7 @@ func bytesOf(key uint64) []byte { return binary.LittleEndian.AppendUint64(nil, k
 // Without this our positions drift from the library's, and its estimates and its
 // stored form say nothing about this filter.
 func TestProbesMatchLibrary(t *testing.T) {
-	r := random(t)
+	r := suite.Rand(t)
 	keys := []uint64{0, 1, math.MaxUint64, 1<<40 - 1}
 	for range 1000 {
 		keys = append(keys, r.Uint64())
@@ -57,7 +45,7 @@ func TestProbesMatchLibrary(t *testing.T) {
 // Keys that are added together must leave the bits and the counts that they leave one by
 // one, however many of them fit a round.
 func TestManyKeysAtOnce(t *testing.T) {
-	r := random(t)
+	r := suite.Rand(t)
 	for _, rate := range []float64{0.9, DefaultFalsePositive, rateMin} {
 		one, all := newFilter(t, Config{Keys: 3000, FalsePositive: rate}), newFilter(t, Config{Keys: 3000, FalsePositive: rate})
 		for n := range 60 {
@@ -77,7 +65,7 @@ func TestManyKeysAtOnce(t *testing.T) {
 // Without this the filter and its oracle, the library over the same keys, could
 // answer differently: the words must be equal, and the library must read ours.
 func TestAgainstTheLibrary(t *testing.T) {
-	r := random(t)
+	r := suite.Rand(t)
 	f := newFilter(t, Config{Keys: 5000, FalsePositive: 0.01})
 	oracle := bloom.NewWithEstimates(5000, 0.01)
 	for range 5000 {
@@ -101,7 +89,7 @@ func TestAgainstTheLibrary(t *testing.T) {
 // Without this a filter sized for a rate could let many times more through, or
 // report a rate that it does not have.
 func TestFalsePositiveRate(t *testing.T) {
-	r := random(t)
+	r := suite.Rand(t)
 	for _, rate := range []float64{0.1, 0.01, 0.001} {
 		f := newFilter(t, Config{Keys: 20_000, FalsePositive: rate})
 		for i := range uint64(20_000) {

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Pages by cursor and by number must together hold every campaign once, in order,
@@ -30,7 +32,7 @@ func TestListsAgainstASlice(t *testing.T) {
 			all = append(all, c)
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		q := Query[Campaign]{
 			Project:    rapid.Uint32Range(0, 4).Draw(t, "project"),
 			Descending: rapid.Bool().Draw(t, "descending"),

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -16,7 +17,7 @@ import (
 // snapshot on the way must give the same replies and the same digest (C1). rapid
 // prints the seed of a failure; -rapid.seed repeats it.
 func TestCatalogAgainstModel(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		c, twin, want := New(), New(), newModel()
 		index, now := uint64(10), int64(startMillis)
 		step := func(h Header, b Body) {

@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 var (
@@ -237,7 +239,7 @@ func checkNormalised(t *testing.T, raw string) {
 }
 
 func TestNormalisingIsStable(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	for range 5_000 {
 		checkNormalised(t, randomText(random))
 		checkNormalised(t, randomASCII(random))

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"strconv"
 	"testing"
 )
 
@@ -39,21 +37,6 @@ func golden(t *testing.T, name string, got []byte) {
 			t.Fatalf("%s:%d:\n got %s\nwant %s", path, i+1, g, w)
 		}
 	}
-}
-
-// seeded is the random source of a test: SCRIP_SEED repeats a run.
-func seeded(t testing.TB) *rand.Rand {
-	t.Helper()
-	seed := rand.Uint64()
-	if text := os.Getenv("SCRIP_SEED"); text != "" {
-		given, err := strconv.ParseUint(text, 10, 64)
-		if err != nil {
-			t.Fatal("SCRIP_SEED:", err)
-		}
-		seed = given
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, seed))
 }
 
 // C1: without this a stored code, slot or id could change its meaning.

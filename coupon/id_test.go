@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 var allPrefixes = []string{
@@ -16,7 +18,7 @@ var allPrefixes = []string{
 
 // C3 and the size of the buffers on the stack.
 func TestIDRoundTrip(t *testing.T) {
-	secret, random := testSecret(), seeded(t)
+	secret, random := testSecret(), suite.Rand(t)
 	for _, prefix := range allPrefixes {
 		if len(prefix) > idPrefixBytes {
 			t.Errorf("prefix %q is longer than idPrefixBytes", prefix)
@@ -71,7 +73,7 @@ func TestParseIDRejects(t *testing.T) {
 // Without this somebody could walk over ids. 16 bits of check pass one forgery
 // in 65,536; ten times that many tries may pass about ten.
 func TestForgedIDs(t *testing.T) {
-	secret, random := testSecret(), seeded(t)
+	secret, random := testSecret(), suite.Rand(t)
 	const tries = 10 << 16
 	passed := 0
 	for range tries {

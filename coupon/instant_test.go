@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func TestParseInstant(t *testing.T) {
@@ -60,7 +62,7 @@ func TestParseInstantRejects(t *testing.T) {
 
 // The oracle is package time, over all years and around each month's ends.
 func TestInstantsAgainstOracle(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	f := func(instant int64) {
 		t.Helper()
 		want := time.UnixMilli(instant).UTC().Format("2006-01-02T15:04:05.000Z")

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/bojanz/currency"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // edges are where 64-bit arithmetic goes wrong.
@@ -19,7 +21,7 @@ var edges = []int64{
 
 // Without this an overflow would become a small or negative amount.
 func TestExactArithmetic(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	operands := append([]int64(nil), edges...)
 	for range 60 {
 		operands = append(operands, int64(random.Uint64()>>random.Uint64N(64)))
@@ -51,7 +53,7 @@ func TestExactArithmetic(t *testing.T) {
 }
 
 func TestMulDiv(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	pick := func() int64 {
 		if random.IntN(2) == 0 {
 			return edges[random.IntN(len(edges))]

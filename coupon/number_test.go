@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func TestParseInt(t *testing.T) {
@@ -102,7 +104,7 @@ func checkNumber(t *testing.T, text string) {
 }
 
 func TestParseIntAgainstOracle(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	for range 100_000 {
 		b := make([]byte, 1+random.IntN(14))
 		for i := range b {

@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // sourcesAreSame reports whether this Go and its libraries have the edition that
@@ -136,7 +138,7 @@ func randomText(random *rand.Rand) string {
 
 // Without this single code points could be right and sequences wrong.
 func TestNFCOfSequences(t *testing.T) {
-	random := seeded(t)
+	random := suite.Rand(t)
 	if !sourcesAreSame() {
 		return // the golden file holds sequences for every Go
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // photographer takes a clone of the disk, as a power loss would leave it, before every
@@ -40,7 +42,7 @@ func (p *photographer) MaybeError(op errorfs.Op) error {
 // Whatever is on the disk after a power loss opens, has everything that was promised,
 // and goes on from there (H1, H2).
 func TestPowerLossAtAnyPoint(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 900)
 	p := &photographer{mem: vfs.NewCrashableMem(), rng: rng}
 	var s *Store

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // counting counts the files that are open for reading.
@@ -41,7 +43,7 @@ func (f *counted) Close() error {
 // process may open no more files, or not start.
 func TestOpenSegmentsAreLimited(t *testing.T) {
 	const segments, each = 5 * openFilesMax, 3
-	j := newJournal(seed(t), segments*each)
+	j := newJournal(suite.Rand(t), segments*each)
 	disk := &counting{FS: vfs.NewMem()}
 	s, err := Open(config(disk))
 	if err != nil {

@@ -7,26 +7,10 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
-
-// seed is printed by every randomised test, and taken from SCRIP_SEED.
-func seed(t testing.TB) *rand.Rand {
-	n := uint64(1)
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		v, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatal(err)
-		}
-		n = v
-	}
-	t.Logf("SCRIP_SEED=%d", n)
-	return rand.New(rand.NewPCG(n, n))
-}
 
 // journal is what is kept: record i is entry i-1.
 type journal struct{ entries []Entry }

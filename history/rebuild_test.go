@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
@@ -143,7 +144,7 @@ func TestRepairSurvivesPowerLoss(t *testing.T) {
 	f.flipBit(segmentName(21, 40))
 	repairer, d := f.repairer(f.source(0)), f.directory(60)
 
-	crashes := &photographer{mem: f.cfg.FS.(*vfs.MemFS), rng: seed(t), store: f.store.Durable}
+	crashes := &photographer{mem: f.cfg.FS.(*vfs.MemFS), rng: suite.Rand(t), store: f.store.Durable}
 	d.FS = errorfs.Wrap(crashes.mem, crashes)
 	_, err := repairer.RepairDirectory(d)
 	f.ok(err)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // refusing fails the next operations of some kinds on files with an ending, once each.
@@ -38,7 +40,7 @@ func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 		"not removed either":   {segmentSuffix, []errorfs.OpKind{errorfs.OpOpen, errorfs.OpRemove}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			j := newJournal(seed(t), 300)
+			j := newJournal(suite.Rand(t), 300)
 			off := &refusing{}
 			fsys := errorfs.Wrap(vfs.NewMem(), off)
 			s := mustOpen(t, config(fsys))
@@ -63,7 +65,7 @@ func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 // What a crash left of two attempts opens when the shorter says the same, and is
 // damage when it says something else.
 func TestLongerOverlappingSegmentWins(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	fsys := vfs.NewMem()
 	cut := func(dir string, j *journal, upTo uint64) (name string, b []byte) {
@@ -95,7 +97,7 @@ func TestLongerOverlappingSegmentWins(t *testing.T) {
 
 // What was begun and failed takes no place on a disk that is full.
 func TestAFailedSegmentLeavesNothing(t *testing.T) {
-	j := newJournal(seed(t), 300)
+	j := newJournal(suite.Rand(t), 300)
 	off := &refusing{}
 	fsys := errorfs.Wrap(vfs.NewMem(), off)
 	s := mustOpen(t, config(fsys))
@@ -111,7 +113,7 @@ func TestAFailedSegmentLeavesNothing(t *testing.T) {
 
 // The log's syncs wait behind what a segment has not synced yet.
 func TestSegmentIsSyncedIncrementally(t *testing.T) {
-	j := newJournal(seed(t), 30_000)
+	j := newJournal(suite.Rand(t), 30_000)
 	syncs := 0
 	fsys := errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
 		if strings.HasSuffix(op.Path, unfinishedName) && (op.Kind == errorfs.OpFileSync || op.Kind == errorfs.OpFileSyncData) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
@@ -36,7 +37,7 @@ func whole(b []byte) []byte { return b }
 // Without it a node that was away while records were archived would never read them. What it
 // has written itself may end in the middle of a segment of the other one.
 func TestAnotherStoreCatchesUp(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 900)
 	from := mustOpen(t, config(vfs.NewMem()))
 	for _, upTo := range []uint64{300, 700, 900} {
@@ -80,7 +81,7 @@ func TestAnotherStoreCatchesUp(t *testing.T) {
 
 // What is damaged on the way, or ends early, must not get a name: it would be read for ever.
 func TestDamagedCopyIsRejected(t *testing.T) {
-	j := newJournal(seed(t), 40)
+	j := newJournal(suite.Rand(t), 40)
 	from, to := mustOpen(t, config(vfs.NewMem())), mustOpen(t, config(vfs.NewMem()))
 	if err := errors.Join(from.Write(40, j.next), to.Write(10, j.next)); err != nil {
 		t.Fatal(err)

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // A record that is not found again, or another in its place, is a redemption that
 // can be given back twice, or never.
 func TestEveryRecordIsFoundAgain(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	fsys := vfs.NewMem()
 	j := newJournal(rng, 3000)
 	s := mustOpen(t, config(fsys))
@@ -36,7 +38,7 @@ func TestEveryRecordIsFoundAgain(t *testing.T) {
 
 // With most filters on disk the answers are the same, and memory is bounded (P10).
 func TestFiltersAboveTheirBudgetStayOnDisk(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	fsys := vfs.NewMem()
 	j := newJournal(rng, 2000)
 	all := mustOpen(t, config(fsys))
@@ -63,7 +65,7 @@ func TestFiltersAboveTheirBudgetStayOnDisk(t *testing.T) {
 // The newest records come first, and a question about a young redemption reads no old
 // segment.
 func TestNewestRespectsLowerBound(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 300)
 	s := mustOpen(t, config(vfs.NewMem()))
 	for i := range j.entries {
@@ -94,7 +96,7 @@ func TestNewestRespectsLowerBound(t *testing.T) {
 // A segment with the wrong records must not come into being, and an error must leave
 // the store as it was.
 func TestWriteRejects(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 100)
 	fsys := vfs.NewMem()
 	s := mustOpen(t, config(fsys))
@@ -132,7 +134,7 @@ func TestWriteRejects(t *testing.T) {
 // A byte that the disk has changed is an error, never another answer and never a
 // record that is not there (H4).
 func TestCorruptionIsDetected(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 400)
 	fsys := vfs.NewMem()
 	if err := mustOpen(t, config(fsys)).Write(400, j.next); err != nil {
@@ -186,7 +188,7 @@ func damage(t *testing.T, j *journal, b []byte, how string, at int) {
 
 // A gap, or a segment of another journal, is noticed at the start.
 func TestOpenRejectsGap(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	f := func(from *journal, cut uint64, drop uint64) error {
 		fsys := vfs.NewMem()
@@ -228,7 +230,7 @@ func TestOpenRejectsGap(t *testing.T) {
 
 // A backup holds what its snapshot needs, whole and verified, and nothing else.
 func TestCopy(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 300)
 	fsys, to := vfs.NewMem(), vfs.NewMem()
 	s := mustOpen(t, config(fsys))
@@ -259,7 +261,7 @@ func TestCopy(t *testing.T) {
 
 // Readers meet a writer at any moment.
 func TestConcurrentReadsAndWrite(t *testing.T) {
-	rng := seed(t)
+	rng := suite.Rand(t)
 	j := newJournal(rng, 2000)
 	cfg := config(vfs.NewMem())
 	cfg.FilterBytes = 800

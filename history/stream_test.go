@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
@@ -24,7 +25,7 @@ type archiveFixture struct {
 func newArchiveFixture(t *testing.T, ends ...uint64) *archiveFixture {
 	t.Helper()
 
-	f := &archiveFixture{t: t, journal: newJournal(seed(t), int(ends[len(ends)-1])), cfg: config(vfs.NewCrashableMem())}
+	f := &archiveFixture{t: t, journal: newJournal(suite.Rand(t), int(ends[len(ends)-1])), cfg: config(vfs.NewCrashableMem())}
 	f.cfg.SummaryMillis = 1000
 	f.store = mustOpen(t, f.cfg)
 	for _, end := range ends {

@@ -5,11 +5,11 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
-	"os"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // startPlain serves with fasthttp alone. Its answers are what the fast path must answer too.
@@ -68,15 +68,7 @@ func spoil(rng *rand.Rand, raw string) string {
 // Without this a proxy sees other requests than the server does, because the fast path and
 // fasthttp do not agree where a request ends or whether it is one.
 func TestFastPathParsesLikeFasthttp(t *testing.T) {
-	seed := uint64(1)
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		var err error
-		if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	rng := rand.New(rand.NewPCG(seed, 0))
+	rng := suite.Rand(t)
 	fast, plain := start(t, Limits{}), startPlain(t)
 	for range 500 {
 		raw := spoil(rng, mixed(rng.IntN(5))+mixed(rng.IntN(5))+mixed(rng.IntN(5)))

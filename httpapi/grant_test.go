@@ -10,9 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -177,7 +176,7 @@ func (c noonClock) UnixMilli() int64 { return c.Now().UnixMilli() }
 func openReal(t *testing.T) *engine.Engine {
 	t.Helper()
 	suite.Parallel(t)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
 		Clock: newNoonClock(), AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)

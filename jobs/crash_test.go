@@ -174,7 +174,7 @@ func (e *expected) check(t *testing.T, c *city, r *Runner, job uint32, f *catalo
 // step: before and after a chunk, a report, the end, and each operation on a file,
 // with any part of what was not synced gone.
 func TestCrashDuringImport(t *testing.T) {
-	seed := seedOf(t)
+	seed := suite.Seed(t)
 	for point := range suite.CrashPoints(t) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))
@@ -214,7 +214,7 @@ func TestCrashDuringImport(t *testing.T) {
 // Without this a job that draws its codes could make more or fewer than it was
 // asked for when it is cut short.
 func TestCrashDuringGenerate(t *testing.T) {
-	seed := seedOf(t)
+	seed := suite.Seed(t)
 	for point := range suite.CrashPoints(t) / 4 {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))

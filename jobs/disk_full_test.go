@@ -27,7 +27,7 @@ func takesSpace(op errorfs.Op) bool {
 
 // Without it: an import that waits for space is told as failed, for good, or loses a row on the way.
 func TestJobSurvivesFullDisk(t *testing.T) {
-	seed := seedOf(t)
+	seed := suite.Seed(t)
 	for point := 0; point < 60; point += suite.Size(3, 1) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))

@@ -3,12 +3,9 @@ package jobs
 import (
 	"bytes"
 	"log/slog"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.uber.org/goleak"
@@ -22,15 +19,6 @@ import (
 func TestMain(m *testing.M) {
 	suite.Configure(m)
 	goleak.VerifyTestMain(m)
-}
-
-func seedOf(t testing.TB) uint64 {
-	seed := uint64(time.Now().UnixNano())
-	if s, err := strconv.ParseUint(os.Getenv("SCRIP_SEED"), 10, 64); err == nil {
-		seed = s
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return seed
 }
 
 const (

@@ -135,7 +135,7 @@ func (s *spools) close(i int) {
 // Without it a row could get lost or come twice when the node that works on an import ends, and
 // another one goes on that has the file and the list of failed rows from it, or from a third.
 func TestAnotherNodeResumesImport(t *testing.T) {
-	seed := seedOf(t)
+	seed := suite.Seed(t)
 	for point := range suite.CrashPoints(t) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))

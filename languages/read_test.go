@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/mails"
 )
@@ -120,7 +121,7 @@ func TestRetainedTranslationsAreValid(t *testing.T) {
 		}
 		return rapid.OneOf(leaf, rapid.SliceOfN(value(depth-1), 0, 3).AsAny(), rapid.MapOfN(names, value(depth-1), 0, 4).AsAny())
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		words := rapid.MapOf(names, value(2))
 		text, _ := json.Marshal(map[string]any{"customer": words.Draw(t, "customer"), "till": words.Draw(t, "till")})
 		first, err := read(t, "fr.json", string(text))

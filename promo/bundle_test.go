@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -126,7 +127,7 @@ func anyBundleCart(t *rapid.T, maxUnits int64) (whole, split []Item) {
 
 func TestPropertyBundleTotalIgnoresLineSplittingAndOrder(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		d := withAnyBundle(t, rapid.SampledFrom([]Discount{fixed(0), fixed(1000), amountOff(700), percent(3333, 0), percent(5000, 400)}).Draw(t, "value"))
 		whole, split := anyBundleCart(t, 9)
 		coin := rapid.SampledFrom([]int64{0, 5, 100}).Draw(t, "coin")
@@ -142,7 +143,7 @@ func TestPropertyBundleTotalIgnoresLineSplittingAndOrder(t *testing.T) {
 // The reference fills one slot at a time by augmenting paths.
 func TestPropertyBundleCountIsMaximal(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		d := withAnyBundle(t, amountOff(1))
 		whole, units := anyBundleCart(t, 1)
 		owner := make([]*bundleItem, len(units))

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -98,7 +99,7 @@ func TestDemand(t *testing.T) {
 
 // The rounds of an offer, counted one by one, against the formula.
 func TestPropertyRoundsOfAnOffer(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		count := func(name string) int64 { return rapid.Int64Range(0, 30).Draw(t, name) }
 		only, both, other := count("only bought"), count("bought or free"), count("only free")
 		free, quantity := rapid.Int64Range(1, 5).Draw(t, "free"), rapid.Int64Range(1, 5).Draw(t, "quantity")

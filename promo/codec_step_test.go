@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Steps are in journal records: what they look like in format 1 stays.
@@ -55,7 +57,7 @@ func TestDecodeStepErrors(t *testing.T) {
 
 func TestPropertyStepRoundTrip(t *testing.T) {
 	var stack Stack
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		anyStack(t, &stack, anyOrder(t))
 		for _, step := range stack.Steps() {
 			src := AppendStep(nil, &step)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // golden pairs a discount with its bytes. They are in catalogs and logs: a line may
@@ -154,7 +156,7 @@ func TestCodecBound(t *testing.T) {
 }
 
 func TestPropertyCodecRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		d := anyDiscount(t)
 		got, rest, err := DecodeDiscount(AppendDiscount(nil, &d))
 		if err != nil || !same(got, d) || len(rest) != 0 {

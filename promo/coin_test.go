@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -63,7 +64,7 @@ func TestCashRoundingRefundsEqualItemsEqually(t *testing.T) {
 // Who pays whole coins gets whole ones back, and in the end all of them.
 func TestPropertyRefundsAreWholeCoins(t *testing.T) {
 	var stack Stack
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		var items []Item
 		for i := range rapid.IntRange(1, 5).Draw(t, "lines") {
 			items = append(items, priced(fmt.Sprint("p", i), rapid.Int64Range(1, 4).Draw(t, "quantity"), 100*rapid.Int64Range(0, 2000).Draw(t, "price")))

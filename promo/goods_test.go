@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -148,7 +149,7 @@ func TestGoodsOfAnOrder(t *testing.T) {
 
 // The sums of an order do not depend on the order of its lines, whatever codes come one after the other.
 func TestPropertyLinesMayComeInAnyOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := anyOrder(t)
 		o.AlreadyDiscounted = 0
 		for i := range o.Items { // a product has one price, as in shops

@@ -6,6 +6,7 @@ import (
 	_ "time/tzdata" // the machine's own may lack zones, and years
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -113,7 +114,7 @@ func TestPeriodsFollowCalendar(t *testing.T) {
 		"Africa/Cairo", "Africa/Monrovia", "America/Havana", "America/St_Johns", "America/Sao_Paulo", "America/Scoresbysund",
 		"America/Nuuk", "Antarctica/Troll", "Asia/Amman", "Asia/Beirut", "Asia/Gaza", "Asia/Tehran", "Asia/Pyongyang",
 		"Australia/Lord_Howe", "Pacific/Apia", "Pacific/Kiritimati", "Pacific/Kwajalein", "Pacific/Chatham"}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		zone := zoneOf(t, rapid.SampledFrom(zones).Draw(t, "zone"))
 		p := rapid.SampledFrom([]Period{Day, Week, Month}).Draw(t, "period")
 		at := rapid.Int64Range(0, 2_500_000_000).Draw(t, "second")

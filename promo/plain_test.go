@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -92,7 +93,7 @@ func plainUnits(d *Discount, o *Order, r *Result, allowance int64) (off int64, o
 // Without this a record of the first version would be computed otherwise today.
 func TestPropertyFirstStepIsWhatItWas(t *testing.T) {
 	var r Result // reused, as a handler does
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, d := anyOrder(t), plainDiscount(t)
 		want, outcome := plainEvaluate(&d, o)
 		if got := d.Evaluate(o, &r); got != outcome {

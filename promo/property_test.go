@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -149,7 +150,7 @@ func checkInvariants(t *rapid.T, r *Result) {
 
 func TestPropertyEveryDiscountKeepsTheInvariants(t *testing.T) {
 	var r Result // reused, as a handler does
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, d := anyOrder(t), anyDiscount(t)
 		if o.price(&r) == coupon.InvalidAmount {
 			t.Fatalf("the generator gave an order that cannot be right: %+v", o)
@@ -180,7 +181,7 @@ func TestPropertyEveryDiscountKeepsTheInvariants(t *testing.T) {
 
 func TestPropertyGiftKeepsTheInvariants(t *testing.T) {
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, g := anyOrder(t), anyGift(t)
 		if EvaluateGift(g, o, &r) != coupon.OK {
 			return
@@ -199,7 +200,7 @@ func TestPropertyGiftKeepsTheInvariants(t *testing.T) {
 // the rest by more than it gives.
 func TestPropertyAddedUnitsCostNothing(t *testing.T) {
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := anyOrder(t)
 		o.AlreadyDiscounted = 0
 		d := plainDiscount(t)
@@ -225,7 +226,7 @@ func TestPropertyAddedUnitsCostNothing(t *testing.T) {
 // A dearer cart never gets a smaller discount, a higher percentage never takes
 // off less, and the cap holds after rounding (M4).
 func TestPropertyPercentIsMonotoneAndCapped(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		a, b := anyAmount().Draw(t, "a"), anyAmount().Draw(t, "b")
 		p := coupon.Percent(rapid.IntRange(1, int(coupon.PercentMax)-1).Draw(t, "p"))
 		limit := anyAmount().Draw(t, "limit")
@@ -244,7 +245,7 @@ func TestPropertyPercentIsMonotoneAndCapped(t *testing.T) {
 // the last unit, as long as the lines cost that much.
 func TestPropertyCapsOfItems(t *testing.T) {
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, d := anyOrder(t), anyDiscount(t)
 		if !d.Effect.onItems() || d.Evaluate(o, &r) != coupon.OK {
 			return
@@ -282,7 +283,7 @@ func TestPropertyCapsOfItems(t *testing.T) {
 
 func TestPropertyHundredPercentLeavesNothing(t *testing.T) {
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, all := anyOrder(t), percent(coupon.PercentMax, 0)
 		if all.Evaluate(o, &r) == coupon.OK && r.TotalAmount != 0 {
 			t.Fatalf("%d is left", r.TotalAmount)
@@ -342,7 +343,7 @@ func oracleSplit(whole int64, weights []int64) []int64 {
 // The fast arithmetic against the slow one, to the last unit of every line.
 func TestPropertyAgreesWithTheOracle(t *testing.T) {
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, d := anyOrder(t), plainDiscount(t)
 		if d.Kind == Unit || d.Evaluate(o, &r) != coupon.OK {
 			return

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -24,7 +25,7 @@ func anyBasket(t *rapid.T) (o *Order, paid int64) {
 
 func TestPropertyOnlyPaidUnitsCount(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, paid := anyBasket(t)
 		var s Stack
 		s.Start(o)
@@ -56,7 +57,7 @@ func TestPropertyOnlyPaidUnitsCount(t *testing.T) {
 
 func TestPropertyRepetitionsShareNoUnit(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, paid := anyBasket(t)
 		o.Items[0].ProductID = "shirt"
 		condition := buy(rapid.Int64Range(1, 4).Draw(t, "buy"), rapid.Int64Range(1, 9).Draw(t, "repeat"))
@@ -87,7 +88,7 @@ func TestPropertyRepetitionsShareNoUnit(t *testing.T) {
 
 func TestPropertySplittingLinesKeepsTheTotal(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		merged, _ := anyBasket(t)
 		merged.Items[0].ProductID = ShippingUnit
 		merged.Items = append(merged.Items, priced("coat", 2, 5000))

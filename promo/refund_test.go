@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -141,7 +142,7 @@ func TestRefundWithoutAnOrder(t *testing.T) {
 // (M8).
 func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 	var stack Stack
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := anyOrder(t)
 		anyStack(t, &stack, o)
 		if !stack.Result().HasOrder {
@@ -192,7 +193,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 // what is kept was paid for, by the customer and the cards together.
 func TestPropertyRetainedItemsWerePaidFor(t *testing.T) {
 	var stack Stack
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		var items []Item
 		for i := range rapid.IntRange(1, 5).Draw(t, "lines") {
 			items = append(items, priced(fmt.Sprint("p", i), 1, rapid.Int64Range(0, 2000).Draw(t, "price")))
@@ -227,7 +228,7 @@ func TestPropertyRetainedItemsWerePaidFor(t *testing.T) {
 // more than he paid. A discount for goods takes no more than it did.
 func TestPropertyRecomputePricesRetainedItems(t *testing.T) {
 	var stack, alone Stack
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		count := func(name string) int64 { return rapid.Int64Range(1, 9).Draw(t, name) }
 		o := cart(priced("shirt", count("shirts"), 999), priced("cap", count("caps"), 501), priced("mug", count("mugs"), 10))
 		retained := cart(append([]Item(nil), o.Items...)...)

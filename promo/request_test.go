@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -235,7 +236,7 @@ func TestDiscountResponses(t *testing.T) {
 }
 
 func TestPropertyResponseRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		d := anyDiscount(t)
 		text := string(d.Wire().AppendJSON(nil))
 		if got, err := parse(text); err != nil || !same(got, d) {

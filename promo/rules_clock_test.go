@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -81,7 +82,7 @@ func anyClockRule(t *rapid.T) plainClockRule {
 // Without this a rule on the time is met at other hours than the clock on the wall shows, on the
 // days on which it changes before all, or an answer is taken for longer than it holds (P9).
 func TestTimeRulesMatchDocs(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		zone, err := time.LoadLocation(rapid.SampledFrom([]string{"Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kolkata", "UTC"}).Draw(t, "zone"))
 		if err != nil {
 			t.Fatal(err)

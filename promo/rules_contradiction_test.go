@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
 
 func TestPropertyContradictionMeansNoOrderQualifies(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		text := fmt.Sprintf(`{"logic":%q`, rapid.SampledFrom([]string{"1 and 2 and 3", "1 and (2 or 3)", "1 and not (2 or 3)"}).Draw(t, "logic"))
 		for key := 1; key <= 3; key++ {
 			operator := rapid.SampledFrom([]string{"$is", "$is_not", "$more_than", "$less_than", "$less_than_or_equal"}).Draw(t, "operator")

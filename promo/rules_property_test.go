@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -114,7 +115,7 @@ func anyLogic(t *rapid.T, rules []plainRule, answers []int, depth int) (text str
 
 // Without this the compiled rules say something else than the page that people read.
 func TestRulesMatchDocs(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		q := &RuleRequest{Order: new(wire.Order), Unpriced: coupon.MissingAmount}
 		var amount *int64
 		if rapid.Bool().Draw(t, "priced") {

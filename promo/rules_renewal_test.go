@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -28,7 +29,7 @@ func TestOrderThatJoinsAlsoRenews(t *testing.T) {
 	const text = `{"logic":%q,"1":{"name":"customer.first_order","conditions":{"$is":[true]}},
 		"2":{"name":"order.amount","conditions":{"$more_than":[100]}}}`
 
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		expression := drawRenewalLogic(t, 3)
 
 		// The tautologies make every expression use both conditions.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 	"pgregory.net/rapid"
 )
@@ -111,7 +112,7 @@ func TestInvalidSchedules(t *testing.T) {
 // zone and instant, and a later change is not overlooked.
 func TestScheduleIsConstantWithinInterval(t *testing.T) {
 	zones := []string{"UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kathmandu", "Pacific/Apia"}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		zone := zoneOf(t, rapid.SampledFrom(zones).Draw(t, "zone"))
 		s := Schedule{Days: Weekdays(rapid.IntRange(0, 126).Draw(t, "days"))}
 		for range rapid.IntRange(0, 3).Draw(t, "hours") {

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this a sale is written with other cents than the shop gave, or with steps that cannot be read again.
@@ -16,7 +17,7 @@ func TestAsGivenAppliesGrantedAmount(t *testing.T) {
 		{Kind: Amount, Effect: ApplyToOrder, AmountOff: 300},
 		{Kind: Amount, Effect: ApplyToItems, AmountOff: 50, OfGoods: true},
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := &Order{HasAmount: true, Amount: rapid.Int64Range(0, 50).Draw(t, "unnamed")}
 		unitemized := o.Amount
 		for _, amount := range rapid.SliceOfN(rapid.Int64Range(1, 500), 1, 4).Draw(t, "lines") {

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
 // Without it a code of an order that changes would take more than it may, or leave steps from which nobody could tell
 // the order again.
 func TestPropertyDiscountRespectsCaps(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, first, d := anyOrder(t), plainDiscount(t), anyDiscount(t)
 		var free, bound Stack
 		for _, s := range [...]*Stack{&free, &bound} {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"pgregory.net/rapid"
 )
 
@@ -181,7 +182,7 @@ func anyStack(t *rapid.T, s *Stack, o *Order) {
 func TestPropertyOneStepIsEvaluate(t *testing.T) {
 	var s Stack // reused, as a handler does
 	var r Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o, d, g := anyOrder(t), anyDiscount(t), anyGift(t)
 		f := func(alone coupon.Outcome, step func() coupon.Outcome) {
 			t.Helper()
@@ -203,7 +204,7 @@ func TestPropertyOneStepIsEvaluate(t *testing.T) {
 func TestPropertyStack(t *testing.T) {
 	var s Stack
 	var again Result
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := anyOrder(t)
 		anyStack(t, &s, o)
 		r := s.Result()

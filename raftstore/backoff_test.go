@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: raft's words have changed, and a group does not learn that others are slow.
@@ -41,7 +42,7 @@ func TestTimeoutsGrowWithSlowPeers(t *testing.T) {
 
 // Without it: who was cut off for a moment misses the next leader many seconds later than others do.
 func TestSilenceIsNotSlowness(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a"}
 	c.group.Voters = []string{"a", "b", "c"}
@@ -94,7 +95,7 @@ func TestSlowNodesHaveALeader(t *testing.T) {
 
 // Without it: a disk that is slow for a moment on the others ends the term of a leader whom all follow.
 func TestASlowDiskMovesNoLeader(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	var slow atomic.Pointer[chan struct{}] // open while the disks of b and c stand still
 	held := make(chan struct{}, 1)
 	disk := errorfs.InjectorFunc(func(op errorfs.Op) error {

@@ -57,7 +57,7 @@ func newCluster(t testing.TB, rng *rand.Rand) *cluster {
 
 // startCluster has n voters, which are up.
 func startCluster(t testing.TB, n int, changes ...func(*Config)) *cluster {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) {
 		for _, change := range changes {
 			change(cfg)
@@ -335,7 +335,7 @@ func TestThreeNodesConverge(t *testing.T) {
 // Without it: what works in memory could fail over real connections, whose frames arrive in
 // pieces and end with their process.
 func TestThreeNodesOverTCP(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
 	peers := map[string]string{}

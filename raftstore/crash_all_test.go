@@ -15,7 +15,7 @@ import (
 //test:norace
 func TestCrashAtAnyFileOperation(t *testing.T) {
 	t.Parallel()
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	points := suite.CrashPoints(t)
 	queue := []crash{{vfs.NewCrashableMem(), newHistory()}}
 	snapshots := 0

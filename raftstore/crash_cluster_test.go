@@ -77,7 +77,7 @@ func (s *storm) WithAttrs([]slog.Attr) slog.Handler       { return s }
 func (s *storm) WithGroup(string) slog.Handler            { return s }
 
 func newStorm(t *testing.T) *storm {
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	c := newCluster(t, rand.New(rand.NewPCG(rng.Uint64(), 4)))
 	s := &storm{
 		cluster: c, rng: rng, live: map[string]*atomic.Pointer[liveNode]{},

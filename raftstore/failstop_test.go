@@ -19,6 +19,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // reexecEnv makes the test binary play a process that ends: see reexecuted.
@@ -176,7 +177,7 @@ func TestSecondHostIsRejectedUntilTheFirstCloses(t *testing.T) {
 //test:norace
 func TestEveryFailedWriteIsCleanOrFatal(t *testing.T) {
 	t.Parallel()
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	const allOf, oneIn = 60, 7 // every one of the first operations, then a sample
 	failed := 0
 	for i := 0; ; i++ {

@@ -6,11 +6,13 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: after a loss of power customers wait for several election timeouts, one after the other.
 func TestNodesThatStartTogetherWaitForNoTimer(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids

@@ -14,12 +14,13 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // timeless has three voters, none of them up, and nothing will happen by timers: another node
 // leads when a process ends, or the test says so.
 func timeless(t *testing.T) *cluster {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, shortHeartbeat }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids

@@ -4,14 +4,11 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"slices"
-	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -257,19 +254,4 @@ func mustClose(t testing.TB, n *node) {
 	if err := n.host.Close(); err != nil {
 		t.Fatal(err)
 	}
-}
-
-// seeded returns the test's random source and prints the seed; SCRIP_SEED repeats
-// one.
-func seeded(t testing.TB) *rand.Rand {
-	seed := uint64(time.Now().UnixNano())
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		v, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatal(fmt.Errorf("SCRIP_SEED: %w", err))
-		}
-		seed = v
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, 1))
 }

@@ -27,7 +27,7 @@ type follower struct {
 }
 
 func newFollower(t *testing.T) *follower {
-	f := &follower{t: t, x: newExits(), disk: vfs.NewCrashableMem(), net: faultnet.New(seeded(t))}
+	f := &follower{t: t, x: newExits(), disk: vfs.NewCrashableMem(), net: faultnet.New(suite.Rand(t))}
 	f.start()
 	cfg, err := f.config("leader").withDefaults()
 	if err != nil {
@@ -243,7 +243,7 @@ func TestASnapshotThatDoesNotVerifyIsNotTaken(t *testing.T) {
 // Without it: after a transfer that got stuck a leader would refuse every command for ever,
 // and go on to be the leader (raft #696).
 func TestATransferThatNeverEndsIsFatal(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	x := newExits()
 	c.change = func(cfg *Config) {
 		cfg.HeartbeatTimeout = suite.ElectionTimeout / 2 // the test waits for five of these

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
@@ -59,7 +60,7 @@ func TestCorruptByteCausesNoSilentLoss(t *testing.T) {
 }
 
 func changedBytes(t *testing.T, starts int) {
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	const ids = 1500 // some blocks of 32 KiB
 	fs, path := killed(t, ids, starts)
 	b, err := durable.ReadFile(fs, path)
@@ -108,7 +109,7 @@ func TestDataLossRequiresAcceptance(t *testing.T) {
 	}
 	asked := 0
 	voter := cfg // others go by what it acknowledged
-	voter.Network = faultnet.New(seeded(t)).Node()
+	voter.Network = faultnet.New(suite.Rand(t)).Node()
 	voter.AcceptLoss = func(int64) error { asked++; return nil }
 	if _, err := openNode(voter, testGroup); !errors.Is(err, ErrLost) || asked != 0 {
 		t.Fatalf("a node of a cluster: %v, asked %d times", err, asked)

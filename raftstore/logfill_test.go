@@ -6,13 +6,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
 func TestFilledWALKeepsEveryByte(t *testing.T) {
 	t.Parallel()
 
-	rng, files := seeded(t), &logFiles{FS: vfs.NewMem()}
+	rng, files := suite.Rand(t), &logFiles{FS: vfs.NewMem()}
 	file, err := files.Create("000001.log", vfs.WriteCategoryUnspecified)
 	if err != nil {
 		t.Fatal(err)
@@ -36,7 +37,7 @@ func TestFilledWALKeepsEveryByte(t *testing.T) {
 func TestRecoveryFromFilledWALs(t *testing.T) {
 	t.Parallel()
 
-	rng, mem := seeded(t), vfs.NewCrashableMem()
+	rng, mem := suite.Rand(t), vfs.NewCrashableMem()
 	node := start(t, testConfig(t, mem, nil))
 
 	filled := 0

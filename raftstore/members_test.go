@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // grown starts a node as it is without a cluster, gives it a past whose beginning is only in
 // a snapshot, and starts it again with a network.
 func grown(t *testing.T, past uint64) *cluster {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.ids = []string{"a"}
 	c.disks["a"] = vfs.NewCrashableMem()
 	cfg := testConfig(t, c.disks["a"], nil)
@@ -163,7 +165,7 @@ func TestLeadershipTransferAndDemotion(t *testing.T) {
 // Without it: clients would wait for one to two seconds whenever a leader's process ends.
 // No timer can help here: they are far too long.
 func TestLeaderExitIsDetected(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
@@ -192,7 +194,7 @@ func TestLeaderExitIsDetected(t *testing.T) {
 
 // Without it: everybody waits for a timer after one has stood for election that cannot win.
 func TestNodeWithLongerLogCampaigns(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
@@ -215,7 +217,7 @@ func TestNodeWithLongerLogCampaigns(t *testing.T) {
 
 // Without it: a new version's first entry would stop the nodes that do not know it.
 func TestAVersionIsRaisedWhenEveryMemberSupportsIt(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	newer := map[string]bool{"a": true, "b": true}
 	c.change = func(cfg *Config) {
 		if newer[cfg.NodeID] {

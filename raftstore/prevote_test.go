@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
@@ -43,7 +44,7 @@ func TestPreVoteGrantedAfterLeaderSilence(t *testing.T) {
 
 // Without it: two that stand at once each vote for themselves, and nobody leads until a timer ends.
 func TestSimultaneousCandidatesPickOne(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"b"}
 	c.group.Voters = []string{"a", "b", "c"}

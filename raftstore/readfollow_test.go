@@ -7,13 +7,15 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: a leader that was replaced would answer from its old memory, since a node
 // without a vote still takes it for the leader (P1). raft's own VerifyLeader says yes here:
 // it counts that node, and no timer ends this leader's term.
 func TestAReplacedLeaderHasNoReadIndex(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, time.Second }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
@@ -82,7 +84,7 @@ func TestFollowerReadsAreLinearizable(t *testing.T) {
 
 // Without it: readers of a follower wait for a leader whose machine is gone, long after another one leads.
 func TestReadsDoNotWaitForFormerLeader(t *testing.T) {
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour } // an answer is waited for twice as long
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids

@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
@@ -48,7 +49,7 @@ func pair(t *testing.T, a, b network.Network) (asks, tells *Host) {
 // overBoth runs a test with a network in memory, and over TCP.
 func overBoth(t *testing.T, f func(t *testing.T, asks, tells *Host)) {
 	t.Run("memory", func(t *testing.T) {
-		between := faultnet.New(seeded(t))
+		between := faultnet.New(suite.Rand(t))
 		t.Cleanup(between.Wait)
 		asks, tells := pair(t, between.Node(), between.Node())
 		f(t, asks, tells)

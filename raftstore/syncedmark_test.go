@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func readMark(t *testing.T, fs vfs.FS) markState {
@@ -79,7 +81,7 @@ func spoil(t testing.TB, fs vfs.FS, path string, at int64) {
 // accepts.
 func TestSyncedMarkIsCreatedAtomically(t *testing.T) {
 	fs := vfs.NewCrashableMem()
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	newMark(t, fs, markState{Term: 3, Synced: 5})
 	for range 50 {
 		c := fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 50, RNG: rng})

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Times of TestEntriesAfterTurnBack and TestFormerLeaderAdoptsRewoundTime.
@@ -61,7 +63,7 @@ func TestEntriesAfterTurnBack(t *testing.T) {
 func TestFormerLeaderAdoptsRewoundTime(t *testing.T) {
 	var clock atomic.Int64
 	clock.Store(wrongTime)
-	c := newCluster(t, seeded(t))
+	c := newCluster(t, suite.Rand(t))
 	c.change = func(cfg *Config) {
 		cfg.Stamp = func(string, int64) (int64, error) { return clock.Load(), nil }
 	}

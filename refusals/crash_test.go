@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +19,7 @@ import (
 // Without this a crash takes more than the last interval, counts a flush twice,
 // or does not say that something is missing.
 func TestACrashTakesOneInterval(t *testing.T) {
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	b := newBook(t)
 	var saved, noted uint64
 	crashes := int64(0)
@@ -66,7 +67,7 @@ func TestACrashTakesOneInterval(t *testing.T) {
 // Without this a disk that fails for a while costs counters for ever, or a write
 // that half happened is counted twice.
 func TestFlushRecoversFromDiskFailure(t *testing.T) {
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	b := newBook(t)
 	fails := false
 	broken := errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -169,7 +170,7 @@ func TestRetention(t *testing.T) {
 
 // Without this one bad block takes all counters, or the process at its start.
 func TestADamagedFileIsKeptAsFarAsItReads(t *testing.T) {
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	for range 40 {
 		b := newBook(t)
 		for range 3 {

@@ -3,9 +3,6 @@ package refusals
 import (
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
-	"os"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -46,20 +43,6 @@ func openBook(t testing.TB, fs *vfs.MemFS, c *clock.Fake, change ...func(*Config
 		t.Fatal(err)
 	}
 	return &book{r, t, fs, c}
-}
-
-func seeded(t testing.TB) *rand.Rand {
-	t.Helper()
-	seed := rand.Uint64()
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		n, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatalf("SCRIP_SEED=%q: %v", s, err)
-		}
-		seed = n
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, seed))
 }
 
 func (b *book) note(campaign uint32, n int) {

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,7 +36,7 @@ func (b *book) ringFile() []byte {
 
 func TestRecordsSurviveRestarts(t *testing.T) {
 	t.Parallel()
-	rng, b := seeded(t), newBook(t)
+	rng, b := suite.Rand(t), newBook(t)
 	for i := range 500 {
 		b.clock.Advance(time.Second)
 		b.decline(Operation(1+rng.IntN(2)), rng.Uint64N(4), strconv.Itoa(i))

@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it an order that changes would leave other sums behind than one that is given back and redeemed anew with
 // nobody in between, or be refused for what it has taken itself.
 func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 	t.Parallel()
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := suite.Seed(t)
 	rng := rand.New(rand.NewPCG(seed, 1))
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 3})

@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // The card has every optional part of an extra block, so a misplaced debt would corrupt one.
 func TestCreditsRepayDebtFirst(t *testing.T) {
 	t.Parallel()
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := suite.Seed(t)
 	r := rand.New(rand.NewPCG(seed, seed))
 	w := newWorld(t)
 	pin := coupon.PIN{Hash: 3, Salt: 4}

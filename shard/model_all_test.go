@@ -6,6 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // A coupon that two replicas decide differently, a retry that counts twice, a
@@ -15,7 +16,7 @@ import (
 //test:norace
 func TestModel(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()
 		p.gen = newGenerator(t, p.m)
@@ -34,7 +35,7 @@ func TestModel(t *testing.T) {
 //test:norace
 func TestModelOfOrders(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()
 		p.gen = newGenerator(t, p.m)
@@ -68,7 +69,7 @@ func TestModelOfOrders(t *testing.T) {
 //test:norace
 func TestModelOfCustomers(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(rt *rapid.T) {
+	suite.Check(t, func(rt *rapid.T) {
 		w := &script{world: newWorld(t)}
 		p := &people{t: rt, w: w, quiet: w.s, moved: modelShard(movedShards)}
 		defer func() { p.moved.Close() }()
@@ -93,7 +94,7 @@ func TestModelOfCustomers(t *testing.T) {
 //test:norace
 func TestModelOfPoints(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()
 		p.gen = newGenerator(t, p.m)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"os"
 	"runtime"
 	"strconv"
 	"sync"
@@ -14,22 +13,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
-
-// seeded is the random source of a test: SCRIP_SEED repeats a run.
-func seeded(t testing.TB) *rand.Rand {
-	t.Helper()
-	seed := rand.Uint64()
-	if text := os.Getenv("SCRIP_SEED"); text != "" {
-		given, err := strconv.ParseUint(text, 10, 64)
-		if err != nil {
-			t.Fatal("SCRIP_SEED:", err)
-		}
-		seed = given
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, seed))
-}
 
 // Handlers read while redemptions are applied and a snapshot is written. A torn
 // read would show a balance that never was; a lock that is missing shows under
@@ -37,7 +22,7 @@ func seeded(t testing.TB) *rand.Rand {
 // look must always add up.
 func TestReadsDuringApply(t *testing.T) {
 	const cards, rounds = 8, 500
-	rng := seeded(t)
+	rng := suite.Rand(t)
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited, IsGift: true, Gift: rounds, Currency: 978, PerCustomer: rounds})
 	code := func(i int) string { return fmt.Sprintf("CARD-%d", i) }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it an order of many lines would take its whole length in memory and in the log for
@@ -49,8 +50,7 @@ func TestLongFieldsArePacked(t *testing.T) {
 func TestLongRecordSpaceIsReused(t *testing.T) {
 	w := newWorld(t)
 	w.create("MANY", 0, Spec{Mask: SpecLimit, Limit: Unlimited})
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := suite.Seed(t)
 	rng := rand.New(rand.NewPCG(seed, 1))
 	noise := make([]byte, 200<<10)
 	for i := range noise {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // sized is a world of codes whose extra blocks can be given any size.
@@ -42,8 +43,7 @@ func (w *sized) resize(n, bytesWanted int) coupon.Outcome {
 func TestFreedBlocksAreInterchangeable(t *testing.T) {
 	const codes, rounds = 500, 12
 	w := newSized(t, codes, DefaultBudgetBytes)
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := suite.Seed(t)
 	rng := rand.New(rand.NewPCG(seed, 1))
 	sizes := func() int { return 100 + rng.IntN(4000) }
 	live := int64(0)

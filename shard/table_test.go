@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // A text that lies across two chunks or under a wrong length would be another
@@ -184,7 +185,7 @@ func TestRedeemAllocatesNothing(t *testing.T) {
 //test:norace
 func TestCapacityIsTheSameEverywhere(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		budget := rapid.Int64Range(66_000, 76_000).Draw(t, "budget")
 		cfg := Config{Last: coupon.Slots - 1, Epoch: 1, BudgetBytes: budget}
 		a, b := New(cfg), New(cfg)

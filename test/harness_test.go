@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -24,6 +25,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -97,7 +99,24 @@ type server struct {
 // start serves dir until the test ends. flags come on top of the addresses.
 func start(t testing.TB, dir string, flags ...string) *server {
 	t.Helper()
+	if createsCluster(t, dir, flags) {
+		datadir.Prepare(t, dir)
+	}
+
 	return startUnder(t, nil, dir, flags...)
+}
+
+// createsCluster reports whether a server would generate a secret. With some flags, it first checks
+// whether an empty directory belongs to an existing cluster.
+func createsCluster(t testing.TB, dir string, flags []string) bool {
+	t.Helper()
+
+	entries, err := os.ReadDir(dir)
+	if err != nil && !os.IsNotExist(err) {
+		t.Fatal(err)
+	}
+
+	return len(entries) == 0 && !slices.Contains(flags, "--join") && !slices.Contains(flags, "--backup-to")
 }
 
 // startUnder is start by a command that takes the program and its arguments.

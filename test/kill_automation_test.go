@@ -15,6 +15,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/mailtest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +45,7 @@ func TestKillNineAutomations(t *testing.T) {
 // kind for an order. The first kind says how far the server is.
 func killWhileDue(t *testing.T, prepare func(testing.TB, *client.Client), order func(name string) *wire.OrderPut, kinds ...string) *mailtest.Server {
 	const orders = 120
-	chance := rand.New(rand.NewPCG(seed(t), 1))
+	chance := rand.New(rand.NewPCG(suite.Seed(t), 1))
 	post := mailtest.Start(t, nil)
 	s := start(t, t.TempDir(), "--mail-server", post.Addr, "--mail-from", "shop@shop.example", "--mail-tls", "none", "--public-url", publicAddress)
 	prepare(t, s.client())

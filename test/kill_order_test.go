@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +28,7 @@ const (
 // twice, or forgets what it had promised to hold.
 func TestKillNineOrders(t *testing.T) {
 	t.Parallel()
-	chance := rand.New(rand.NewPCG(seed(t), 1))
+	chance := rand.New(rand.NewPCG(suite.Seed(t), 1))
 	s := start(t, t.TempDir())
 	c := s.once()
 	stocked(t, s.client())

@@ -28,7 +28,7 @@ const (
 
 func killAndAudit(t *testing.T, kills int, flags ...string) {
 	t.Parallel()
-	seed := seed(t)
+	seed := suite.Seed(t)
 	s := start(t, t.TempDir(), flags...)
 	stock, err := fill(t.Context(), s.client(), 400)
 	if err != nil {

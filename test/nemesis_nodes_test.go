@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 const (
@@ -49,6 +51,9 @@ type cluster struct {
 	guests []*node
 	// begun is how many nodes the cluster began with: the list that all of them are given.
 	begun int
+
+	seed     uint64
+	requests atomic.Uint64 // sent through anyNode
 }
 
 // node is a data directory and the process that serves it.
@@ -71,7 +76,7 @@ type node struct {
 // newCluster starts nodes. spare is how many may be added later, and guests how many without a vote there may be.
 func newCluster(t testing.TB, count, spare, guests int) *cluster {
 	t.Helper()
-	c := &cluster{place: newPlace(t, count+spare+guests), begun: count}
+	c := &cluster{place: newPlace(t, count+spare+guests), begun: count, seed: suite.Seed(t)}
 	for i := range count + spare {
 		c.nodes = append(c.nodes, c.node(i))
 	}
@@ -79,6 +84,13 @@ func newCluster(t testing.TB, count, spare, guests int) *cluster {
 		c.guests = append(c.guests, c.node(count+spare+i))
 		c.guests[i].guest = true
 	}
+
+	var dirs []string
+	for _, n := range c.nodes[:count] {
+		dirs = append(dirs, n.dir)
+	}
+	datadir.Prepare(t, dirs...)
+
 	for _, n := range c.nodes[:count] {
 		n.launch()
 	}
@@ -297,12 +309,13 @@ func (a anyNode) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	once := r.Clone(r.Context())
 	once.GetBody = nil
+	random := rand.New(rand.NewPCG(a.c.seed, a.c.requests.Add(1)))
 	for once.URL.Host = ""; once.URL.Host == ""; {
 		from := a.c.nodes
-		if rand.IntN(len(a.c.nodes)+len(a.c.guests)) < len(a.c.guests) {
+		if random.IntN(len(a.c.nodes)+len(a.c.guests)) < len(a.c.guests) {
 			from = a.c.guests
 		}
-		if n := from[rand.IntN(len(from))]; n.serves.Load() {
+		if n := from[random.IntN(len(from))]; n.serves.Load() {
 			once.URL.Host = n.addr.Load().(string)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/orderrace"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,11 +27,7 @@ const longEnv = "SCRIP_NEMESIS_TIME"
 // TestNemesisShort has each fault once, one after the other. It waits for what the clients get
 // done, never for a time. The order is always the same, unless SCRIP_SEED says another.
 func TestNemesisShort(t *testing.T) {
-	chance := uint64(1)
-	if os.Getenv("SCRIP_SEED") != "" {
-		chance = seed(t)
-	}
-	s := newStrikes(t, chance, nodesOf(t))
+	s := newStrikes(t, suite.Seed(t), nodesOf(t))
 	s.invite(s.guests...)
 	all := faults()
 	s.rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
@@ -64,7 +61,7 @@ func TestNemesis(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%s says for how long: %v", longEnv, err)
 	}
-	first := seed(t)
+	first := suite.Seed(t)
 	for began, n := time.Now(), uint64(0); !t.Failed() && time.Since(began) < long; n++ {
 		t.Run(fmt.Sprint("seed=", first+n), func(t *testing.T) { round(t, first+n) })
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +25,7 @@ const (
 // campaign has a million: an import that stalls redemptions, a restart that takes
 // minutes, a count that drifts once in a hundred thousand.
 func TestSoakMillionCodes(t *testing.T) {
-	seed := seed(t)
+	seed := suite.Seed(t)
 	s := start(t, t.TempDir())
 	stock := importSoak(t, s)
 

@@ -7,11 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"sync"
 	"sync/atomic"
-	"testing"
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
@@ -29,20 +26,6 @@ const (
 	// settleMax ends a request that never gets an answer.
 	settleMax = 10 * time.Minute
 )
-
-// seed returns the seed of a random test and prints it; SCRIP_SEED repeats one.
-func seed(t testing.TB) uint64 {
-	t.Helper()
-	s := rand.Uint64()
-	if text := os.Getenv("SCRIP_SEED"); text != "" {
-		var err error
-		if s, err = strconv.ParseUint(text, 10, 64); err != nil {
-			t.Fatalf("SCRIP_SEED: %v", err)
-		}
-	}
-	t.Logf("seed: SCRIP_SEED=%d", s)
-	return s
-}
 
 // item is a code on sale, with the limits that it was made with. A zero limit is
 // none.

@@ -7,6 +7,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // plainSequence is a sequence that counts how often it is read.
@@ -24,7 +26,7 @@ func (p plainSequence) at(k int64) (item, error) {
 // Without this page N of several shards could miss or repeat what stands at the
 // border, or cost more the further it is.
 func TestMergeSkipsLikeASort(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	suite.Check(t, func(rt *rapid.T) {
 		var sequences []plainSequence
 		var all []item
 		reads := 0
@@ -87,7 +89,7 @@ func TestMarksRankAndSelect(t *testing.T) {
 		}
 	}()
 	project := uint32(0)
-	rapid.Check(t, func(rt *rapid.T) {
+	suite.Check(t, func(rt *rapid.T) {
 		project++
 		s := projectScope(project)
 		p := newProjector(0, nil, db, watermark{}, 1)

@@ -16,6 +16,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	suite.SeedProperties()
 	suite.Configure(m)
 	goleak.VerifyTestMain(m)
 }
@@ -50,7 +51,7 @@ func catchUp(t testing.TB, v *Views, w *world) (upTo []uint64) {
 //
 //test:norace
 func TestResultsMatchJournalScan(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	suite.Check(t, func(rt *rapid.T) {
 		c := drawn{rt}
 		w := newWorld(t, 1+c.Intn(3), c)
 		defer w.close()

@@ -8,7 +8,6 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -20,20 +19,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
-// seeded is chance from SCRIP_SEED, or from a new seed that the test prints.
-func seeded(t testing.TB) seededChance {
-	seed := rand.Uint64()
-	if text := os.Getenv("SCRIP_SEED"); text != "" {
-		var err error
-		if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return seededChance{rand.New(rand.NewPCG(seed, 1))}
-}
+func seeded(t testing.TB) seededChance { return seededChance{suite.Rand(t)} }
 
 type seededChance struct{ r *rand.Rand }
 

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // rounds is the number of random values a type is tried with: enough for every
@@ -49,7 +51,7 @@ func TestAppendEqualsTheStandardEncoder(t *testing.T) {
 
 func sameAsPlain[T any](t *testing.T) {
 	t.Helper()
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		v := randomValue[T](rng)
 		got := any(v).(appender).AppendJSON([]byte("before"))[len("before"):]
@@ -77,7 +79,7 @@ func TestMinimalResponseIsSubsetOfFull(t *testing.T) {
 
 func minimalIsPart[T any](t *testing.T) {
 	t.Helper()
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		v := any(randomValue[T](rng)).(interface {
 			appender
@@ -177,7 +179,7 @@ func TestListsCarryTheirElementsUnderTheirName(t *testing.T) {
 // Without this a list could say something else of its elements than the standard encoder
 // would, which no longer sees them.
 func TestListsWriteTheirElementsAsTheStandardEncoder(t *testing.T) {
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		vouchers, entries := make([]Voucher, rng.IntN(4)), make([]RedemptionEntry, rng.IntN(4))
 		for i := range vouchers {
@@ -208,7 +210,7 @@ func endsAsPlain[T any](t *testing.T, elements []T) {
 
 // Without this a client could not tell a rollback from a redemption in a list.
 func TestRedemptionEntriesKeepTheirKind(t *testing.T) {
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		in := RedemptionEntry{Redemption: randomValue[Redemption](rng)}
 		in.Redemption.Object = "redemption"

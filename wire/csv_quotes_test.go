@@ -6,23 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
-	"time"
-)
 
-func seededRand(t testing.TB) *rand.Rand {
-	seed := uint64(time.Now().UnixNano())
-	if s, err := strconv.ParseUint(os.Getenv("SCRIP_SEED"), 10, 64); err == nil {
-		seed = s
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, 1))
-}
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
 
 // readCodes returns the codes of a file, those of the rows that are refused, and what is
 // said of these.
@@ -88,7 +77,7 @@ func TestOneQuoteTakesOneRow(t *testing.T) {
 // in it costs rows that are named. Without this the search for rows that a quote has
 // swallowed would tear sound cells apart.
 func TestFilesWithStrayQuotes(t *testing.T) {
-	rng := seededRand(t)
+	rng := suite.Rand(t)
 	parts := []string{"a", "B7", " ", ",", "\n", "\r\n", "\"", "é", ", ", "x,y", ""}
 	for round := range 300 {
 		var file bytes.Buffer

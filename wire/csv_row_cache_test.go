@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
@@ -72,7 +73,7 @@ func TestRowCacheMatchesUncachedParsing(t *testing.T) {
 		"code,redemption_quantity": {"%s,5", "%s,unlimited", "%s,0", "%s,7"},
 		"code,type,loyalty_points,tier,minimum_order_amount": {"%s,LOYALTY_CARD,100,gold,", "%s,LOYALTY_CARD,100,,", "%s,DISCOUNT_VOUCHER,,,20.00"},
 	}
-	seed := rand.Uint64()
+	seed := suite.Seed(t)
 	random, all := rand.New(rand.NewPCG(seed, 0)), 0
 	for header, rows := range files {
 		for range 100 {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it a customer's name runs as a formula where a spreadsheet cuts rows at semicolons, or comes back changed.
@@ -12,7 +14,7 @@ func TestFormulaAfterSemicolonIsEscaped(t *testing.T) {
 	if got := SheetText("Eva;=1+1"); got != "'Eva;'=1+1" || SheetText("Eva; Adam") != "Eva; Adam" {
 		t.Errorf("%q", got)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		text := rapid.StringOfN(rapid.RuneFrom([]rune("a1;=+-@' \"\r\n")), 0, 8, -1).Draw(t, "text")
 		cell := SheetText(text)
 		if back := FromSheet(cell); back != text {

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func into[T any](body []byte) error { return Decode(body, new(T)) }
@@ -92,7 +94,7 @@ func TestColdRequestEncodingRoundTrip(t *testing.T) {
 
 func survives[T any](t *testing.T) {
 	t.Helper()
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		in, back := randomValue[T](rng), new(T)
 		body := plain(t, in)

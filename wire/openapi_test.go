@@ -11,6 +11,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func description(t *testing.T) *openapi3.T {
@@ -171,7 +172,7 @@ func fixOrder(o *OrderCalculated) {
 // fields that have constant values.
 func fits[T any](t *testing.T, doc *openapi3.T, fix func(*T)) {
 	t.Helper()
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	schema := doc.Components.Schemas[reflect.TypeFor[T]().Name()].Value
 	for range 50 {
 		v := randomValue[T](rng)

@@ -2,29 +2,10 @@ package wire
 
 import (
 	"math/rand/v2"
-	"os"
 	"reflect"
 	"strconv"
 	"strings"
-	"testing"
-	"time"
 )
-
-// newRandom returns a generator whose seed the test prints; SCRIP_SEED repeats
-// a run.
-func newRandom(t *testing.T) *rand.Rand {
-	t.Helper()
-	seed := uint64(time.Now().UnixNano())
-	if s := os.Getenv("SCRIP_SEED"); s != "" {
-		v, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatalf("SCRIP_SEED: %v", err)
-		}
-		seed = v
-	}
-	t.Logf("SCRIP_SEED=%d", seed)
-	return rand.New(rand.NewPCG(seed, seed))
-}
 
 // fill gives v a random value that its own decoder must accept.
 func fill(rng *rand.Rand, v reflect.Value, tag reflect.StructTag) {

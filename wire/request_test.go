@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // refused checks that decode refuses body at field with key, and that the
@@ -181,7 +183,7 @@ func TestBatchItemsAreIndependent(t *testing.T) {
 
 // Without this a request that a client encodes could arrive as another one.
 func TestRequestEncodingRoundTrip(t *testing.T) {
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	var reused RedeemRequest
 	for range rounds {
 		in := randomValue[RedeemRequest](rng)
@@ -216,7 +218,7 @@ func TestRequestEncodingRoundTrip(t *testing.T) {
 // Without this a field could be read into its neighbour, as the written-out
 // decoders switch on positions. The generic decoder is the oracle.
 func TestWrittenOutDecodersEqualTheGenericOne(t *testing.T) {
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		order := randomValue[Order](rng)
 		w := writer{}
@@ -256,7 +258,7 @@ func bothDecode[T any](t *testing.T, body []byte, decode func(*T, *reader, *[]by
 // Without this the encrypted profile of a customer could lose a field, or two
 // equal profiles have two forms.
 func TestProfilesAreCanonicalAndRoundTrip(t *testing.T) {
-	rng := newRandom(t)
+	rng := suite.Rand(t)
 	for range rounds {
 		in := randomValue[Customer](rng)
 		profile := in.AppendProfile(nil)

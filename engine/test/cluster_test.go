@@ -7,7 +7,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
@@ -36,7 +35,7 @@ func newCluster(t *testing.T, n int, change ...func(*Config)) *cluster {
 	suite.Parallel(t)
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	t.Cleanup(cancel)
-	c := &cluster{t: t, ctx: ctx, net: faultnet.New(bootstraptest.Seeded(t)), change: change}
+	c := &cluster{t: t, ctx: ctx, net: faultnet.New(suite.Rand(t)), change: change}
 	for range n {
 		c.add()
 	}

@@ -33,6 +33,7 @@ func open(t *testing.T, fs vfs.FS, change ...func(*Config)) *Engine {
 		Logger: slog.New(slog.DiscardHandler),
 		Exit:   func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }}
 	disableQueueTimeout(&cfg)
+	nodeConfig(&cfg).NewSecret = suite.Secrets(t)
 	nodeConfig(&cfg).PurgeDelay = time.Hour // or a slow test would have its log truncated halfway through
 	for _, f := range change {
 		f(&cfg)

@@ -9,13 +9,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Every history of orders that share codes is that of orders that come one after the
 // other: all codes or none, sessions and refusals included (P1 to P3).
 func TestOrdersAreLinearizable(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	for _, code := range []string{"a", "b", "c", "d"} {
 		w.shop().Create(code, fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":%d}}`, linear.OrderUses))
 	}

@@ -32,7 +32,7 @@ func TestHistoriesAreLinearizable(t *testing.T) {
 func TestHistoriesOfThreeNodesAreLinearizable(t *testing.T) {
 	c := newCluster(t, 3)
 	c.leader().shop().TenPercent("Hot", "", `,"redemption":{"quantity":3}`)
-	h, rng := new(linear.History), bootstraptest.Seeded(t)
+	h, rng := new(linear.History), suite.Rand(t)
 	nodes := make([]*openNode, len(c.nodes))
 	for i, w := range c.nodes {
 		nodes[i] = &openNode{e: w.Engine}
@@ -115,7 +115,7 @@ const (
 )
 
 func runHistory(t *testing.T, shards int) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	ctx := context.Background()
 	fs := vfs.NewCrashableMem()
 	h := new(linear.History)

@@ -141,7 +141,7 @@ func TestMergesInAChain(t *testing.T) {
 // them to be one, and the limit has every use of both.
 func TestMergesThatCross(t *testing.T) {
 	const highest = 12
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	w := newWorld(t, 1)
 	w.once(highest, "CROSS")
 	for round := range 10 {

@@ -15,9 +15,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -171,7 +171,7 @@ func (c *camera) MaybeError(op errorfs.Op) error {
 // Power may go at any moment of the archiving, between the segment and the Archive too:
 // everything answers as before, and what could be given back once still can, once.
 func TestPowerLossWhileArchiving(t *testing.T) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	mem := vfs.NewCrashableMem()
 	c := &camera{crasher: crasher{mem: mem, rng: rng, was: new(claims)}, every: 6}
 	p := newPastOn(t, errorfs.Wrap(mem, c), 1)

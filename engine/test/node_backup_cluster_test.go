@@ -7,7 +7,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
@@ -112,7 +111,7 @@ func TestABackupOfAClusterIsRestoredAndGrows(t *testing.T) {
 	disk := vfs.NewMem()
 	_, err = RestoreTo(c.ctx, RestoreConfig{FS: disk, From: "s3://shop/monday", Bucket: bucket, Dir: "data"})
 	other.ok(err)
-	between := faultnet.New(bootstraptest.Seeded(t))
+	between := faultnet.New(suite.Rand(t))
 	start := func(fs vfs.FS, id, joins string) *world {
 		return newWorldOn(t, fs, 1, func(cfg *Config) {
 			nodeConfig(cfg).Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: id, Joins: joins}, suite.ElectionTimeout

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -20,7 +19,7 @@ import (
 //test:norace
 func TestCrashAtAnyFileOperation(t *testing.T) {
 	suite.Parallel(t)
-	rng, points := bootstraptest.Seeded(t), suite.CrashPoints(t)
+	rng, points := suite.Rand(t), suite.CrashPoints(t)
 	for family := range uint64(2) {
 		mine := rand.New(rand.NewPCG(rng.Uint64(), family))
 		t.Run(fmt.Sprintf("family=%d", family), func(t *testing.T) {

@@ -91,6 +91,7 @@ func (s *storm) up(n *stormNode, joins string) error {
 		cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, nil)).With("node", n.id)
 	}
 	var err error
+	nodeConfig(&cfg).NewSecret = suite.Secrets(s.t)
 	life.Engine, err = Open(cfg)
 	if err != nil && life.failed.Load() && !s.t.Failed() && s.ctx.Err() == nil {
 		return s.up(n, joins) // a snapshot arrived during startup, and a server would re-execute itself
@@ -288,7 +289,7 @@ func (c *historian) next(code string) linear.Input {
 
 func newStorm(t *testing.T) *storm {
 	ctx, cancel := context.WithTimeout(context.Background(), 3*patience)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	s := &storm{t: t, ctx: ctx, net: faultnet.New(rand.New(rand.NewPCG(rng.Uint64(), 4))), rng: rng,
 		asked: map[int64]int{}, open: map[int64]int{}, done: map[string]int{}}
 	t.Cleanup(func() {

@@ -58,7 +58,7 @@ func TestADamagedLogIsRejectedUntilItsLossIsAccepted(t *testing.T) {
 	}
 	after := disk.CrashClone(vfs.CrashCloneCfg{})
 	changeNewestLog(t, after)
-	if _, err := bare(after, newExits()); !errors.Is(err, raftstore.ErrLost) || !strings.Contains(err.Error(), "--accept-data-loss") {
+	if _, err := bare(t, after, newExits()); !errors.Is(err, raftstore.ErrLost) || !strings.Contains(err.Error(), "--accept-data-loss") {
 		t.Fatalf("%v", err)
 	}
 	accept := func(c *Config) { c.AcceptDataLoss, c.Clock = true, w.clock }

@@ -11,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -54,7 +53,7 @@ func (f *farewells) String() string { return "farewells" }
 // goes. Without the list a restore brings the customer back.
 func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 	suite.Parallel(t)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	ctx := context.Background()
 	f := &farewells{mem: vfs.NewCrashableMem(), rng: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 	w := &world{t: t, fs: f.mem, Engine: open(t, errorfs.Wrap(f.mem, f))}

@@ -285,7 +285,7 @@ func TestListsThatAreRejected(t *testing.T) {
 	w.ok(w.Close())
 	w.ok(durable.WritePrivateFile(w.fs, w.fs.PathJoin("data", erasuresFile), whole))
 	x := newExits()
-	if e, err := bare(w.fs, x); err == nil || !strings.Contains(err.Error(), "another cluster") {
+	if e, err := bare(t, w.fs, x); err == nil || !strings.Contains(err.Error(), "another cluster") {
 		t.Errorf("opened with a foreign list: %v %v", e, err)
 	}
 }
@@ -306,7 +306,7 @@ func TestNoErasureWithoutItsList(t *testing.T) {
 	suite.Parallel(t)
 	mem := vfs.NewMem()
 	x := newExits()
-	e, err := bare(failingList{mem}, x)
+	e, err := bare(t, failingList{mem}, x)
 	if err != nil {
 		t.Fatal(err)
 	}

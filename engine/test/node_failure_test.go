@@ -46,10 +46,11 @@ func (x *exits) happened() bool {
 }
 
 // bare opens an engine that the test closes itself.
-func bare(fs vfs.FS, x *exits, change ...func(*Config)) (*Engine, error) {
+func bare(t testing.TB, fs vfs.FS, x *exits, change ...func(*Config)) (*Engine, error) {
 	cfg := Config{Dir: "data", FS: fs, HeartbeatTimeout: 20 * time.Millisecond, Logger: slog.New(slog.DiscardHandler), Exit: x.exit}
 	disableQueueTimeout(&cfg)
 	nodeConfig(&cfg).MemoryShards = 1
+	nodeConfig(&cfg).NewSecret = suite.Secrets(t)
 	for _, f := range change {
 		f(&cfg)
 	}
@@ -65,7 +66,7 @@ var errInjected = errors.New("injected: input/output error")
 //test:norace
 func TestEveryFailedWriteIsCleanOrFatal(t *testing.T) {
 	suite.Parallel(t)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	failed, opened := 0, 0
 	const samples, first, last = 28, 30, 700
 	for n := range samples {
@@ -104,7 +105,7 @@ func lifeWithFailure(t *testing.T, rng *rand.Rand, index int32) (exited, opened 
 		return writes.MaybeError(op)
 	}))
 	was := &claims{acked: map[deed]string{}}
-	e, err := bare(fs, x, func(c *Config) { c.ImageLogBytes = 4 << 10 })
+	e, err := bare(t, fs, x, func(c *Config) { c.ImageLogBytes = 4 << 10 })
 	if err == nil {
 		opened = true
 		loadFailing(t, e, was, rng, x)
@@ -183,7 +184,7 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 			}
 			return nil
 		})}
-		e, err := bare(errorfs.Wrap(vfs.NewMem(), toggle), x, func(c *Config) { nodeConfig(c).Logs = shards })
+		e, err := bare(t, errorfs.Wrap(vfs.NewMem(), toggle), x, func(c *Config) { nodeConfig(c).Logs = shards })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -313,7 +314,7 @@ func stallUnder(t *testing.T, dir string, write func(*world) error) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		e, err := bare(errorfs.Wrap(vfs.NewMem(), toggle), x, func(c *Config) { c.StallLimit = stalledLimit })
+		e, err := bare(t, errorfs.Wrap(vfs.NewMem(), toggle), x, func(c *Config) { c.StallLimit = stalledLimit })
 		if err != nil {
 			return // an opening that hung
 		}
@@ -336,7 +337,7 @@ func stallUnder(t *testing.T, dir string, write func(*world) error) {
 func TestAServerWithoutItsDirectoryRejectsAllChanges(t *testing.T) {
 	suite.Parallel(t)
 	x, mem := newExits(), vfs.NewMem()
-	e, err := bare(mem, x)
+	e, err := bare(t, mem, x)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -116,7 +116,7 @@ func TestCloseUnderLoad(t *testing.T) {
 // line, and leaves the first alone.
 func TestSecondEngineIsRejected(t *testing.T) {
 	w := newWorld(t, 1)
-	if _, err := bare(w.fs, newExits()); !errors.Is(err, raftstore.ErrLocked) || strings.Contains(err.Error(), "\n") {
+	if _, err := bare(t, w.fs, newExits()); !errors.Is(err, raftstore.ErrLocked) || strings.Contains(err.Error(), "\n") {
 		t.Errorf("a second engine: %v", err)
 	}
 	w.shop().Create("STILL", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
@@ -129,7 +129,7 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 	w := newWorld(t, 4)
 	w.ok(w.Close())
 	open4 := func(change func(*Config)) error {
-		e, err := bare(w.fs, newExits(), change)
+		e, err := bare(t, w.fs, newExits(), change)
 		if err == nil {
 			w.ok(e.Close())
 		}
@@ -173,7 +173,7 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 //test:norace
 func TestBootstrapIsFinished(t *testing.T) {
 	suite.Parallel(t)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	for range 12 {
 		mem := vfs.NewCrashableMem()
 		c := &crasher{mem: mem, was: &claims{acked: map[deed]string{}}, rng: rand.New(rand.NewPCG(rng.Uint64(), 4)), left: 1}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -228,7 +229,7 @@ func (b *bought) bringBack(all bool) {
 // Orders that live: bought by several requests in two currencies, changed, returned in parts. What a shop has by the answers
 // is what the customer and her cards have paid, and once everything came back they have got all of it.
 func TestLedgerBalancesAfterOrderChanges(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)
 	const many = `"redemption":{"quantity":null},`

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -278,7 +279,7 @@ func TestPaidAmountAfterReturnAndCancellation(t *testing.T) {
 // Orders of several requests that are paid at some moment, with rollbacks before and after: all goods together bring back what
 // was left to pay at that moment, and the cards have theirs; or a change settles the difference first.
 func TestRefundsAddUpToWhatWasPaid(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
 	w.ok(err)
 	for code, discount := range map[string]string{"TEN": `{"type":"PERCENT","percent_off":10}`, "OFF": `{"type":"AMOUNT","amount_off":700}`,

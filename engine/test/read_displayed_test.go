@@ -93,7 +93,7 @@ func TestDisplayedValuesMatchLedger(t *testing.T) {
 	suite.Parallel(t)
 	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
-			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: bootstraptest.Seeded(t),
+			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: suite.Rand(t),
 				now: shownState{redeemed: map[string]int64{}, last: map[string]int64{}, in: map[string]shownCampaign{}}}
 			s.open()
 			for i := range 150 / (1 + shards/4) { // several shards take longer

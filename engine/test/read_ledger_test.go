@@ -19,7 +19,7 @@ import (
 // one afterwards.
 func TestLedgersAddUpBesideConcurrentOrders(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
-		ctx, rng := context.Background(), bootstraptest.Seeded(t)
+		ctx, rng := context.Background(), suite.Rand(t)
 		w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 		w.shop().Create("L0", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		w.shop().Add("Cards", "L1", `{}`)

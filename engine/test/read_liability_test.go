@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -249,7 +249,7 @@ func (k *clerk) ask(campaign string, from, to int64) {
 //test:norace
 func TestLiabilityMatchesReferenceLedger(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
-		k := &clerk{world: w, rng: bootstraptest.Seeded(t), asked: map[string]string{}}
+		k := &clerk{world: w, rng: suite.Rand(t), asked: map[string]string{}}
 		for _, name := range []string{"First", "Second", "Third"} {
 			k.shop().Campaign(fmt.Sprintf(`{"name":%q,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`, name))
 			k.campaigns = append(k.campaigns, name)

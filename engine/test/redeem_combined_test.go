@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -127,7 +128,7 @@ func (f *fair) act(key string) (what string, err error) {
 // Without it something of an order could be left when all of it was given back, where two
 // features meet that are each right alone: a use, a budget, points, a sum of a customer.
 func TestRollbackLeavesNoRemainder(t *testing.T) {
-	f := openFair(newWorld(t, 1), bootstraptest.Seeded(t))
+	f := openFair(newWorld(t, 1), suite.Rand(t))
 	ctx := context.Background()
 	for n := range 400 {
 		if what, err := f.act(fmt.Sprint("k", n)); err == nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -129,7 +130,7 @@ func TestMissingCustomerOnEveryPath(t *testing.T) {
 // Two checkouts of somebody who was never seen, one as a guest and one with an account,
 // must not both find that they are the first.
 func TestCreationsByDifferentNamesRace(t *testing.T) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	w := newWorld(t, 1)
 	codes := make([]string, 40)
 	for i := range codes {
@@ -161,7 +162,7 @@ func TestCreationsByDifferentNamesRace(t *testing.T) {
 
 // From the answer to a merge on, the two are one to every limit, whatever is under way.
 func TestMergeUnderLoad(t *testing.T) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	w := newWorld(t, 1)
 	w.once(20, "LOAD")
 	for round := range 8 {

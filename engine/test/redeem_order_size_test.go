@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -66,7 +67,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Create("EACH", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":900000000},"redemption":{"quantity":null}}`)
-	lines := usualLines(bootstraptest.Seeded(t), coupon.OrderItemsMax)
+	lines := usualLines(suite.Rand(t), coupon.OrderItemsMax)
 	order := `,"order":{"items":[` + lines + `]}`
 	want := linesSent(t, json.RawMessage("["+lines+"]"))
 
@@ -131,7 +132,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 func TestFiveHundredLinesAreReturned(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Create("EACH", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
-	r := w.shop().Redeem("EACH", `,"order":{"items":[`+usualLines(bootstraptest.Seeded(t), coupon.OrderItemsMax)+`]}`)
+	r := w.shop().Redeem("EACH", `,"order":{"items":[`+usualLines(suite.Rand(t), coupon.OrderItemsMax)+`]}`)
 	req := new(wire.ReturnRequest)
 	for i := range int64(coupon.OrderItemsMax) {
 		req.Items = append(req.Items, wire.ReturnItem{Line: wire.Some(i), Quantity: wire.Some[int64](1)})
@@ -187,7 +188,7 @@ func TestValidationRejectsTheSameSizes(t *testing.T) {
 // Without it an order within every limit would be too large for the log: 30 codes that each
 // do something to every line, in the words that take most room. A dry run agrees.
 func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	noise := func(n int) string {
 		b := make([]byte, n)
 		for i := range b {
@@ -229,7 +230,7 @@ func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
 // Without it a batch of large orders, asked of the engine itself, is more than the queue of a
 // shard takes, and is refused however often it is sent.
 func TestABatchOfTheLargestOrders(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	b := make([]byte, 150<<10)
 	for i := range b {

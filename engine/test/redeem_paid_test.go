@@ -2,11 +2,9 @@ package test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
@@ -164,7 +162,7 @@ func TestCodeIsRedeemedOncePerOrderWithAnyKey(t *testing.T) {
 	}
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	w.shop().Add(w.shop().TenPercent("ten", "", "").ID, "ONCE", `{}`)
-	r := rand.New(rand.NewPCG(4, uint64(time.Now().UnixNano())))
+	r := suite.Rand(t)
 	for _, code := range []string{"MANY", "ONCE"} {
 		first, err := w.shop().Try("k-1", code, paidOrder("o-1", "PAID", 3000))
 		w.ok(err)

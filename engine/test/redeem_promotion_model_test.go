@@ -11,6 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -227,7 +228,7 @@ func (r *promotionRun) compareOffers() {
 // Without this promotions, stacks and codes in one order go above a limit or a budget, go together
 // though the project's rules say otherwise, or a crowd and its retries get more than is there.
 func TestModelOfPromotions(t *testing.T) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	redeemed := 0
 	for range 8 {
 		w := newWorld(t, 1)

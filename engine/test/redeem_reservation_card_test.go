@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -73,7 +74,7 @@ type shopper struct {
 // from a card what was promised to a cart: whoever has reserved pays
 // with just as much, since the rest is charged elsewhere by then.
 func TestCardReservationsSurviveOtherOperations(t *testing.T) {
-	rnd := bootstraptest.Seeded(t)
+	rnd := suite.Rand(t)
 	for range 12 {
 		w := newWorld(t, 1)
 		w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)

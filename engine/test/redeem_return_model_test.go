@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -271,7 +270,7 @@ func TestReturnsAddUp(t *testing.T) {
 	suite.Parallel(t)
 	for shards, stacked := range map[int]int{1: 4, 4: 1} { // order: each for itself
 		t.Run(fmt.Sprint("shards=", shards), func(t *testing.T) {
-			s := openShop(newWorld(t, shards), bootstraptest.Seeded(t), stacked)
+			s := openShop(newWorld(t, shards), suite.Rand(t), stacked)
 			for n := range 250 {
 				if len(s.sales) == 0 || s.rng.IntN(3) == 0 {
 					s.sell(n)

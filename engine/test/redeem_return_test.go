@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -245,7 +246,7 @@ func TestReturnsWithRollbacks(t *testing.T) {
 // Without it what was sold with one code is given back by another order than the answer
 // showed.
 func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
-	s := openShop(newWorld(t, 1), bootstraptest.Seeded(t), 1)
+	s := openShop(newWorld(t, 1), suite.Rand(t), 1)
 	for n := range 120 {
 		s.sell(n)
 	}

@@ -82,7 +82,7 @@ func (w *world) readReturn(id string) string {
 // Orders of several requests, of codes, promotions of one discount, and cards, with rollbacks before and after: what
 // is refunded is what was paid in money, and the cards get theirs, whichever redemption a return names.
 func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
-	w, rng, ctx := newWorld(t, 1), bootstraptest.Seeded(t), context.Background()
+	w, rng, ctx := newWorld(t, 1), suite.Rand(t), context.Background()
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)
 	w.shop().Create("OFF", `{"redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":700}}`)

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -302,7 +302,7 @@ func (w *world) anyPlainOrder(rng *rand.Rand, campaign string, zone *time.Locati
 // Without this rules about collections, segments, earlier orders and uses say something else than
 // the page that people read.
 func TestPlainReadingOfRules(t *testing.T) {
-	w, rng := plainShop(t), bootstraptest.Seeded(t)
+	w, rng := plainShop(t), suite.Rand(t)
 	var past plainPast
 	met := 0
 	for i := range 150 {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -168,7 +168,7 @@ func TestAnOrderThatIsPlacedAgainHasNoReturns(t *testing.T) {
 // Orders by several requests, each of which says in another way which order it means. The books are plain arithmetic: a code
 // takes off what the codes before it have left, a card pays what is left to pay.
 func TestLedgerOfMultiRequestOrders(t *testing.T) {
-	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	w, rng := newWorld(t, 1), suite.Rand(t)
 	w.shop().Create("TENTH", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Create("THIRD", `{"discount":{"type":"PERCENT","percent_off":33},"redemption":{"quantity":null}}`)
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":700},"redemption":{"quantity":null}}`)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this several codes on one order take off something else than the same codes one
@@ -13,7 +13,7 @@ import (
 func TestAStackIsItsParts(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	for round := range 40 {
 		var codes []string
 		for i := range 2 + rng.IntN(5) {

@@ -2,6 +2,7 @@ package test
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -59,6 +60,7 @@ func (s *simulation) newNode(id string, files *vfs.MemFS) *simNode {
 		Logger:           slog.New(slog.DiscardHandler),
 	}}
 	disableQueueTimeout(&n.config)
+	nodeConfig(&n.config).NewSecret = func() [32]byte { return sha256.Sum256(fmt.Appendln(nil, s.plan.seed, id)) }
 
 	if os.Getenv("SCRIP_LOG") != "" {
 		n.config.Logger = slog.New(slog.NewTextHandler(os.Stderr, nil)).With("seed", s.plan.seed, "node", id)

@@ -3,7 +3,6 @@ package test
 import (
 	"flag"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
@@ -65,9 +64,6 @@ func selectSeeds() (first uint64, wanted func(seed uint64) bool) {
 		return first, func(seed uint64) bool { return seed-first < *simSeeds }
 	}
 
-	if first == 0 {
-		first = uint64(rand.Uint32())
-	}
 	end := time.Now().Add(*simTime)
 
 	return first, func(uint64) bool { return time.Now().Before(end) }

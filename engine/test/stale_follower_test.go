@@ -2,6 +2,7 @@ package test
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -124,7 +125,7 @@ func parseStaleLine(line string, number int) (role string, op shopsim.Operation)
 	op.Request = shopsim.Request{Method: fields[1], Path: "/v1" + fields[2], Body: fields[3]}
 
 	if op.Method == http.MethodPost {
-		op.Key = fmt.Sprint("key-", rand.Uint64())
+		op.Key = fmt.Sprintf("key-%d-%x", number, sha256.Sum256([]byte(line)))
 	}
 
 	return role, op

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,6 +20,7 @@ import (
 type benched struct {
 	*testing.T
 	dir, url string
+	seed     uint64 // of the last run; it names the run's campaigns
 }
 
 func newBenched(t *testing.T) *benched {
@@ -34,12 +37,14 @@ func newBenched(t *testing.T) *benched {
 	if err != nil || !ok {
 		t.Fatalf("credentials: %v, %v", ok, err)
 	}
-	return &benched{t, dir, key.URL}
+	return &benched{t, dir, key.URL, suite.Seed(t)}
 }
 
 // bench measures briefly.
 func (b *benched) bench(args ...string) []string {
-	return append([]string{"bench", "--target", b.url, "--data", b.dir, "--runs", "1", "--requests", "60", "-c", "4", "-d", "1m", "--warm-up", "0s"}, args...)
+	b.seed++
+
+	return append([]string{"bench", "--target", b.url, "--data", b.dir, "--seed", fmt.Sprint(b.seed), "--runs", "1", "--requests", "60", "-c", "4", "-d", "1m", "--warm-up", "0s"}, args...)
 }
 
 func (b *benched) ask(into any, verb string) {

@@ -13,7 +13,7 @@ import (
 // tiny is a measurement that ends by its number of requests.
 func tiny(t *testing.T, args ...string) []string {
 	t.Helper()
-	return append([]string{"bench", "--runs", "1", "--requests", "60", "--codes", "80", "-c", "4", "-d", "1m", "--warm-up", "0s",
+	return append([]string{"bench", "--seed", "1", "--runs", "1", "--requests", "60", "--codes", "80", "-c", "4", "-d", "1m", "--warm-up", "0s",
 		"--seed", "7", "--dir", t.TempDir()}, args...)
 }
 

@@ -8,10 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/webhooks"
@@ -23,7 +22,7 @@ func newSale(t *testing.T) (*FlashSale, engine.Call) {
 	t.Helper()
 	log := slog.New(slog.DiscardHandler)
 	sender := webhooks.NewSender([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")})
-	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), Logger: log, HeartbeatTimeout: 20 * time.Millisecond,
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), Logger: log, HeartbeatTimeout: 20 * time.Millisecond,
 		Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}})
 	check(t, err)
 	s := NewFlashSale(e, func() bool { return false }, log)

@@ -6,17 +6,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 )
 
 // settledOrders seeds a shop at now and describes the orders that are too old for a pending return.
 func settledOrders(t *testing.T, now time.Time) (orders []string) {
 	t.Helper()
 	past := clock.NewFake(now.AddDate(0, 0, -Days))
-	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler),
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), Logger: slog.New(slog.DiscardHandler),
 		HeartbeatTimeout: 20 * time.Millisecond, Clock: past})
 	check(t, err)
 	defer func() { check(t, e.Close()) }()

@@ -171,7 +171,7 @@ func parseTree(sources map[string][]byte) (*tree, error) {
 func (f *goFile) imported(name string) string {
 	for _, spec := range f.ast.Imports {
 		p := importPath(spec)
-		local := path.Base(p)
+		local := path.Base(strings.TrimSuffix(p, "/v2"))
 		if spec.Name != nil {
 			local = spec.Name.Name
 		}

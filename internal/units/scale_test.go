@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func TestSpreadRoundsArticlesBeforeUnits(t *testing.T) {
@@ -28,7 +30,7 @@ func TestSpreadRoundsArticlesBeforeUnits(t *testing.T) {
 func TestSpreadIsExact(t *testing.T) {
 	t.Parallel()
 
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		var runs Runs
 		for line := range rapid.IntRange(1, 12).Draw(t, "lines") {
 			runs = append(runs, Run{

@@ -77,7 +77,7 @@ func (w *world) checkout(rng *rand.Rand, code wire.Redeemable, customer string) 
 // is read from the project or from a file in any sequence.
 func TestPropertyBacktestMatchesRedemptions(t *testing.T) {
 	w := newWorld(t, bootstraptest.InZone("Europe/Berlin"))
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	for round := range suite.Size(8, 40) {
 		campaign, code := w.randomCampaign(rng)
 		period := fmt.Sprintf(`{"from":%q}`, wire.Time(w.Clock.UnixMilli()+1))

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -121,7 +120,7 @@ func (w *world) automaticCheckout(rng *rand.Rand, code string) (rows string, dis
 }
 
 func TestPropertyBacktestMatchesAutomaticCheckout(t *testing.T) {
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 
 	for round := range suite.Size(3, 20) {
 		own := rand.New(rand.NewPCG(rng.Uint64(), 0))

@@ -166,9 +166,12 @@ func (b *Base) loadSecret() (catalog.Secret, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return s, err
 	}
-	if c := b.Core.Catalog.View().Cluster(); c != nil {
+	switch c := b.Core.Catalog.View().Cluster(); {
+	case c != nil:
 		s = c.Secret
-	} else {
+	case b.cfg.NewSecret != nil:
+		s = b.cfg.NewSecret()
+	default:
 		rand.Read(s[:]) // never fails
 	}
 	return s, durable.WritePrivateFile(b.Core.FS, b.Core.FS.PathJoin(b.cfg.Dir, node.SecretFile), hex.AppendEncode(nil, s[:]))

@@ -97,4 +97,4 @@ const (
 )
 
 // seeded is a source of chance that a failed run can be repeated with.
-func seeded(t *testing.T) *rand.Rand { t.Helper(); return bootstraptest.Seeded(t) }
+func seeded(t *testing.T) *rand.Rand { t.Helper(); return suite.Rand(t) }

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -113,7 +114,7 @@ func newSink(t *testing.T, q *queue, shards int, put *wire.SinkPut) (w *world, s
 // queue loses, and while another node begins to lead.
 func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
 	for _, shards := range bootstraptest.LogCounts() {
-		rng := bootstraptest.Seeded(t)
+		rng := suite.Rand(t)
 		q := &queue{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, _ := newSink(t, q, shards, &wire.SinkPut{})
 		const codes = 40

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -123,7 +124,7 @@ func redeems(code string) string {
 // Without it a shop that has its queue read from the beginning, in the next minute or after years, redeems everything once more.
 func TestQueueRedeliveryIsIdempotent(t *testing.T) {
 	for _, shards := range bootstraptest.LogCounts() {
-		rng := bootstraptest.Seeded(t)
+		rng := suite.Rand(t)
 		q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, state := newLegacyInbox(t, q, shards)
 		const codes = 30

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -157,7 +158,7 @@ func (w *warehouse) differs(of *world) string {
 // changed or came back, and for a database that is new.
 func TestTablesReflectCurrentState(t *testing.T) {
 	for _, shards := range bootstraptest.LogCounts() {
-		rng := bootstraptest.Seeded(t)
+		rng := suite.Rand(t)
 		db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w := &world{World: bootstraptest.New(t, shards), queues: db}
 		w.begin(nil)

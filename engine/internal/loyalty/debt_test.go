@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -195,7 +195,7 @@ func TestDebtForARewardThatWasUsedBeforeItsRollback(t *testing.T) {
 // worker runs. Cash and points always add up to the price of the goods kept.
 func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 	t.Parallel()
-	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
+	r, w := suite.Rand(t), newWorld(t, 1)
 	cards := []string{w.club(pointForEuro), w.publish(`{"customer":{"source_id":"other"},"campaign":"club"}`).Voucher.Code}
 	w.Create("TEN", tenPercent)
 	reward := w.priced(`"parameters":{"coin":{"exchange_ratio":"0.7","points_ratio":"1"}}`, "")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,7 +63,7 @@ func TestReturnReevaluatesEarningRules(t *testing.T) {
 // After any returns, an order has the points that its remaining goods would earn.
 func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
 	t.Parallel()
-	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
+	r, w := suite.Rand(t), newWorld(t, 1)
 	large, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t,
 		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}}`))
 	w.OK(err)

@@ -2,11 +2,11 @@ package loyalty
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it an order that is paid, cancelled and paid again earns nothing where nobody looked at it
@@ -20,7 +20,7 @@ func TestPointsIgnoreProcessingTime(t *testing.T) {
 	w.sell("o-1", `,"status":"PAID"`)
 	w.points(10)
 
-	r := rand.New(rand.NewPCG(1, uint64(time.Now().UnixNano())))
+	r := suite.Rand(t)
 	var run earningsRun
 	for order := range 12 {
 		id, input, live, earned := fmt.Sprint("r-", order), "", int64(0), int64(0)

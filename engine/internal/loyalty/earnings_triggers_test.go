@@ -2,12 +2,12 @@ package loyalty
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -114,7 +114,7 @@ func TestPointsOfOrdersThatArePlacedAgain(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
-	r := rand.New(rand.NewPCG(3, uint64(time.Now().UnixNano())))
+	r := suite.Rand(t)
 	var run earningsRun
 	for order := range 12 {
 		number, id, input, mugs, paid := fmt.Sprint("r-", order), "", "", int64(0), false

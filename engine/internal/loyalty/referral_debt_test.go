@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,7 +80,7 @@ func TestDebtOfAReferrerIsRepaidFromTheNextCard(t *testing.T) {
 // Usable balances minus debts equal the rewards of valid referrals minus the money spent.
 func TestDebtKeepsRandomReferralsFromCreatingMoney(t *testing.T) {
 	t.Parallel()
-	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
+	r, w := suite.Rand(t), newWorld(t, 1)
 	code := w.referrers("")[0]
 	var paid []bool
 	var want int64

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,7 +62,7 @@ func TestOneReferralAcrossConcurrentRequestsAndChanges(t *testing.T) {
 
 func TestOneReferralPerOrderAndFriendInRandomSequences(t *testing.T) {
 	t.Parallel()
-	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
+	r, w := suite.Rand(t), newWorld(t, 1)
 	codes := w.referrers(`,"per_customer":1`)
 	type use struct{ id, code, friend, order string }
 	var active []use

@@ -39,6 +39,8 @@ type Config struct {
 	MemoryShards int
 	// ArchiveAboveBytes is for tests; see core.Core.
 	ArchiveAboveBytes int64
+	// NewSecret lets tests choose the secret of a new cluster.
+	NewSecret func() [32]byte
 	// Membership is derived from Cluster, unless a test sets it.
 	Membership Membership
 }

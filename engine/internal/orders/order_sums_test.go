@@ -2,11 +2,10 @@ package orders_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing"
-	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +21,7 @@ func TestOrderTotalsCountActiveRedemptions(t *testing.T) {
 		redeemed      []string
 		card          string // the redemption that paid what was left
 	}
-	r := rand.New(rand.NewPCG(2, uint64(time.Now().UnixNano())))
+	r := suite.Rand(t)
 	orders, requested := make([]order, 8), ""
 	for i := range orders {
 		orders[i] = order{amount: int64(1000 << i), currency: []string{"USD", "EUR"}[i%2]}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -160,7 +161,7 @@ func TestUnitLimitOfPromotion(t *testing.T) {
 func TestUnitLimitsMatchModel(t *testing.T) {
 	const total, perCustomer, price = 7, 3, 6000
 	s := newLimitedSale(t, everyItemFree, `{"scope":"per_campaign","units":7},{"scope":"per_customer_per_campaign","units":3}`)
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	var orders [8]struct { // orders 2k and 2k+1 have the same customer
 		redemption      *wire.Redemption
 		quantity, units int64

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,7 +42,7 @@ func TestBestDeal(t *testing.T) {
 // Amounts off add up, so the best deal must equal the best of all subsets that combine.
 func TestPropertyBestDealMatchesExhaustiveSearch(t *testing.T) {
 	t.Parallel()
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	w := newWorld(t, 1)
 	w.exclusiveCode("STAFF")
 	codes := []string{"STAFF"}

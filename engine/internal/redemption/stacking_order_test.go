@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,7 +61,7 @@ func TestExclusiveCodeAcrossRequests(t *testing.T) {
 // codes that end up on the order must also be accepted together in a single request.
 func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 	t.Parallel()
-	rng := bootstraptest.Seeded(t)
+	rng := suite.Rand(t)
 	for _, evaluation := range []uint8{wire.EvaluationOfAll, wire.Evaluation3} {
 		w := newPricingWorld(t, evaluation)
 		codes := []string{"STAFF"}

@@ -12,12 +12,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/valyala/fasthttp"
 	"github.com/valyala/fasthttp/fasthttputil"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
 )
 
 const (
@@ -62,7 +62,7 @@ type clients struct {
 func newClients(b *testing.B) *clients {
 	c := &clients{b: b}
 	log := slog.New(slog.DiscardHandler)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), Logger: log, AppID: "app", AppToken: "token"})
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(b), Logger: log, AppID: "app", AppToken: "token"})
 	c.check(err)
 	server, err := httpapi.New(httpapi.Config{Engine: e, Logger: log})
 	c.check(err)

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 var update = flag.Bool("update", false, "write what the samples became")
@@ -62,7 +64,7 @@ func TestOrderAndSpellingOfColumnsMeanNothing(t *testing.T) {
 	for _, path := range samples {
 		files[path] = sample(t, path)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		path := rapid.SampledFrom(samples).Draw(t, "file")
 		rows := files[path]
 		places := make([]int, len(rows[0]))

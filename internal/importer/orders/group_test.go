@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"pgregory.net/rapid"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -47,7 +48,7 @@ func (l layout) order(number int, prices []int) (rows []string, want string) {
 
 func TestRowOrderDoesNotMatter(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		l := rapid.SampledFrom(layouts).Draw(t, "layout")
 		var rows, want []string
 		for i, prices := range rapid.SliceOfN(rapid.SliceOfN(rapid.IntRange(1, 99), 1, 5), 1, 12).Draw(t, "prices") {

@@ -8,11 +8,13 @@ import (
 
 	"github.com/xuri/excelize/v2"
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this a workbook that a real program wrote is read otherwise than it was meant.
 func TestWorkbooksOfALibrary(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		f := excelize.NewFile()
 		day, err := f.NewStyle(&excelize.Style{NumFmt: 14})
 		if err != nil {

@@ -11,6 +11,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // samples are what shops in some countries write in their lists.
@@ -111,7 +113,7 @@ func (w *writing) file(t *rapid.T, rows [][]string) string {
 
 // Without this some mixture of country, program and habit moves a cell into another column.
 func TestTableRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		sample := rapid.IntRange(0, len(samples)-1).Draw(t, "sample")
 		words := strings.Fields(samples[sample].text)
 		cell := rapid.Custom(func(t *rapid.T) string {

@@ -67,6 +67,7 @@ func (w *World) Open() {
 
 		HeartbeatTimeout: 20 * time.Millisecond, QueueAge: time.Hour,
 	}
+	cfg.NewSecret = suite.Secrets(w.TB)
 	for _, f := range w.change {
 		f(&cfg)
 	}

@@ -1,0 +1,8 @@
+package suite
+
+import "testing"
+
+func TestMain(m *testing.M) {
+	SeedProperties()
+	m.Run()
+}
