@@ -140,7 +140,7 @@ test-system: test-host test-browser ## run test-host and test-browser
 
 .PHONY: test-host
 test-host: build bin/scrip-wrongclock system-deps ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
-	@scripts/first-cluster.sh
+	@scripts/previous-release.sh
 	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
 
 .PHONY: test-browser

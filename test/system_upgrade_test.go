@@ -98,14 +98,14 @@ func (u *upgrade) same() {
 // back when the new version disappoints.
 func TestSystemUpgrade(t *testing.T) {
 	t.Parallel()
-	older, err := filepath.Abs("../bin/first-cluster")
-	if err != nil {
-		t.Fatal(err)
-	}
+	older, olderVersion := previousRelease(t)
 	u := &upgrade{shift: newShift(t), older: older, newer: filepath.Dir(binary(t)), stop: make(chan struct{})}
 	u.program = u.older
 	u.follow("cluster: start")
 	u.well("n1", "n2", "n3")
+	if out := u.run("scrip cluster status --ops " + u.ops("n2")); !strings.Contains(out, olderVersion) {
+		t.Fatalf("the cluster does not run the previous release, %s:\n%s", olderVersion, out)
+	}
 	if _, err := u.client("n1").CreateVoucher(t.Context(), "UPGRADE", (&item{}).create()); err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestSystemUpgrade(t *testing.T) {
 	u.change("n2", u.newer)
 	u.change("n3", u.newer)
 	u.follow("runbook: finalize")
-	if out := u.run("scrip cluster status --ops " + u.ops("n2")); strings.Contains(out, "fe8f575") {
+	if out := u.run("scrip cluster status --ops " + u.ops("n2")); strings.Contains(out, olderVersion) {
 		t.Errorf("after the upgrade:\n%s", out)
 	}
 	close(u.stop)
@@ -135,10 +135,6 @@ func TestSystemUpgrade(t *testing.T) {
 // refusesTheOlder starts the older program where the newer formats are in use.
 func (u *upgrade) refusesTheOlder(node string) {
 	u.program = u.older
-	if out := u.run("scrip version"); !strings.Contains(out, "fe8f575") {
-		u.t.Logf("without the history of the repository there is no older program: %s", out)
-		return
-	}
 	u.end(node, syscall.SIGTERM)
 	u.run(u.starts[node])
 	eventually(u.t, "the older program to refuse", func() bool {
@@ -146,4 +142,21 @@ func (u *upgrade) refusesTheOlder(node string) {
 		return err == nil && strings.Contains(string(text), "written by a newer binary")
 	})
 	delete(u.pids, node) // it ends by itself
+}
+
+// previousRelease returns the directory and version of the binary that scripts/previous-release.sh built.
+func previousRelease(t *testing.T) (dir, version string) {
+	t.Helper()
+
+	dir, err := filepath.Abs("../bin/previous-release")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	commit, err := os.ReadFile(filepath.Join(dir, "commit"))
+	if err != nil {
+		t.Fatalf("run scripts/previous-release.sh first: %v", err)
+	}
+
+	return dir, strings.TrimSpace(string(commit))
 }
