@@ -202,7 +202,7 @@ check: lint check-web ## run lint and check-web, then check gofmt, internal/lint
 	@scripts/check.sh
 
 .PHONY: lint
-lint: web-deps ## run the linters; ONLY=go, shell, js or php selects one language
+lint: web-deps ## run the linters; ONLY=go, shell, js, php or workflows selects one language
 	@scripts/lint-deps.sh
 	@scripts/lint.sh $(ONLY)
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# lint.sh [go|shell|js|php]...: runs the linters of these languages, or of all.
+# lint.sh [go|shell|js|php|workflows]...: runs the linters of these languages, or of all.
 # docs/contributing/testing.md lists the rules that apply to new code only.
 set -euo pipefail
 cd -P "$(dirname "$0")/.."
@@ -79,7 +79,7 @@ lint_php() {
 	fi
 }
 
-[ $# -gt 0 ] || set -- shell js php go
+[ $# -gt 0 ] || set -- workflows shell js php go
 for language in "$@"; do
 	echo "lint: $language"
 	case $language in
@@ -87,8 +87,9 @@ for language in "$@"; do
 	shell) lint_shell ;;
 	js) lint_js ;;
 	php) lint_php ;;
+	workflows) actionlint ;;
 	*)
-		echo "usage: lint.sh [go|shell|js|php]..." >&2
+		echo "usage: lint.sh [go|shell|js|php|workflows]..." >&2
 		exit 2
 		;;
 	esac
