@@ -16,9 +16,9 @@ func TestCompare(t *testing.T) {
 	}{
 		{"the same", was, false},
 		{"better", row{allocs: 1, bytes: 500, instructions: 900}, false},
-		{"at the limits", row{allocs: 3, bytes: 724, instructions: 1050}, false},
+		{"at the limits", row{allocs: 3, bytes: 664, instructions: 1050}, false},
 		{"two more allocations", row{allocs: 4, bytes: 600, instructions: 1000}, true},
-		{"larger ones", row{allocs: 2, bytes: 760, instructions: 1000}, true},
+		{"larger ones", row{allocs: 2, bytes: 665, instructions: 1000}, true},
 		{"more work", row{allocs: 2, bytes: 600, instructions: 1051}, true},
 		{"not counted here", row{allocs: 2, bytes: 600}, false},
 	} {
@@ -82,8 +82,8 @@ func TestCallsAreJudgedByTheirBestWindow(t *testing.T) {
 		allocs, instructions float64
 		worse                bool
 	}{
-		{"at the limits", 108, 1100, false},
-		{"more allocations", 109, 1000, true},
+		{"at the limits", 105, 1100, false},
+		{"more allocations", 106, 1000, true},
 		{"more work", 100, 1101, true},
 	} {
 		best := row{name: was.name, allocs: c.allocs, instructions: c.instructions}
@@ -95,5 +95,15 @@ func TestCallsAreJudgedByTheirBestWindow(t *testing.T) {
 
 	if _, err := summarize(&was, []row{other}, false); err == nil {
 		t.Error("a call that was not measured passed")
+	}
+}
+
+func TestCallsMayAllocateFivePercentMore(t *testing.T) {
+	was := row{name: callsBenchmark + "/reserve", bytes: 8000, instructions: 1000}
+
+	for size, worse := range map[float64]bool{8400: false, 8401: true} {
+		if verdict := was.compare(&row{bytes: size}); (verdict != "") != worse {
+			t.Errorf("verdict for %v bytes = %q, want worse: %t", size, verdict, worse)
+		}
 	}
 }

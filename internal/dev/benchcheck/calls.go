@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -16,6 +15,10 @@ const (
 	callsBenchmark = "BenchmarkCalls"
 	// boundarySymbol is called before and after each window of requests.
 	boundarySymbol = "github.com/scrip-engine/scrip/internal/dev/benchcheck.windowBoundary"
+
+	// Tables and buffers grow in some windows, so allocations need many. Valgrind is too slow for that.
+	allocationWindows  = 9
+	instructionWindows = 3
 )
 
 var (
@@ -28,8 +31,14 @@ func (r *row) isCall() bool { return strings.HasPrefix(r.name, callsBenchmark+"/
 
 // measureCalls returns a row for each window of each call.
 func measureCalls(first *row, binary string) ([]row, error) {
-	args := []string{"-test.run=^$", "-test.bench=^" + callsBenchmark + "$", "-test.benchtime=1x", "-visits=" + strconv.Itoa(first.iterations)}
-	out, err := first.in(exec.Command(binary, args...)).CombinedOutput()
+	args := func(windows int) []string {
+		return []string{
+			"-test.run=^$", "-test.bench=^" + callsBenchmark + "$", "-test.benchtime=1x",
+			"-visits=" + strconv.Itoa(first.iterations), "-windows=" + strconv.Itoa(windows),
+		}
+	}
+
+	out, err := first.in(exec.Command(binary, args(allocationWindows)...)).CombinedOutput()
 	if err != nil {
 		return nil, fmt.Errorf("run: %w\n%s", err, out)
 	}
@@ -48,11 +57,13 @@ func measureCalls(first *row, binary string) ([]row, error) {
 
 	dumps := binary + ".calls"
 	tool := []string{"--tool=callgrind", "--fair-sched=yes", "--dump-before=" + boundarySymbol, "--callgrind-out-file=" + dumps, binary}
-	if out, err := first.in(exec.Command("valgrind", append(tool, args...)...)).CombinedOutput(); err != nil {
+	if out, err := first.in(exec.Command("valgrind", append(tool, args(instructionWindows)...)...)).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("valgrind: %w\n%s", err, out)
 	}
 
-	for i := range windows {
+	calls := len(windows) / allocationWindows
+
+	for i := range calls * instructionWindows {
 		// Odd dumps hold the work between two windows.
 		total, err := readDump(dumps + "." + strconv.Itoa(2*(i+1)))
 		if err != nil {
@@ -83,8 +94,13 @@ func readDump(path string) (instructions float64, err error) {
 func summarize(want *row, windows []row, record bool) (row, error) {
 	var allocs, sizes, counts []float64
 	for _, w := range windows {
-		if w.name == want.name {
-			allocs, sizes, counts = append(allocs, w.allocs), append(sizes, w.bytes), append(counts, w.instructions)
+		if w.name != want.name {
+			continue
+		}
+
+		allocs, sizes = append(allocs, w.allocs), append(sizes, w.bytes)
+		if w.instructions > 0 {
+			counts = append(counts, w.instructions)
 		}
 	}
 	if len(allocs) == 0 {
@@ -101,7 +117,9 @@ func summarize(want *row, windows []row, record bool) (row, error) {
 
 	got := *want
 	got.allocs, got.bytes = pick(allocs), pick(sizes)
-	got.instructions = cmp.Or(pick(counts), want.instructions) // kept where they are not counted
+	if len(counts) > 0 {
+		got.instructions = pick(counts)
+	}
 
 	return got, nil
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
-var windowVisits = flag.Int("visits", connections, "requests in each window of BenchmarkCalls")
-
-const (
-	callPromotions = 100
-	callWindows    = 3
+var (
+	windowVisits = flag.Int("visits", connections, "requests in each window of BenchmarkCalls")
+	callWindows  = flag.Int("windows", 1, "windows for each call of BenchmarkCalls")
 )
+
+const callPromotions = 100
 
 // BenchmarkCalls measures each call of a shop like BenchmarkCheckout, but in one process, since
 // starting a server under Valgrind is slow. It prints a result for each window of requests, and
@@ -38,7 +38,7 @@ func BenchmarkCalls(b *testing.B) {
 	}
 
 	v := visits{clients: c}
-	for window := range 1 + callWindows {
+	for window := range 1 + *callWindows {
 		run, n := v.measure, *windowVisits
 		if window == 0 { // fills the pools and caches
 			run, n = v.run, len(carts)

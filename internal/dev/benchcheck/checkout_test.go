@@ -62,7 +62,7 @@ type clients struct {
 func newClients(b *testing.B) *clients {
 	c := &clients{b: b}
 	log := slog.New(slog.DiscardHandler)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(b), Logger: log, AppID: "app", AppToken: "token"})
+	e, err := engine.Open(engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token"})
 	c.check(err)
 	server, err := httpapi.New(httpapi.Config{Engine: e, Logger: log})
 	c.check(err)

@@ -24,13 +24,11 @@ func (r *row) wholeProcess() bool { return r.instructions > 0 }
 // Tolerances absorb pool refills after a collection, but not a new allocation per operation.
 const (
 	allocsSlack       = 0.25
-	bytesSlack        = 0.10
+	bytesSlack        = 0.05
 	bytesFloor        = 64
 	instructionsSlack = 0.05
 
-	// The windows of calls are short, so batching, timers and growing files weigh more.
-	callAllocsFloor       = 2
-	callBytesFloor        = 8 << 10
+	// The windows of calls are short, so batching and timers weigh more.
 	callAllocsSlack       = 0.05
 	callInstructionsSlack = 0.10
 )
@@ -42,16 +40,16 @@ func (r *row) compare(got *row) string {
 		allowed++ // background work adds a fraction, and go test truncates the average
 	}
 
-	slack, extraBytes := instructionsSlack, float64(bytesFloor)
+	slack := instructionsSlack
 	if r.isCall() {
-		allowed += r.allocs*callAllocsSlack + callAllocsFloor
-		slack, extraBytes = callInstructionsSlack, callBytesFloor
+		allowed = r.allocs * (1 + callAllocsSlack)
+		slack = callInstructionsSlack
 	}
 
 	switch {
 	case got.allocs > allowed:
 		return fmt.Sprintf("WORSE: %.2f allocations were recorded", r.allocs)
-	case got.bytes > r.bytes*(1+bytesSlack)+extraBytes:
+	case got.bytes > r.bytes+max(r.bytes*bytesSlack, bytesFloor):
 		return fmt.Sprintf("WORSE: %.0f bytes were recorded", r.bytes)
 	case r.instructions > 0 && got.instructions > r.instructions*(1+slack):
 		return fmt.Sprintf("WORSE: %.0f instructions, %.0f were recorded", got.instructions, r.instructions)
