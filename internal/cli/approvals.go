@@ -2,8 +2,10 @@ package cli
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -88,9 +90,27 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 			t.field("Added to cards", wire.Money(r.Money, r.Currency))
 		}
 		for _, change := range r.Changes {
-			t.field(change.Field, changedValue(change.Field, change.Before, r.Currency)+" → "+changedValue(change.Field, change.After, r.Currency))
+			printRequestChange(t, change, r.Currency)
 		}
 	})
+}
+
+// offerParts are the changes that list the parts of an offer.
+var offerParts = []string{"tiers", "campaign_rules", "sets"}
+
+// printRequestChange prints a change in one row, or a row for each field of each part that it lists.
+func printRequestChange(t *table, change wire.RequestChange, currency string) {
+	var parts []map[string]json.RawMessage
+	if !slices.Contains(offerParts, change.Field) || json.Unmarshal(change.After, &parts) != nil {
+		t.field(change.Field, changedValue(change.Field, change.Before, currency)+" → "+changedValue(change.Field, change.After, currency))
+		return
+	}
+
+	for i, part := range parts {
+		for _, name := range slices.Sorted(maps.Keys(part)) {
+			t.field(fmt.Sprintf("%s[%d].%s", change.Field, i, name), changedValue(name, part[name], currency))
+		}
+	}
 }
 
 // moneyMember matches monetary JSON fields at any depth.

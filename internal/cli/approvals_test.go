@@ -92,6 +92,17 @@ func TestRequestAndApprove(t *testing.T) {
 	f(olga, exitUnauthorized, "You cannot approve your own request", "requests", "release", id)
 	f(olga, exitUnauthorized, "a key with the role ADMIN", "requests", "decline", id)
 	f(ravi, exitOK, "done", "requests", "release", id)
+
+	if _, err := cl.UpdateProject(t.Context(), &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{Campaigns: wire.Some(true)})}); err != nil {
+		t.Fatal(err)
+	}
+
+	const promotion = `{"name":"thanks","campaign_type":"PROMOTION","promotion":{"tiers":[{"name":"t","action":{"discount":{"type":"AMOUNT","amount_off":8700}}}]}}`
+
+	created := f(olga, exitUnauthorized, "ask_", "generate", "--campaign", "thanks", "--count", "1", "--create", write(t, "thanks.json", promotion), "--ask", "launch")
+	for _, want := range []string{"tiers[0].discount", `"amount_off":87.00`} {
+		f(ravi, exitOK, want, "requests", "show", regexp.MustCompile(`ask_\w+`).FindString(created))
+	}
 }
 
 // Without it who releases reads cents as euros.

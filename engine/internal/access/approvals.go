@@ -12,7 +12,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -110,7 +109,7 @@ func (p *Service) AskForFile(ctx context.Context, c core.Call, req *wire.FileReq
 		return nil, err
 	}
 	v := p.core.Catalog.View()
-	need := campaigns.NewCampaignChange(v, m)
+	need := p.campaigns.NewCampaignChange(v, m)
 	need.Kind, need.Changes = wire.RequestFile, []wire.RequestChange{{Field: "keep_codes", After: fmt.Append(nil, req.KeepCodes)}}
 	singleUse := vouchers.IsSingleUse(m) && !req.ManyUses
 	if singleUse {
@@ -146,6 +145,7 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 	if err := p.checkRequestCapacity(c, body); err != nil {
 		return nil, err
 	}
+	body.dropOversizedTerms()
 	d, err := p.putRequest(ctx, c, &catalog.Document{Key: key}, body)
 	if first, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, requestKind.Kind, key); ok && core.IsWriteConflict(err) {
 		return p.renderRequest(c, first), nil
@@ -162,7 +162,9 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 
 // keyOfRequest hashes the requester and the change, ignoring the reason.
 func keyOfRequest(body *approvalRequest) (string, error) {
-	identity := []any{body.Requester, &body.Need}
+	need := body.Need
+	need.Offer = nil // so that a retry finds a request of v1.4.0
+	identity := []any{body.Requester, &need}
 	if body.Call != nil {
 		identity = append(identity, &body.Call.Repeat, body.Call.Key)
 	}
@@ -199,7 +201,7 @@ func (p *Service) putRequest(ctx context.Context, c *core.Call, old *catalog.Doc
 		return nil, core.AsWire(c, err)
 	}
 	// Leave space for the decision.
-	if body.Status == wire.RequestWaiting && len(put.Body) > catalog.RawBytesMax-decisionBytesMax {
+	if body.Status == wire.RequestWaiting && len(put.Body) > waitingBytesMax {
 		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large for an approval request: split it up")
 	}
 	return p.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
@@ -207,6 +209,8 @@ func (p *Service) putRequest(ctx context.Context, c *core.Call, old *catalog.Doc
 
 // decisionBytesMax fits reasonCharsMax JSON-escaped characters and the other decision fields.
 const decisionBytesMax = 6*reasonCharsMax + 500
+
+const waitingBytesMax = catalog.RawBytesMax - decisionBytesMax
 
 // eachRequest visits the requests of a project, the oldest first.
 func (p *Service) eachRequest(project uint32, visit func(*catalog.Document, *approvalRequest)) {
@@ -331,6 +335,7 @@ func (p *Service) renderRequest(c *core.Call, d *catalog.Document) *wire.Request
 		return out
 	}
 	out.Status, out.RequestSubject, out.Reason, out.AskedBy = p.statusOf(d, body), body.Need.RequestSubject, body.Reason, p.renderActor(c, body.Requester)
+	out.Changes = append(slices.Clip(out.Changes), p.termsOf(d, body, out.Status)...)
 	out.Mine, out.MayDecide = p.core.Actor(c) == body.Requester, out.Status == wire.RequestWaiting && p.authorizeDecision(c, body) == nil
 	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = decisionMessage(body, out.Status), body.Result, body.SendAgain, wire.Time(body.DecidedAt)
 	if body.Person != 0 && body.Requester&catalog.ActorStaff == 0 {
@@ -352,12 +357,12 @@ func (p *Service) renderRequest(c *core.Call, d *catalog.Document) *wire.Request
 // statusOf returns the effective status, accounting for expiry and later changes.
 func (p *Service) statusOf(d *catalog.Document, body *approvalRequest) string {
 	v := p.core.Catalog.View()
-	now, m := p.core.ExpiryTime(v), v.Campaign(body.Need.Campaign)
+	now := p.core.ExpiryTime(v)
 	switch {
 	case body.Status == wire.RequestWaiting && now >= d.Created+pendingRequestTTL.Milliseconds(),
 		body.Status == wire.RequestReleased && now >= body.DecidedAt+approvalTTL.Milliseconds():
 		return wire.RequestExpired
-	case body.Status == wire.RequestWaiting && m != nil && (m.Deleted != 0 || body.Need.Kind != wire.RequestFile && campaigns.VersionOf(v, m) != body.Need.Version):
+	case body.Status == wire.RequestWaiting && p.campaigns.IsStale(v, body.asWaiting(d)):
 		return wire.RequestStale
 	case body.Status == wire.RequestWaiting && body.Requester&catalog.ActorStaff != 0 && p.roleOf(v.Document(body.Person)) == 0:
 		return wire.RequestFailed

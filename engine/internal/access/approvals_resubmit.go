@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +19,7 @@ func (p *Service) companionsOf(project uint32, released *approvalRequest) (all [
 		return nil
 	}
 	p.eachRequest(project, func(_ *catalog.Document, other *approvalRequest) {
-		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && startsCampaign(other) != startsCampaign(released) &&
+		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && other.Need.StartsCampaign() != released.Need.StartsCampaign() &&
 			other.Need.Campaign == released.Need.Campaign && other.Need.Version == released.Need.Version {
 			all = append(all, other)
 		}
@@ -33,15 +32,11 @@ func editsCampaign(body *approvalRequest) bool {
 		!slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "job" || c.Field == "conditions" })
 }
 
-func startsCampaign(body *approvalRequest) bool {
-	return slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" })
-}
-
 // resubmit resubmits companions against the current campaign. On failure they remain visibly stale.
 func (p *Service) resubmit(ctx context.Context, project uint32, done *approvalRequest, companions []*approvalRequest) {
 	for _, old := range companions {
 		v := p.core.Catalog.View()
-		if done.Status != wire.RequestDone || campaigns.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
+		if done.Status != wire.RequestDone || p.campaigns.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
 			return
 		}
 		c := core.SystemCall(project)

@@ -16,16 +16,16 @@ import (
 )
 
 // CheckCatalogApproval is CheckApproval for a catalog command. It runs for every command
-// proposed for a caller.
-func (svc *Service) CheckCatalogApproval(c *core.Call, body catalog.Body) error {
+// proposed for a caller. req is the request that the command was compiled from.
+func (svc *Service) CheckCatalogApproval(c *core.Call, req any, body catalog.Body) error {
 	v := svc.core.Catalog.View()
 	rules, applies := svc.vouchers.ApprovalSettings(c)
 	if !applies {
 		return nil
 	}
 
-	if edit, ok := setEditOf(v, body); ok {
-		return svc.checkSetApproval(c, v, rules, edit, body)
+	if edit, ok := documentEditOf(v, body); ok {
+		return svc.checkDocumentApproval(c, v, rules, edit, body)
 	}
 
 	switch b := body.(type) {
@@ -33,8 +33,10 @@ func (svc *Service) CheckCatalogApproval(c *core.Call, body catalog.Body) error 
 		return svc.vouchers.CheckApproval(c, svc.pendingSettingsChange(v.Project(b.Project), b))
 	case *catalog.PutJob:
 		return svc.vouchers.CheckApproval(c, svc.pendingJob(v, rules, b))
-	case *catalog.PutDocument:
-		return svc.checkTierApproval(c, v, rules, b)
+	case *catalog.CreateCampaign:
+		if requested, ok := req.(*wire.CampaignCreate); ok {
+			return svc.checkCreationApproval(c, v, rules, b, requested)
+		}
 	}
 	return svc.vouchers.CheckApproval(c, svc.pendingCampaignCommand(v, rules, body))
 }
@@ -104,7 +106,7 @@ func fieldChanges(before, after map[string]json.RawMessage) []wire.RequestChange
 
 // pendingJob describes generation and bulk update jobs. See also CheckImportApproval and CheckBulkApproval.
 func (svc *Service) pendingJob(v catalog.View, rules catalog.Releases, b *catalog.PutJob) *core.PendingChange {
-	n := newJobChange(v, b.Project, v.Campaign(b.Campaign), b.Kind, b.Total)
+	n := svc.newJobChange(v, b.Project, v.Campaign(b.Campaign), b.Kind, b.Total)
 	switch b.Kind {
 	case wire.AsyncGenerate:
 		var params struct {
@@ -132,12 +134,12 @@ func (svc *Service) pendingJob(v catalog.View, rules catalog.Releases, b *catalo
 	return n
 }
 
-func newJobChange(v catalog.View, project uint32, m *catalog.Campaign, kind string, codes int64) *core.PendingChange {
+func (svc *Service) newJobChange(v catalog.View, project uint32, m *catalog.Campaign, kind string, codes int64) *core.PendingChange {
 	p := v.Project(project)
 	n := &core.PendingChange{ByJob: true}
 	n.About, n.Codes, n.Currency = wire.RequestAbout{Type: "project", ID: p.ID, Name: p.Name}, codes, p.Currency
 	if m != nil {
-		n = NewCampaignChange(v, m)
+		n = svc.NewCampaignChange(v, m)
 		n.ByJob, n.Codes = true, codes
 	}
 	n.Changes = []wire.RequestChange{vouchers.ChangeTo("job", kind)}
@@ -182,7 +184,7 @@ func (svc *Service) CheckImportApproval(c *core.Call, kind string, file *ImportS
 		return nil
 	}
 	v := svc.core.Catalog.View()
-	n := newJobChange(v, c.Caller.Project, file.Into, kind, file.Codes)
+	n := svc.newJobChange(v, c.Caller.Project, file.Into, kind, file.Codes)
 	n.Basis = file.Basis
 	if m := file.Into; m != nil && m.Voucher.Type == wire.VoucherGift && file.LargestCard == 0 {
 		file.LargestCard, file.Cards = m.Voucher.GiftAmount, cappedProduct(m.Voucher.GiftAmount, file.Codes)

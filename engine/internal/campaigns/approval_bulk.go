@@ -54,7 +54,7 @@ func (svc *Service) CheckBulkApproval(c *core.Call, b *catalog.PutJob, many *Bul
 		return nil
 	}
 	v := svc.core.Catalog.View()
-	n := newJobChange(v, b.Project, nil, b.Kind, b.Total)
+	n := svc.newJobChange(v, b.Project, nil, b.Kind, b.Total)
 	n.Basis = hex.EncodeToString(b.Digest[:])
 	for _, field := range slices.Sorted(maps.Keys(many.sets)) {
 		change := wire.RequestChange{Field: field}
@@ -77,7 +77,7 @@ func (m *BulkChange) describe(v catalog.View, n *core.PendingChange) {
 		case campaign == nil:
 			n.Changes = append(n.Changes, vouchers.ChangeTo("without_campaign", true))
 		case len(m.campaigns) == 1:
-			n.About = NewCampaignChange(v, campaign).About
+			n.About = aboutCampaign(campaign)
 		default:
 			names = append(names, campaign.Name)
 		}

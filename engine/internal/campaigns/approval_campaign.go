@@ -3,12 +3,10 @@ package campaigns
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,42 +14,46 @@ import (
 // Campaign approval compares the campaign before and after a command.
 
 // NewCampaignChange returns an empty pending change for a campaign.
-func NewCampaignChange(v catalog.View, m *catalog.Campaign) *core.PendingChange {
-	n := &core.PendingChange{Campaign: m.Ordinal, Version: VersionOf(v, m)}
-	n.About, n.Currency = wire.RequestAbout{Type: "campaign", ID: m.ID, Name: m.Name}, cmp.Or(m.Voucher.Currency, v.Project(m.Project).Currency)
+func (svc *Service) NewCampaignChange(v catalog.View, m *catalog.Campaign) *core.PendingChange {
+	return svc.offerOf(v, m).pendingChange()
+}
+
+// pendingChange returns an empty change that is valid as long as the offer stays the same.
+func (o *offer) pendingChange() *core.PendingChange {
+	m := o.campaign
+
+	n := &core.PendingChange{Campaign: m.Ordinal, Version: o.version(), Offer: &core.ReviewedOffer{Digest: o.digest()}}
+	n.About = aboutCampaign(m)
+	n.Currency = cmp.Or(m.Voucher.Currency, o.view.Project(m.Project).Currency)
+
 	return n
 }
 
-// VersionOf returns a version that covers a campaign, its rules, its tiers and the sets they use.
-func VersionOf(v catalog.View, m *catalog.Campaign) string {
-	if m.Ordinal == 0 {
-		return ""
+func aboutCampaign(m *catalog.Campaign) wire.RequestAbout {
+	return wire.RequestAbout{Type: "campaign", ID: m.ID, Name: m.Name}
+}
+
+// checkCreationApproval reviews a new campaign together with the tiers that follow it.
+func (svc *Service) checkCreationApproval(c *core.Call, v catalog.View, rules catalog.Releases, command *catalog.CreateCampaign, req *wire.CampaignCreate) error {
+	planned, err := svc.plannedOffer(c, v, command, req)
+	if err != nil {
+		return err
 	}
-	newest, tiers := max(m.Version, setReferencesOf(v, m).newestVersion(v, m.Project)), 0
-	for i := range m.Rules {
-		newest = max(newest, v.ValidationRule(m.Rules[i].Rule).Version)
-	}
-	for _, d := range v.DocumentsOfCampaign(m.Ordinal) {
-		if d.Kind == catalog.DocumentTier {
-			newest, tiers = max(newest, d.Version), tiers+1
-		}
-	}
-	return fmt.Sprintf("%d.%d", newest, tiers)
+
+	return svc.vouchers.CheckApproval(c, svc.pendingCampaignChange(rules, nil, planned))
 }
 
 // pendingCampaignCommand returns nil for a command that affects no campaign.
 func (svc *Service) pendingCampaignCommand(v catalog.View, rules catalog.Releases, body catalog.Body) *core.PendingChange {
 	edited := func(ordinal uint32, edit func(old *catalog.Campaign) *catalog.Campaign) *core.PendingChange {
 		if old := v.Campaign(ordinal); old != nil {
-			return svc.pendingCampaignChange(v, rules, old, edit(old))
+			return svc.pendingCampaignChange(rules, svc.offerOf(v, old), svc.offerOf(v, edit(old)))
 		}
 		return nil
 	}
 	switch b := body.(type) {
 	case *catalog.CreateCampaign:
-		created := b.Campaign()
-		created.Rules = assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))
-		return svc.pendingCampaignChange(v, rules, nil, created)
+		return svc.pendingCampaignChange(rules, nil, svc.offerOf(v, createdCampaign(b)))
 	case *catalog.UpdateCampaign:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign { return AfterUpdate(old, b) })
 	case *catalog.SetCampaignEnabled:
@@ -69,10 +71,10 @@ func (svc *Service) pendingCampaignCommand(v catalog.View, rules catalog.Release
 			return &now
 		})
 	case *catalog.UpdateRule:
-		return pendingRuleChange(v, rules, b)
+		return svc.pendingRuleChange(v, rules, b)
 	case *catalog.DeleteCampaign:
 		if m := v.Campaign(b.Campaign); m != nil {
-			n := NewCampaignChange(v, m)
+			n := svc.NewCampaignChange(v, m)
 			if n.Codes, n.Changes = svc.domain.CountCodes(m), []wire.RequestChange{vouchers.ChangeTo("job", wire.AsyncCampaignDelete)}; vouchers.Reaches(n.Codes, rules.CodesFrom) && !m.Draft {
 				n.Kind = wire.RequestCodes
 			}
@@ -102,12 +104,14 @@ func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {
 
 // pendingCampaignChange describes a campaign change; old is nil for a new one. A draft can be edited
 // freely and is reviewed in full when it starts. Only its cards have value before that.
-func (svc *Service) pendingCampaignChange(v catalog.View, rules catalog.Releases, old, now *catalog.Campaign) *core.PendingChange {
-	previous := cmp.Or(old, &catalog.Campaign{Draft: true})
-	begins, starts := previous.Draft && !now.Draft, now.Active && !previous.Active
-	n := NewCampaignChange(v, cmp.Or(old, now))
-	before, limits := svc.campaignFields(v, previous), previous.Limits
+func (svc *Service) pendingCampaignChange(rules catalog.Releases, old, changed *offer) *core.PendingChange {
+	v, now := changed.view, changed.campaign
+	previous := cmp.Or(old, &offer{campaign: &catalog.Campaign{Draft: true}}).campaign
+	starts := now.Active && !previous.Active
+	n := cmp.Or(old, changed).pendingChange()
+	before := svc.campaignFields(v, previous)
 	if starts || old == nil { // show every field
+		n.Offer.Terms = svc.offerTerms(changed)
 		before, n.Codes = nil, svc.expectedCodes(v, now)
 		if !previous.Draft { // resuming after a pause
 			before = map[string]json.RawMessage{"active": json.RawMessage("false")}
@@ -116,25 +120,44 @@ func (svc *Service) pendingCampaignChange(v catalog.View, rules catalog.Releases
 			n.Money = cappedProduct(now.Voucher.GiftAmount, n.Codes)
 		}
 	}
+	n.Changes = fieldChanges(before, svc.campaignFields(v, now))
+	n.Kind = svc.requestKind(v, rules, previous, now)
+
+	return n
+}
+
+// requestKind returns the kind of approval that a campaign change needs, or "".
+func (svc *Service) requestKind(v catalog.View, rules catalog.Releases, previous, now *catalog.Campaign) string {
+	begins, starts := previous.Draft && !now.Draft, now.Active && !previous.Active
+
+	limits := previous.Limits
 	if begins {
 		limits = nil
 	}
-	n.Changes = fieldChanges(before, svc.campaignFields(v, now))
 
 	edit := campaignEdit{before: previous, after: now, ignoreBudgets: rules.BudgetFrom != 0}
+
 	switch {
 	case rules.Campaigns && starts:
-		n.Kind = wire.RequestCampaign
+		return wire.RequestCampaign
 	case !now.Draft && raisesBudget(limits, now.Limits, rules.BudgetFrom):
-		n.Kind = wire.RequestBudget
+		return wire.RequestBudget
 	case rules.Campaigns && now.Active && edit.isMoreGenerous():
-		n.Kind = wire.RequestCampaign
-	case now.Voucher.Type == wire.VoucherGift && now.Voucher.GiftAmount > previous.Voucher.GiftAmount && vouchers.Reaches(now.Voucher.GiftAmount, rules.CardFrom):
-		n.Kind = wire.RequestCard
+		return wire.RequestCampaign
+	case raisesCardValue(previous, now, rules.CardFrom):
+		return wire.RequestCard
 	case begins && vouchers.Reaches(svc.expectedCodes(v, now), rules.CodesFrom):
-		n.Kind = wire.RequestCodes
+		return wire.RequestCodes
 	}
-	return n
+
+	return ""
+}
+
+// raisesCardValue reports whether a change increases the value of a campaign's cards to at least threshold.
+func raisesCardValue(previous, now *catalog.Campaign, threshold int64) bool {
+	value := now.Voucher.GiftAmount
+
+	return now.Voucher.Type == wire.VoucherGift && value > previous.Voucher.GiftAmount && vouchers.Reaches(value, threshold)
 }
 
 // expectedCodes counts a campaign's codes, including those being generated.
@@ -173,42 +196,4 @@ func raisesBudget(previous, now []catalog.Limit, from int64) bool {
 		old := sameLimit(previous, l)
 		return isBudget(&l) && vouchers.Reaches(l.Most, from) && (old == nil || l.Most > old.Most)
 	})
-}
-
-// pendingRuleChange describes a change to the conditions of a running campaign's rule.
-func pendingRuleChange(v catalog.View, rules catalog.Releases, b *catalog.UpdateRule) (n *core.PendingChange) {
-	rule := v.ValidationRule(b.Rule)
-	if rule == nil {
-		return nil
-	}
-	previous, current := domain.ReadDefinition(rule).Rules, domain.ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules
-	v.EachAssignment(rule.Ordinal, func(a *catalog.RuleAssignment) {
-		if m := v.Campaign(a.Campaign); n == nil && m.Active && string(previous) != string(current) {
-			n = NewCampaignChange(v, m)
-			n.Changes = []wire.RequestChange{vouchers.ChangeTo("rule", rule.Name), {Field: "conditions", Before: json.RawMessage(previous), After: json.RawMessage(current)}}
-		}
-	})
-	if n != nil && rules.Campaigns {
-		n.Kind = wire.RequestCampaign
-	}
-	return n
-}
-
-// checkTierApproval rejects tier changes in a running promotion. A tier is written in several steps
-// that cannot be approved separately, so the promotion is paused and its restart approved.
-func (svc *Service) checkTierApproval(c *core.Call, v catalog.View, rules catalog.Releases, b *catalog.PutDocument) error {
-	if b.Kind != catalog.DocumentTier || !rules.Campaigns {
-		return nil
-	}
-	m := v.Campaign(b.Campaign)
-	if old := v.Document(b.Document); old != nil {
-		var now struct{ Off bool }
-		if m = v.Campaign(old.Campaign); json.Unmarshal(b.Body, &now) == nil && now.Off {
-			return nil
-		}
-	}
-	if m == nil || !m.Active {
-		return nil
-	}
-	return core.Fail(c, wire.KeyForbidden, "Approval is required to change a promotion's discount: pause it, change its tiers, then request approval to resume it")
 }

@@ -1,7 +1,6 @@
 package campaigns
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -15,54 +14,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// setFields names each kind of set in an approval request.
-var setFields = map[catalog.DocumentKind]string{catalog.DocumentCollection: "collection", catalog.DocumentSegment: "segment"}
-
-// setEdit creates, changes or deletes a product collection or customer segment.
-type setEdit struct {
-	before, after *catalog.Document // nil if the set does not exist
-	members       int               // of a new static set
-}
-
-// setEditOf returns false for a command that affects no set.
-func setEditOf(v catalog.View, body catalog.Body) (edit setEdit, ok bool) {
-	switch b := body.(type) {
-	case *catalog.PutDocument:
-		edit.before = v.Document(b.Document)
-		edit.after = &catalog.Document{Kind: b.Kind, Key: b.Key, Body: b.Body}
-	case *catalog.DeleteDocument:
-		edit.before = v.Document(b.Document)
-	case *catalog.PutDocuments: // see domain.CreateSet
-		if len(b.Documents) > 0 {
-			first := b.Documents[0]
-			edit.after = &catalog.Document{Kind: first.Kind, Key: first.Key, Body: first.Body}
-			edit.members = domain.CountMembers(b.Documents[1:])
-		}
+// setNames returns the names and the ID that a set has before or after the edit.
+func (e documentEdit) setNames() (names []string) {
+	if e.before != nil {
+		names = append(names, e.before.ID, e.before.Key)
 	}
 
-	set := edit.set()
-	return edit, set != nil && setFields[set.Kind] != ""
-}
-
-func (e setEdit) set() *catalog.Document { return cmp.Or(e.before, e.after) }
-
-// activeCampaigns returns the active campaigns that use the set before or after the edit.
-func (e setEdit) activeCampaigns(v catalog.View, project uint32) (users []*catalog.Campaign) {
-	for m := range v.Campaigns(project) {
-		if !m.Active {
-			continue
-		}
-
-		if refs := setReferencesOf(v, m); refs.includes(e.before) || refs.includes(e.after) {
-			users = append(users, m)
-		}
+	if e.after != nil {
+		names = append(names, e.after.Key)
 	}
 
-	return users
+	return slices.Compact(names)
 }
 
-// changes describes the edit to the approver. It is empty if the set stays the same.
-func (e setEdit) changes() []wire.RequestChange {
+// setChanges describes the edit to the approver. It is empty if the set stays the same.
+func (e documentEdit) setChanges() []wire.RequestChange {
 	if e.after == nil {
 		return []wire.RequestChange{vouchers.ChangeTo("deleted", true)}
 	}
@@ -89,13 +55,13 @@ func shownSetFields(set *catalog.Document) map[string]json.RawMessage {
 // checkSetApproval requires approval for a team member's edit to a set that an active campaign uses.
 // A set can include or exclude, so any edit can be more generous. API keys are exempt, because shops
 // synchronize their catalog with them.
-func (svc *Service) checkSetApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit setEdit, command catalog.Body) error {
+func (svc *Service) checkSetApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit documentEdit, command catalog.Body) error {
 	if !rules.Campaigns || c.Caller.Staff == 0 {
 		return nil
 	}
 
-	set, changes := edit.set(), edit.changes()
-	users := edit.activeCampaigns(v, c.Caller.Project)
+	set, changes := edit.document(), edit.setChanges()
+	users := svc.activeCampaigns(v, c.Caller.Project, refersTo(edit.setNames()))
 	if len(users) == 0 || len(changes) == 0 {
 		return nil
 	}
@@ -104,7 +70,7 @@ func (svc *Service) checkSetApproval(c *core.Call, v catalog.View, rules catalog
 		return core.FailWith(c, wire.KeyForbidden, messages.ImportCreatesSetInUse, set.Key, users[0].Name)
 	}
 
-	n := NewCampaignChange(v, users[0])
+	n := svc.NewCampaignChange(v, users[0])
 	n.Kind = wire.RequestCampaign
 	n.Basis = fmt.Sprintf("%x", sha256.Sum256([]byte(domain.MustJSON(command))))
 	n.Changes = slices.Concat([]wire.RequestChange{vouchers.ChangeTo(setFields[set.Kind], set.Key)}, changes, affectedCampaigns(users))

@@ -124,12 +124,7 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 	if v := req.Voucher; v != nil {
 		svc.domain.ResolveDates(p, &catalog.Campaign{TimeZone: req.TimeZone}, &v.StartDate, &v.ExpirationDate)
 	}
-	if req.Promotion != nil {
-		for i := range req.Promotion.Tiers {
-			t := &req.Promotion.Tiers[i]
-			svc.domain.ResolveDates(p, &catalog.Campaign{TimeZone: req.TimeZone}, &t.StartDate, &t.ExpirationDate)
-		}
-	}
+	svc.resolveTierDates(p, req)
 	if req.StartDate != 0 && req.ExpirationDate != 0 && req.ExpirationDate <= req.StartDate {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "expiration_date", "must be after start_date")
 	}

@@ -257,18 +257,7 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 		return cmp.Or(svc.patchTier(&c, t, req), review.Err)
 	}
 	if req.ValidationRules.Set {
-		d, err := svc.core.FindDocument(ctx, &c, redemption.TierKind, id, core.RoleUser)
-		if err != nil {
-			return nil, err
-		}
-		rule, err := svc.ruleOfNewTier(ctx, &c, req.ValidationRules.Value)
-		if err == nil {
-			_, _, err = svc.editedTier(&c, d, &req.Copied, edit) // before the rule changes
-		}
-		if err == nil {
-			err = svc.vouchers.SetCodeRule(ctx, &c, d.ID, d.Campaign, rule)
-		}
-		if err != nil {
+		if err := svc.updateTierRule(ctx, &c, id, req, edit); err != nil {
 			return nil, err
 		}
 	}
@@ -279,6 +268,30 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 		out.Notices = append(notices, svc.vouchers.TierConflicts(c.Caller.Project, out.ID)...)
 	}
 	return out, err
+}
+
+// updateTierRule writes the rule of an update, unless the edit that follows would be rejected.
+func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string, req *wire.PromotionTierUpdate, edit func(*domain.TierBody) error) error {
+	d, err := svc.core.FindDocument(ctx, c, redemption.TierKind, id, core.RoleUser)
+	if err != nil {
+		return err
+	}
+
+	rule, err := svc.ruleOfNewTier(ctx, c, req.ValidationRules.Value)
+	if err != nil {
+		return err
+	}
+
+	edited, _, err := svc.editedTier(c, d, &req.Copied, edit)
+	if err != nil {
+		return err
+	}
+
+	if err := svc.checkTierUpdateApproval(c, d, edited, rule); err != nil {
+		return err
+	}
+
+	return svc.vouchers.SetCodeRule(ctx, c, d.ID, d.Campaign, rule)
 }
 
 func (svc *Service) patchTier(c *core.Call, t *domain.TierBody, req *wire.PromotionTierUpdate) (err error) {

@@ -95,13 +95,31 @@ func (svc *Service) createInitialTiers(ctx context.Context, c *core.Call, campai
 	for i := range req.Promotion.Tiers {
 		call := *c
 		call.Key = "\x00tier\x00" + strconv.Itoa(i) + "\x00" + campaign.ID
-		tier := req.Promotion.Tiers[i]
-		if !tier.Hierarchy.Set {
-			tier.Hierarchy = wire.Some(int64(i + 1))
-		}
-		if _, err := svc.createTier(ctx, &call, campaign, &tier); err != nil {
+		if _, err := svc.createTier(ctx, &call, campaign, initialTier(req, i)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// initialTier returns a copy of a new campaign's i-th tier. Its position is its default hierarchy.
+func initialTier(req *wire.CampaignCreate, i int) *wire.PromotionTierCreate {
+	tier := req.Promotion.Tiers[i]
+	if !tier.Hierarchy.Set {
+		tier.Hierarchy = wire.Some(int64(i + 1))
+	}
+
+	return &tier
+}
+
+// resolveTierDates converts the calendar dates of a new campaign's tiers to instants.
+func (svc *Service) resolveTierDates(p *catalog.Project, req *wire.CampaignCreate) {
+	if req.Promotion == nil {
+		return
+	}
+
+	for i := range req.Promotion.Tiers {
+		t := &req.Promotion.Tiers[i]
+		svc.domain.ResolveDates(p, &catalog.Campaign{TimeZone: req.TimeZone}, &t.StartDate, &t.ExpirationDate)
+	}
 }

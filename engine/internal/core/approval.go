@@ -1,6 +1,10 @@
 package core
 
-import "github.com/scrip-engine/scrip/wire"
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
 
 // PendingChange describes a change to its approver.
 type PendingChange struct {
@@ -13,6 +17,24 @@ type PendingChange struct {
 	Version  string `json:"version,omitempty"`
 	// ByJob reports whether the change starts a job.
 	ByJob bool `json:"by_job,omitempty"`
+	// Offer is nil if the change concerns no campaign, or was stored by v1.4.0 or earlier. Those
+	// releases ignore it, and compare the other fields with their own description of the change.
+	Offer *ReviewedOffer `json:"offer,omitempty"`
+}
+
+// ReviewedOffer describes a campaign together with its tiers, rules and sets.
+type ReviewedOffer struct {
+	// Digest identifies the versions of all of them.
+	Digest string `json:"digest"`
+	// Terms are shown after the request's changes. They are stored only if they fit.
+	Terms []wire.RequestChange `json:"terms,omitempty"`
+}
+
+// StartsCampaign reports whether the change starts or resumes an existing campaign.
+func (n *PendingChange) StartsCampaign() bool {
+	activates := func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" }
+
+	return n.Campaign != 0 && !n.ByJob && slices.ContainsFunc(n.Changes, activates)
 }
 
 // Ask accompanies a call that requests approval if it is required.

@@ -69,7 +69,7 @@ func (co *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req an
 	if err := co.Policy.AuthorizeCatalogGrant(c, body); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.Policy.CheckCatalogApproval(c, body); err != nil { // an earlier attempt may have succeeded
+	if err := co.Policy.CheckCatalogApproval(c, req, body); err != nil { // an earlier attempt may have succeeded
 		reply, err := co.ReplayOrReject(ctx, err, c, op, req, body)
 		if err == nil {
 			CallerState(&c.Caller).Approval = &Approval{Matched: true}

@@ -69,7 +69,7 @@ type catalogPolicy interface {
 	// AuthorizeCatalogGrant checks a change's permissions beyond the role.
 	AuthorizeCatalogGrant(c *Call, b catalog.Body) error
 	// CheckCatalogApproval rejects a change that requires approval.
-	CheckCatalogApproval(c *Call, b catalog.Body) error
+	CheckCatalogApproval(c *Call, req any, b catalog.Body) error
 	// ResumeCampaignDeletes is called repeatedly to finish interrupted deletions.
 	ResumeCampaignDeletes(ctx context.Context)
 }

@@ -50,6 +50,15 @@ var approvalReasons = map[string]string{
 func SamePendingChange(shown, now *core.PendingChange) bool {
 	a, b := *shown, *now
 	a.Kind, b.Kind = "", ""
+
+	// Compare as much of the offer as the request stores.
+	switch {
+	case a.Offer == nil:
+		b.Offer = nil
+	case a.Offer.Terms == nil && b.Offer != nil:
+		b.Offer = &core.ReviewedOffer{Digest: b.Offer.Digest}
+	}
+
 	return domain.MustJSON(&a) == domain.MustJSON(&b)
 }
 

@@ -62,6 +62,7 @@ export const en = {
     no: 'no',
     fields: {
       goodwill: 'Store credit for', reason: 'Reason',
+      tier: 'Tier', tiers: 'Tier', hierarchy: 'Position', campaign_rules: 'Campaign rule', applicable_to: 'Applies to', sets: 'Refers to', id: 'ID',
       name: 'Name', active: 'Enabled', start_date: 'Starts', expiration_date: 'Expires', discount: 'Value', gift_amount: 'Value per card', points: 'Points per card', currency: 'Currency',
       category: 'Category', gift_effect: 'Card applies to', collection: 'Collection', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Listed entries', deleted: 'Delete',
       quantity: 'Uses per code', per_customer: 'Uses per customer', holder_only: 'Assigned customer only', in_store: 'Applies in stores', automatic: 'Selected automatically', join_by: 'Sign-up deadline', exclusive: 'Can’t combine with other discounts', join_once: 'One code per customer', claimable: 'Claimable by customers',
@@ -253,7 +254,7 @@ export const de: typeof en = {
     inWebShop: 'im Webshop',
     alsoWebShop: 'je Filiale und für den Webshop',
     gives: 'Wert',
-    holds: 'Bedingung',
+    holds: 'Bedingungen',
     spent: 'Bisher verbraucht',
     mostStill: 'Maximale Restkosten',
     mostInAll: 'Maximale Gesamtkosten',
@@ -279,6 +280,7 @@ export const de: typeof en = {
     no: 'nein',
     fields: {
       goodwill: 'Kulanz für', reason: 'Grund',
+      tier: 'Stufe', tiers: 'Stufe', hierarchy: 'Position', campaign_rules: 'Kampagnenregel', applicable_to: 'Gilt für', sets: 'Verweist auf', id: 'ID',
       name: 'Name', active: 'Aktiviert', start_date: 'Beginnt', expiration_date: 'Gültig bis', discount: 'Wert', gift_amount: 'Wert pro Karte', points: 'Punkte pro Karte', currency: 'Währung',
       category: 'Kategorie', gift_effect: 'Karte gilt für', collection: 'Kollektion', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Aufgeführte Einträge', deleted: 'Löschen',
       quantity: 'Einlösungen je Code', per_customer: 'Einlösungen je Kunde', holder_only: 'Nur für den Inhaber des Codes', in_store: 'Gilt in Filialen', automatic: 'Automatisch ausgewählt', join_by: 'Anmeldeschluss', exclusive: 'Nicht mit anderen Rabatten kombinierbar', join_once: 'Ein Code je Kunde', claimable: 'Von Kunden abrufbar',

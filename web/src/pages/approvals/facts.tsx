@@ -1,12 +1,11 @@
 import { IconArrowNarrowRight } from '@tabler/icons-react'
-import { useQueries, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import * as cards from '../../api/codes'
 import * as overview from '../../api/overview'
 import type { Approval } from '../../api/approvals'
-import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
@@ -19,18 +18,31 @@ import { usePlainRules } from '../offers/plain-rules'
 import { useRelativeTime } from '../live/relative-time'
 import { cityOf, useDateTimeLabel } from '../offers/summary'
 import { useOffer } from '../offers/terms'
-import { useRuleSentence } from '../rules/sentence'
+import { linesOf } from '../rules/conditions'
+import { useLineSentence } from '../rules/sentence'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
 import { useExportCodes } from './export-count'
 import { filterText, type Filter } from './filter-text'
 import { useMultiUseWarning } from './multi-use'
+import { listsParts, OfferParts } from './offer-parts'
 import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
 import { changeOf, resumes, isBulkChange, nameOf, starts } from './describe'
 
 type Limit = components['schemas']['CampaignLimit']
 
 const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_sales_a_day|releases\.(budget|card)_above)/
+
+/** Describes a rule. One that a sentence cannot express in full is shown raw. */
+function useConditionsText() {
+  const f = useFormat()
+  const sentence = useLineSentence()
+
+  return (rules: object) => {
+    const lines = linesOf(rules, f.typed)
+    return lines ? sentence(lines) : JSON.stringify(rules)
+  }
+}
 
 /** Formats a field's value. Unknown values are shown raw, so the approver sees everything. */
 function useValue(r: Approval) {
@@ -40,7 +52,7 @@ function useValue(r: Approval) {
   const offer = useOffer()
   const dateTime = useDateTimeLabel()
   const when = (wall: Wall) => `${dateTime(wall)} (${cityOf(f.zone)})`
-  const rule = useRuleSentence()
+  const rule = useConditionsText()
   const plain = usePlainRules()
   const hasLimits = Boolean(changeOf(r, 'limits'))
   const limits = useLimitLabels(hasLimits, r.currency)
@@ -73,7 +85,7 @@ function BeforeAfter({ from, to }: { from: string; to: string }) {
 }
 
 /** Fields that describe a change, and so have no previous value. */
-const withoutPrevious = ['rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns']
+const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns']
 
 const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
@@ -84,21 +96,20 @@ export function Facts({ request: r }: { request: Approval }) {
   const f = useFormat()
   const value = useValue(r)
   const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
-  const now = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' && starts(r) }).data
   if (r.kind === 'file') return <FileFacts request={r} />
   const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // no previous values
   const inTitle = (field: string) => (isBulkChange(r) ? ['job', 'active'].includes(field) : field === 'active' && starts(r))
   const plain = (c: Approval['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
   return (
     <dl className="sums">
-      {r.changes.filter((c) => !plain(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
+      {r.changes.filter((c) => !plain(c) && !listsParts(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
         <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
           {whole || withoutPrevious.includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
       ))}
       {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
       {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
-      {now && starts(r) && <Terms campaign={now} />}
+      {r.changes.filter(listsParts).map((c) => <OfferParts key={c.field} change={c} format={value} />)}
       {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
       {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
       {campaign && (starts(r) ? <MaximumCost name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={resumes(r)} /> : changeOf(r, 'budget') && <RemainingBudget request={r} campaign={campaign} />)}
@@ -111,22 +122,6 @@ function Holder({ card }: { card: string }) {
   const id = useQuery({ ...cards.one(card), enabled: usePermission()('code') }).data?.holder_id
   const customer = useNames([id])
   return id && <Line name={t.rq.whoseCard}><CustomerLink customer={customer(id)} /></Line>
-}
-
-/** The campaign's current tiers and rules. Any change to them would have made the request stale. */
-function Terms({ campaign: c }: { campaign: Campaign }) {
-  const { t } = useText()
-  const offer = useOffer()
-  const sentence = useRuleSentence()
-  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as components['schemas']['RuleAssignment'][] // untyped in the OpenAPI schema
-  const conditions = useQueries({ queries: assigned.map((a) => rules.one(a.rule_id)) }).map((q) => (q.data ? sentence(q.data.rules) : '…')).join('; ')
-  const tiers = c.promotion?.tiers?.map((tier) => offer({ voucher: { discount: tier.action?.discount } } as Campaign)).join('; ')
-  return (
-    <>
-      {tiers && <Line name={t.rq.gives}><b>{tiers}</b></Line>}
-      {conditions && <Line name={t.rq.holds}><b>{conditions}</b></Line>}
-    </>
-  )
 }
 
 function FileFacts({ request: r }: { request: Approval }) {

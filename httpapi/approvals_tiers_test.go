@@ -1,0 +1,119 @@
+package httpapi
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	minimumOrder = `{"name":"minimum","rules":{"1":{"name":"order.amount","conditions":{"$more_than":[%d]}}}}`
+	tierWithRule = `{"name":"top","validation_rules":["{MINIMUM}"],"expiration_date":"2097-01-01","action":{"discount":` +
+		`{"type":"PERCENT","percent_off":87,"applicable_to":[{"object":"products_collection","id":"cheap"}]}}}`
+)
+
+// startLadder is startTeam with campaign approvals, and a running tier that has a rule.
+func startLadder(t *testing.T) *team {
+	t.Helper()
+
+	n := startTeam(t, "null")
+	n.want(200, "ivo", post, "/v1/product-collections", fmt.Sprintf(cheapProducts, "cheap"))
+	n.keep("MINIMUM", "ivo", post, "/v1/validation-rules", fmt.Sprintf(minimumOrder, 20000))
+	n.keep("TIER", "ivo", post, "/v1/promotions/{PROMOTION}/tiers", tierWithRule)
+	n.keep("ON-TIER", "ivo", post, "/v1/validation-rules/{MINIMUM}/assignments", `{"promotion_tier":"{TIER}"}`)
+	n.want(200, "olga", put, "/v1/project", `{"releases":{"campaigns":true}}`)
+
+	return n
+}
+
+func ladderCampaign(name string, draft bool, tiers int) string {
+	return fmt.Sprintf(`{"name":%q,"draft":%t,"campaign_type":"PROMOTION","validation_rules":["{RULE}"],"promotion":{"tiers":[%s]}}`,
+		name, draft, strings.Repeat(tierWithRule+",", tiers-1)+tierWithRule)
+}
+
+func TestTierRuleNeedsApproval(t *testing.T) {
+	const rule = "/v1/validation-rules/{MINIMUM}"
+
+	n := startLadder(t)
+	n.want(200, "ivo", put, rule, `{"name":"renamed"}`)
+	n.has(n.want(403, "first", put, rule, fmt.Sprintf(minimumOrder, 1)), wire.KeyReleaseRequired)
+
+	request := n.asks("ivo", put, rule, fmt.Sprintf(minimumOrder, 1))
+	n.has(n.want(200, "ivo", get, rule, ""), "[20000]")
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, `{"field":"campaigns","after":["Sale"]}`)
+
+	request = n.asks("ivo", del, rule+"/assignments/{ON-TIER}", "")
+	n.has(n.want(200, "ivo", get, rule, ""), "[1]", `"assignments_count":1`)
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, `{"field":"tier","after":"top"}`)
+	n.has(n.want(200, "ivo", get, rule, ""), `"assignments_count":0`)
+
+	// Restricting or deleting a tier needs no approval.
+	n.want(200, "ivo", post, rule+"/assignments", `{"promotion_tier":"{TIER}"}`)
+	n.want(200, "ivo", del, "/v1/promotions/tiers/{TIER}", "")
+}
+
+func TestRejectedTierUpdateKeepsItsRule(t *testing.T) {
+	const tier = "/v1/promotions/tiers/{TIER}"
+
+	n := startLadder(t)
+
+	for _, update := range []string{`{"validation_rules":[]}`, `{"validation_rules":["{RULE}"]}`, `{"active":false,"validation_rules":[]}`} {
+		n.has(n.want(403, "ivo", put, tier, update), wire.KeyForbidden)
+		n.has(n.want(200, "ivo", get, tier, ""), n.ids["MINIMUM"])
+	}
+
+	n.want(200, "ivo", put, tier, `{"active":false,"validation_rules":["{MINIMUM}"]}`)
+	n.want(200, "ivo", put, tier, `{"validation_rules":[]}`)
+	n.want(403, "ivo", post, tier+"/enable", "")
+}
+
+func TestApprovalCoversTheWholeOffer(t *testing.T) {
+	const manyTiers = 45 // their terms do not fit in a request
+
+	for name, tc := range map[string]struct {
+		path, body string
+		tiers      int
+	}{
+		"create":       {"/v1/campaigns", ladderCampaign("New", false, 1), 1},
+		"create large": {"/v1/campaigns", ladderCampaign("New", false, 30), 30},
+		"launch":       {"/v1/campaigns/Ladder/enable", "", 1},
+		"launch large": {"/v1/campaigns/Ladder/enable", "", manyTiers},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := startLadder(t)
+			n.want(200, "ivo", post, "/v1/campaigns/{PROMOTION}/disable", "")
+			n.want(200, "ivo", post, "/v1/campaigns", ladderCampaign("Ladder", true, tc.tiers))
+
+			request := n.asks("ivo", post, tc.path, tc.body)
+			shown := n.want(200, "olga", get, request, "")
+			n.has(shown, `"status":"waiting"`, "[20000]", "[1000]", `"collection":"cheap"`, "[500]", "2097-01-02T00")
+
+			if got := strings.Count(shown, `"percent_off":87`); got != tc.tiers {
+				t.Errorf("tiers shown = %d, want %d", got, tc.tiers)
+			}
+
+			for _, edit := range [][2]string{
+				{"/v1/validation-rules/{MINIMUM}", fmt.Sprintf(minimumOrder, 1)},
+				{"/v1/product-collections/cheap", allProducts},
+			} {
+				n.want(200, "ivo", put, edit[0], edit[1])
+				n.has(n.want(200, "olga", get, request, ""), `"status":"stale"`)
+				n.want(409, "olga", post, request+"/release", "")
+
+				request = n.asks("ivo", post, tc.path, tc.body)
+			}
+
+			n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`)
+		})
+	}
+}
+
+func TestApprovalOfNewCodeCampaignShowsItsSets(t *testing.T) {
+	n := startLadder(t)
+	voucher := `{"type":"DISCOUNT_VOUCHER",` + strings.TrimPrefix(fmt.Sprintf(halfOff, "cheap"), "{")
+
+	request := n.asks("ivo", post, "/v1/campaigns", `{"name":"New","validation_rules":["{MINIMUM}"],"voucher":`+voucher+`}`)
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, "[20000]", `"collection":"cheap"`)
+}
