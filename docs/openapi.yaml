@@ -11163,6 +11163,9 @@ components:
         meets: {type: array, items: {$ref: '#/components/schemas/PreflightMeeting'}, description: 'Other offers that apply to the order, best first.'}
         lines: {type: array, items: {$ref: '#/components/schemas/PreflightLine'}}
         lacks: {$ref: '#/components/schemas/Lacks'}
+        total_amount: {type: integer, description: 'The order''s total after the campaign and the automatic promotions. Omitted if that checkout would be declined.'}
+        reason: {type: string, enum: [ineligible, exhausted, better_tier, outbid, excluded, limit, no_effect], description: 'Why checkout gives no discount, if the campaign would apply without the automatic promotions.'}
+        lost_to: {type: array, items: {type: string}, description: 'The names of the campaigns that apply in its place.'}
     PreflightLine:
       description: A line item in a cart.
       type: object
@@ -11178,8 +11181,8 @@ components:
         campaign_id: {type: string}
         name: {type: string}
         discount_amount: {type: integer, description: 'The other offer''s discount on its own.'}
-        together_amount: {type: integer, description: 'The combined discount. Omitted if the offers cannot be combined.'}
-        total_amount: {type: integer, description: 'The order''s total when a checkout names both offers, whichever of them applies. Omitted if that checkout would be declined.'}
+        together_amount: {type: integer, description: 'The combined discount. Omitted unless checkout applies both offers.'}
+        total_amount: {type: integer, description: 'The order''s total in a checkout with both offers and the automatic promotions, whichever of them apply. Omitted if that checkout would be declined.'}
     CampaignVoucherCounts:
       description: Code counts for a campaign.
       type: object
@@ -11921,7 +11924,7 @@ components:
         id: {type: string}
         name: {type: string}
     RequestChange:
-      description: A proposed change to a field. An unset old or new value is omitted.
+      description: A proposed change to a field. An unset old or new value is omitted. A request to create, start or resume a campaign also has `tiers`, `campaign_rules` and `sets`, each with a list of objects in `after`.
       type: object
       required: [field]
       properties:

@@ -77,6 +77,14 @@ type PreflightCart struct {
 	Meets []PreflightMeeting `json:"meets"`
 	Lines []PreflightLine    `json:"lines,omitempty"`
 	Lacks *Lacks             `json:"lacks,omitempty"`
+
+	// TotalAmount is the order's total after the campaign and the automatic promotions. It is absent if
+	// that checkout would be declined.
+	TotalAmount Opt[int64] `json:"total_amount,omitzero"`
+	// Reason is set if the campaign would apply on its own, but not with the automatic promotions. It
+	// has the values of ExplainedPromotion.Reason. LostTo names the campaigns that apply in its place.
+	Reason string   `json:"reason,omitempty"`
+	LostTo []string `json:"lost_to,omitempty"`
 }
 
 // PreflightLine is a cart line.
@@ -90,9 +98,9 @@ type PreflightMeeting struct {
 	CampaignID     string `json:"campaign_id"`
 	Name           string `json:"name"`
 	DiscountAmount int64  `json:"discount_amount"` // alone
-	// Together is the combined discount. It is absent if the stacking rules allow only one.
+	// Together is the combined discount. It is absent unless checkout applies both.
 	Together Opt[int64] `json:"together_amount,omitzero"`
-	// TotalAmount is the order's total when a checkout names both offers, whichever of them the
-	// stacking rules apply. It is absent if that checkout would be declined.
+	// TotalAmount is the order's total in a checkout with both offers and the automatic promotions,
+	// whichever of them apply. It is absent if that checkout would be declined.
 	TotalAmount Opt[int64] `json:"total_amount,omitzero"`
 }

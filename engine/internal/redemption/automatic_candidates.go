@@ -22,5 +22,7 @@ func (ld *loader) matchingTiers() ([]*offerindex.Entry, error) {
 		items = slices.Concat(items, bought.Order.Items)
 	}
 
-	return ld.matchingEntries(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}), nil
+	indexed := ld.matchingEntries(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}})
+
+	return ld.withAssumedTiers(indexed), nil
 }

@@ -171,7 +171,7 @@ func (svc *Service) sampleRequest(campaign *catalog.Campaign, order *wire.Order)
 	return req
 }
 
-// tryCart evaluates the campaign's best offer on an order and finds overlapping offers. It returns
+// tryCart prices an order with the campaign as checkout would, and finds overlapping offers. It returns
 // nil if the campaign has no discount.
 func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
 	assume := redemption.Assumptions{AnyCustomer: true, NewCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first}
@@ -204,11 +204,8 @@ func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog
 	}
 
 	best.Items = int64(len(order.Items))
-	if best.Key != "" {
-		return best, nil
-	}
 
-	return best, q.FindOverlaps(ctx, offer, best)
+	return best, q.CompletePreview(ctx, offer, best)
 }
 
 // renderCart returns the result of evaluating one offer, without overlaps.

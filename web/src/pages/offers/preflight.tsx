@@ -150,30 +150,62 @@ export function StackingWarning({ carts, onAlone }: { carts: PreflightResult['ca
 
 const linesShown = 3
 
+type Cart = PreflightResult['carts'][number]
+
+/** The campaign's discount on a cart, or the reason for none in the words of the cart tester. */
+function OwnDiscount({ cart, known }: { cart: Cart; known: boolean | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const { key, lacks, reason, lost_to: winners } = cart
+
+  if (!key) return `−${f.money(cart.discount_amount)}`
+  if (lacks?.not_yet) return t.tried.notYet(cartLabels(t.cart, f).lacks(lacks.needs))
+  if (known && key === 'customer_rules_violated') return t.o.notFirst
+  if (!reason || reason === 'ineligible') return t.refusals[key] ?? t.refusedAnswer
+
+  return (
+    <span>
+      {t.tried.automatic.reasons[reason]}
+      {winners && <span className="sub">{t.tried.automatic.instead(winners.join(', '))}</span>}
+    </span>
+  )
+}
+
+/** The best other offer for a cart, and its effect on the campaign's discount. */
+function OtherOffer({ cart }: { cart: Cart }) {
+  const { t } = useText()
+  const f = useFormat()
+  const [best] = cart.meets
+
+  if (!best) return <span className="dim">{t.o.nothingElse}</span>
+  if (cart.key) return <span>{best.name}</span>
+
+  if (best.together_amount === undefined) {
+    const changesTotal = best.total_amount !== undefined && best.total_amount !== cart.total_amount
+    return <span>{best.name}<span className="sub">{changesTotal ? t.o.appliesInstead : t.o.onlyOne}</span></span>
+  }
+
+  const extra = Math.max(0, best.together_amount - cart.discount_amount)
+  return <span>{best.name}<span className="sub"><span className="hide-s">{t.o.both} </span>−{f.money(extra)}</span></span>
+}
+
 /** known: the customer has ordered before. */
 function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const w = cartLabels(t.cart, f)
-  const refusal = (key: string) => (known && key === 'customer_rules_violated' ? t.o.notFirst : (t.refusals[key] ?? t.refusedAnswer))
   return (
     <table className="stack tried">
       <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.worth}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
       <tbody>
         {carts.map(({ lines = [], ...c }, i) => {
-          const best = c.meets[0]
-          const alone = c.amount - c.discount_amount
-          const pays = best?.total_amount ?? alone
-          const conflict = pays === alone ? t.o.onlyOne : t.o.appliesInstead
+          const pays = c.meets[0]?.total_amount ?? c.total_amount ?? c.amount - c.discount_amount
           const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name || t.cart.other)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
           return (
             <tr key={i}>
               <td className="wide">{named.join(' · ') || t.o.onlySum}</td>
               <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
-              <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
-              <td className="wide" data-l={t.o.alsoShort}>
-                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? conflict : <><span className="hide-s">{t.o.both} </span>−{f.money(Math.max(0, best.together_amount - c.discount_amount))}</>}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
-              </td>
+              <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}><OwnDiscount cart={c} known={known} /></td>
+              <td className="wide" data-l={t.o.alsoShort}><OtherOffer cart={c} /></td>
               <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
           )
