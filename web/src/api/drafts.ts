@@ -97,7 +97,7 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
   const [was, discount] = [now.body, body].map((one) => one.promotion?.tiers?.[0]?.action?.discount)
   const action = discount && { discount: discountPatch(was, discount) }
   if (action && now.tier && JSON.stringify(now.body.promotion) !== JSON.stringify(body.promotion)) {
-    await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, banner: body.name, action } }))
+    await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, action } }))
   }
   return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
 }

@@ -193,7 +193,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
     ...(form.kind === 'promotion' && form.inStore && { in_store: true }),
     ...(form.kind === 'promotion' && form.automatic && { automatic: true }),
     ...(form.kind === 'promotion' && discount
-      ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), banner: form.name.trim(), action: { discount } }] } }
+      ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), action: { discount } }] } }
       : form.kind === 'cards'
         ? { voucher: { type: 'GIFT_VOUCHER', gift: { amount: amount(form.off) ?? 0 }, ...held, ...looks } }
         : { voucher: { type: 'DISCOUNT_VOUCHER', ...(discount && { discount }), redemption: { quantity, ...(person && { per_customer: person }) }, ...held, ...looks } }),
