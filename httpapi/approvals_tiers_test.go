@@ -49,8 +49,10 @@ func TestTierRuleNeedsApproval(t *testing.T) {
 	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, `{"field":"tier","after":"top"}`)
 	n.has(n.want(200, "ivo", get, rule, ""), `"assignments_count":0`)
 
-	// Restricting or deleting a tier needs no approval.
-	n.want(200, "ivo", post, rule+"/assignments", `{"promotion_tier":"{TIER}"}`)
+	// Adding a rule needs no approval unless the tier changes too. Nor does deleting the tier.
+	n.want(403, "ivo", put, "/v1/promotions/tiers/{TIER}", `{"expiration_date":null,"validation_rules":["{MINIMUM}"]}`)
+	n.has(n.want(200, "ivo", get, rule, ""), `"assignments_count":0`)
+	n.want(200, "ivo", put, "/v1/promotions/tiers/{TIER}", `{"validation_rules":["{MINIMUM}"]}`)
 	n.want(200, "ivo", del, "/v1/promotions/tiers/{TIER}", "")
 }
 

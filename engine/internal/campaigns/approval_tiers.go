@@ -40,7 +40,8 @@ func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, a
 		return nil
 	}
 
-	if !after.Off || tier.isLoosenedBy(rule) {
+	editsEnabledTier := !after.Off && domain.MustJSON(after) != domain.MustJSON(tier.body)
+	if editsEnabledTier || tier.isLoosenedBy(rule) {
 		return errTierLocked(c)
 	}
 
