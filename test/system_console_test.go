@@ -40,6 +40,7 @@ func TestSystemConsolePortal(t *testing.T)      { usePages(t, "portal.mjs") }
 func TestSystemConsolePrograms(t *testing.T)    { usePages(t, "programs.mjs") }
 func TestSystemConsoleQuestions(t *testing.T)   { usePages(t, "questions.mjs") }
 func TestSystemConsoleApprovals(t *testing.T)   { usePages(t, "requests.mjs") }
+func TestSystemConsoleOfferReview(t *testing.T) { usePages(t, "offer-review.mjs") }
 func TestSystemConsoleRoles(t *testing.T)       { usePages(t, "roles.mjs") }
 func TestSystemConsoleRules(t *testing.T)       { usePages(t, "rules.mjs") }
 func TestSystemConsoleRunning(t *testing.T)     { usePages(t, "running.mjs") }
