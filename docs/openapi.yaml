@@ -8415,6 +8415,7 @@ components:
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
         automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
         in_store: {type: boolean, description: 'With `automatic_promotions`, selects only from `in_store` campaigns. A caller with a store always does. *Scrip extension.*'}
+        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The next best offer applies instead. Needs format 6. *Scrip extension.*'}
         near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
     Session:
       description: 'A reservation. A validation creates it, and a redemption with the same `key` consumes it. Validating again with that key replaces the reservation.'
@@ -10002,6 +10003,7 @@ components:
       type: object
       properties:
         automatic_promotions: {type: boolean, description: 'Lets new promotions apply to the added units. Promotions on the order stay either way.'}
+        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The order keeps the gifts that it has. Needs format 6.'}
     AppliedOffer:
       description: A promotion, code or card that a request applied to its order.
       type: object
@@ -10010,6 +10012,7 @@ components:
         id: {type: string, description: 'The ID of a promotion tier, or a code.'}
         object: {type: string, enum: [promotion_tier, voucher], description: 'The type of the offer.'}
         name: {type: string, description: 'The name of a promotion tier.'}
+        display_name: {type: string, description: 'The current customer-facing name of its campaign, translated by `Accept-Language`. Absent if the campaign has none.'}
         automatic: {type: boolean, description: 'Whether Scrip selected it.'}
         level: {type: string, enum: [ITEM, ORDER, PAYMENT], description: 'What it applies to. Only `ITEM` offers appear in the `adjustments` of lines.'}
         amount: {type: integer, description: 'The amount in minor units, including the value of added free units.'}

@@ -5,6 +5,8 @@ type ChangeOptions struct {
 	// AutomaticPromotions lets new promotions apply to the added units. Those on the order stay either
 	// way.
 	AutomaticPromotions bool `json:"automatic_promotions,omitempty"`
+	// UnavailableGifts is as in Options. It is a pointer so that the struct is comparable.
+	UnavailableGifts *[]string `json:"unavailable_gifts,omitempty" most:"100" max:"255"`
 }
 
 // Values of AppliedOffer.Level.
@@ -22,6 +24,9 @@ type AppliedOffer struct {
 	Automatic bool   `json:"automatic,omitempty"`
 	Level     string `json:"level"`
 	Amount    int64  `json:"amount"` // including the value of added free units
+
+	// DisplayName is the campaign's customer-facing name in the request's language, if it has one.
+	DisplayName string `json:"display_name,omitempty"`
 }
 
 // Adjustment is one offer's discount on a line.

@@ -1754,6 +1754,9 @@ func (v *Options) append(w *writer) {
 	if v.InStore {
 		b = appendBool(append(b, `,"in_store":`...), v.InStore)
 	}
+	if len(v.UnavailableGifts) > 0 {
+		b = appendStrings(append(b, `,"unavailable_gifts":`...), v.UnavailableGifts)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1978,6 +1981,9 @@ func (v *AppliedOffer) append(w *writer) {
 	}
 	b = appendString(append(b, `,"level":`...), v.Level)
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	if v.DisplayName != "" {
+		b = appendString(append(b, `,"display_name":`...), v.DisplayName)
+	}
 	w.buf = closeObject(b, start)
 }
 

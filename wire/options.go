@@ -25,15 +25,20 @@ type Options struct {
 	// InStore limits AutomaticPromotions to in_store campaigns, as for a caller with a store. Scrip
 	// extension.
 	InStore bool `json:"in_store,omitempty"`
+	// UnavailableGifts lists the products and SKUs, by ID or source ID, that automatic promotions must
+	// not add to the order. Scrip extension.
+	UnavailableGifts []string `json:"unavailable_gifts,omitempty" most:"100" max:"255"`
 }
+
+const unavailableGiftsMax = 100
 
 // IsZero reports whether no option is set.
 func (o Options) IsZero() bool {
-	return len(o.Expand) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses && !o.InStore
+	return len(o.Expand)+len(o.UnavailableGifts) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses && !o.InStore
 }
 
 var (
-	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses", "in_store"}
+	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses", "in_store", "unavailable_gifts"}
 	expandOptions    = []string{"order", "redeemable", "redemption", "category", "validation_rules"}
 	applicationModes = []string{ModeAll, ModePartial}
 )
@@ -57,6 +62,13 @@ func (o *Options) decode(r *reader) *FieldError {
 			f.done(r.bool(&o.NearMisses))
 		case 4:
 			f.done(r.bool(&o.InStore))
+		case 5:
+			list := r.array(unavailableGiftsMax)
+			for list.next() {
+				o.UnavailableGifts = append(o.UnavailableGifts, "")
+				list.done(r.text(&o.UnavailableGifts[list.index], IDBytesMax))
+			}
+			f.done(list.err)
 		}
 	}
 	return f.err
