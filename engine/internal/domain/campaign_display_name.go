@@ -78,3 +78,45 @@ func DisplayNameIn(c *core.Call, name string, byLanguage json.RawMessage) string
 	}
 	return names.For(Languages(c))
 }
+
+// DisplayNames is DisplayName for the many campaigns of a checkout. It caches their translations, and
+// parses the caller's languages at most once.
+type DisplayNames struct {
+	svc       *Service
+	call      *core.Call
+	languages []string
+}
+
+// DisplayNames returns the display names for one request.
+func (svc *Service) DisplayNames(c *core.Call) DisplayNames { return DisplayNames{svc: svc, call: c} }
+
+// Of returns the display name of m, which may be nil, or "".
+func (n *DisplayNames) Of(m *catalog.Campaign) string {
+	if m == nil {
+		return ""
+	}
+
+	if len(m.DisplayNames) == 0 {
+		return m.DisplayName
+	}
+
+	names, ok := n.svc.displayNames.Find(m, func() (promo.Message, error) {
+		decoded := promo.Message{Text: m.DisplayName}
+		err := json.Unmarshal(m.DisplayNames, &decoded.In)
+
+		return decoded, err
+	})
+	if !ok {
+		return m.DisplayName // written by a newer version
+	}
+
+	if n.languages == nil {
+		n.languages = Languages(n.call)
+	}
+
+	if len(n.languages) > 0 && names.In[n.languages[0]] != "" {
+		return names.In[n.languages[0]] // For allocates
+	}
+
+	return names.For(n.languages)
+}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
@@ -31,9 +32,10 @@ func (ev *Evaluation) renderOffers(s *render.OrderSteps, order *wire.OrderCalcul
 	}
 
 	offers := make([]wire.AppliedOffer, len(ev.chosen))
+	names := ev.Service.domain.DisplayNames(ev.Call)
 
 	for i, p := range ev.chosen {
-		offers[i] = wire.AppliedOffer{ID: p.requested.ID, Object: p.object()}
+		offers[i] = wire.AppliedOffer{ID: p.requested.ID, Object: p.object(), DisplayName: names.Of(p.Campaign)}
 
 		if p.promotion != nil {
 			offers[i].Name = p.promotion.Name
@@ -71,6 +73,16 @@ func renderRedeemedOffers(out *wire.RedeemResponse, s *render.StoredOrder) {
 
 	s.RenderOffers(out.Order, offers, int(omitted))
 	out.Parent.Order = render.WithoutLines(out.Order)
+}
+
+// addDisplayNames completes the offers of renderRedeemedOffers. Display names are not stored with a
+// sale, so they are the current ones.
+func (svc *Service) addDisplayNames(c *core.Call, offers []wire.AppliedOffer, s *render.StoredOrder) {
+	view, names := svc.core.Catalog.View(), svc.domain.DisplayNames(c)
+
+	for i := range offers {
+		offers[i].DisplayName = names.Of(view.Campaign(s.Children[i].Campaign))
+	}
 }
 
 // nearPromotions lists the promotions that a larger order would get, nearest first.

@@ -89,6 +89,7 @@ func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemRe
 	out.Parent, out.Order = parent, parent.Order
 	if linesOnce && out.Order != nil {
 		renderRedeemedOffers(out, s)
+		svc.addDisplayNames(c, out.Order.Offers, s)
 	}
 	return nil
 }
