@@ -3,6 +3,7 @@ package redemption
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -14,12 +15,26 @@ import (
 // New ones apply only to the added units, and only item promotions join an order that is paid. The
 // other tiers of a campaign on the order are not new: one of them may replace its tier.
 
-func (w *activeRedemption) isAutomatic() bool { return w.discount.Use().Automatic }
+// adoptPromotion decides whether a redemption is one of the order's automatic promotions. In a change
+// with the option, so is every tier of an automatic campaign, however it got onto the order. A deleted
+// campaign keeps that flag.
+func (rep *replacement) adoptPromotion(w *activeRedemption, v catalog.View) {
+	use := w.discount.Use()
+	campaign := v.Campaign(w.rec.Campaign)
+
+	isAdopted := rep.req.Options.AutomaticPromotions && campaign != nil && campaign.Automatic
+	w.automatic = use.Automatic || isAdopted
+
+	if isAdopted && w.discount != nil {
+		use.Automatic, use.Competes = true, w.discount.Stage() == promo.StageItems
+		w.discount = w.discount.WithUse(use)
+	}
+}
 
 // automaticTiers returns the IDs of the order's automatic promotions. rep may be nil.
 func (rep *replacement) automaticTiers(svc *Service) (ids []string) {
 	for i := 0; rep != nil && i < len(rep.previous); i++ {
-		if previous := &rep.previous[i]; previous.isAutomatic() {
+		if previous := &rep.previous[i]; previous.automatic {
 			ids = append(ids, svc.domain.TierID(rep.group, &previous.rec))
 		}
 	}
@@ -37,7 +52,7 @@ func (ch changeCheckout) enableAutomatic() error {
 		return domain.HistoryError(ch.Call, err)
 	}
 
-	hasPromotions := slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.isAutomatic() })
+	hasPromotions := slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.automatic })
 	requested := rep.req.Options.AutomaticPromotions
 
 	rep.wasAutomatic = hasPromotions || selection != nil
@@ -186,6 +201,8 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 	}
 
 	use := p.discount.Use()
+	use.Competes = p.stage() == promo.StageItems // its terms alone do not identify a shop's own shipping
+
 	if use.Late {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.previous.rec.ID))
 	}
@@ -241,7 +258,7 @@ func (ev *Evaluation) releaseUnfundedUnits(picked []*Part) (released bool) {
 		offer := &p.selection.offer
 		use := offer.Discount.Use()
 
-		if excluded := units.Union(use.Excluded, ev.newCartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
+		if excluded := units.Union(use.Excluded, p.selection.unheld, ev.newCartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
 			use.Excluded, released = excluded, true
 			offer.Discount = offer.Discount.WithUse(use)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,6 +28,8 @@ type tierSelection struct {
 
 	missingAmount int64 // see measureNearMisses
 	unreserved    bool  // the request's session does not hold it
+
+	unheld units.Set // the old units of a changed order that it did not discount; see holding
 }
 
 // codeSet is one choice among the discount codes that the request names.
@@ -119,6 +122,7 @@ func (ev *Evaluation) screenTiers() []*Part {
 		}
 	}
 
+	ev.confineToHoldings(tiers, change)
 	change.admitNew(tiers)
 
 	return tiers

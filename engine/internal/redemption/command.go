@@ -120,6 +120,7 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 		p.use.Details = ev.withImportMark(domain.WithFormer(ev.Call, ev.withPriorDeduction(p.withReward(ev.withTier(ev.withDiscount(ev.encodeDetails(result), p, result), p)))))
 		p.use.Details = ev.withAdded(p, result)
 		if ev.Cart.Order.ByUnit {
+			p.markReportedPromotion(ev.lastStep())
 			ev.buf.details = ev.withAllocation(p.use.Details, ev.lastStep())
 			p.use.Details = ev.buf.details
 		}

@@ -137,6 +137,11 @@ func (ev *Evaluation) hasMetadataStrings() bool {
 
 // withTier stores the tier's name with the redemption, since the tier may be deleted later.
 func (ev *Evaluation) withTier(details []byte, p *Part) []byte {
+	if p.promotion == nil && p.previous != nil { // a deleted tier keeps its name on a changed order
+		if tier := shard.DetailOf(p.previous.rec.Details, shard.TagTier); len(tier) > 0 {
+			return shard.AppendDetail(details, shard.TagTier, tier)
+		}
+	}
 	if p.promotion == nil {
 		return details
 	}

@@ -31,6 +31,7 @@ type activeRedemption struct {
 	capped      bool // the original terms are unknown, so the amount cannot grow
 	atLimit     bool // the change would have raised the amount, but a check declined that
 	imported    bool // so are all of the order's redemptions of this code
+	automatic   bool // see adoptPromotion
 }
 
 type lineDiscount struct {
@@ -102,6 +103,7 @@ func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 			} else if one.isCard() {
 				rep.cardsPaid += one.remaining
 			}
+			rep.adoptPromotion(&one, e.core.Catalog.View())
 			rep.previous = append(rep.previous, one)
 		}
 	}
@@ -144,7 +146,7 @@ func (rep *replacement) redeemables(e *Service) (all []wire.Redeemable) {
 		if slices.ContainsFunc(rep.previous[:i], func(w activeRedemption) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
 			continue // redeemed by several requests
 		}
-		if rep.previous[i].isAutomatic() && !rep.req.Sold {
+		if rep.previous[i].automatic && !rep.req.Sold {
 			continue // see loadCandidates
 		}
 		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}
