@@ -63,6 +63,10 @@ func (ch changeCheckout) enableAutomatic() error {
 
 	ch.automatic = automaticMode{enabled: true, selects: requested}
 
+	if gifts := rep.req.Options.UnavailableGifts; gifts != nil {
+		ch.req.Options.UnavailableGifts = *gifts
+	}
+
 	return ch.checkAutomaticAvailable()
 }
 
@@ -218,6 +222,8 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		Campaign: p.Look.View.Campaign,
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
+
+	ev.withholdGifts(p)
 }
 
 // growthOf returns the units that a promotion leaves to others if it cannot grow: the added ones,

@@ -57,6 +57,10 @@ func evaluateAutomatic(in *Input) *Evaluation {
 		ev.arrange(named, set.skips, picked, tiers)
 		ev.applySorted()
 
+		for ev.dropUnsuppliedGifts() {
+			ev.applySorted()
+		}
+
 		failed := slices.ContainsFunc(picked, func(p *Part) bool { return p.selection.offer.Discount == nil })
 		if released := ev.releaseUnfundedUnits(picked); !failed && !released || !work.AllowsRepeat() {
 			break
@@ -153,6 +157,7 @@ func (ev *Evaluation) screenCandidate(p *Part) {
 	clear(ev.pendingUsage)
 
 	if p.check.Refuses {
+		ev.withholdGifts(p) // a gift that is out of stock is no near miss
 		ev.disqualify(p)
 		return
 	}
@@ -164,6 +169,8 @@ func (ev *Evaluation) screenCandidate(p *Part) {
 		free, _ := ev.unitsLeft(p)
 		offer.Discount = offer.Discount.AtMostUnits(free)
 	}
+
+	ev.withholdGifts(p)
 }
 
 // offerDiscount takes the place of applying a discount during screening.

@@ -66,6 +66,11 @@ func (ld *loader) checkAutomaticAvailable() error {
 		return core.Replication(ld.Call, core.ErrOlderNodes)
 	}
 
+	// Not a server error, so that a shop can price the cart without the list.
+	if len(ld.unavailableGifts()) > 0 && !ld.Service.core.AllowsVersion(catalog.Format6) {
+		return core.Field(ld.Call, wire.KeyNotSupported, unavailableGiftsOption, "needs format 6. When all nodes are upgraded, run: scrip cluster finalize")
+	}
+
 	return nil
 }
 
@@ -89,6 +94,10 @@ func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
 func (ld *loader) loadCandidates() error {
 	if !ld.automatic.enabled {
 		return nil
+	}
+
+	if ld.quotesUnavailableGift() {
+		ld.fixedPrice = nil
 	}
 
 	named := len(ld.named())
