@@ -52,6 +52,34 @@ func (a *Accountant) checkLayout(o *order) {
 	// The shop rounds tax per line, so the savings are compared instead of the totals.
 	saving := func(x *exchange) int { return x.reply.Order.Initial - x.reply.Order.Total }
 	evidence.equal(layoutIsFree, "saving", saving(rearranged), saving(original))
+
+	a.checkStock(o, evidence)
+}
+
+// checkStock prices a cart without codes, so that only promotions can add units.
+func (a *Accountant) checkStock(o *order, evidence *trail) {
+	soldOut := a.shop.soldOutProducts()
+	body := object{
+		"order":    o.cart(),
+		"customer": object{"source_id": o.customer},
+		"options":  object{"automatic_promotions": true, "unavailable_gifts": soldOut},
+	}
+
+	priced := a.try(kindValidate, post("/v1/validations", body))
+	evidence.note(priced)
+
+	added := map[string]int{}
+	for _, l := range priced.reply.Order.Items {
+		added[l.Product.Name] += l.Quantity
+	}
+
+	for _, l := range o.lines {
+		added[l.id] -= l.quantity
+	}
+
+	for _, id := range soldOut {
+		evidence.equal(giftsInStock, "added units of "+id, added[id], 0)
+	}
 }
 
 // rearranged returns an order for the same units, with its lines split and shuffled.

@@ -37,6 +37,7 @@ func (s *shop) addAutomaticPromotions() {
 func (o *order) maybeSelectAutomatically() {
 	if len(o.shop.automatic) > 0 && o.shop.variations.chance(60) {
 		o.features = append(o.features, featureAutomatic)
+		o.varyStock()
 	}
 }
 
@@ -52,5 +53,9 @@ func (o *order) requestPromotions(body object) {
 	}
 
 	options["automatic_promotions"] = true
+	if len(o.soldOut) > 0 {
+		options["unavailable_gifts"] = o.soldOut
+	}
+
 	body["options"] = options
 }

@@ -10,6 +10,7 @@ const (
 	mainStream       = 0
 	variationStream  = 100
 	accountantStream = 101
+	stockStream      = 102
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }

@@ -89,9 +89,14 @@ type pricedOrder struct {
 	Amount   int // including the free items that codes added
 	Deducted int `json:"total_applied_discount_amount"`
 	Total    int `json:"total_amount"`
-	Items    []struct{ Quantity int }
+	Items    []pricedLine
 
 	Redemptions map[string]struct{ Stacked []string } // by parent ID
+}
+
+type pricedLine struct {
+	Product  struct{ Name string } // the same as its source ID
+	Quantity int
 }
 
 // movement is one code's part in a redemption, return or rollback.

@@ -17,6 +17,7 @@ const (
 	retriesReplay  invariant = "a retry refunds nothing more"
 	quotesHold     invariant = "a quote equals its redemption"
 	layoutIsFree   invariant = "splitting and reordering lines changes no total"
+	giftsInStock   invariant = "promotions add no unavailable gift"
 	previewsMatch  invariant = "previews equal checkout"
 	backtestsMatch invariant = "backtests equal checkout"
 	reportsAddUp   invariant = "reports equal the sum of responses"
@@ -25,7 +26,7 @@ const (
 
 var invariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
-	layoutIsFree, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
+	layoutIsFree, giftsInStock, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 }
 
 // Findings holds the results of one or more accountants.

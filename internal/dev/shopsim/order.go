@@ -18,6 +18,7 @@ type order struct {
 	lines    []line
 	features []Feature
 	named    []string // IDs of the redeemables in its requests
+	soldOut  []string // products that its promotions must not add
 
 	sale    *Operation // the first redemption request, once generated
 	pending []Operation

@@ -51,6 +51,7 @@ type campaign struct {
 type shop struct {
 	dice
 	variations dice // the second stream (G4)
+	stock      dice // see varyStock
 	enabled    []Feature
 
 	campaigns []campaign
@@ -68,7 +69,7 @@ type shop struct {
 
 func newShop(seed uint64) *shop {
 	d := newDice(seed, mainStream)
-	s := &shop{dice: d, variations: newDice(seed, variationStream), points: map[string]redeemable{}}
+	s := &shop{dice: d, variations: newDice(seed, variationStream), stock: newDice(seed, stockStream), points: map[string]redeemable{}}
 	s.enabled = sample(d, d.between(4, len(optionalFeatures)), optionalFeatures)
 
 	s.configureProject()

@@ -40,6 +40,22 @@ func (s *shop) varyStacking(settings object) {
 	}
 }
 
+// varyStock sometimes makes gifts unavailable to an order. It has its own stream, so that the other
+// variations of a seed stay the same.
+func (o *order) varyStock() {
+	if o.shop.stock.chance(40) {
+		o.soldOut = o.shop.soldOutProducts()
+	}
+}
+
+func (s *shop) soldOutProducts() (ids []string) {
+	for _, p := range sample(s.stock, s.stock.between(1, len(products)), products) {
+		ids = append(ids, p.id)
+	}
+
+	return ids
+}
+
 // expectTotal sometimes makes a redemption depend on the total of the order's latest operation, which
 // must be its validation.
 func (o *order) expectTotal(redemption object) {
