@@ -41,3 +41,28 @@ export const CAMPAIGNS = Object.entries(discounts).map(([name, discount]) => ({
   automatic: true,
   promotion: { tiers: [{ name, action: { discount } }] },
 }))
+
+/** A tea is worth more than the 1.99 that "Books" takes off a book. */
+export const GIFT_CAMPAIGN = {
+  name: 'Dead stock',
+  display_name: 'Tea with a book',
+  campaign_type: 'PROMOTION',
+  automatic: true,
+  promotion: {
+    tiers: [
+      {
+        name: 'Dead stock',
+        action: {
+          discount: {
+            type: 'UNIT',
+            unit_off: 1,
+            unit_type: 'TEA',
+            effect: 'ADD_NEW_ITEMS',
+            buy: { quantity: 1, of: [{ object: 'sku', source_id: 'BOOK' }] },
+            sku: { source_id: 'TEA', price: 453 },
+          },
+        },
+      },
+    ],
+  },
+}

@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
-import { CAMPAIGNS, CART, SAVINGS } from '../../testing/promotions.mjs'
+import { CAMPAIGNS, CART, GIFT_CAMPAIGN, SAVINGS } from '../../testing/promotions.mjs'
 import { back } from './outages.mts'
-import { type Json, scrip } from './servers.mts'
+import { type Json, postgres, scrip } from './servers.mts'
 import {
   agreed,
   Cart,
   cents,
   code,
   edit,
+  known,
   lineOf,
   order,
   outstanding,
@@ -90,12 +91,45 @@ export function promotions(): void {
     assert.deepEqual(await redeemed(id), { ...sold, Pots: 1199 })
   })
 
+  it('a gift that is out of stock yields to a discount', async (t) => {
+    const manageTea = (on: boolean) =>
+      postgres.sql(`update product_variant set manage_inventory = ${on} where sku = 'TEA'`)
+
+    const product = postgres.sql("select product_id from product_variant where sku = 'TEA'")
+    const { inventory_item: item } = await staff('POST', 'inventory-items', { sku: 'TEA' })
+    const link = { inventory_item_id: item.id, required_quantity: 1 }
+    const levels = `inventory-items/${item.id}/location-levels`
+
+    await staff('POST', `products/${product}/variants/${known.variants.TEA}/inventory-items`, link)
+    await staff('POST', levels, { location_id: known.location, stocked_quantity: 1 })
+    await scrip.api('POST', 'campaigns', GIFT_CAMPAIGN)
+    manageTea(true)
+    t.after(() => manageTea(false))
+
+    const cart = await Cart.of({ BOOK: 1 })
+    assert.ok((await namesIn(cart)).has('Tea with a book'))
+
+    await staff('POST', `${levels}/${known.location}`, { stocked_quantity: 0 })
+    await cart.set('BOOK', 2)
+    assert.equal(cart.total, 1990 - 398 - 385)
+    await cart.pay()
+  })
+
   it('a promotion that ends before payment is replaced, and the customer is notified', async () => {
     const cart = await Cart.of({ POT: 1 })
     await scrip.api('POST', 'campaigns/Pots/disable')
 
+    // The rejected payment reserves the only use, which must not count against the cart itself.
+    await scrip.api('POST', 'campaigns', {
+      name: 'Last one',
+      campaign_type: 'PROMOTION',
+      automatic: true,
+      limits: [{ scope: 'per_campaign', redemptions: 1 }],
+      promotion: { tiers: [{ name: 'Last one', action: { discount: { type: 'AMOUNT', amount_off: 50 } } }] },
+    })
+
     await assert.rejects(cart.pay(), { code: 'scrip_total_changed' })
-    assert.equal((await cart.read()).total, 1999 - 200 - 385)
+    assert.equal((await cart.read()).total, 1999 - 200 - 385 - 50)
     await cart.pay()
   })
 }

@@ -31,11 +31,19 @@ export function allocate(
     let addedUnits = (item.quantity ?? 0) - (sent[at]?.quantity ?? 0)
     let addedValue = (item.amount ?? 0) - (sent[at]?.amount ?? 0)
 
+    // A tier that was edited or deleted since the sale no longer shows its gift. It is the offer that waives whole units.
+    const hasKnownGiver = allocations.some(
+      ({ offer }) => addedUnits > 0 && grantsUnits(offer) && item.adjustments?.some((one) => one.offer === offer.id),
+    )
+
     for (const { offer, quantity, amount } of item.adjustments ?? []) {
       const allocation = byId.get(offer)
       if (!allocation) throw new Error(`line ${at} of the response has an unknown offer`)
 
-      const units = grantsUnits(allocation.offer) ? Math.min(quantity, addedUnits) : 0
+      const waivesUnits = at >= sent.length || amount * addedUnits >= addedValue * quantity
+      const isGiver = hasKnownGiver ? grantsUnits(allocation.offer) : waivesUnits
+
+      const units = isGiver ? Math.min(quantity, addedUnits) : 0
       const value = units > 0 ? Math.min(portion(addedValue, units, addedUnits), amount) : 0
 
       allocation.added[at] = units

@@ -3,6 +3,7 @@
 //   shapes    platform-independent carts and orders
 //   money     minor units, rounding and proration
 //   scrip     the checkout API; quote and allocation parse responses, fallback covers outages, circuit-breaker bounds the wait
+//   gift-stock  repeats a quote without the gifts that are out of stock
 //   reasons   decline messages for shoppers
 //   outbox    order scheduling; store is its table, and delivery sends one order
 //   settle    an order's next request, from sale (its current state) and note (its acknowledged state)
@@ -12,6 +13,7 @@
 
 export type * from './shapes'
 export type { Connection, Finding } from './check'
+export type { GiftCheck } from './gift-stock'
 export { bringAlong, broughtAlong, type Count, type History, type Progress } from './history'
 export type { Transport } from './http'
 export { keptQuote, totals } from './fallback'

@@ -13,6 +13,7 @@ import {
 // The server's limits. More codes would fail the whole request, including the valid ones.
 const codesMax = 30
 const codePointsMax = 128
+const unavailableGiftsMax = 100
 
 interface AcceptedCode {
   code: string
@@ -48,16 +49,41 @@ export function selectsPromotions(cart: Cart): boolean {
   return Boolean(cart.automaticPromotions) && boughtLines(cart).length > 0
 }
 
-export function validation(cart: Cart, codes: readonly string[], language: string | undefined): Request {
+/** Scrip gives a validation with a session the priority of a checkout, so a cart sends one only to reserve or release. */
+export function needsSession(cart: Cart, codes: readonly string[], last?: Quote | null): boolean {
+  const reserves = codes.length > 0 || cart.paying
+  const releases = last?.basis.reserved.length || last?.basis.paymentStarted
+
+  return !cart.placed && Boolean(reserves || releases)
+}
+
+/** Returns the cart without the option that a server rejected, if there is one. */
+export function withoutUnsupported(cart: Cart, { key, field }: Body): Cart | undefined {
+  if (key !== 'not_supported' || !selectsPromotions(cart)) return undefined
+  if (field === 'options.unavailable_gifts' && cart.unavailableGifts) return { ...cart, unavailableGifts: undefined }
+
+  // A placed order must keep its promotions.
+  return cart.placed ? undefined : { ...cart, automaticPromotions: false }
+}
+
+function selectionOf(cart: Cart): object | undefined {
+  if (!selectsPromotions(cart)) return undefined
+
+  const gifts = [...new Set(cart.unavailableGifts)].slice(0, unavailableGiftsMax)
+
+  return { automatic_promotions: true, unavailable_gifts: gifts.length > 0 ? gifts : undefined }
+}
+
+export function validation(cart: Cart, codes: readonly string[], language: string | undefined, withSession: boolean): Request {
   return {
     method: 'POST',
     path: '/v1/validations',
     language: tagOf(language),
     body: {
-      options: { application_mode: 'PARTIAL', automatic_promotions: selectsPromotions(cart) || undefined },
+      options: { application_mode: 'PARTIAL', ...selectionOf(cart) },
       redeemables: codes.map((code) => voucher(code)),
       customer: customerOf(cart.customer),
-      session: cart.placed ? undefined : session(cart.id, cart.paying),
+      session: withSession ? session(cart.id, cart.paying) : undefined,
       order: { source_id: cart.orderId, ...orderOf(cart) },
     },
   }
@@ -71,7 +97,7 @@ export function dryChange(cart: Cart, orderId: string, codes: readonly string[],
     language: tagOf(language),
     body: {
       dry: true,
-      options: selectsPromotions(cart) ? { automatic_promotions: true } : undefined,
+      options: selectionOf(cart),
       redeemables: codes.map((code) => voucher(code)),
       order: orderOf(cart),
     },
@@ -137,9 +163,18 @@ function benefitsOfOffers(cart: Cart, accepted: readonly AcceptedCode[], body: B
     const code = isPromotion ? offer.id : withCode(accepted, offer.id)?.code ?? offer.id
 
     const discount = discountOf(cart, code, termsOf(offer), shares)
-    if (isPromotion) discount.promotion = { name: offer.name || offer.id }
+    if (isPromotion) discount.promotion = { name: offer.display_name || offer.name || offer.id }
 
     return { discount, gifts: (body.order?.items ?? []).flatMap((item, at) => giftOf(code, item, added[at] ?? 0)) }
+  })
+}
+
+/** Keeps the names that the customer saw, since staff may edit an order in another language. */
+export function withSoldNames(discounts: readonly Discount[], sold: readonly Discount[] = []): Discount[] {
+  return discounts.map((discount) => {
+    const promotion = sold.find(({ code }) => code === discount.code)?.promotion
+
+    return promotion ? { ...discount, promotion } : discount
   })
 }
 

@@ -3,9 +3,12 @@
 import { checkConnection, type Connection } from './check'
 import { type Address, httpTransport, type Transport } from './http'
 import { basisOf, keptQuote, promotionIds } from './fallback'
+import { type GiftCheck, quoteAvailable } from './gift-stock'
 import { whole } from './money'
 import { type Log, CircuitBreaker } from './circuit-breaker'
-import { dryChange, mayBeCode, orderOf, readQuote, partitionCodes, selectsPromotions, validation, codeResultsOf } from './quote'
+import {
+  dryChange, mayBeCode, needsSession, orderOf, readQuote, partitionCodes, selectsPromotions, validation, codeResultsOf, withoutUnsupported, withSoldNames,
+} from './quote'
 import { refusal, tagOf } from './reasons'
 import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
 import { type Reservation, UnconfirmedReservations } from './unconfirmed'
@@ -15,7 +18,7 @@ import {
 } from './wire'
 
 export interface Options extends Address {
-  /** The total timeout per shop request. Default: 300. */
+  /** The total timeout per shop request, once for browsing and once for checkout. Default: 300. */
   timeoutMs?: number
   /** The circuit breaker's longest pause: 30,000. It starts at one second after three consecutive failures, and doubles. */
   pauseMs?: number
@@ -68,6 +71,8 @@ export class Scrip {
   /** Applies `Options.requireReservation`. */
   readonly requiresReservation: (code: string) => boolean
   private readonly breaker: CircuitBreaker
+  /** For validations without a session. Scrip delays them under load, which must not pause checkouts. */
+  private readonly browsing: CircuitBreaker
   private readonly unconfirmed?: UnconfirmedReservations
   private readonly connection: (shop: { currencies: string[] }) => Promise<Connection>
 
@@ -77,21 +82,39 @@ export class Scrip {
     this.send = options.transport ?? httpTransport(options)
     const settings = { timeoutMs: options.timeoutMs ?? 300, pauseMs: options.pauseMs ?? 30_000, now: this.now, log: this.log }
     this.breaker = new CircuitBreaker(this.send, settings)
+    this.browsing = new CircuitBreaker(this.send, settings)
     const { requireReservation = false, codesInUse } = options
     this.requiresReservation = typeof requireReservation === 'function' ? requireReservation : () => requireReservation
     this.unconfirmed = codesInUse && new UnconfirmedReservations(this.send, { ...settings, codesInUse })
     this.connection = (shop) => checkConnection(options, this.send, shop, settings)
   }
 
-  /** Calculates the discounts and reserves the codes. Without `automaticPromotions`, a cart that never had codes sends no request. */
-  async quote(cart: Cart, callOptions: Asking & { last?: Quote | null } = {}): Promise<Quote> {
-    const scoped = { ...callOptions, scope: callOptions.scope ?? {} }
+  /**
+   * Calculates the discounts and reserves the codes. Without `automaticPromotions`, a cart that never had codes sends no request.
+   * With `giftAvailable`, a cart gets the next best offer in place of a promotion's gift that is out of stock.
+   */
+  async quote(cart: Cart, callOptions: Asking & { last?: Quote | null; giftAvailable?: GiftCheck } = {}): Promise<Quote> {
+    const { giftAvailable, ...scoped } = { ...callOptions, scope: callOptions.scope ?? {} }
+    if (!giftAvailable || !cart.automaticPromotions || cart.placed) return this.quoteOnce(cart, scoped)
+
+    const request = (next: Cart, last?: Quote | null) => this.quoteOnce(next, { ...scoped, last })
+    const quote = await this.guarded('the stock of a gift', () => quoteAvailable(cart, scoped.last, giftAvailable, request))
+
+    return quote ?? this.quoteOnce(cart, scoped)
+  }
+
+  private async quoteOnce(cart: Cart, callOptions: Asking & { scope: object; last?: Quote | null }): Promise<Quote> {
     const { asked, refused: unasked } = partitionCodes(cart.codes, callOptions.language)
-    const responded = await this.guarded('a cart', () => this.responded(cart, asked, scoped))
+    const responded = await this.guarded('a cart', () => this.responded(cart, asked, callOptions))
     const quote = responded ?? this.kept({ ...cart, codes: asked }, callOptions)
     // The request may have arrived. The next quote releases what the cart no longer has.
     const promotions = cart.paying ? promotionIds(quote.discounts) : []
     if (!responded && !cart.placed) quote.basis.reserved = [...new Set([...quote.basis.reserved, ...promotions, ...asked])].slice(-reservedMax)
+
+    const startsPayment = cart.automaticPromotions && cart.paying && !cart.placed
+    const awaitsRelease = !responded && callOptions.last?.basis?.paymentStarted
+    if (startsPayment || awaitsRelease) quote.basis.paymentStarted = true
+
     return { ...quote, refused: [...quote.refused, ...unasked], ...!responded && cart.placed ? { unanswered: true } : {} }
   }
 
@@ -126,20 +149,20 @@ export class Scrip {
     const needsRequest = codes.length > 0 || automatic
     if (needsRequest) {
       const sentAt = this.now()
-      const reservations = cart.placed ? [] : codes.map((code) => ({ cartId: cart.id, session: cart.id, code }))
       let response = cart.placed && cart.orderId ? await request(dryChange(cart, cart.orderId, codes, callOptions.language), `${cart.id}:change`) : undefined
       // An order without redemptions cannot be changed, and a change reports only one declined code.
       if (!response || refused(response) || response.status === 423) {
+        const supported = response && withoutUnsupported(cart, response.body)
+        if (supported) return this.responded(supported, codes, callOptions)
         if (cart.placed && automatic) return this.withSoldPromotions(cart, codes, callOptions)
 
-        response = await this.reserve(reservations, () => request(validation(cart, codes, callOptions.language)))
+        response = await this.validate(cart, codes, callOptions)
       }
 
       if (!this.usable(response)) {
-        // Codes still work on a server that cannot select promotions.
-        const cannotSelect = automatic && response.body.key === 'not_supported'
+        const supported = withoutUnsupported(cart, response.body)
 
-        return cannotSelect ? this.responded({ ...cart, automaticPromotions: false }, codes, callOptions) : undefined
+        return supported && this.responded(supported, codes, callOptions)
       }
 
       quote = readQuote(cart, codes, response.body, callOptions.language, this.now())
@@ -150,7 +173,8 @@ export class Scrip {
     // Only a successful validation replaces the reservation; otherwise it must be released.
     const before = callOptions.last?.basis.reserved ?? []
     const keepsReservation = quote.discounts.some(({ code }) => quote.basis.reserved.includes(code))
-    if (!keepsReservation && before.length + quote.basis.reserved.length > 0) {
+    const leavesPayment = !needsRequest && callOptions.last?.basis.paymentStarted
+    if (leavesPayment || (!keepsReservation && before.length + quote.basis.reserved.length > 0)) {
       const ended = succeeded(await request(endSession(cart.id), needsRequest ? `${cart.id}:end` : cart.id))
       quote.basis.reserved = ended ? [] : [...new Set([...before, ...quote.basis.reserved])]
       return quote
@@ -159,6 +183,16 @@ export class Scrip {
       await request(endReservation(cart.id, code), `${cart.id}:end:${code}`)
     }
     return quote
+  }
+
+  private validate(cart: Cart, codes: string[], { language, last, scope }: Asking & { scope: object; last?: Quote | null }): Promise<ApiResponse> {
+    const withSession = needsSession(cart, codes, last)
+    const request = validation(cart, codes, language, withSession)
+    if (!withSession) return this.browsing.request(request, cart.id, scope)
+
+    const reservations = codes.map((code) => ({ cartId: cart.id, session: cart.id, code }))
+
+    return this.reserve(reservations, () => this.breaker.request(request, cart.id, scope))
   }
 
   /** Sends a validation, and tracks its reservations if the outcome is unknown. */
@@ -174,7 +208,8 @@ export class Scrip {
 
   /** A placed order keeps the codes that it was sold with, even those over their limit. */
   private asSold(cart: Cart, codes: string[], quote: Quote, callOptions: Asking & { last?: Quote | null }): Quote {
-    if (!quote.refused.some((r) => withCode(callOptions.last?.discounts, r.code))) return quote
+    const sold = callOptions.last?.discounts
+    if (!quote.refused.some((r) => withCode(sold, r.code))) return { ...quote, discounts: withSoldNames(quote.discounts, sold) }
     return this.keptWithReasons({ ...cart, codes }, quote.refused, callOptions)
   }
 

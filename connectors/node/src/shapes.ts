@@ -60,11 +60,13 @@ export interface Cart extends Basket {
   placed?: boolean
   /** Scrip also selects automatic promotions. For a `placed` order, set it only if the order was sold with one. */
   automaticPromotions?: boolean
+  /** The `Gift.id` of items that promotions must not add, so that the next best offer applies. Only the first 100 count. */
+  unavailableGifts?: string[]
 }
 
 /** An automatic promotion. */
 export interface Promotion {
-  /** The tier's name, for display. It need not be unique. */
+  /** The campaign's translated display name, or else the tier's name. It need not be unique. */
   name: string
 }
 
@@ -129,6 +131,10 @@ export interface QuoteBasis {
   reservedUntil?: number
   /** The original discounts, set in a fallback quote. */
   given?: Discount[]
+  /** A paying validation may have reserved promotions, even some that the shop never received. */
+  paymentStarted?: true
+  /** The gifts that failed the shop's stock check. */
+  unavailableGifts?: Gift[]
 }
 
 /** A payment by gift card, as `holdCard` returns it. The shop stores it where shoppers cannot read the code. */

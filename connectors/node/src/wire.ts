@@ -54,6 +54,7 @@ export interface Offer {
   id: string
   object: string
   name?: string
+  display_name?: string
   level: 'ITEM' | 'ORDER' | 'PAYMENT'
   amount: Minor
 }

@@ -65,10 +65,17 @@ final class Allocation
         $addedUnits = ($item['quantity'] ?? 0) - ($sent['quantity'] ?? 0);
         $addedValue = ($item['amount'] ?? 0) - ($sent['amount'] ?? 0);
 
+        // A tier that was edited or deleted since the sale no longer shows its gift. It is the offer that waives whole units.
+        $grantsUnits = static fn (array $adjustment): bool => ($byId[$adjustment['offer']]->terms['type'] ?? '') === 'UNIT';
+        $hasKnownGiver = array_filter($item['adjustments'] ?? [], $grantsUnits) !== [];
+
         foreach ($item['adjustments'] ?? [] as $adjustment) {
             $allocation = $byId[$adjustment['offer']] ?? throw new UnexpectedValueException("line $at of the response has an unknown offer");
 
-            $units = ($allocation->terms['type'] ?? '') === 'UNIT' ? min($adjustment['quantity'], $addedUnits) : 0;
+            $waivesUnits = $sent === [] || $adjustment['amount'] * $addedUnits >= $addedValue * $adjustment['quantity'];
+            $isGiver = $hasKnownGiver ? $grantsUnits($adjustment) : $waivesUnits;
+
+            $units = $isGiver ? min($adjustment['quantity'], $addedUnits) : 0;
             $value = $units > 0 ? min(Money::portion($addedValue, $units, $addedUnits), $adjustment['amount']) : 0;
 
             $allocation->added[$at] = $units;

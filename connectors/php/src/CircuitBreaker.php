@@ -20,9 +20,11 @@ final class CircuitBreaker
     /** @var array<string, array{array<string, mixed>, Answer}> the latest request per subject */
     private array $newest = [];
 
+    /** @param string $name of the value that holds the breaker's state */
     public function __construct(
         private readonly Transport $transport,
         private readonly Values $values,
+        private readonly string $name,
         int $timeoutMs,
         private readonly int $pauseMs,
         private readonly Closure $log,
@@ -51,7 +53,7 @@ final class CircuitBreaker
             return Answer::silence('Request skipped: the timeout is used up.', 'not_done');
         }
         // Concurrent requests read the same count, so they add one failure between them.
-        [$failures, $pausedUntil] = array_map('intval', explode(' ', $this->values->readValue('failures') ?? '')) + [0, 0];
+        [$failures, $pausedUntil] = array_map('intval', explode(' ', $this->values->readValue($this->name) ?? '')) + [0, 0];
         if (($this->now)() < $pausedUntil) {
             return Answer::silence('Request skipped after repeated failures.', 'not_done');
         }
@@ -75,6 +77,6 @@ final class CircuitBreaker
     private function count(int $failures): void
     {
         $pause = (int) min(self::FIRST_PAUSE_MILLIS * 2 ** ($failures - self::FAILURES_BEFORE_PAUSE), $this->pauseMs);
-        $this->values->writeValue('failures', $failures . ' ' . ($failures >= self::FAILURES_BEFORE_PAUSE ? ($this->now)() + $pause : 0));
+        $this->values->writeValue($this->name, $failures . ' ' . ($failures >= self::FAILURES_BEFORE_PAUSE ? ($this->now)() + $pause : 0));
     }
 }

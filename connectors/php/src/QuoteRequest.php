@@ -17,6 +17,7 @@ final class QuoteRequest
     /** The server's limits. More codes would fail the whole request, including the valid ones. */
     private const CODES_MAX = 30;
     private const CODE_POINTS_MAX = 128;
+    private const UNAVAILABLE_GIFTS_MAX = 100;
 
     /** @var list<string> the codes to validate */
     public readonly array $codes;
@@ -82,19 +83,44 @@ final class QuoteRequest
         return new self(['automaticPromotions' => false] + $this->cart, $this->language);
     }
 
+    /** Returns the request without the option that a server rejected, if there is one. */
+    public function withoutUnsupported(array $error): ?self
+    {
+        if (($error['key'] ?? '') !== 'not_supported' || !$this->selectsPromotions()) {
+            return null;
+        }
+
+        if (($error['field'] ?? '') === 'options.unavailable_gifts' && isset($this->cart['unavailableGifts'])) {
+            return new self(['unavailableGifts' => null] + $this->cart, $this->language);
+        }
+
+        // A placed order must keep its promotions.
+        return $this->placed() ? null : $this->withoutPromotions();
+    }
+
+    public function reservesPromotions(): bool
+    {
+        return ($this->cart['paying'] ?? false) && !$this->placed() && $this->selectsPromotions();
+    }
+
     /** @return list<string> the promotions among the discounts that this request reserves */
     public function reservedPromotions(array $discounts): array
     {
-        return ($this->cart['paying'] ?? false) && !$this->placed() ? Wire::promotionIds($discounts) : [];
+        return $this->reservesPromotions() ? Wire::promotionIds($discounts) : [];
     }
 
-    public function validation(): array
+    /** Scrip gives a validation with a session the priority of a checkout, so a cart sends one only to reserve or release. */
+    public function validation(?array $last): array
     {
+        $reserves = $this->codes !== [] || $this->reservesPromotions();
+        $releases = !empty($last['basis']['reserved']) || isset($last['basis']['paymentStarted']);
+        $needsSession = !$this->placed() && ($reserves || $releases);
+
         return $this->post('/v1/validations', [
             'options' => ['application_mode' => 'PARTIAL'] + $this->selection(),
             'redeemables' => array_map(Wire::voucher(...), $this->codes),
             'customer' => Wire::customer($this->cart),
-            'session' => $this->placed() ? null : Wire::session($this->cart['id'], $this->cart['paying'] ?? null),
+            'session' => $needsSession ? Wire::session($this->cart['id'], $this->cart['paying'] ?? null) : null,
             'order' => Wire::omitNulls(['source_id' => $this->cart['orderId'] ?? null]) + $this->order(),
         ]);
     }
@@ -216,7 +242,7 @@ final class QuoteRequest
 
             $discount = $this->discount($code, $allocation->terms, $allocation->shares + array_fill(0, count($order['items']), 0));
             if ($isPromotion) {
-                $discount['promotion'] = ['name' => $offer['name'] ?? $offer['id']];
+                $discount['promotion'] = ['name' => $offer['display_name'] ?? $offer['name'] ?? $offer['id']];
             }
 
             $gifts = [];
@@ -267,7 +293,9 @@ final class QuoteRequest
 
     private function selection(): array
     {
-        return $this->selectsPromotions() ? ['automatic_promotions' => true] : [];
+        $gifts = array_slice(array_unique($this->cart['unavailableGifts'] ?? []), 0, self::UNAVAILABLE_GIFTS_MAX);
+
+        return $this->selectsPromotions() ? array_filter(['automatic_promotions' => true, 'unavailable_gifts' => $gifts]) : [];
     }
 
     private function order(): array

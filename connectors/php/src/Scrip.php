@@ -22,6 +22,8 @@ final class Scrip
     /** @var Closure(): int Unix milliseconds */
     public readonly Closure $now;
     private readonly CircuitBreaker $breaker;
+    /** For validations without a session. Scrip delays them under load, which must not pause checkouts. */
+    private readonly CircuitBreaker $browsing;
 
     /**
      * @param Values $values shares the circuit breaker between requests
@@ -39,7 +41,8 @@ final class Scrip
     ) {
         $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
         $this->now = $now ?? static fn (): int => (int) (microtime(true) * 1000);
-        $this->breaker = new CircuitBreaker($transport, $values, $timeoutMs, $pauseMs, $this->log, $this->now);
+        $this->breaker = new CircuitBreaker($transport, $values, 'failures', $timeoutMs, $pauseMs, $this->log, $this->now);
+        $this->browsing = new CircuitBreaker($transport, $values, 'browsing_failures', $timeoutMs, $pauseMs, $this->log, $this->now);
     }
 
     /** Calculates the discounts and reserves the codes. Store the quote and pass it back as $last. */
@@ -52,6 +55,13 @@ final class Scrip
         }
         $quote = $this->guarded('a cart', fn (): ?array => $this->freshQuote($query, $last)) ?? $this->fallback($query, $last);
         array_push($quote['refused'], ...$query->declinedLocally);
+
+        // A paying validation may have reserved promotions, even some that the shop never received.
+        $awaitsRelease = $quote['source'] === 'last' && isset($last['basis']['paymentStarted']);
+        if ($query->reservesPromotions() || $awaitsRelease) {
+            $quote['basis']['paymentStarted'] = true;
+        }
+
         return $quote;
     }
 
@@ -89,26 +99,25 @@ final class Scrip
     private function freshQuote(QuoteRequest $query, ?array $last): ?array
     {
         $sentAt = ($this->now)();
-        $response = $query->needsRequest() ? $this->responseTo($query) : new Answer(200, []);
+        $response = $query->needsRequest() ? $this->responseTo($query, $last) : new Answer(200, []);
         if ($response === null) {
             return $this->withSoldPromotions($query, $last);
         }
 
         $body = $this->usable($response);
         if ($body === null) {
-            // Codes still work on a server that cannot select promotions.
-            $cannotSelect = $query->selectsPromotions() && ($response->body['key'] ?? '') === 'not_supported';
+            $supported = $query->withoutUnsupported($response->body);
 
-            return $cannotSelect ? $this->freshQuote($query->withoutPromotions(), $last) : null;
+            return $supported === null ? null : $this->freshQuote($supported, $last);
         }
 
         $quote = $query->read($body, ($this->now)());
         $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
-        return $query->placed() ? $this->asSold($query, $quote, $last) : $this->released($query, $quote, $last['basis']['reserved'] ?? []);
+        return $query->placed() ? $this->asSold($query, $quote, $last) : $this->released($query, $quote, $last['basis'] ?? []);
     }
 
     /** Returns null if a placed order has promotions and cannot be changed. */
-    private function responseTo(QuoteRequest $query): ?Answer
+    private function responseTo(QuoteRequest $query, ?array $last): ?Answer
     {
         $id = $query->cart['id'];
         $response = $query->placed() && isset($query->cart['orderId']) ? $this->breaker->request($query->dryChange(), "$id:change") : null;
@@ -116,17 +125,31 @@ final class Scrip
             return $response;
         }
 
+        $supported = $query->withoutUnsupported($response->body ?? []);
+        if ($supported !== null) {
+            return $this->responseTo($supported, $last);
+        }
+
         // An order without redemptions cannot be changed, and a change reports only one declined code.
-        return $query->placed() && $query->selectsPromotions() ? null : $this->breaker->request($query->validation(), $id);
+        return $query->placed() && $query->selectsPromotions() ? null : $this->validate($query, $last);
+    }
+
+    private function validate(QuoteRequest $query, ?array $last): Answer
+    {
+        $request = $query->validation($last);
+        $breaker = isset($request['body']['session']) ? $this->breaker : $this->browsing;
+
+        return $breaker->request($request, $query->cart['id']);
     }
 
     /** Only a successful validation replaces the reservation; otherwise it must be released. */
-    private function released(QuoteRequest $query, array $quote, array $before): array
+    private function released(QuoteRequest $query, array $quote, array $lastBasis): array
     {
         $id = $query->cart['id'];
-        $reserved = array_values(array_unique([...$before, ...$quote['basis']['reserved']]));
+        $reserved = array_values(array_unique([...$lastBasis['reserved'] ?? [], ...$quote['basis']['reserved']]));
         $keepsReservation = array_intersect(array_column($quote['discounts'], 'code'), $quote['basis']['reserved']) !== [];
-        if (!$keepsReservation && $reserved !== []) {
+        $leavesPayment = !$query->needsRequest() && isset($lastBasis['paymentStarted']);
+        if ($leavesPayment || (!$keepsReservation && $reserved !== [])) {
             $ended = $this->breaker->request(Wire::endSession($id), $query->needsRequest() ? "$id:end" : $id)->succeeded();
             $quote['basis']['reserved'] = $ended ? [] : $reserved;
             return $quote;
@@ -142,7 +165,11 @@ final class Scrip
     private function asSold(QuoteRequest $query, array $quote, ?array $last): array
     {
         if (!array_filter($quote['refused'], static fn (array $refusal): bool => Wire::withCode($last['discounts'] ?? [], $refusal['code']) !== null)) {
-            return $quote;
+            // Keep the names that the customer saw, since staff may edit an order in another language.
+            $sold = array_column($last['discounts'] ?? [], null, 'code');
+            $named = static fn (array $discount): array => array_intersect_key($sold[$discount['code']] ?? [], ['promotion' => true]) + $discount;
+
+            return ['discounts' => array_map($named, $quote['discounts'])] + $quote;
         }
         return $this->keptWithReasons($query, $quote['refused'], $last);
     }

@@ -2,13 +2,13 @@
 // since these may be packed already.
 import { Injectable } from '@nestjs/common'
 import {
-  idsAreEqual, Logger, type Order, OrderLine, OrderModifier, OrderService, ProductVariant, type RequestContext, TransactionalConnection,
+  idsAreEqual, Logger, type Order, OrderLine, OrderModifier, OrderService, type RequestContext, TransactionalConnection,
 } from '@vendure/core'
-import { IsNull } from 'typeorm'
 import { around, step } from './around'
 import { sum } from './basket'
 import type { Cart, Gift, Line } from './connector'
 import type { AddedGift } from './entities'
+import { GiftStock } from './gift-stock'
 import { LOG } from './options'
 import { ScripStore } from './store'
 
@@ -36,6 +36,7 @@ export class Gifts {
     private readonly modifier: OrderModifier,
     private readonly connection: TransactionalConnection,
     private readonly store: ScripStore,
+    private readonly stock: GiftStock,
   ) {}
 
   install(): void {
@@ -63,7 +64,7 @@ export class Gifts {
 
   // Both mutate the caller's order, which some Vendure methods save afterwards.
   private async add(ctx: RequestContext, order: Order, gift: Gift): Promise<OrderLine | undefined> {
-    const variant = await this.variantOf(ctx, gift.id)
+    const variant = await this.stock.variantOf(ctx, gift.id)
     const inCart = order.lines.filter((line) => idsAreEqual(line.productVariant.id, variant?.id)).reduce((n, line) => n + line.quantity, 0)
     if (!variant || (await this.modifier.constrainQuantityToSaleable(ctx, variant, gift.quantity, 0, inCart)) < gift.quantity) {
       Logger.warn(`Order ${order.code} did not receive the gift "${gift.id}": ${variant ? 'it is out of stock' : 'no variant has this SKU'}.`, LOG)
@@ -82,16 +83,5 @@ export class Gifts {
     }
     order.lines = order.lines.filter((one) => one !== line)
     await this.connection.getRepository(ctx, OrderLine).delete({ id: line.id })
-  }
-
-  /** By its SKU, or else the first variant of the product with this id. */
-  private async variantOf(ctx: RequestContext, id: string): Promise<ProductVariant | null> {
-    const variants = this.connection.getRepository(ctx, ProductVariant)
-    const sold = { enabled: true, deletedAt: IsNull(), channels: { id: ctx.channelId } }
-    const bySku = await variants.findOne({ where: { ...sold, sku: id }, order: { id: 'ASC' } })
-    // PostgreSQL aborts the transaction if a string is compared with an ID of another type.
-    const kind = typeof ctx.channelId === 'number' ? /^\d{1,9}$/ : /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
-    if (bySku || !kind.test(id)) return bySku
-    return variants.findOne({ where: { ...sold, productId: id }, order: { id: 'ASC' } })
   }
 }

@@ -9,6 +9,7 @@ import { ScripCart, ScripOutboxRow, ScripValue } from './entities'
 import { Follower } from './follower'
 import { giftCardHandler } from './gift-card.handler'
 import { GiftCards } from './gift-cards'
+import { GiftStock } from './gift-stock'
 import { Gifts } from './gifts'
 import { History } from './history'
 import { Link, whyNotFor } from './link'
@@ -30,7 +31,7 @@ import { ScripStore } from './store'
   entities: [ScripCart, ScripOutboxRow, ScripValue],
   providers: [
     { provide: OPTIONS, useFactory: () => ScripPlugin.options },
-    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, PaymentIntents, Cancellations, ShopReader, Follower, History,
+    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftStock, GiftCards, Checkout, PaymentIntents, Cancellations, ShopReader, Follower, History,
   ],
   adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
   shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },

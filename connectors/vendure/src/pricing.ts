@@ -6,6 +6,7 @@ import { around, step, within } from './around'
 import { Baskets, codesOf, hasCode } from './basket'
 import type { Cart, Discount, Gift, Quote, Refusal } from './connector'
 import { type CartState, emptyCart } from './entities'
+import { GiftStock } from './gift-stock'
 import { giftsAmongBought, lacks } from './gifts'
 import { Link } from './link'
 import { callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
@@ -42,6 +43,7 @@ export class Pricing {
     private readonly baskets: Baskets,
     private readonly store: ScripStore,
     private readonly link: Link,
+    private readonly stock: GiftStock,
     @Inject(OPTIONS) private readonly options: ScripPluginOptions,
   ) {}
 
@@ -98,7 +100,9 @@ export class Pricing {
   }
 
   quote(ctx: RequestContext, cart: Cart, state?: CartState): Promise<Quote> {
-    return this.link.scrip.quote(cart, { ...callOptionsOf(ctx), last: state?.quote })
+    const giftAvailable = (gift: Gift) => this.stock.covers(ctx, cart, gift)
+
+    return this.link.scrip.quote(cart, { ...callOptionsOf(ctx), last: state?.quote, giftAvailable })
   }
 
   /** Undefined for an order that Scrip does not price. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
-import { CAMPAIGNS, CART, SAVINGS } from '../../testing/promotions.mjs'
+import { CAMPAIGNS, CART, GIFT_CAMPAIGN, SAVINGS } from '../../testing/promotions.mjs'
 import { assertEqual, COMPARED, withStatus } from './rig/comparison.mjs'
-import { askedAgain, cartWith, merchant, offOf, Shopper, staff, TEN_PERCENT, unitsOf } from './rig/people.mjs'
+import { askedAgain, cartWith, merchant, offOf, Shopper, staff, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { configure, scrip, settled } from './rig/world.mjs'
 
 const lineOf = (order, sku) => order.lines.find((line) => line.productVariant.sku === sku)
@@ -69,6 +69,28 @@ export function promotions() {
     const merged = await (await guest.signIn()).cart()
 
     assert.deepEqual([lineOf(merged, 'MUG').quantity, merged.totalWithTax], [1, 453 - 45 + 1999 - 400 - 385])
+  })
+
+  it('a gift that is out of stock yields to a discount, which an edit keeps after it has ended', async (t) => {
+    const stockTea = (fields) =>
+      staff.ask(`mutation { updateProductVariants(input: [{ id: ${VARIANTS.TEA}, ${fields} }]) { id } }`)
+
+    await scrip.api('campaigns', GIFT_CAMPAIGN)
+    t.after(() => stockTea('trackInventory: FALSE, stockOnHand: 1000'))
+
+    const shopper = await cartWith({ BOOK: 1 })
+    assert.equal(offOf(await shopper.cart())['Tea with a book'], 453)
+
+    await stockTea('trackInventory: TRUE, stockOnHand: 0')
+    const order = await (await shopper.add({ LAMP: 1 })).checkOut()
+    assert.deepEqual([offOf(order).Books, lineOf(order, 'TEA')], [199, undefined])
+
+    await settled()
+    await scrip.api('campaigns/Books/disable', {})
+
+    const edited = await staff.edit(order, { adjustOrderLines: unitsOf(order, 'LAMP', 2) })
+    assert.deepEqual(offOf(edited), offOf(order))
+    await assertAgreed(order)
   })
 
   it('a promotion that ends before payment is replaced, and the customer is notified', async () => {

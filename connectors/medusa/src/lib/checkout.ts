@@ -62,6 +62,9 @@ async function revalidate(container: MedusaContainer, id: string, fits: (offered
   const holds = (given: Discount) => discounts.some((offered) => offered.code === given.code && fits(offered, given))
   // A promotion that is new to the cart is compared with a discount of zero.
   if (!sameCards || !discountsIn(cart, withPromotions(held, discounts)).every(holds)) {
+    // Repricing needs the new quote, or the cart's own reservation would count against its promotions.
+    if (automaticPromotions) await tables.replaceHeld(id, held, { ...held, quote })
+
     return { id, language: callOptionsOf(container, cart.locale).language, refused: [...quote.refused, ...refused] }
   }
   // The renewed expiry times decide what stays valid during an outage.

@@ -4,6 +4,7 @@ import type { MedusaContainer } from '@medusajs/framework/types'
 import { ChangeActionType, Modules } from '@medusajs/framework/utils'
 import type { Discount } from '../connector'
 import { portion, scaleDiscounts } from '../connector/money'
+import { withSoldNames } from '../connector/quote'
 import type { Applied } from '../modules/scrip/tables'
 import { asPrepared, basketOf, count, discountsIn, lineOf, offersOf, prepare, type Prepared, type Priced, without, withPromotions } from './basket'
 import { heldIdOf, numberOf, readOrder, returnedOf, type ShopOrder } from './order'
@@ -110,7 +111,7 @@ async function recalculate(container: MedusaContainer, order: ShopOrder, preview
   if (quote.source === 'last' || quote.refused.length > 0) return kept
 
   const quoted = new Map(lines.map((line) => [line.id, line]))
-  const recalculated = scaleDiscounts(quote.discounts, (total, id) => {
+  const recalculated = scaleDiscounts(withSoldNames(quote.discounts, kept), (total, id) => {
     const line = quoted.get(id)
     return line ? Math.round(total * line.units / line.quantity) : 0
   })
