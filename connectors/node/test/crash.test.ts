@@ -8,6 +8,7 @@ import { describe, MemoryStore, type Order, Outbox, type Row, Scrip, totals } fr
 import { httpTransport } from '../src/http'
 import { portion, sum } from '../src/money'
 import { patientMs, Server } from './server'
+import { seed } from './seed'
 
 const cardAmount = 1_000_000
 const runs = Number(process.env.SCRIP_CRASH_POINTS ?? 200)
@@ -25,7 +26,6 @@ test('after any life of an order, and kills anywhere, both sides have the same c
   const server = await Server.open()
   t.after(() => server.close())
   let run = 0
-  const seed = Number(process.env.SCRIP_SEED ?? 1)
   await fc.assert(fc.asyncProperty(fc.array(event, { minLength: 1, maxLength: 10, size: 'max' }), async (events) => {
     const order = await newOrder(server, `R${run++}`)
     const shop = mortalShop(server, order)

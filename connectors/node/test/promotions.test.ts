@@ -6,6 +6,7 @@ import { allocate } from '../src/allocation'
 import { httpTransport, noResponse } from '../src/http'
 import { sum } from '../src/money'
 import { patientMs, Server } from './server'
+import { seed } from './seed'
 
 let server: Server
 
@@ -158,5 +159,6 @@ test('shares of order discounts add up by offer and by item', () => {
         byItem,
       )
     }),
+    { seed },
   )
 })

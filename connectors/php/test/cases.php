@@ -30,7 +30,7 @@ return static function (array $cases): array {
         }
     };
     $tests['amounts come back from units, and shares add up and are less than a cent off'] = static function (): void {
-        $seed = (int) (getenv('SCRIP_SEED') ?: random_int(1, 1 << 30));
+        $seed = (int) (getenv('SCRIP_SEED') ?: 1);
         mt_srand($seed);
         $any = static fn (): int => mt_rand(0, 10 ** mt_rand(0, 9));
         for ($run = 0; $run < 2000; $run++) {
