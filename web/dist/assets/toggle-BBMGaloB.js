@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-B8CvJyY2.js";import{Mr as t,kr as n,ti as r}from"./index-Dq7ZSHtb.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
