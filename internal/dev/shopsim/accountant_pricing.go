@@ -104,6 +104,10 @@ func (a *Accountant) checkPreview(o *order) {
 	name := a.shop.campaigns[i].name
 
 	o.customer = newcomer
+	if len(a.shop.automatic) > 0 { // a preview selects them
+		o.features = append(o.features, featureAutomatic)
+	}
+
 	checkout := a.validate(o, a.shop.offers[i])
 
 	isPaused := func(o omission) bool { return o.key() == "voucher_disabled" || o.key() == "promotion_inactive" }
@@ -119,7 +123,15 @@ func (a *Accountant) checkPreview(o *order) {
 	a.fetch(post("/v1/campaigns/"+name+"/preflight", object{"orders": []object{o.cart()}, "first_order": true}), &preview)
 
 	evidence := a.newTrail(a.terms[name].Request, checkout)
-	evidence.equal(previewsMatch, "discount_amount", preview.Carts[0].Discount, checkout.deducted())
+	own := checkout.deducted()
+
+	for _, offer := range checkout.reply.Order.Offers {
+		if offer.Automatic {
+			own -= offer.Amount
+		}
+	}
+
+	evidence.equal(previewsMatch, "discount_amount", preview.Carts[0].Discount, own)
 }
 
 // checkBacktest sells some orders with one offer, and then replays them. A backtest's counters start

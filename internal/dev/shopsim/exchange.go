@@ -90,6 +90,10 @@ type pricedOrder struct {
 	Deducted int `json:"total_applied_discount_amount"`
 	Total    int `json:"total_amount"`
 	Items    []pricedLine
+	Offers   []struct {
+		Automatic bool
+		Amount    int
+	}
 
 	Redemptions map[string]struct{ Stacked []string } // by parent ID
 }
