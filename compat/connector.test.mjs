@@ -24,7 +24,7 @@ const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8'
 /** Returns the releases in the changelog that include the library. */
 function releases() {
   const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8')
-  const paths = ['connectors/node/src', 'connectors/node/test/server.ts']
+  const paths = ['connectors/node/src', 'connectors/node/test/server.ts', 'connectors/testing/ports.cjs']
 
   return [...changelog.matchAll(/^## (v\S+) .*\n\nCommit `(\w+)`/gm)]
     .map(([, version, commit]) => ({
@@ -37,9 +37,10 @@ function releases() {
     .filter(({ files }) => files.length > 0)
 }
 
+/** Compiles into connectors/node/build, from where a release's test server finds the other files. */
 function compile({ commit, files }, dir) {
   for (const file of files) {
-    const output = join(dir, file.replace(/\.ts$/, '.js'))
+    const output = join(dir, file.replace('connectors/node/', 'connectors/node/build/').replace(/\.ts$/, '.js'))
     mkdirSync(dirname(output), { recursive: true })
     writeFileSync(
       output,
@@ -48,8 +49,8 @@ function compile({ commit, files }, dir) {
   }
 
   return {
-    library: require(join(dir, 'connectors/node/src')),
-    Server: require(join(dir, 'connectors/node/test/server')).Server,
+    library: require(join(dir, 'connectors/node/build/src')),
+    Server: require(join(dir, 'connectors/node/build/test/server')).Server,
   }
 }
 
