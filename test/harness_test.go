@@ -99,16 +99,15 @@ type server struct {
 // start serves dir until the test ends. flags come on top of the addresses.
 func start(t testing.TB, dir string, flags ...string) *server {
 	t.Helper()
-	if createsCluster(t, dir, flags) {
+	if acceptsSecret(t, dir, flags) {
 		datadir.Prepare(t, dir)
 	}
 
 	return startUnder(t, nil, dir, flags...)
 }
 
-// createsCluster reports whether a server would generate a secret. With some flags, it first checks
-// whether an empty directory belongs to an existing cluster.
-func createsCluster(t testing.TB, dir string, flags []string) bool {
+// acceptsSecret reports whether dir is new, and the server treats it alike if it has a secret.
+func acceptsSecret(t testing.TB, dir string, flags []string) bool {
 	t.Helper()
 
 	entries, err := os.ReadDir(dir)
@@ -116,7 +115,9 @@ func createsCluster(t testing.TB, dir string, flags []string) bool {
 		t.Fatal(err)
 	}
 
-	return len(entries) == 0 && !slices.Contains(flags, "--join") && !slices.Contains(flags, "--backup-to")
+	needsEmptyDirectory := func(flag string) bool { return flag == "--demo" || flag == "--join" || flag == "--backup-to" }
+
+	return len(entries) == 0 && !slices.ContainsFunc(flags, needsEmptyDirectory)
 }
 
 // startUnder is start by a command that takes the program and its arguments.
