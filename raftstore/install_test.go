@@ -261,17 +261,15 @@ func TestATransferThatNeverEndsIsFatal(t *testing.T) {
 	c.equal()
 	c.net.Cut("a", to)
 	c.propose(2)
-	for begun := 0; begun < 2; { // the second finds the question of the first still waiting
-		err := n.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
-		if err == nil {
-			t.Fatal("a node that hears nothing leads")
-		}
-		if !errors.Is(err, raft.ErrLeadershipTransferInProgress) { // of the first, for a moment
-			begun++
-		}
-	}
+
+	// A transfer gets stuck if the request of an earlier one is still queued for replication. That is
+	// the second transfer, or the third if replication took the first request before it blocked.
 	ctx := soon(t)
 	within(t, "the end of the process", func() bool {
+		if n.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error() == nil {
+			t.Fatal("an unreachable node became the leader")
+		}
+
 		_, _, _ = n.Propose(ctx, id(3)) // refused, one after the other
 		return x.happened()
 	})
