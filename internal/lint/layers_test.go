@@ -40,6 +40,7 @@ var layers = [][]string{
 	{"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},
 	{"engine"},
 	{"httpapi", "client", "internal/shopload"},
+	{"internal/retailer"},
 	{"bench", "internal/otlp", "internal/demo"},
 	{"internal/server"},
 	{"internal/cli"},

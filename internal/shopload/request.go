@@ -45,18 +45,14 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 		return append(dst, `{"status":"PAID"}`...)
 	}
 
-	dst = append(append(dst, `{"customer":{"source_id":"`...), v.Customer...)
-	dst = append(append(dst, `","email":"`...), v.Customer...)
-	dst = append(append(dst, `@shop.example"},"order":{"source_id":"`...), v.ID...)
-	dst = append(append(dst, `","items":[`...), s.cart(v.Number).items...)
-	dst = append(dst, `]}`...)
+	dst = s.appendCart(append(dst, '{'), v)
 	if call == Qualify {
 		return append(dst, '}')
 	}
 
 	dst = append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...)
 	dst = append(dst, `"}]`...)
-	if len(s.Promotions) > 0 {
+	if len(s.Promotions) > 0 || s.source != nil {
 		dst = append(dst, `,"options":{"automatic_promotions":true}`...)
 	}
 	if call == Price || call == RedeemCart {
@@ -70,6 +66,19 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 	dst = strconv.AppendBool(append(dst, `","paying":`...), call == ReserveForPayment)
 
 	return append(dst, `}}`...)
+}
+
+func (s *Shop) appendCart(dst []byte, v *Visit) []byte {
+	if s.source != nil {
+		return s.source.AppendCart(dst, v)
+	}
+
+	dst = append(append(dst, `"customer":{"source_id":"`...), v.Customer...)
+	dst = append(append(dst, `","email":"`...), v.Customer...)
+	dst = append(append(dst, `@shop.example"},"order":{"source_id":"`...), v.ID...)
+	dst = append(append(dst, `","items":[`...), s.cart(v.Number).items...)
+
+	return append(dst, `]}`...)
 }
 
 // Encoder renders HTTP/1.1 requests without allocating. It is not safe for concurrent use.

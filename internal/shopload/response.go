@@ -7,6 +7,8 @@ import (
 
 // Responses are searched rather than decoded, because the generator shares cores with the server.
 
+const totalField = `"total_amount":`
+
 // Succeeded reports whether the body of a 200 response shows that the call succeeded.
 func (c Call) Succeeded(body []byte) bool {
 	switch {
@@ -24,7 +26,7 @@ func (c Call) Succeeded(body []byte) bool {
 // TotalOf returns the order's total in a response. The code is listed first and applied last, so
 // the first total is the final one.
 func TotalOf(body []byte) (total int64, ok bool) {
-	_, rest, _ := bytes.Cut(body, []byte(`"total_amount":`))
+	_, rest, _ := bytes.Cut(body, []byte(totalField))
 	for _, c := range rest {
 		if c < '0' || c > '9' {
 			break
@@ -35,12 +37,43 @@ func TotalOf(body []byte) (total int64, ok bool) {
 	return total, ok
 }
 
-// Check verifies that a visit's call succeeded with the total that the shop calculates.
+// FinalTotal is TotalOf for any shop. A source's offers, such as free shipping, may apply after the
+// code, so it reads the order that ends the response.
+func (s *Shop) FinalTotal(body []byte) (total int64, ok bool) {
+	if s.source != nil {
+		body = body[max(0, bytes.LastIndex(body, []byte(totalField))):]
+	}
+
+	return TotalOf(body)
+}
+
+// CheckVisit is Check for the consecutive calls of a visit. If the shop has a source, it stores the
+// quote in v, and verifies that the order is paid as quoted.
+func (s *Shop) CheckVisit(call Call, v *Visit, body []byte) error {
+	if err := s.Check(call, v.Number, body); err != nil || s.source == nil {
+		return err
+	}
+
+	if call == ReserveForPayment {
+		v.Quote, _ = s.FinalTotal(body)
+	}
+	if call != MarkPaid {
+		return nil
+	}
+
+	if total, ok := TotalOf(body); !ok || total != v.Quote {
+		return fmt.Errorf("%s of visit %d: total = %d, and %d was quoted", call, v.Number, total, v.Quote)
+	}
+
+	return nil
+}
+
+// Check verifies that a visit's call succeeded with the total that the shop calculates, if any.
 func (s *Shop) Check(call Call, visit uint64, body []byte) error {
 	if !call.Succeeded(body) {
 		return fmt.Errorf("%s did not succeed: %.400s", call, body)
 	}
-	if call == Qualify {
+	if call == Qualify || s.source != nil {
 		return nil
 	}
 

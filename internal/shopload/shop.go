@@ -35,6 +35,7 @@ type Shop struct {
 	prefix      string
 	promotionOf map[int]*Promotion // by product
 	carts       []pricedCart
+	source      Source // replaces carts if set
 }
 
 type pricedCart struct {
@@ -125,6 +126,10 @@ func (s *Shop) average(count func(pricedCart) int) float64 {
 
 // String describes the average cart.
 func (s *Shop) String() string {
+	if s.source != nil {
+		return s.source.String()
+	}
+
 	lines := s.average(func(c pricedCart) int { return c.lines })
 
 	return fmt.Sprintf("%d carts; on average, one has %.1f lines and matches %.1f of %d promotions",

@@ -1,0 +1,107 @@
+package retailer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+
+	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// In the history, one in codeEvery orders uses the shared code, and one in cardEvery a gift card.
+const codeEvery, cardEvery = 4, 20
+
+// ErrForeignPromotion stops a build before its history redeems a real promotion.
+var ErrForeignPromotion = errors.New("one of the project's own automatic promotions applies to the retailer's carts, " +
+	"which would spend its budget; use another project")
+
+// OrderID returns the source ID of an order in the history. Both arguments count from 0.
+func (r *Retailer) OrderID(week, number int) string {
+	return r.name("order-", week*r.size.Orders+number)
+}
+
+// createRegulars gives each regular a paid order, so that none gets the first-order discount.
+func (b *builder) createRegulars(ctx context.Context) error {
+	return shopload.InParallel(b.size.Regulars, func(i int) error {
+		_, err := send(ctx, b.api.PutOrder, `{"source_id":%q,"status":"PAID","amount":5000,%s}`,
+			b.name("first-order-", i), b.appendNumberedCustomer(nil, i))
+
+		return err
+	})
+}
+
+// sell completes an order of the history, from wherever an earlier build left it.
+func (b *builder) sell(ctx context.Context, week, number int) error {
+	id := b.OrderID(week, number)
+
+	_, err := b.api.Order(ctx, id)
+	if client.IsNotFound(err) {
+		err = b.redeem(ctx, b.saleBody(week, number))
+	}
+	if err == nil {
+		_, err = b.api.UpdateOrder(ctx, id, &wire.OrderPut{Order: wire.Order{Status: wire.OrderPaid}})
+	}
+	if err != nil {
+		return fmt.Errorf("order %s: %w", id, err)
+	}
+
+	return nil
+}
+
+func (b *builder) redeem(ctx context.Context, body []byte) error {
+	var req wire.RedeemRequest
+	if err := req.Decode(body); err != nil {
+		return err
+	}
+
+	priced, err := b.api.Validate(ctx, &req)
+	if err != nil {
+		return err
+	}
+	if !priced.Valid {
+		return errors.New("its code or gift card was declined; check the project's stacking rules")
+	}
+
+	for _, offer := range priced.Order.Offers {
+		if offer.Automatic && !strings.HasPrefix(offer.Name, b.config.Prefix) {
+			return ErrForeignPromotion
+		}
+	}
+
+	// The redemption fails if another promotion has started since the check.
+	req.ExpectedTotal = wire.Some(priced.Order.TotalAmount)
+	_, err = b.api.Redeem(ctx, &req, client.Minimal())
+
+	return err
+}
+
+func (r *Retailer) saleBody(week, number int) []byte {
+	sale := week*r.size.Orders + number
+	rng := r.random(streamSales, sale)
+
+	body := r.appendNumberedCustomer([]byte("{"), r.saleCustomer(rng, week, sale))
+	body = r.appendOrder(append(body, ','), []byte(r.OrderID(week, number)), r.cartLines(rng))
+
+	switch {
+	case sale%codeEvery == 0:
+		body = fmt.Appendf(body, `,"redeemables":[{"object":"voucher","id":%q}]`, r.SharedCode())
+	case sale%cardEvery == 1:
+		card := r.GiftCard(sale / cardEvery % r.size.GiftCards)
+		body = fmt.Appendf(body, `,"redeemables":[{"object":"voucher","id":%q,"gift":{"credits":%d}}]`, card, giftPayment)
+	}
+
+	return append(body, `,"options":{"automatic_promotions":true}}`...)
+}
+
+// saleCustomer returns a new customer, or one from before this week, whose sales are concurrent.
+func (r *Retailer) saleCustomer(rng *rand.Rand, week, sale int) int {
+	if sale%newEvery == 0 {
+		return r.size.Regulars + sale/newEvery
+	}
+
+	return rng.IntN(r.size.Regulars + week*r.size.Orders/newEvery)
+}
