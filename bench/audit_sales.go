@@ -29,7 +29,7 @@ const (
 // the number of such orders.
 func auditSales(ctx context.Context, t *Target, shape *Shape, sales []sale, a *Audit) (correct int64, err error) {
 	start := time.Now()
-	c, err := client.New(client.Config{URL: "http://" + t.Address, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"})
+	c, err := t.newClient()
 	if err != nil {
 		return 0, err
 	}

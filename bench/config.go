@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
@@ -28,6 +29,10 @@ type Target struct {
 	Memory func(ctx context.Context) (int64, error) `json:"-"`
 	// Dir is the data directory, if known. It is used to measure fdatasync latency.
 	Dir string `json:"dir,omitempty"`
+}
+
+func (t *Target) newClient() (*client.Client, error) {
+	return client.New(client.Config{URL: "http://" + t.Address, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"})
 }
 
 // Config configures a benchmark.
@@ -59,6 +64,12 @@ type Config struct {
 	OrdersMap []string
 	// Promotions is the number of automatic promotions in the shop scenario.
 	Promotions int
+	// Retailer makes the shop scenario use the reference retailer, and ignore Promotions.
+	Retailer bool
+	// Scale is the retailer's fraction of its full size; 0 selects the largest that fits a server.
+	Scale float64
+	// Weeks is the length of the retailer's history.
+	Weeks int
 	// BatchSize is the number of redemptions in a batch.
 	BatchSize uint64
 	// Balance of every gift card.
@@ -90,7 +101,7 @@ func (c *Config) check() error {
 	if c.Codes > CodesMax {
 		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
 	}
-	errs = append(errs, c.checkCarts())
+	errs = append(errs, c.checkCarts(), c.checkRetailer())
 	if c.Units < 0 || c.Units > 0 && (c.Scenario != "flash-sale" || c.Codes > 1 || c.Units > c.Limit) {
 		errs = append(errs, errors.New("units: must be from 1 to the limit, in a flash-sale with one code"))
 	}
@@ -101,6 +112,19 @@ func (c *Config) check() error {
 		errs = append(errs, errors.New("target: neither an address nor an engine"))
 	}
 	return errors.Join(errs...)
+}
+
+func (c *Config) checkRetailer() error {
+	switch {
+	case !c.Retailer && (c.Scale != 0 || c.Weeks != 0):
+		return errors.New("scale and weeks: require the retailer")
+	case c.Retailer && c.Scenario != scenarioShop:
+		return errors.New("retailer: requires the shop scenario")
+	case c.Retailer && (c.OrdersFile != "" || c.Customers > 0):
+		return errors.New("retailer: has its own carts and customers; omit the orders file and the number of customers")
+	}
+
+	return nil
 }
 
 func (c *Config) checkCarts() error {

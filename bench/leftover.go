@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,6 +21,8 @@ type Leftover struct {
 	Campaigns int    `json:"campaigns"`
 	Codes     int64  `json:"codes"`
 	Customers int    `json:"customers"`
+	// CatalogObjects counts the retailer's products, collections, rules and segment.
+	CatalogObjects int `json:"catalog_objects,omitempty"`
 	// Redemptions includes rollbacks. They cannot be deleted.
 	Redemptions int64 `json:"redemptions"`
 	// Owed is the outstanding gift card liability, in minor units by currency.
@@ -28,6 +31,7 @@ type Leftover struct {
 	Delete string `json:"delete,omitempty"`
 
 	campaignIDs, customerIDs []string
+	inventory                *retailer.Inventory // nil without a retailer
 }
 
 // nameForm rejects partial names, which could delete unrelated data.
@@ -38,7 +42,17 @@ func FindLeftover(ctx context.Context, c *client.Client, name string) (*Leftover
 	if !nameForm.MatchString(name) {
 		return nil, fmt.Errorf("%q is not a benchmark name such as %s", name, Name(1))
 	}
-	l := &Leftover{Name: name}
+
+	inventory, err := retailer.FindInventory(ctx, c, name+"-")
+	if err != nil {
+		return nil, err
+	}
+
+	l := &Leftover{Name: name, inventory: inventory}
+	if inventory != nil {
+		l.CatalogObjects = inventory.Len()
+	}
+
 	first, err := l.findCampaigns(ctx, c)
 	if err != nil || l.Campaigns == 0 {
 		return l, err
@@ -116,8 +130,8 @@ func (l *Leftover) findCustomers(ctx context.Context, c *client.Client, since wi
 // Deletions run concurrently because each waits for a sync.
 const deleters = 32
 
-// Remove deletes the customers, campaigns and codes. Campaigns go last because FindLeftover uses
-// their creation time to find customers.
+// Remove deletes the customers, campaigns, codes and catalog objects. Customers go before campaigns
+// because FindLeftover uses the campaigns' creation time to find them.
 func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 	next := make(chan string)
 	failed := make([]error, deleters)
@@ -140,6 +154,14 @@ func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 		return err
 	}
 
+	if err := l.removeCampaigns(ctx, c); err != nil || l.inventory == nil {
+		return err
+	}
+
+	return l.inventory.Remove(ctx, c)
+}
+
+func (l *Leftover) removeCampaigns(ctx context.Context, c *client.Client) error {
 	return shopload.InParallel(len(l.campaignIDs), func(i int) error {
 		id := l.campaignIDs[i]
 		job, err := c.DeleteCampaign(ctx, id)

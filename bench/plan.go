@@ -11,6 +11,8 @@ type Plan struct {
 	Codes     uint64
 	// Balance is the total gift card balance, in minor units.
 	Balance int64
+	// Products are stored in the catalog, each with its SKUs.
+	Products int
 }
 
 // Planned returns the plan for c without contacting the target.
@@ -28,7 +30,8 @@ func Planned(c *Config) (Plan, error) {
 	if err := s.prepare(context.Background(), b); err != nil && !errors.Is(err, errNeedsAdmin) {
 		return Plan{}, err
 	}
-	p := Plan{Campaigns: len(b.sets)}
+	p := b.besideSets
+	p.Campaigns += len(b.sets)
 	for _, set := range b.sets {
 		p.Codes += set.Count
 		p.Balance += int64(set.Count) * set.Balance

@@ -37,6 +37,8 @@ type bench struct {
 	sets   []*Set
 	keys   Counter
 	rng    *rand.Rand
+
+	besideSets Plan // what the scenario creates in addition to sets
 }
 
 // Run runs a benchmark. It returns a report even on error, unless c is invalid. Audit violations

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"sync/atomic"
 
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
@@ -26,26 +27,23 @@ type shopScenario struct {
 }
 
 func (s *shopScenario) prepare(ctx context.Context, b *bench) error {
+	b.report.Settings.Answers = "full"
+	if b.Retailer {
+		return s.prepareRetailer(ctx, b)
+	}
+
 	carts, err := b.shopCarts()
 	if err != nil {
 		return err
 	}
 
 	s.shop = shopload.New(b.prefix, carts, b.Promotions, b.Seed)
-	b.report.Settings.Answers = "full"
 	b.note("%s", s.shop)
 	if b.Promotions > 0 && b.OrdersFile != "" && s.shop.MatchesPerCart() < 1 {
 		b.note("the average cart matches less than one promotion; use a file with more products, or map its product column to items.source_id")
 	}
 
-	// The codes are valid for any cart, so they must not follow from a seed such as 1.
-	b.codes = NewCodes(rand.Uint64())
-
-	for run := range b.Runs {
-		set := b.newSet(fmt.Sprintf("shop-%d", run+1), max(1, b.Codes/uint64(b.Runs)))
-		set.oncePerCustomer = b.Customers == 0
-		s.sets = append(s.sets, set)
-	}
+	s.reserveCodes(b)
 	for _, p := range s.shop.Promotions {
 		b.sets = append(b.sets, &Set{Campaign: p.Name}) // counted by Planned
 	}
@@ -59,6 +57,17 @@ func (s *shopScenario) prepare(ctx context.Context, b *bench) error {
 
 	b.Say("creating %d automatic promotions", b.Promotions)
 	return s.shop.CreatePromotions(ctx, b.Target.Admin.CreateCampaign)
+}
+
+func (s *shopScenario) reserveCodes(b *bench) {
+	// The codes can be valid for any cart, so they must not follow from a seed such as 1.
+	b.codes = NewCodes(rand.Uint64())
+
+	for run := range b.Runs {
+		set := b.newSet(fmt.Sprintf("shop-%d", run+1), max(1, b.Codes/uint64(b.Runs)))
+		set.oncePerCustomer = b.Customers == 0 && !b.Retailer
+		s.sets = append(s.sets, set)
+	}
 }
 
 func (b *bench) shopCarts() ([]shopload.Cart, error) {
@@ -103,11 +112,15 @@ func (s *shopScenario) run(ctx context.Context, b *bench, run int) error {
 	}
 
 	_, err := b.runPhase(ctx, p, run)
-	if foreign.Load() {
-		return errors.Join(errForeignPromotion, err)
+
+	switch {
+	case !foreign.Load():
+		return err
+	case b.Retailer:
+		return errors.Join(retailer.ErrForeignPromotion, err)
 	}
 
-	return err
+	return errors.Join(errForeignPromotion, err)
 }
 
 func (s *shopScenario) conclude(b *bench) {

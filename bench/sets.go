@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +22,8 @@ type Set struct {
 	Balance int64
 
 	oncePerCustomer bool
-	units           unitSale // zero unless the campaign limits units
+	units           unitSale            // zero unless the campaign limits units
+	terms           *retailer.CodeTerms // nil unless the codes are the retailer's
 }
 
 // importCodes keeps an upload within the server's size and time limits.
@@ -45,6 +47,9 @@ func (s *Set) campaign() *wire.CampaignCreate {
 	}
 	if s.units.total > 0 {
 		s.units.configure(req)
+	}
+	if s.terms != nil {
+		s.terms.Apply(req)
 	}
 	return req
 }

@@ -117,7 +117,7 @@ func (p *shopProtocol) Judge(op *Op, r *Reply, v *Verdict) {
 	}
 
 	succeeded := visitSteps[op.Step].call.Succeeded(r.Body)
-	total, hasTotal := shopload.TotalOf(r.Body)
+	total, hasTotal := p.shape.shop.FinalTotal(r.Body)
 	reserves := op.Kind == kindReserve || op.Kind == kindReserveForPayment
 
 	switch {

@@ -53,6 +53,9 @@ type benchCmd struct {
 	Orders     string             `help:"Replay the amounts and line items of an order export, in any format that history import accepts." placeholder:"FILE" type:"path"`
 	Map        []string           `help:"Map the columns of --orders as in a backtest: COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE. Repeatable." placeholder:"NAME=MEANING" sep:"none"`
 	Promotions int                `help:"Number of automatic promotions in shop, up to 10000." default:"1000"`
+	Retailer   bool               `help:"Run shop on the reference retailer, with a stored catalog, weekly promotions and permanent offers instead of --promotions."`
+	Scale      float64            `help:"Size of --retailer, from 0.002 to 1 (100000 products). 0 uses the largest that fits an empty server." placeholder:"FRACTION"`
+	Weeks      int                `help:"Weeks of ended promotions and paid orders that --retailer creates first, up to 156." placeholder:"N"`
 	BatchSize  uint64             `help:"Redemptions per batch." default:"100"`
 	Balance    int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
 	Share      map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
@@ -136,8 +139,11 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
 		},
 		OrdersFile: c.Orders, OrdersMap: c.Map, Promotions: c.Promotions, Say: a.notef,
+		Retailer: c.Retailer, Scale: c.Scale, Weeks: c.Weeks,
 	}
-	if c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop" { // report invalid carts before starting a server
+
+	hasRetailerFlags := c.Retailer || c.Scale != 0 || c.Weeks != 0
+	if c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop" || hasRetailerFlags { // report invalid carts before starting a server
 		_, err := bench.Planned(config)
 		return config, err
 	}

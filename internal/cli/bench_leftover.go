@@ -27,9 +27,13 @@ func (c *benchCmd) checkWriteConsent(config *bench.Config) error {
 	if plan.Balance > 0 {
 		cards = fmt.Sprintf(" (gift cards totalling %s, if that is the project's currency)", money(plan.Balance, "USD"))
 	}
-	return usage(fmt.Errorf("--target: nothing was sent. The benchmark would write to %s: campaigns: %d, codes: %d%s, and as many redemptions as time allows, which "+
+	products := ""
+	if plan.Products > 0 {
+		products = fmt.Sprintf(", products with their SKUs: %d", plan.Products)
+	}
+	return usage(fmt.Errorf("--target: nothing was sent. The benchmark would write to %s: campaigns: %d, codes: %d%s%s, and as many redemptions as time allows, which "+
 		"stay in its history permanently. To allow this, add --writes-to-this-server. Without --target, bench starts a temporary server",
-		c.Target, plan.Campaigns, plan.Codes, cards))
+		c.Target, plan.Campaigns, plan.Codes, cards, products))
 }
 
 // leftoverTimeout limits the leftover lookup, which runs even after an interrupt.
@@ -49,7 +53,7 @@ func (c *benchCmd) leftover(a *app, t *bench.Target) *bench.Leftover {
 		var left *bench.Leftover
 		if left, err = bench.FindLeftover(ctx, cl, name); err == nil {
 			left.Delete = c.cleanupCommand(a, name)
-			if left.Campaigns == 0 {
+			if isEmptyLeftover(left) {
 				return nil
 			}
 			return left
@@ -88,7 +92,7 @@ func (c *benchCmd) offerCleanup(a *app, t *bench.Target, left *bench.Leftover) e
 		return nil
 	}
 	a.notef("\nBenchmark data left on %s, with the name prefix %s: %s", c.Target, left.Name, describeLeftover(left))
-	if left.Codes > 0 {
+	if left.Codes > 0 && !c.Retailer {
 		a.notef("Its codes are valid for real orders until you delete them.")
 	}
 	if !a.confirm("Delete everything except the redemptions, which are permanent?") {
@@ -124,7 +128,7 @@ func (c *benchCmd) delete(a *app) error {
 	left, err := bench.FindLeftover(a.ctx, cl, c.Delete)
 	switch {
 	case err != nil:
-	case left.Campaigns == 0:
+	case isEmptyLeftover(left):
 		a.notef("%s has no campaign whose name begins with %s", c.Target, left.Name)
 	default:
 		err = c.remove(a, t, left)
@@ -140,6 +144,9 @@ func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 	}
 	defer cl.Close()
 	a.notef("Deleting from %s: campaigns: %d, codes: %d, customers: %d", c.Target, left.Campaigns, left.Codes, left.Customers)
+	if left.CatalogObjects > 0 {
+		a.notef("Also deleting products and other catalog objects: %d", left.CatalogObjects)
+	}
 	if err := left.Remove(a.ctx, cl); err != nil {
 		return fmt.Errorf("deletion is incomplete: %w; to resume: %s", err, c.cleanupCommand(a, left.Name))
 	}
@@ -150,8 +157,13 @@ func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 	return nil
 }
 
+func isEmptyLeftover(l *bench.Leftover) bool { return l.Campaigns == 0 && l.CatalogObjects == 0 }
+
 func describeLeftover(l *bench.Leftover) string {
 	parts := []string{fmt.Sprintf("campaigns: %d, codes: %d, customers: %d, redemptions and rollbacks: %d", l.Campaigns, l.Codes, l.Customers, l.Redemptions)}
+	if l.CatalogObjects > 0 {
+		parts = append(parts, fmt.Sprintf("products and other catalog objects: %d", l.CatalogObjects))
+	}
 	for _, currency := range slices.Sorted(maps.Keys(l.Owed)) {
 		parts = append(parts, "gift card liability: "+money(l.Owed[currency], currency))
 	}
