@@ -38,11 +38,15 @@ profile() {
 	kill -KILL "$load"
 }
 
+# share PERCENT prints that part of the total time in seconds, rounded up.
+share() { echo $(((seconds * $1 + 99) / 100)); }
+
 await "$server" "$dir/startup" ops_url
-share=$(((seconds + 4) / 5))
-profile redemptions $((2 * share)) orders -c 256
-profile one-code "$share" shop --promotions 0
-profile promotions $((2 * share)) shop
+profile redemptions "$(share 24)" orders -c 256
+profile one-code "$(share 12)" shop --promotions 0
+profile promotions "$(share 24)" shop
+# The retailer is last, because its order offers would be candidates for the other loads' carts.
+profile retailer "$(share 40)" shop --retailer --scale 0.02 --seed 1
 
 go tool pprof -proto -symbolize=none -output "$dir/profile" "$dir"/*.pprof
 mv "$dir/profile" cmd/scrip/checkout.pgo

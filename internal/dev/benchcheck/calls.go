@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	callsBenchmark = "BenchmarkCalls"
+	callsBenchmark    = "BenchmarkCalls"
+	retailerBenchmark = "BenchmarkRetailer"
 	// boundarySymbol is called before and after each window of requests.
 	boundarySymbol = "github.com/scrip-engine/scrip/internal/dev/benchcheck.windowBoundary"
 
@@ -22,18 +23,27 @@ const (
 )
 
 var (
-	windowLine     = regexp.MustCompile(`(?m)^(` + callsBenchmark + `/\S+) .*$`)
+	windowLine     = regexp.MustCompile(`(?m)^(Benchmark\w+/\S+) .*$`)
 	callgrindTotal = regexp.MustCompile(`(?m)^totals: (\d+)`)
 )
 
-// isCall reports whether the row is one of the calls that callsBenchmark measures together.
-func (r *row) isCall() bool { return strings.HasPrefix(r.name, callsBenchmark+"/") }
+// benchmark returns the name of the row's top-level benchmark.
+func (r *row) benchmark() string {
+	name, _, _ := strings.Cut(r.name, "/")
+
+	return name
+}
+
+// isCall reports whether the row is one of several calls that its benchmark measures together.
+func (r *row) isCall() bool {
+	return r.benchmark() == callsBenchmark || r.benchmark() == retailerBenchmark
+}
 
 // measureCalls returns a row for each window of each call.
 func measureCalls(first *row, binary string) ([]row, error) {
 	args := func(windows int) []string {
 		return []string{
-			"-test.run=^$", "-test.bench=^" + callsBenchmark + "$", "-test.benchtime=1x",
+			"-test.run=^$", "-test.bench=^" + first.benchmark() + "$", "-test.benchtime=1x",
 			"-visits=" + strconv.Itoa(first.iterations), "-windows=" + strconv.Itoa(windows),
 		}
 	}
@@ -55,7 +65,7 @@ func measureCalls(first *row, binary string) ([]row, error) {
 		return windows, nil
 	}
 
-	dumps := binary + ".calls"
+	dumps := binary + "." + first.benchmark()
 	tool := []string{"--tool=callgrind", "--fair-sched=yes", "--dump-before=" + boundarySymbol, "--callgrind-out-file=" + dumps, binary}
 	if out, err := first.in(exec.Command("valgrind", append(tool, args(instructionWindows)...)...)).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("valgrind: %w\n%s", err, out)

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	windowVisits = flag.Int("visits", connections, "requests in each window of BenchmarkCalls")
-	callWindows  = flag.Int("windows", 1, "windows for each call of BenchmarkCalls")
+	windowVisits = flag.Int("visits", connections, "requests in each window of a call")
+	callWindows  = flag.Int("windows", 1, "windows for each call")
 )
 
 const callPromotions = 100
@@ -24,9 +24,7 @@ const callPromotions = 100
 // ignores b.N.
 func BenchmarkCalls(b *testing.B) {
 	c := newClients(b)
-	c.send(0, request("POST", "/v1/vouchers/HOT",
-		`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null,"per_customer":1}}`))
-	c.receive(0)
+	c.createHotCode()
 
 	carts := shopload.GenerateCarts(2*connections, 1)
 	plain, promoted := shopload.New("", carts, 0, 1), shopload.New("", carts, callPromotions, 1)
@@ -37,7 +35,7 @@ func BenchmarkCalls(b *testing.B) {
 		c.receive(0)
 	}
 
-	v := visits{clients: c}
+	v := visits{clients: c, code: "HOT", carts: len(carts)}
 	for window := range 1 + *callWindows {
 		run, n := v.measure, *windowVisits
 		if window == 0 { // fills the pools and caches
@@ -61,6 +59,8 @@ func BenchmarkCalls(b *testing.B) {
 // visits sends the calls of consecutive visits.
 type visits struct {
 	*clients
+	code    string
+	carts   int // visits repeat this many carts, so that all windows have the same
 	first   int
 	markers int
 	text    []byte
@@ -80,7 +80,7 @@ func (v *visits) measure(shop *shopload.Shop, call shopload.Call, n int) {
 	windowBoundary()
 	runtime.ReadMemStats(&after)
 
-	fmt.Printf("\n%s/%s %d B/op %.2f allocs/op\n", callsBenchmark, call,
+	fmt.Printf("\n%s/%s %d B/op %.2f allocs/op\n", v.b.Name(), call,
 		(after.TotalAlloc-before.TotalAlloc)/uint64(n), float64(after.Mallocs-before.Mallocs)/float64(n))
 }
 
@@ -92,11 +92,11 @@ func (v *visits) run(shop *shopload.Shop, call shopload.Call, n int) {
 	}
 
 	encoder := shop.NewEncoder("localhost", "app", "token")
-	visit := shopload.Visit{Code: []byte("HOT")}
+	visit := shopload.Visit{Code: []byte(v.code)}
 	for next, end := v.first, v.first+n; next < end; next += width {
 		for i := range min(width, end-next) {
-			visit.Number = uint64(next + i)
-			visit.ID = strconv.AppendUint(visit.ID[:0], firstSerial+visit.Number, 10)
+			visit.Number = uint64((next + i) % v.carts)
+			visit.ID = strconv.AppendUint(visit.ID[:0], uint64(firstSerial+next+i), 10)
 			visit.Customer = visit.ID
 			v.text = encoder.Append(v.text[:0], call, &visit)
 			v.send(i, v.text)

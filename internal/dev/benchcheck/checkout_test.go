@@ -39,9 +39,7 @@ const (
 // so that batch sizes do not depend on the machine.
 func BenchmarkCheckout(b *testing.B) {
 	c := newClients(b)
-	c.send(0, request("POST", "/v1/vouchers/HOT",
-		`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null,"per_customer":1}}`))
-	c.receive(0)
+	c.createHotCode()
 	c.checkouts(16 * connections) // fills the pools
 	b.ReportAllocs()
 	b.ResetTimer()
@@ -80,6 +78,12 @@ func newClients(b *testing.B) *clients {
 	b.Cleanup(c.disconnect)
 	c.reconnect()
 	return c
+}
+
+func (c *clients) createHotCode() {
+	c.send(0, request("POST", "/v1/vouchers/HOT",
+		`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null,"per_customer":1}}`))
+	c.receive(0)
 }
 
 // reconnect replaces all connections. On a slow machine, the server closes those that were unused.

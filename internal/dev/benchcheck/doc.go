@@ -12,5 +12,6 @@
 // Instructions are counted unless the field is "-", and only on linux/amd64. Valgrind counts them,
 // so no hardware counters are needed. Setup, the kernel and garbage collection are excluded.
 //
-// The rows of BenchmarkCalls come from one run, and must have the same number of iterations.
+// The rows of BenchmarkCalls come from one run, and must have the same number of iterations. So must
+// those of BenchmarkRetailer.
 package main

@@ -61,7 +61,7 @@ func run(record bool, only string) error {
 		if got[i].wholeProcess() && countsInstructions {
 			verdict = fmt.Sprintf("%.0f instructions  %s", got[i].instructions, verdict)
 		}
-		fmt.Printf("%-12s %-34s %6.2f allocs %8.0f B  %s\n", got[i].pkg, got[i].name, got[i].allocs, got[i].bytes, verdict)
+		fmt.Printf("%-12s %-37s %6.2f allocs %8.0f B  %s\n", got[i].pkg, got[i].name, got[i].allocs, got[i].bytes, verdict)
 	}
 	if record {
 		var out bytes.Buffer

@@ -21,7 +21,7 @@ type runner struct {
 	record bool
 
 	built   string // the package in binary
-	windows []row  // of all calls
+	windows []row  // of all calls of one benchmark
 }
 
 func (r *runner) run(want *row) (got row, err error) {
@@ -36,7 +36,8 @@ func (r *runner) run(want *row) (got row, err error) {
 		return measure(want, r.binary, r.record)
 	}
 
-	if r.windows == nil {
+	measured := len(r.windows) > 0 && r.windows[0].benchmark() == want.benchmark()
+	if !measured {
 		if r.windows, err = measureCalls(want, r.binary); err != nil {
 			return got, err
 		}
