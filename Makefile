@@ -251,7 +251,7 @@ bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a
 	bin/measure peers $(BENCH_FLAGS)
 
 .PHONY: bench-headline
-bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (three minutes)
+bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (five minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-features

@@ -104,10 +104,14 @@ func figureText(rounds []round, figure func(round) float64) string {
 
 // ratioText is like figureText, but divides each figure by the reference's of the same round.
 func ratioText(rounds, reference []round, figure func(round) float64) string {
+	return spreadText(ratioSpread(rounds, reference, figure))
+}
+
+func ratioSpread(rounds, reference []round, figure func(round) float64) bench.Spread {
 	values := make([]float64, len(rounds))
 	for i, r := range rounds {
 		values[i] = figure(r) / figure(reference[i])
 	}
 
-	return spreadText(bench.SpreadOf(values))
+	return bench.SpreadOf(values)
 }

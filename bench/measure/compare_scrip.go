@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,6 +33,10 @@ func scripSystem(name, binary string, flags ...string) system {
 		if err := t.nodes[0].await(ctx, startWait, t.findLeader); err != nil {
 			return err
 		}
+		if w.retailer != nil {
+			return t.buildRetailer(ctx, w.retailer)
+		}
+
 		s := t.nodes[0]
 		t.stored = func(ctx context.Context) (int64, error) {
 			if w.unique {
@@ -46,6 +51,23 @@ func scripSystem(name, binary string, flags ...string) system {
 		}
 		return s.createCatalog(ctx, w)
 	}}
+}
+
+// buildRetailer builds a retailer, and makes visits and the audit use its shared code.
+func (t *target) buildRetailer(ctx context.Context, r *retailer.Retailer) error {
+	s := t.nodes[0]
+	t.code = r.SharedCode()
+	t.stored = func(ctx context.Context) (int64, error) { return s.redeemed(ctx, t.code) }
+
+	api, err := client.New(client.Config{URL: s.url, AppID: appID, AppToken: appToken})
+	if err != nil {
+		return err
+	}
+	defer api.Close()
+
+	_, err = r.Build(ctx, api, logf)
+
+	return err
 }
 
 // startNodes starts the nodes concurrently, since none is ready without a quorum.

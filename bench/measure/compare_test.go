@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
@@ -34,7 +35,7 @@ func TestWorkloads(t *testing.T) {
 			}
 		})
 	}
-	for _, w := range headlineWorkloads(newShop(shopload.GenerateCarts(50, 1), 100)) {
+	for _, w := range smallHeadline(t) {
 		if w.name != "checkout" || w.connections == 64 { // the others differ only in connections
 			run(w, installedRedis(t))
 		}
@@ -42,6 +43,17 @@ func TestWorkloads(t *testing.T) {
 	for _, w := range featureWorkloads[1:] {
 		run(w, false)
 	}
+}
+
+func smallHeadline(t *testing.T) []workload {
+	t.Helper()
+
+	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: retailer.ScaleMin})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return headlineWorkloads(newShop(shopload.GenerateCarts(50, 1), 100), r)
 }
 
 func TestUnexpectedResponsesFailARound(t *testing.T) {
@@ -63,8 +75,21 @@ func fixedResults() []series {
 	}
 }
 
+func TestReadmeSummary(t *testing.T) {
+	t.Parallel()
+
+	var results []series
+	for _, w := range smallHeadline(t) {
+		for i, s := range new(comparison).headlineSystems(&w) {
+			results = append(results, series{w.label(), s.name, fixedResults()[min(i, 1)].Rounds})
+		}
+	}
+
+	golden(t, "summary.md", readmeSummary(results))
+}
+
 func TestComparisonTables(t *testing.T) {
 	t.Parallel()
 	r := fixedResults()
-	golden(t, "headline.md", readmeSummary(r)+"\n"+resultsTable(r)+ratiosTable(r, systemService))
+	golden(t, "headline.md", resultsTable(r)+ratiosTable(r, systemService))
 }

@@ -5,17 +5,22 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
 const (
 	systemPlainIO      = "Scrip without io_uring"
 	headlinePromotions = 1000
+	// headlineScale keeps the two builds of the retailer within about a minute.
+	headlineScale = 0.1
 )
 
-func headlineWorkloads(shop *shopload.Shop) []workload {
+func headlineWorkloads(shop *shopload.Shop, r *retailer.Retailer) []workload {
 	return []workload{
 		{name: "checkout", connections: 1, alsoPlainIO: true},
 		{name: "checkout", connections: 64, alsoPlainIO: true},
@@ -23,6 +28,8 @@ func headlineWorkloads(shop *shopload.Shop) []workload {
 		{name: "sold-out decline", connections: 256, soldOut: true},
 		{name: "cart pricing", connections: 64, shop: shop, calls: []shopload.Call{shopload.Price}},
 		{name: "whole checkout", connections: 64, shop: shop, calls: shopload.Checkout()},
+		{name: "retailer's cart pricing", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.Price}},
+		{name: "retailer's whole checkout", connections: 64, retailer: r, shop: r.Shop(), calls: shopload.Checkout()},
 	}
 }
 
@@ -33,9 +40,14 @@ func headlineCommand(ctx context.Context, args []string) error {
 		return err
 	}
 
+	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: headlineScale})
+	if err != nil {
+		return err
+	}
+
 	shop := newShop(shopload.GenerateCarts(generatedCarts, cartSeed), headlinePromotions)
-	c.notes = append(c.notes, shop.String())
-	if err := c.run(ctx, headlineWorkloads(shop), c.headlineSystems); err != nil {
+	c.notes = append(c.notes, shop.String(), r.String())
+	if err := c.run(ctx, headlineWorkloads(shop, r), c.headlineSystems); err != nil {
 		return err
 	}
 	text := c.markdown(ctx, commandLine("make bench-headline", args), systemService)
@@ -46,7 +58,10 @@ func headlineCommand(ctx context.Context, args []string) error {
 }
 
 func (c *comparison) headlineSystems(w *workload) []system {
-	systems := []system{scripSystem(systemScrip, c.binary), {systemService, startService}}
+	systems := []system{scripSystem(systemScrip, c.binary)}
+	if w.retailer == nil { // the service has no catalog, rules or competing offers
+		systems = append(systems, system{systemService, startService})
+	}
 	if w.alsoPlainIO {
 		systems = append(systems, scripSystem(systemPlainIO, c.binary, noIOUring))
 	}
@@ -56,14 +71,31 @@ func (c *comparison) headlineSystems(w *workload) []system {
 	return systems
 }
 
-// readmeSummary lists the medians of Scrip and the Redis service.
+// readmeSummary lists Scrip's medians, with one row for each workload over 64 connections.
 func readmeSummary(results []series) string {
-	text := "| Workload | System | Requests/s | CPU µs/request | p99 ms |\n| --- | --- | ---: | ---: | ---: |\n"
+	text := "| Workload, 64 connections | Requests/s | CPU µs/request | p99 ms | CPU ÷ " + systemService + " |\n" +
+		"| --- | ---: | ---: | ---: | ---: |\n"
+
 	for _, s := range results {
-		if s.System != systemFloor {
-			v := spreads(s.Rounds)
-			text += fmt.Sprintf("| %s | %s | %s | %.0f | %.1f |\n", s.Workload, s.System, thousands(v[0].Median), v[1].Median, v[2].Median)
+		name, listed := strings.CutSuffix(s.Workload, ", 64 connections")
+		if !listed || s.System != systemScrip {
+			continue
 		}
+
+		v := spreads(s.Rounds)
+		text += fmt.Sprintf("| %s | %s | %s | %.1f | %s |\n",
+			name, thousands(v[0].Median), thousands(v[1].Median), v[2].Median, cpuAgainstService(s, results))
 	}
+
 	return text
+}
+
+// cpuAgainstService formats the median ratio of CPU times within a round.
+func cpuAgainstService(s series, results []series) string {
+	at := slices.IndexFunc(results, func(o series) bool { return o.Workload == s.Workload && o.System == systemService })
+	if at < 0 {
+		return "not compared"
+	}
+
+	return fmt.Sprintf("%.2f", ratioSpread(s.Rounds, results[at].Rounds, roundCPU).Median)
 }

@@ -128,7 +128,7 @@ func (v *visitors) serve(ctx context.Context, conn net.Conn) (latencies []time.D
 		start := time.Now()
 		for _, call := range v.calls {
 			link.request = encoder.Append(link.request[:0], call, &visit)
-			if err := v.send(&link, call, visit.Number); err != nil {
+			if err := v.send(&link, call, &visit); err != nil {
 				return nil, err
 			}
 		}
@@ -140,7 +140,7 @@ func (v *visitors) serve(ctx context.Context, conn net.Conn) (latencies []time.D
 }
 
 // send repeats a request until it is admitted or times out, and checks its response.
-func (v *visitors) send(link *httpConn, call shopload.Call, visit uint64) error {
+func (v *visitors) send(link *httpConn, call shopload.Call, visit *shopload.Visit) error {
 	if err := link.conn.SetDeadline(time.Now().Add(responseTimeout)); err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (v *visitors) send(link *httpConn, call shopload.Call, visit uint64) error 
 		switch status, body := link.response.StatusCode(), link.response.Body(); status {
 		case http.StatusOK:
 			v.received.Add(int64(len(body)))
-			return v.shop.Check(call, visit, body)
+			return v.shop.CheckVisit(call, visit, body)
 		case http.StatusTooManyRequests:
 			v.shed.Add(1)
 			time.Sleep(shedPause)

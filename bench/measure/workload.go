@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,6 +40,8 @@ type workload struct {
 	// If shop is set, each request is a visit that makes these calls with one of its carts.
 	shop  *shopload.Shop
 	calls []shopload.Call
+	// retailer, if set, is the source of shop. Only Scrip can serve it.
+	retailer *retailer.Retailer
 }
 
 func (w *workload) label() string {
