@@ -121,7 +121,7 @@ func (b *Bid) matchLines() {
 		gifts = d.free(new([1]FreeUnits))
 	}
 
-	filter, hasFilter := newTargetFilter(d.ApplicableTo)
+	filter := newTargetFilter(d.ApplicableTo)
 
 	for i := range b.lines {
 		match, item := &b.lines[i], result.item(b.stack.order, i)
@@ -133,7 +133,7 @@ func (b *Bid) matchLines() {
 		case len(d.bundle) > 0:
 			match.fits = uint8(d.bundleFits(item))
 			match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
-		case hasFilter && filter.excludes(item):
+		case filter.excludes(item):
 		default:
 			match.discountable = d.inScope(item)
 		}

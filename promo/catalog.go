@@ -59,19 +59,29 @@ func sameTargets(a, b []Target) bool {
 
 // resolveTargets adds a target for each line that matches only through the catalog.
 func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
-	targets = withoutPositional(targets, items)
-	input := targets
+	input := withoutPositional(targets, items)
+	if len(input) == 0 {
+		return input
+	}
+
+	filter := newTargetFilter(input)
+	matches := func(it *Item) bool { return anyMatches(input, it) }
+	targets = slices.Clip(input)
+
 	for i := range items {
 		it := &items[i]
-		if it.Known == nil || len(input) == 0 {
+		if it.Known == nil || filter.excludes(it) || !matches(it) {
 			continue
 		}
+
 		plain := *it
-		if plain.Known = nil; anyMatches(targets, &plain) || !anyMatches(input, it) {
-			continue
+		plain.Known = nil
+
+		if !anyMatches(targets, &plain) {
+			targets = append(targets, d.targetAmong(items, i, matches))
 		}
-		targets = append(targets[:len(targets):len(targets)], d.targetAmong(items, i, func(it *Item) bool { return anyMatches(input, it) }))
 	}
+
 	return targets
 }
 
@@ -85,8 +95,9 @@ func (d *Discount) targetAmong(items []Item, line int, matches func(*Item) bool)
 	if !t.SKU && t.ID != "" {
 		t.SourceID = withoutSKU
 	}
+	filter := newTargetFilter([]Target{t})
 	for i := range items {
-		if i != line && t.matches(&items[i]) && !matches(&items[i]) {
+		if i != line && !filter.excludes(&items[i]) && t.matches(&items[i]) && !matches(&items[i]) {
 			return targetAt(line + 1)
 		}
 	}

@@ -116,13 +116,31 @@ func readValue(raw []byte) (v value, ok bool) {
 	if len(raw) == 0 || raw[0] == '[' || raw[0] == '{' || raw[0] == 'n' {
 		return v, false
 	}
-	if v.quoted = raw[0] == '"'; !v.quoted {
+
+	v.quoted = raw[0] == '"'
+	if !v.quoted {
 		v.text = string(raw)
-	} else if json.Unmarshal(raw, &v.text) != nil {
+	} else if v.text, ok = readString(raw); !ok {
 		return v, false
 	}
+
 	v.number, v.numeric = readNumber(v.text)
+
 	return v, true
+}
+
+// readString decodes a JSON value that starts with a quote.
+func readString(raw []byte) (string, bool) {
+	isSpecial := func(c byte) bool { return c < ' ' || c > '~' || c == '"' || c == '\\' }
+
+	if inner, closed := bytes.CutSuffix(raw[1:], []byte(`"`)); closed && !slices.ContainsFunc(inner, isSpecial) {
+		return string(inner), true
+	}
+
+	var text string
+	err := json.Unmarshal(raw, &text)
+
+	return text, err == nil
 }
 
 // equals compares two strings exactly. If either side is a JSON number and both are numeric, it

@@ -1,48 +1,45 @@
 package promo
 
-// targetFilter rules out most of the lines that a list of targets does not match, without comparing
-// each line with each target. It has one bit for each ID of the targets.
-type targetFilter [4]uint64
+import "github.com/scrip-engine/scrip/internal/idfilter"
 
-// newTargetFilter returns false if the targets can match a line that has none of their IDs and no
-// catalog data.
-func newTargetFilter(targets []Target) (f targetFilter, ok bool) {
+// targetFilter rules out most of the lines that a list of targets does not match.
+type targetFilter struct {
+	ids   idfilter.Filter
+	byIDs bool // the targets match only lines that have one of their IDs
+}
+
+// identified is implemented by a Known that can list the IDs for which Is reports true.
+type identified interface{ CatalogIDs() *idfilter.Filter }
+
+func newTargetFilter(targets []Target) (f targetFilter) {
 	for i := range targets {
 		t := &targets[i]
-		if t.SourceID == unnamedLines || t.isPositional() {
-			return f, false
+		if t.Collection || t.SourceID == unnamedLines || t.isPositional() {
+			return f
 		}
 
-		f.add(t.ID)
-		f.add(t.SourceID)
+		f.ids.Add(t.ID)
+		f.ids.Add(t.SourceID)
 	}
 
-	return f, len(targets) > 0
+	f.byIDs = len(targets) > 0
+
+	return f
 }
 
 // excludes reports whether the line certainly matches no target.
-func (f *targetFilter) excludes(it *Item) bool {
-	matchesByIDOnly := it.Known == nil && it.Role != RoleShipping
+func (f *targetFilter) excludes(it *Item) bool { return f.byIDs && !f.mayName(it) }
 
-	return matchesByIDOnly && !f.has(it.SourceID) && !f.has(it.ProductID) && !f.has(it.SKUID)
-}
-
-func (f *targetFilter) add(id string) {
-	if id != "" {
-		bit := bitOfID(id)
-		f[bit/64] |= 1 << (bit % 64)
+func (f *targetFilter) mayName(it *Item) bool {
+	if it.Role == RoleShipping || f.ids.MayHave(it.SourceID) || f.ids.MayHave(it.ProductID) || f.ids.MayHave(it.SKUID) {
+		return true
 	}
-}
 
-func (f *targetFilter) has(id string) bool {
-	if id == "" {
+	if it.Known == nil {
 		return false
 	}
 
-	bit := bitOfID(id)
+	known, ok := it.Known.(identified)
 
-	return f[bit/64]&(1<<(bit%64)) != 0
+	return !ok || f.ids.MayIntersect(known.CatalogIDs())
 }
-
-// bitOfID hashes the last and the middle byte of a nonempty ID.
-func bitOfID(id string) uint8 { return id[len(id)-1] + 23*id[len(id)/2] }

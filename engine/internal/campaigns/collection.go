@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -154,9 +155,9 @@ func (svc *Service) CollectionProducts(ctx context.Context, c core.Call, ref str
 		if set.Filter == nil {
 			return set.Members.Has(uint64(d.Ordinal))
 		}
-		g := domain.CatalogItem{Product: d}
+		g := productindex.Item{Product: d}
 		if d.Kind == catalog.DocumentSKU {
-			g = domain.CatalogItem{Product: v.Document(d.Parent), Sku: d}
+			g = productindex.Item{Product: v.Document(d.Parent), Sku: d}
 		}
 		g = svc.domain.DecodeProduct(g)
 		return svc.redemption.InSet(project, set, &g, now)

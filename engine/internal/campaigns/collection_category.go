@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +30,7 @@ func (svc *Service) ProductCategories(project uint32, names []string) []ProductC
 		spelt[i] = map[string][]string{}
 	}
 	svc.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
-		g := svc.domain.DecodeProduct(domain.CatalogItem{Product: d})
+		g := svc.domain.DecodeProduct(productindex.Item{Product: d})
 		var metadata map[string]any
 		if json.Unmarshal(g.Metadata(), &metadata) != nil { // no metadata
 			return

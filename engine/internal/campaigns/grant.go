@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/campaignfield"
@@ -143,7 +144,7 @@ func documentGrant(v catalog.View, d *catalog.Document) (*domain.Grant, error) {
 	}
 	switch d.Kind {
 	case catalog.DocumentProduct:
-		var g domain.ProductContent
+		var g productindex.Content
 		if err := domain.ReadContent(d.Body, &g); err != nil || g.GiftCard == nil {
 			return nil, err
 		}

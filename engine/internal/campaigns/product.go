@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,7 +53,7 @@ func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req
 	}
 	d, err := svc.domain.UpsertDocument(ctx, &c, productKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
-			var g domain.ProductContent
+			var g productindex.Content
 			if err := domain.ReadContent(body, &g); err != nil {
 				return nil, err
 			}
@@ -101,7 +102,7 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 	}
 	d, err := svc.domain.UpsertDocument(ctx, &c, SkuKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Parent: parent, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
-			var g domain.ProductContent
+			var g productindex.Content
 			if err := domain.ReadContent(body, &g); err != nil {
 				return nil, err
 			}
@@ -127,7 +128,7 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
 }
 
-func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g *domain.ProductContent) error {
+func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g *productindex.Content) error {
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, "metadata", len(g.Metadata), coupon.MetadataBytesMax); err != nil {
 		return err
 	}
@@ -197,7 +198,7 @@ func (svc *Service) DeleteSKU(ctx context.Context, c core.Call, product, ref str
 func (svc *Service) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
 	g, ok := svc.domain.Products.Of(d)
 	if !ok { // written by a newer version
-		g = new(domain.ProductContent)
+		g = new(productindex.Content)
 	}
 	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
 		Metadata: domain.MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.Card()}
@@ -224,7 +225,7 @@ const skusShown = 500
 func (svc *Service) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	g, ok := svc.domain.Products.Of(d)
 	if !ok {
-		g = new(domain.ProductContent)
+		g = new(productindex.Content)
 	}
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: domain.MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: domain.MetadataOr(g.Metadata),
@@ -239,7 +240,7 @@ func (svc *Service) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	return out
 }
 
-func optPrice(g *domain.ProductContent) wire.Opt[int64] {
+func optPrice(g *productindex.Content) wire.Opt[int64] {
 	if g.Price == nil {
 		return wire.Opt[int64]{}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -21,7 +21,7 @@ func (svc *Service) ProductNames(project uint32) ProductNames {
 	v.EachDocument(project, catalog.DocumentSKU, func(d *catalog.Document) { n.ids[d.ID], n.ids[d.Key] = true, true })
 	v.EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
 		n.ids[d.ID], n.ids[d.Key] = true, true
-		name, g := "", svc.domain.DecodeProduct(domain.CatalogItem{Product: d})
+		name, g := "", svc.domain.DecodeProduct(productindex.Item{Product: d})
 		if g.Product != nil && d.Key != "" && json.Unmarshal(g.Field("name"), &name) == nil {
 			n.byName[plainName(name)] = append(n.byName[plainName(name)], d.Key)
 		}

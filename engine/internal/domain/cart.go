@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -91,24 +92,11 @@ func AppendItems(dst []promo.Item, lines []wire.OrderItem) []promo.Item {
 }
 
 func fillItem(it *promo.Item, w *wire.OrderItem) {
-	it.ProductID, it.SKUID, it.SourceID = w.ProductID, w.SKUID, w.SourceID
-	if it.ProductID == "" {
-		it.ProductID = w.Product.ID
-	}
-
-	if it.SKUID == "" {
-		it.SKUID = w.SKU.ID
-	}
-
+	it.ProductID, it.SKUID = productindex.IDsOf(w)
+	it.SourceID = w.SourceID
 	it.Quantity = w.Quantity.Or(1)
 	it.Amount, it.HasAmount = w.Amount.Get()
-
-	for _, p := range &[...]*wire.Opt[int64]{&w.Price, &w.SKU.Price, &w.Product.Price} {
-		if price, ok := p.Get(); ok {
-			it.Price, it.HasPrice = price, true
-			break
-		}
-	}
+	it.Price, it.HasPrice = productindex.PriceOf(w)
 }
 
 // HomeCurrency returns the project's currency.
@@ -119,6 +107,10 @@ func HomeCurrency(p *catalog.Project) coupon.Currency {
 
 // RoleOf classifies a line by the project's shipping and fee lists.
 func RoleOf(p *catalog.Project, it *promo.Item) promo.Role {
+	if len(p.Shipping)+len(p.Fees) == 0 {
+		return promo.RoleGoods
+	}
+
 	names := func(list []string) bool {
 		return slices.ContainsFunc(list, func(name string) bool { return name == it.ProductID || name == it.SKUID || name == it.SourceID })
 	}

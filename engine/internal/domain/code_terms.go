@@ -1,8 +1,10 @@
 package domain
 
 import (
+	"encoding/binary"
+	"encoding/hex"
 	"encoding/json"
-	"fmt"
+	"iter"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -49,11 +51,33 @@ func (k *termsCache) Of(d *catalog.Document) (*CompiledTerms, bool) {
 // TermsKey returns the document key for a code's text as issued.
 func (svc *Service) TermsKey(p *catalog.Project, issued []byte) string {
 	h := svc.core.Secret.Hash(p.ID, coupon.DomainCode, issued)
-	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
+
+	var key [16]byte
+	binary.BigEndian.PutUint64(key[:], h.Hi)
+	binary.BigEndian.PutUint64(key[8:], h.Lo)
+
+	return hex.EncodeToString(key[:])
 }
 
 // AssignmentOfCode renders the rule assignment of a code or tier, which shares the ID of its terms.
 func AssignmentOfCode(d *catalog.Document, t *CompiledTerms, object, id string) *wire.RuleAssignment {
 	return &wire.RuleAssignment{ID: d.ID, RuleID: t.Rule, RelatedObjectID: id, RelatedObjectType: object,
 		CreatedAt: wire.Time(t.Assigned), Object: "validation_rules_assignment"}
+}
+
+// RulesOfCode yields the validation rules of a campaign, and then that of a code's own terms, which is
+// nil if it was deleted. campaign and terms may be nil.
+func RulesOfCode(v catalog.View, project uint32, campaign *catalog.Campaign, terms *CompiledTerms) iter.Seq[*catalog.ValidationRule] {
+	return func(yield func(*catalog.ValidationRule) bool) {
+		for i := 0; campaign != nil && i < len(campaign.Rules); i++ {
+			if !yield(v.ValidationRule(campaign.Rules[i].Rule)) {
+				return
+			}
+		}
+
+		if terms != nil && terms.Rule != "" {
+			own, _ := v.ValidationRuleByID(project, terms.Rule)
+			yield(own)
+		}
+	}
 }

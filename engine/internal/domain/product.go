@@ -1,58 +1,15 @@
 package domain
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// ProductContent is a stored product or SKU. Its source ID is the document key.
-type ProductContent struct {
-	Name       string                `json:"name,omitempty"`
-	SKU        string                `json:"sku,omitempty"`
-	Price      *int64                `json:"price,omitempty"`
-	Currency   string                `json:"currency,omitempty"`
-	Attributes json.RawMessage       `json:"attributes,omitempty"` // names for a product, values for a SKU
-	ImageURL   string                `json:"image_url,omitempty"`
-	Metadata   wire.Raw              `json:"metadata,omitempty"`
-	GiftCard   *wire.ProductGiftCard `json:"gift_card,omitempty"`
-}
-
-func (g *ProductContent) price() []byte {
-	if g.Price == nil {
-		return nil
-	}
-	return strconv.AppendInt(nil, *g.Price, 10)
-}
-
-// Price returns the SKU's unit price, or else the product's. It returns false for another currency.
-func (g *CatalogItem) Price(p *catalog.Project, currency string) (int64, bool) {
-	if g.Sku != nil && g.SKU.Price != nil {
-		return *g.SKU.Price, cmp.Or(g.SKU.Currency, p.Currency) == currency
-	}
-	if g.Product != nil && g.Content.Price != nil {
-		return *g.Content.Price, p.Currency == currency
-	}
-	return 0, false
-}
-
-// Metadata overlays the SKU's metadata on the product's.
-func (g *CatalogItem) Metadata() wire.Raw {
-	switch {
-	case g.Product == nil && g.Sku == nil:
-		return nil
-	case g.Sku == nil:
-		return g.Content.Metadata
-	case g.Product == nil || len(g.Content.Metadata) == 0:
-		return g.SKU.Metadata
-	}
-	return g.Content.Metadata.Fill(g.SKU.Metadata)
-}
 
 // ReadContent decodes a document body, which is empty for a new one.
 func ReadContent(body []byte, into any) error {
@@ -146,39 +103,32 @@ func (svc *Service) CheckPriced(c *core.Call, p *catalog.Project, items []wire.O
 	return nil
 }
 
-func (svc *Service) LineProduct(v catalog.View, project uint32, requested *wire.OrderItem) CatalogItem {
-	it := ToItem(requested)
-	g := svc.FindProduct(v, project, it.ProductID, it.SKUID, requested.SourceID, requested.RelatedObject)
-	if g.Product == nil && requested.Product.SourceID+requested.SKU.SourceID != "" && EvaluationOf(v.Project(project)) >= wire.EvaluationOfGoods {
-		return svc.FindProduct(v, project, requested.Product.SourceID, requested.SKU.SourceID, "", "")
-	}
-	return g
+// LineProduct looks up the product and SKU of an order line.
+func (svc *Service) LineProduct(v catalog.View, project uint32, requested *wire.OrderItem) productindex.Item {
+	return svc.ProductIndexes.At(v, project).FindLine(requested)
 }
 
-// FindProduct looks up a line's product and SKU.
-func (svc *Service) FindProduct(v catalog.View, project uint32, product, sku, source, object string) (g CatalogItem) {
-	find := func(kind catalog.DocumentKind, ref string) *catalog.Document {
-		if ref == "" {
-			return nil
-		}
-		d, _ := v.DocumentByRef(project, kind, ref)
-		return d
+// FindProduct looks up a product and SKU; see productindex.Index.Find.
+func (svc *Service) FindProduct(v catalog.View, project uint32, product, sku, source, object string) productindex.Item {
+	return svc.ProductIndexes.At(v, project).Find(product, sku, source, object)
+}
+
+func (svc *Service) readCollection(v catalog.View, d *catalog.Document) (productindex.Definition, bool) {
+	set, ok := svc.Sets.Of(v, d)
+	if !ok {
+		return productindex.Definition{}, false
 	}
-	g.Sku, g.Product = find(catalog.DocumentSKU, sku), find(catalog.DocumentProduct, product)
-	if g.Sku == nil && g.Product == nil && object != wire.ObjectSKU {
-		g.Product = find(catalog.DocumentProduct, source)
-	}
-	if g.Sku == nil && g.Product == nil {
-		g.Sku = find(catalog.DocumentSKU, source)
-	}
-	if g.Sku != nil {
-		g.Product = v.Document(g.Sku.Parent)
-	}
-	return svc.DecodeProduct(g)
+
+	return productindex.Definition{Filter: set.Filter, Members: set.Members}, true
+}
+
+// CalendarOf returns how the project's filters read dates.
+func (svc *Service) CalendarOf(p *catalog.Project) productindex.Calendar {
+	return productindex.Calendar{Zone: svc.zoneOrUTC(p.TimeZone), UTCBounds: svc.core.IsLegacy(p)}
 }
 
 // DecodeProduct decodes g's documents, treating unreadable ones as absent.
-func (svc *Service) DecodeProduct(g CatalogItem) CatalogItem {
+func (svc *Service) DecodeProduct(g productindex.Item) productindex.Item {
 	var ok bool
 	if g.Content, ok = svc.Products.Of(g.Product); !ok {
 		g.Product = nil
@@ -188,14 +138,3 @@ func (svc *Service) DecodeProduct(g CatalogItem) CatalogItem {
 	}
 	return g
 }
-
-// Card returns a copy of the gift card settings, or nil.
-func (g *ProductContent) Card() *wire.ProductGiftCard {
-	if g.GiftCard == nil {
-		return nil
-	}
-	card := *g.GiftCard
-	return &card
-}
-
-func (g *CatalogItem) IsCard() bool { return g.Product != nil && g.Content.GiftCard != nil }

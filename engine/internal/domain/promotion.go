@@ -63,6 +63,15 @@ type Tier struct {
 	Counted          []catalog.Limit // Limits plus TierCounters
 }
 
+// CountedIn returns Counted, joined with the limits of the tier's campaign.
+func (t *Tier) CountedIn(c *catalog.Campaign) []catalog.Limit {
+	if len(c.Limits) == 0 {
+		return t.Counted
+	}
+
+	return JoinLimits(c.Limits, t.Counted)
+}
+
 type tierCache struct {
 	core.Decoded[catalog.Document, Tier]
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +16,7 @@ import (
 // condition.
 
 const (
-	MetadataField = "metadata."
+	MetadataField = productindex.MetadataField
 	summaryField  = "summary."
 )
 
@@ -61,7 +61,7 @@ func (f *CustomerFacts) Field(name string) []byte {
 		return memberAt(f.Summary, path)
 	}
 	if getter := customerSegmentFields[name]; getter != nil {
-		return JSONText(getter(f.Profile))
+		return productindex.JSONText(getter(f.Profile))
 	}
 	return nil
 }
@@ -72,18 +72,6 @@ func memberAt(object wire.Raw, path string) []byte {
 	value, _ := object.Field(name)
 	if deeper {
 		return memberAt(value, rest)
-	}
-	return value
-}
-
-// JSONText encodes a JSON string, or returns nil if it is empty.
-func JSONText(text string) []byte {
-	if text == "" {
-		return nil
-	}
-	value, err := json.Marshal(text)
-	if err != nil {
-		panic("encode string: " + err.Error())
 	}
 	return value
 }
@@ -114,7 +102,7 @@ func checkFilter(c *core.Call, text wire.Raw, known func(field string) bool) err
 	return nil
 }
 
-// productFields are the fields of productField other than metadata.
+// productFields are the fields of productindex.Item other than metadata.
 var productFields = []string{"attributes", "created_at", "currency", "id", "image_url", "name", "object", "price", "product_id",
 	"sku", "source_id", "updated_at"}
 
@@ -122,57 +110,4 @@ func ProductFilter(c *core.Call, text wire.Raw) error {
 	return checkFilter(c, text, func(field string) bool {
 		return slices.Contains(productFields, field) || strings.HasPrefix(field, MetadataField)
 	})
-}
-
-// CatalogItem is a catalog product or SKU. A SKU inherits missing fields from its product.
-type CatalogItem struct {
-	Product, Sku *catalog.Document // either may be nil
-	Content      *ProductContent
-	SKU          *ProductContent
-}
-
-func (g *CatalogItem) Field(name string) []byte {
-	if g.Sku == nil {
-		return productField(g.Product, g.Content, name)
-	}
-	if value := productField(g.Sku, g.SKU, name); len(value) > 0 || g.Product == nil {
-		return value
-	}
-	return productField(g.Product, g.Content, name)
-}
-
-func productField(d *catalog.Document, content *ProductContent, name string) []byte {
-	if key, ok := strings.CutPrefix(name, MetadataField); ok {
-		value, _ := content.Metadata.Field(key)
-		return value
-	}
-	switch name {
-	case "id":
-		return JSONText(d.ID)
-	case "source_id":
-		return JSONText(d.Key)
-	case "object":
-		return JSONText(d.Kind.String())
-	case "name":
-		return JSONText(content.Name)
-	case "sku":
-		return JSONText(content.SKU)
-	case "image_url":
-		return JSONText(content.ImageURL)
-	case "currency":
-		return JSONText(content.Currency)
-	case "created_at":
-		return JSONText(coupon.FormatInstant(d.Created))
-	case "updated_at":
-		return JSONText(coupon.FormatInstant(d.Updated))
-	case "product_id":
-		if d.Kind == catalog.DocumentProduct {
-			return JSONText(d.ID)
-		}
-	case "price":
-		return content.price()
-	case "attributes":
-		return content.Attributes
-	}
-	return nil
 }

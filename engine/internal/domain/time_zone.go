@@ -52,10 +52,19 @@ func (svc *Service) CheckZone(c *core.Call, key, field, name string) error {
 // ZoneOf returns the campaign's time zone, or else the project's. A zone unknown to this node falls
 // back to UTC.
 func (svc *Service) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
-	zone, err := svc.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
+	return svc.zoneOrUTC(cmp.Or(c.TimeZone, p.TimeZone))
+}
+
+func (svc *Service) zoneOrUTC(name string) *time.Location {
+	if name == "" {
+		return time.UTC
+	}
+
+	zone, err := svc.Zones.Find(name)
 	if err != nil {
 		return time.UTC
 	}
+
 	return zone
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,19 +30,20 @@ const campaignBit = 1 << 31
 type Entry struct {
 	Campaign *catalog.Campaign
 	Document *catalog.Document // the tier or stack; nil for a campaign of codes
+	Tier     *Tier             // nil for other offers, and if the tier's terms are unreadable
 
 	id        uint32
 	kind      Kind
 	hierarchy int64 // of a tier
 	end       int64 // of a tier; 0 means never
 
-	discountNeeds []need // of the discount, within the scopes of the rules
-	ruleNeeds     []need // of the rules' conditions
+	discountNeeds []postings.Need // of the discount, within the scopes of the rules
+	ruleNeeds     []postings.Need // of the rules' conditions
 
 	// The entry's places in the tables.
-	posted     need
-	postedNear need
-	links      []key
+	posted     postings.Need
+	postedNear postings.Need
+	links      []postings.Key
 	rung       *rung
 }
 
@@ -60,7 +62,7 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 			return nil, nil
 		}
 
-		discount, _ := ix.cache.domain.Discounts.Of(c, new(shard.CodeView))
+		discount, _ := ix.domain.Discounts.Of(c, new(shard.CodeView))
 
 		return &Entry{Campaign: c, id: id, kind: Campaign}, discount
 	}
@@ -75,7 +77,7 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 		return e, nil
 	}
 
-	tier, ok := ix.cache.domain.Tiers.Of(d)
+	tier, ok := ix.domain.Tiers.Of(d)
 	if !ok || tier.Off {
 		return nil, nil
 	}
@@ -85,16 +87,18 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 		e.kind = AutomaticTier
 	}
 
+	e.Tier = ix.compileTier(e, tier)
+
 	return e, &tier.CompiledDiscount
 }
 
 // linkRules returns the readable rules of an offer, and records that the entry depends on them.
 func (ix *Index) linkRules(e *Entry) (rules []*promo.Rules) {
 	link := func(id string) {
-		e.links = append(e.links, nameKey(id))
+		e.links = append(e.links, postings.NameKey(id))
 
 		rule, _ := ix.view.ValidationRuleByID(ix.project, id)
-		if compiled, ok := ix.cache.compile(rule); ok {
+		if compiled, ok := ix.compile(rule); ok {
 			rules = append(rules, compiled)
 		}
 	}
@@ -107,11 +111,11 @@ func (ix *Index) linkRules(e *Entry) (rules []*promo.Rules) {
 		return rules
 	}
 
-	termsKey := ix.cache.domain.TermsKey(ix.view.Project(ix.project), []byte(e.Document.ID))
-	e.links = append(e.links, nameKey(termsKey)) // also without terms, which may be added later
+	termsKey := ix.domain.TermsKey(ix.view.Project(ix.project), []byte(e.Document.ID))
+	e.links = append(e.links, postings.NameKey(termsKey)) // also without terms, which may be added later
 
 	if d, ok := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, termsKey); ok {
-		if terms, ok := ix.cache.domain.Terms.Of(d); ok && terms.Rule != "" {
+		if terms, ok := ix.domain.Terms.Of(d); ok && terms.Rule != "" {
 			link(terms.Rule)
 		}
 	}
@@ -120,11 +124,11 @@ func (ix *Index) linkRules(e *Entry) (rules []*promo.Rules) {
 }
 
 func (ix *Index) setNeeds(e *Entry, discount *promo.Discount, rules []*promo.Rules) {
-	own, _ := hashNeeds(discount.LineNeeds())
+	own, _ := postings.HashNeeds(discount.LineNeeds())
 	e.discountNeeds = ix.admit(nil, own...)
 
 	for _, r := range rules {
-		conditions, fields := hashNeeds(r.LineNeeds())
+		conditions, fields := postings.HashNeeds(r.LineNeeds())
 		e.ruleNeeds = ix.admit(e.ruleNeeds, conditions...)
 		e.links = append(e.links, fields...)
 
@@ -133,9 +137,9 @@ func (ix *Index) setNeeds(e *Entry, discount *promo.Discount, rules []*promo.Rul
 		}
 
 		// A scope without lines does not decline the offer. It only leaves it without effect.
-		scope, _ := hashNeeds(r.Scope().LineNeeds())
+		scope, _ := postings.HashNeeds(r.Scope().LineNeeds())
 		for _, n := range scope {
-			e.discountNeeds = ix.admit(e.discountNeeds, append(n, noEffectCart))
+			e.discountNeeds = ix.admit(e.discountNeeds, append(n, postings.NoEffect))
 		}
 	}
 }
@@ -148,7 +152,7 @@ const (
 )
 
 // admit appends the needs that fit. Omitting one only makes its offer a candidate more often.
-func (t *tables) admit(dst []need, needs ...need) []need {
+func (t *tables) admit(dst []postings.Need, needs ...postings.Need) []postings.Need {
 	for _, n := range needs {
 		limit := needKeysMax
 		if len(n) > shortNeedMax {

@@ -7,12 +7,15 @@ import (
 	"github.com/RaduBerinde/btreemap"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/postings"
 )
 
 // Index holds the enabled offers of a project in one catalog view. It is safe for concurrent use.
 type Index struct {
 	*tables
-	cache   *Cache
+	domain  *domain.Service
+	compile RuleCompiler
 	project uint32
 	view    catalog.View
 }
@@ -20,28 +23,25 @@ type Index struct {
 // tables is the part of an index that views with the same offers share.
 type tables struct {
 	entries  *btreemap.BTreeMap[uint32, *Entry]
-	matching [kinds]postings // entries by one of their needs
-	links    postings        // entries by the rules, terms and line fields that they depend on
-	needKeys int             // in the needs of all entries
+	matching [kinds]postings.Table // entries by one of their needs
+	links    postings.Table        // entries by the rules, terms and line fields that they depend on
+	needKeys int                   // in the needs of all entries
 
-	near    postings // possible near misses that are on no ladder
+	near    postings.Table // possible near misses that are on no ladder
 	rungs   *btreemap.BTreeMap[rung, *Entry]
 	ladders []Ladder
-
-	collections collections
 }
 
 func newTables() *tables {
 	t := &tables{
-		entries:     btreemap.New[uint32, *Entry](treeDegree, cmp.Compare[uint32]),
-		links:       newPostings(),
-		near:        newPostings(),
-		rungs:       btreemap.New[rung, *Entry](treeDegree, compareRungs),
-		collections: newCollections(),
+		entries: postings.NewTree[uint32, *Entry](cmp.Compare[uint32]),
+		links:   postings.NewTable(),
+		near:    postings.NewTable(),
+		rungs:   postings.NewTree[rung, *Entry](compareRungs),
 	}
 
 	for kind := range t.matching {
-		t.matching[kind] = newPostings()
+		t.matching[kind] = postings.NewTable()
 	}
 
 	return t
@@ -49,17 +49,16 @@ func newTables() *tables {
 
 func (t *tables) fork() *tables {
 	next := &tables{
-		entries:     fork(t.entries),
-		links:       t.links.fork(),
-		needKeys:    t.needKeys,
-		near:        t.near.fork(),
-		rungs:       fork(t.rungs),
-		ladders:     slices.Clone(t.ladders),
-		collections: t.collections.fork(),
+		entries:  postings.ForkTree(t.entries),
+		links:    t.links.Fork(),
+		needKeys: t.needKeys,
+		near:     t.near.Fork(),
+		rungs:    postings.ForkTree(t.rungs),
+		ladders:  slices.Clone(t.ladders),
 	}
 
 	for kind := range t.matching {
-		next.matching[kind] = t.matching[kind].fork()
+		next.matching[kind] = t.matching[kind].Fork()
 	}
 
 	return next
@@ -74,37 +73,37 @@ func (ix *Index) withView(v catalog.View) *Index {
 
 // changes holds the ordinals of the objects that differ between two views.
 type changes struct {
-	campaigns, rules, tiers, stacks, terms, collections []uint32
+	campaigns, rules, tiers, stacks, terms []uint32
 }
 
 func (ix *Index) changesTo(v catalog.View) changes {
 	return changes{
-		campaigns:   v.ChangedCampaigns(ix.view, ix.project),
-		rules:       v.ChangedRules(ix.view, ix.project),
-		tiers:       v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTier),
-		stacks:      v.ChangedDocuments(ix.view, ix.project, catalog.DocumentStack),
-		terms:       v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTerms),
-		collections: v.ChangedDocuments(ix.view, ix.project, catalog.DocumentCollection),
+		campaigns: v.ChangedCampaigns(ix.view, ix.project),
+		rules:     v.ChangedRules(ix.view, ix.project),
+		tiers:     v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTier),
+		stacks:    v.ChangedDocuments(ix.view, ix.project, catalog.DocumentStack),
+		terms:     v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTerms),
 	}
 }
 
 func (c changes) isEmpty() bool {
-	return len(c.campaigns)+len(c.rules)+len(c.tiers)+len(c.stacks)+len(c.terms)+len(c.collections) == 0
+	return len(c.campaigns)+len(c.rules)+len(c.tiers)+len(c.stacks)+len(c.terms) == 0
 }
 
-// updatedTo returns the index for another view, which may be older.
-func (ix *Index) updatedTo(v catalog.View) *Index {
+// View satisfies viewcache.Index.
+func (ix *Index) View() catalog.View { return ix.view }
+
+// IsCurrentIn satisfies viewcache.Index.
+func (ix *Index) IsCurrentIn(v catalog.View) bool { return ix.changesTo(v).isEmpty() }
+
+// UpdatedTo satisfies viewcache.Index.
+func (ix *Index) UpdatedTo(v catalog.View) *Index {
 	next, changed := ix.withView(v), ix.changesTo(v)
 	if changed.isEmpty() {
 		return next
 	}
 
 	next.tables = ix.fork()
-
-	for _, ordinal := range changed.collections {
-		next.collections.remove(ordinal)
-		next.addCollection(ordinal)
-	}
 
 	for _, id := range ix.affectedEntries(v, changed) {
 		next.remove(id)
@@ -129,20 +128,20 @@ func (ix *Index) affectedEntries(v catalog.View, changed changes) []uint32 {
 	}
 
 	if ix.entries.Len() == 0 {
-		return distinct(ids) // a new index has no view to look into
+		return postings.Distinct(ids) // a new index has no view to look into
 	}
 
 	for _, ordinal := range changed.rules {
 		rule := cmp.Or(v.ValidationRule(ordinal), ix.view.ValidationRule(ordinal))
-		ids = slices.AppendSeq(ids, ix.links.of(nameKey(rule.ID)))
+		ids = ix.links.AppendIDs(ids, postings.NameKey(rule.ID))
 	}
 
 	for _, ordinal := range changed.terms {
 		terms := cmp.Or(v.Document(ordinal), ix.view.Document(ordinal))
-		ids = slices.AppendSeq(ids, ix.links.of(nameKey(terms.Key)))
+		ids = ix.links.AppendIDs(ids, postings.NameKey(terms.Key))
 	}
 
-	return distinct(ids)
+	return postings.Distinct(ids)
 }
 
 // add indexes an offer if it exists and is enabled.
@@ -158,11 +157,11 @@ func (ix *Index) add(id uint32) {
 		ix.addNearMiss(e, discount, rules)
 	}
 
-	e.posted = ix.matching[e.kind].rarest(slices.Concat(e.discountNeeds, e.ruleNeeds))
+	e.posted = ix.matching[e.kind].Rarest(slices.Concat(e.discountNeeds, e.ruleNeeds))
 
 	ix.entries.ReplaceOrInsert(id, e)
-	ix.matching[e.kind].add(e.posted, id)
-	ix.links.add(e.links, id)
+	ix.matching[e.kind].Add(e.posted, id)
+	ix.links.Add(e.links, id)
 }
 
 func (ix *Index) remove(id uint32) {
@@ -171,8 +170,8 @@ func (ix *Index) remove(id uint32) {
 		return
 	}
 
-	ix.matching[e.kind].remove(e.posted, id)
-	ix.links.remove(e.links, id)
+	ix.matching[e.kind].Remove(e.posted, id)
+	ix.links.Remove(e.links, id)
 	ix.removeNearMiss(e)
 
 	for _, n := range slices.Concat(e.discountNeeds, e.ruleNeeds) {

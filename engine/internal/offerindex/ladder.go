@@ -76,8 +76,8 @@ func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.
 	// A gift's own free units change the amount that its rules see.
 	isSortable := len(thresholds) == 1 && discount.Kind != promo.Unit
 	if !isSortable || len(e.ruleNeeds) > 0 {
-		e.postedNear = t.near.rarest(e.ruleNeeds)
-		t.near.add(e.postedNear, e.id)
+		e.postedNear = t.near.Rarest(e.ruleNeeds)
+		t.near.Add(e.postedNear, e.id)
 
 		return
 	}
@@ -93,7 +93,7 @@ func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.
 }
 
 func (t *tables) removeNearMiss(e *Entry) {
-	t.near.remove(e.postedNear, e.id)
+	t.near.Remove(e.postedNear, e.id)
 
 	if e.rung != nil {
 		t.rungs.Delete(*e.rung)

@@ -5,6 +5,9 @@ import (
 	"slices"
 
 	"github.com/RaduBerinde/btreemap"
+
+	"github.com/scrip-engine/scrip/engine/internal/postings"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 )
 
 // Query selects offers. Results are unexpired, and ordered by campaign and hierarchy.
@@ -19,26 +22,24 @@ type Query struct {
 	CreatedAt int64
 }
 
-// Match returns the offers that may apply to a cart.
-func (ix *Index) Match(lines []Line, q Query) []*Entry {
+// Match returns the offers that may apply to a cart. The result is valid until s is used again.
+func (ix *Index) Match(s *Search, lines []productindex.Line, q Query) []*Entry {
 	if ix.entries.Len() == 0 {
 		return nil
 	}
 
-	cart := ix.keysOf(lines)
-	if q.NoEffect {
-		cart[noEffectCart] = true
-	}
+	s.Reset()
+	s.setCart(ix, lines, q.NoEffect)
 
-	var found []*Entry
+	found := s.found
 	for _, kind := range q.Kinds {
-		found = ix.appendPosted(found, ix.matching[kind], cart)
+		found = ix.appendPosted(found, &ix.matching[kind], s)
 	}
 
-	found = slices.DeleteFunc(found, func(e *Entry) bool { return !cart.meets(e.discountNeeds) })
+	found = slices.DeleteFunc(found, func(e *Entry) bool { return !s.meets(e.discountNeeds) })
 
 	if q.NearMisses {
-		found = ix.appendPosted(found, ix.near, cart)
+		found = ix.appendPosted(found, &ix.near, s)
 	}
 
 	if q.CreatedAt != 0 {
@@ -49,7 +50,9 @@ func (ix *Index) Match(lines []Line, q Query) []*Entry {
 		}
 	}
 
-	return ix.arrange(found, q.Kinds)
+	s.found = ix.arrange(found, q.Kinds)
+
+	return s.found
 }
 
 // All returns the offers of some kinds, whatever they need.
@@ -69,16 +72,11 @@ func (ix *Index) eachEntry() iter.Seq2[uint32, *Entry] {
 }
 
 // appendPosted appends the entries under the cart's keys whose rules the cart may meet.
-func (ix *Index) appendPosted(found []*Entry, p postings, cart cartKeys) []*Entry {
-	ids := make([]uint32, 0, len(cart))
-	for k := range cart {
-		ids = slices.AppendSeq(ids, p.of(k))
-	}
+func (ix *Index) appendPosted(found []*Entry, table *postings.Table, s *Search) []*Entry {
+	s.ids = postings.Distinct(table.AppendIDs(s.ids[:0], s.keys...))
 
-	found = slices.Grow(found, len(ids))
-
-	for _, id := range distinct(ids) {
-		if _, e, _ := ix.entries.Get(id); cart.meets(e.ruleNeeds) {
+	for _, id := range s.ids {
+		if _, e, _ := ix.entries.Get(id); s.meets(e.ruleNeeds) {
 			found = append(found, e)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -285,7 +286,7 @@ func (s *cardSale) rejectDelivery(line int, bad *deliveryError) error {
 }
 
 // newCard returns the card that each unit of a line sells.
-func (s *cardSale) newCard(i int, g *domain.CatalogItem) (card shard.SoldCard, err error) {
+func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, err error) {
 	it, terms, now := domain.ToItem(&s.now.Items[i]), g.Content.GiftCard, s.e.core.Clock.UnixMilli()
 	m, ok := s.v.CampaignByRef(s.p.Ordinal, terms.Campaign)
 	if !ok {

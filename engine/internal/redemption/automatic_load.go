@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -25,6 +26,8 @@ type automaticMode struct {
 	enabled    bool
 	selects    bool // new promotions may join the order
 	candidates int  // trailing entries of Input.Codes
+
+	quoteIsVoid bool // an attempt has found that the session's quote is for another cart
 
 	onOrder redeemedOffers
 	replays bool // the receipt is an earlier request on the order, under any key
@@ -111,7 +114,7 @@ func (ld *loader) loadCandidates() error {
 	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(tiers)), len(tiers)
 
 	for i, tier := range tiers {
-		ref := ld.Service.domain.RefByText(ld.Project, []byte(tier.id))
+		ref := ld.codeOf(tier)
 		ref.Query.Session = ld.session.name
 		ref.Prefetch()
 
@@ -129,22 +132,43 @@ func (ld *loader) loadCandidates() error {
 // candidateTier is a tier that selection considers.
 type candidateTier struct {
 	id    string
-	entry *offerindex.Entry // nil unless the index found it
+	entry *offerindex.Entry // nil unless the index has compiled the tier
+}
+
+// newCandidateTier accepts a nil entry.
+func newCandidateTier(id string, entry *offerindex.Entry) candidateTier {
+	if entry == nil || entry.Tier == nil {
+		return candidateTier{id: id}
+	}
+
+	return candidateTier{id: id, entry: entry}
+}
+
+func (ld *loader) codeOf(tier candidateTier) domain.CodeRef {
+	if tier.entry == nil {
+		return ld.Service.domain.RefByText(ld.Project, []byte(tier.id))
+	}
+
+	ref := tier.entry.Tier.Code
+	ref.Query.Rules = domain.RulesOf(ld.Project) // the index does not follow the project's settings
+
+	return ref
 }
 
 // candidateTiers returns the candidates that the request does not name.
 func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
-	required := slices.Concat(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service))
-	listed := ld.markNamedTiers(required)
+	required := append(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service)...)
+	listed := slices.Grow(ld.markNamedTiers(required), len(required))
+	tiers = make([]candidateTier, 0, len(required))
 
 	for _, id := range required {
-		if !listed[id] {
-			listed[id] = true
-			tiers = append(tiers, candidateTier{id: id})
+		if !slices.Contains(listed, id) {
+			listed = append(listed, id)
+			tiers = append(tiers, newCandidateTier(id, ld.offerIndex().FindTier(id)))
 		}
 	}
 
-	if !ld.automatic.selects {
+	if !ld.automatic.selects || ld.reliesOnQuote() {
 		return tiers, nil
 	}
 
@@ -152,19 +176,20 @@ func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
 	tiers = slices.Grow(tiers, len(matching))
 
 	for _, tier := range matching {
-		if !listed[tier.Document.ID] && ld.isSelectable(tier.Campaign) {
-			tiers = append(tiers, candidateTier{tier.Document.ID, tier})
+		if !slices.Contains(listed, tier.Document.ID) && ld.isSelectable(tier.Campaign) {
+			tiers = append(tiers, newCandidateTier(tier.Document.ID, tier))
 		}
 	}
 
 	return tiers, err
 }
 
+// reliesOnQuote reports whether the request loads only the promotions of its session's quote.
+func (in *Input) reliesOnQuote() bool { return in.fixedPrice != nil && !in.automatic.quoteIsVoid }
+
 // markNamedTiers leaves a named tier to selection if that could pick it anyway, so that it applies
 // once and at the same price. It returns the IDs of all named tiers.
-func (ld *loader) markNamedTiers(required []string) map[string]bool {
-	ids := map[string]bool{}
-
+func (ld *loader) markNamedTiers(required []string) (ids []string) {
 	for i := range ld.named() {
 		code := &ld.Codes[i]
 		if !code.isTier() {
@@ -174,7 +199,7 @@ func (ld *loader) markNamedTiers(required []string) map[string]bool {
 		id := code.requested.ID
 		tier, exists := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, id)
 
-		ids[id] = true
+		ids = append(ids, id)
 		code.automatic = slices.Contains(required, id) || exists && ld.isSelectable(ld.View.Campaign(tier.Campaign))
 	}
 
@@ -188,7 +213,15 @@ func (co *Checkout) evaluateCart(ctx context.Context) error {
 	}
 
 	co.automatic.cancelled = ctx.Err
-	co.setEvaluation(evaluate(&co.Input))
+
+	if !co.reliesOnQuote() {
+		co.setEvaluation(evaluate(&co.Input))
+	} else if quoted := evaluateQuoted(&co.Input); quoted != nil {
+		co.setEvaluation(quoted)
+	} else {
+		co.automatic.quoteIsVoid = true
+		return errReload
+	}
 
 	if ctx.Err() != nil {
 		return core.FailWith(co.Call, wire.KeyUnavailable, messages.CartDeadline)

@@ -64,6 +64,7 @@ func (co *Checkout) Release() {
 
 func (co *Checkout) reset() {
 	co.setEvaluation(nil)
+	co.releaseCarts()
 	buf := co.buf
 	buf.reset()
 	*co = Checkout{}
@@ -126,9 +127,12 @@ func (co *Checkout) errContended() error {
 	return core.Fail(co.Call, wire.KeyUnavailable, "The code was modified concurrently; try again")
 }
 
-// evaluateInput evaluates what was loaded. The customer's order history is loaded only after a
-// rule has asked for it.
+// evaluateInput evaluates what was loaded.
 func (co *Checkout) evaluateInput(ctx context.Context) error {
+	if co.req.Order != nil { // otherwise the journal position is unknown; see markJournalPos
+		co.orderHistory.source = historySource{loader: &co.loader, ctx: ctx}
+	}
+
 	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}

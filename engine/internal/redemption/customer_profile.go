@@ -11,6 +11,13 @@ import (
 type profileCache struct {
 	profile domain.Profile
 	known   bool // the request names a customer
+
+	segments []segmentAnswer // those that rules have tested
+}
+
+type segmentAnswer struct {
+	segment       string
+	member, known bool
 }
 
 // customerProfile decrypts the customer's profile on first use. It returns nil without a customer.

@@ -12,7 +12,7 @@ import (
 
 // evaluate applies the input's codes to its order, each to what the preceding ones left. It commits
 // nothing; the shard repeats the limit checks when it applies the command. Rules read customer
-// profiles and segment totals on demand, and mark the input if they need the order history.
+// profiles, segment totals and the order history on demand.
 func evaluate(in *Input) *Evaluation {
 	if ev := evaluateQuoted(in); ev != nil {
 		return ev

@@ -158,7 +158,7 @@ func (ev *Evaluation) withAllocation(details []byte, step *promo.Step) []byte {
 
 // Attributes returns the line's fields that a collection's filter can read, besides its IDs and price.
 func (k *resolvedLine) Attributes() string {
-	it := k.item
+	it := k.Requested
 
 	return strings.Join([]string{string(it.Metadata), string(it.SKU.Metadata), string(it.Product.Metadata), it.SKU.SKU, it.Product.Name}, "\x00")
 }

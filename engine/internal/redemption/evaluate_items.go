@@ -97,8 +97,7 @@ const noShippingLine = "The order has no shipping item, so the shipping cost is 
 // IsMerchandise reports whether a line is neither shipping, a fee nor a gift card that the order sells.
 func (svc *Service) IsMerchandise(project uint32, item *wire.OrderItem) bool {
 	v := svc.core.Catalog.View()
-	line := resolvedLine{svc.catalogEvaluation(v, v.Project(project)), svc.domain.LineProduct(v, project, item), item}
-	it := domain.ToItem(item)
-	it.Role = line.role(domain.RoleOf(line.ev.Project, &it))
-	return it.IsGoods()
+	product := svc.domain.LineProduct(v, project, item)
+
+	return isMerchandise(v.Project(project), &product, item)
 }

@@ -1,14 +1,10 @@
 package redemption
 
 import (
-	"cmp"
-	"slices"
-	"strconv"
-	"strings"
-
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/internal/idfilter"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,53 +12,38 @@ import (
 // This file resolves an order's products and its customer's segments. Products are looked up only
 // if the project has any, and the customer only when a rule needs them.
 
-// resolvedLine is an order line with its catalog product.
+// resolvedLine is an order line as one evaluation sees it.
 type resolvedLine struct {
+	*productindex.Line
 	ev *Evaluation
-	domain.CatalogItem
-	item *wire.OrderItem
 }
 
 var _ promo.Known = (*resolvedLine)(nil)
 
 // ItemAt resolves an order line for evaluating rules at a given time.
 func (svc *Service) ItemAt(project uint32, item *wire.OrderItem, at int64) promo.Item {
-	v := svc.core.Catalog.View()
-	it := domain.ToItem(item)
-	ev := svc.catalogEvaluation(v, v.Project(project))
+	ev := svc.lineEvaluation(project, item)
 	ev.Now = at
-	it.Known = &resolvedLine{ev, svc.domain.LineProduct(v, project, item), item}
+
+	it := domain.ToItem(item)
+	it.Known = &resolvedLine{&ev.resolved.Lines[0], ev}
+
 	return it
 }
 
-// resolveLines looks up the order's products and fills in missing names, prices, metadata and IDs. It
-// copies the order, because the request is fingerprinted.
+// resolveLines looks up the order's products and fills in missing names, prices, metadata and IDs.
 func (ev *Evaluation) resolveLines() {
 	ev.Order, ev.lines, ev.freeUnits = ev.effectiveOrder(), ev.lines[:0], ev.freeUnits[:0]
-	if ev.Order == nil || len(ev.Order.Items) == 0 || !ev.Service.domain.HasProducts(ev.View, ev.Project.Ordinal) && !ev.Service.hasCollections(ev.View, ev.Project) {
+	if ev.Order == nil || len(ev.Order.Items) == 0 || !ev.hasCatalog() {
 		return
 	}
-	some, size := false, ev.orderBytes+len(ev.req.Metadata)+len(ev.req.TrackingID)
-	for i := range ev.Order.Items {
-		requested := &ev.Order.Items[i]
-		k := resolvedLine{ev, ev.Service.domain.LineProduct(ev.View, ev.Project.Ordinal, requested), requested}
-		ev.lines = append(ev.lines, k)
-		some = some || k.Product != nil || k.Sku != nil
-		size += k.Size()
+
+	ev.resolved = ev.resolveCart(ev.Order.Items)
+	for i := range ev.resolved.Lines {
+		ev.lines = append(ev.lines, resolvedLine{&ev.resolved.Lines[i], ev})
 	}
-	if !some {
-		return
-	}
-	full := *ev.Order
-	full.Items = slices.Clone(full.Items) // responses retain them
-	currency := cmp.Or(full.Currency, ev.Project.Currency)
-	for i := range ev.lines {
-		ev.lines[i].FillPrice(ev.Project, &full.Items[i], currency)
-		if size <= coupon.KeptBytesMax { // otherwise too large to store
-			ev.lines[i].Fill(&full.Items[i])
-		}
-	}
-	ev.Order = &full
+
+	ev.Order = ev.completeOrder(ev.Order, ev.resolved)
 }
 
 // AttachProducts exposes the resolved products to rules and discounts. Gift cards do not count as
@@ -70,104 +51,31 @@ func (ev *Evaluation) resolveLines() {
 func (ev *Evaluation) AttachProducts() {
 	for i := range ev.lines {
 		it := &ev.Cart.Order.Items[i]
-		it.Known, it.Role = &ev.lines[i], ev.lines[i].role(it.Role)
+		it.Known, it.Role = &ev.lines[i], roleOf(ev.Project, &ev.lines[i].Item, it.Role)
 	}
-}
-
-// hasCollections reports whether a line could match a collection by its own fields.
-func (svc *Service) hasCollections(v catalog.View, p *catalog.Project) bool {
-	return domain.EvaluationOf(p) >= wire.EvaluationOfGoods && v.HasDocuments() && v.CountDocuments(p.Ordinal, catalog.DocumentCollection) > 0
 }
 
 // In satisfies promo.Known.
 func (k *resolvedLine) In(collection string) promo.Answer {
+	ev := k.ev
+	ev.readProducts = true
+	ev.resolved.SetTime(ev.Now)
+
+	return k.Line.In(collection, ev.PurchasedOnly)
+}
+
+// CatalogIDs returns the IDs for which Is can report true, so that most lines need no such call.
+func (k *resolvedLine) CatalogIDs() *idfilter.Filter {
 	k.ev.readProducts = true
-	v := k.ev.View
-	d, ok := v.DocumentByRef(k.ev.Project.Ordinal, catalog.DocumentCollection, collection)
-	if !ok {
-		return promo.Unknown
-	}
-	if of, hasPrefix := strings.CutPrefix(k.item.SourceID, wire.SourceOfCollection); hasPrefix || of == wire.SourceOther {
-		return promo.AnswerOf(hasPrefix && (of == d.ID || of == d.Key))
-	}
-	set, ok := k.ev.Service.domain.Sets.Of(v, d)
-	if !ok {
-		return promo.Unknown
-	}
-	if k.ev.PurchasedOnly && set.Filter != nil {
-		if !k.isMerchandise() {
-			return promo.No // a filter such as "not on sale" must not match shipping
-		}
-		return promo.AnswerOf(k.ev.Service.customers.MeetsFilter(k.ev.Project, set.Filter, k.ev.Now, k.field))
-	}
-	return promo.AnswerOf(k.ev.Service.InSet(k.ev.Project, set, &k.CatalogItem, k.ev.Now))
+
+	return &k.IDs
 }
 
-// isMerchandise excludes shipping, fees and gift cards.
-func (k *resolvedLine) isMerchandise() bool {
-	it := domain.ToItem(k.item)
-	it.Role = k.role(domain.RoleOf(k.ev.Project, &it))
-	return it.IsGoods()
-}
+// InSet reports whether a product or SKU is in a collection.
+func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *productindex.Item, now int64) bool {
+	definition := productindex.Definition{Filter: set.Filter, Members: set.Members}
 
-// role refines a line's role by its product, since a register may send Scrip's ID where the project
-// lists the source ID.
-func (k *resolvedLine) role(requested promo.Role) promo.Role {
-	switch {
-	case k.IsCard():
-		return promo.RoleFee
-	case requested != promo.RoleGoods:
-		return requested
-	}
-	var known promo.Item
-	if k.Product != nil {
-		known.ProductID = k.Product.Key
-	}
-	if k.Sku != nil {
-		known.SKUID = k.Sku.Key
-	}
-	return domain.RoleOf(k.ev.Project, &known)
-}
-
-// field returns a field for a filter. Line metadata overrides the product's, and an unknown product
-// is described by the line.
-func (k *resolvedLine) field(name string) []byte {
-	it := k.item
-	if key, ok := strings.CutPrefix(name, domain.MetadataField); ok {
-		for _, requested := range [...]wire.Raw{it.Metadata, it.SKU.Metadata, it.Product.Metadata} {
-			if value, ok := requested.Field(key); ok {
-				return value
-			}
-		}
-	}
-	if k.Product != nil || k.Sku != nil {
-		return k.CatalogItem.Field(name)
-	}
-	switch named := domain.ToItem(it); name {
-	case "id":
-		return domain.JSONText(cmp.Or(named.SKUID, named.ProductID, named.SourceID))
-	case "source_id":
-		return domain.JSONText(cmp.Or(named.SourceID, named.SKUID, named.ProductID))
-	case "name":
-		return domain.JSONText(cmp.Or(it.SKU.SKU, it.Product.Name))
-	case "price":
-		if named.HasPrice {
-			return strconv.AppendInt(nil, named.Price, 10)
-		}
-	}
-	return nil
-}
-
-// InSet reports whether a product or SKU is in a collection. A listed product includes its SKUs; a
-// filter tests the item itself.
-func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *domain.CatalogItem, now int64) bool {
-	if g.Product == nil && g.Sku == nil {
-		return false
-	}
-	if set.Filter != nil {
-		return svc.customers.MeetsFilter(p, set.Filter, now, g.Field)
-	}
-	return g.Sku != nil && set.Members.Has(uint64(g.Sku.Ordinal)) || g.Product != nil && set.Members.Has(uint64(g.Product.Ordinal))
+	return definition.Contains(g, svc.domain.CalendarOf(p), now)
 }
 
 // Is satisfies promo.Known.
@@ -215,6 +123,12 @@ func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, price
 // inSegment tests the request's customer against a segment, named by ID or name. known is false if
 // either is missing.
 func (in *Input) inSegment(segment string) (member, known bool) {
+	for i := 0; in.profile != nil && i < len(in.profile.segments); i++ {
+		if answer := &in.profile.segments[i]; answer.segment == segment {
+			return answer.member, answer.known
+		}
+	}
+
 	d, ok := in.View.DocumentByRef(in.Project.Ordinal, catalog.DocumentSegment, segment)
 	if !ok {
 		return false, false
@@ -223,12 +137,20 @@ func (in *Input) inSegment(segment string) (member, known bool) {
 	if profile == nil {
 		return false, false
 	}
-	return in.Service.customers.InSegment(in.View, in.Project, d, profile, in.Customer.Guests)
+
+	member, known = in.Service.customers.InSegment(in.View, in.Project, d, profile, in.Customer.Guests)
+	in.profile.segments = append(in.profile.segments, segmentAnswer{segment, member, known})
+
+	return member, known
 }
 
-// catalogEvaluation returns an evaluation without a request, for matching lines against the catalog.
-func (svc *Service) catalogEvaluation(v catalog.View, p *catalog.Project) *Evaluation {
+// lineEvaluation returns an evaluation without a request, for matching one line against the catalog.
+func (svc *Service) lineEvaluation(project uint32, item *wire.OrderItem) *Evaluation {
+	v := svc.core.Catalog.View()
+
 	ev := new(Evaluation)
-	ev.Input = &Input{Service: svc, View: v, Project: p}
+	ev.Input = &Input{Service: svc, View: v, Project: v.Project(project)}
+	ev.resolved = ev.resolveCart([]wire.OrderItem{*item})
+
 	return ev
 }

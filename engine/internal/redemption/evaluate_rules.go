@@ -58,17 +58,17 @@ type orderAmounts struct{ amount, initial, total int64 }
 // loadRules loads the validation rules of the code and its campaign.
 func (ld *loader) loadRules(p *Redeemable) {
 	p.Rules = nil
-	if !p.exists {
-		return
-	}
-	if p.Campaign != nil {
-		for i := range p.Campaign.Rules {
-			ld.addRule(p, ld.View.ValidationRule(p.Campaign.Rules[i].Rule))
+
+	switch {
+	case !p.exists:
+	case p.indexed != nil:
+		for _, rule := range p.indexed.Tier.Rules {
+			p.Rules = append(p.Rules, PartRule{ValidationRule: rule.Stored, Rules: rule.Compiled})
 		}
-	}
-	if p.terms != nil && p.terms.Rule != "" {
-		own, _ := ld.View.ValidationRuleByID(ld.Project.Ordinal, p.terms.Rule)
-		ld.addRule(p, own)
+	default:
+		for rule := range domain.RulesOfCode(ld.View, ld.Project.Ordinal, p.Campaign, p.terms) {
+			ld.addRule(p, rule)
+		}
 	}
 }
 
@@ -178,11 +178,8 @@ func (k *RuleContext) IsHolder() bool {
 	return holder != (coupon.ID{}) && holder == k.Ev.Customer.EffectiveID()
 }
 
-// Past returns the customer's order history. If that is not loaded, the attempt is repeated.
-func (k *RuleContext) Past() promo.Past {
-	past, _ := k.Ev.Past()
-	return past
-}
+// Past returns the customer's order history.
+func (k *RuleContext) Past() promo.Past { return k.Ev.Past() }
 
 // InSegment reports whether the customer is in a segment.
 func (k *RuleContext) InSegment(segment string) (in, known bool) { return k.Ev.inSegment(segment) }

@@ -22,6 +22,7 @@ type Evaluation struct {
 type evaluationState struct {
 	*Input
 	Order         *wire.Order      // the request's order, completed from the catalog
+	resolved      *resolvedCart    // its lines with their products; nil if the project has no catalog
 	storedLines   []wire.OrderItem // its lines as the command stores them
 	priced        coupon.Outcome   // OK if the order has a valid amount
 	stepsBefore   int              // leading steps of stack that belong to earlier requests

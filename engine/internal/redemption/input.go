@@ -42,6 +42,7 @@ type Input struct {
 	cancelled  bool             // the stored order is cancelled
 	replaces   *replacement     // the redemptions that an order change replaces, or nil
 
+	carts     cartState
 	automatic automaticMode
 }
 

@@ -10,7 +10,7 @@ import (
 
 // pooledCodesMax bounds the per-code state that is kept between requests. It covers the promotions
 // that a large cart matches.
-const pooledCodesMax = 32
+const pooledCodesMax = 256
 
 // fromPool returns a pooled value, or a new one.
 func fromPool[T any](pool *sync.Pool) *T {

@@ -15,18 +15,33 @@ import (
 // history has changed since, and the request is retried. Of two concurrent first orders, exactly
 // one is therefore the first.
 
-// customerHistory is loaded on demand.
+// customerHistory is loaded when the first rule reads it.
 type customerHistory struct {
 	needed bool // by a rule
 	loaded bool // in this attempt
 	promo.Past
+
+	source historySource
 }
 
-// Past returns the customer's order history. If that is not loaded yet, it returns false and forces
-// another attempt.
-func (in *Input) Past() (promo.Past, bool) {
-	in.orderHistory.needed = true
-	return in.orderHistory.Past, in.orderHistory.loaded
+// historySource lets an evaluation load the history. The zero value loads nothing.
+type historySource struct {
+	loader *loader
+	ctx    context.Context
+	err    error
+}
+
+// Past returns the customer's order history. If that cannot be loaded, checkHistory rejects the result
+// of the evaluation.
+func (in *Input) Past() promo.Past {
+	history := &in.orderHistory
+	history.needed = true
+
+	if source := &history.source; !history.loaded && source.loader != nil {
+		source.err = source.loader.LoadOrderHistory(source.ctx)
+	}
+
+	return history.Past
 }
 
 // LoadOrderHistory loads the history if a rule needs it.
@@ -34,7 +49,7 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 	if !ld.orderHistory.needed {
 		return nil
 	}
-	ld.orderHistory = customerHistory{needed: true, loaded: true}
+	ld.orderHistory.loaded, ld.orderHistory.Past = true, promo.Past{}
 	past := &ld.orderHistory.Past
 	ids := ld.customerIDs()
 	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
@@ -115,6 +130,9 @@ func (ld *loader) newestOf(ids []coupon.ID) (seq uint64) {
 // checkHistory returns errReload if a rule needs the customer's order history and it was not
 // loaded, or has changed since.
 func (ld *loader) checkHistory() error {
+	if err := ld.orderHistory.source.err; err != nil {
+		return err
+	}
 	if ld.orderHistory.needed && (!ld.orderHistory.loaded || ld.Group != nil && ld.newestOf(ld.customerIDs()) > ld.journalPos) {
 		return errReload
 	}

@@ -44,7 +44,7 @@ type Redeemable struct {
 
 	// automatic marks a tier that selection decides on, whether or not the request names it.
 	automatic bool
-	// indexed is the entry of such a tier in the offer index of the current view, or nil.
+	// indexed is the entry of such a tier in the offer index of the current view, or nil. It has a Tier.
 	indexed *offerindex.Entry
 	// reported marks a tier of an automatic campaign in an offline sale.
 	reported bool
@@ -107,13 +107,20 @@ func (p *Redeemable) storedCampaign(v catalog.View) *catalog.Campaign {
 	return v.Campaign(p.Look.View.Campaign)
 }
 
-// storedTier returns the document of the requested tier.
-func (p *Redeemable) storedTier(ld *loader) (*catalog.Document, bool) {
+// storedTier returns the requested tier, or false if it is missing or unreadable.
+func (p *Redeemable) storedTier(ld *loader) (*catalog.Document, *domain.Tier, bool) {
 	if p.indexed != nil {
-		return p.indexed.Document, true
+		return p.indexed.Document, p.indexed.Tier.Tier, true
 	}
 
-	return ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+	d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+	if !ok {
+		return nil, nil, false
+	}
+
+	tier, ok := ld.Service.domain.Tiers.Of(d)
+
+	return d, tier, ok
 }
 
 func (p *Redeemable) loadCampaignFacts(ld *loader) {

@@ -19,10 +19,10 @@ func (p *Redeemable) limitsOf(reads bool) []catalog.Limit {
 		return nil
 	case p.promotion == nil || reads && len(p.promotion.Limits) == 0:
 		return p.Campaign.Limits
-	case len(p.Campaign.Limits) == 0:
-		return p.promotion.Counted
+	case p.indexed != nil:
+		return p.indexed.Tier.Counted
 	}
-	return domain.JoinLimits(p.Campaign.Limits, p.promotion.Counted)
+	return p.promotion.CountedIn(p.Campaign)
 }
 
 func (p *Redeemable) isTier() bool {
@@ -44,12 +44,8 @@ func (p *Redeemable) nonVoucherObject() string {
 // loadTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
 // unreadable.
 func (p *Redeemable) loadTier(ld *loader) bool {
-	d, ok := p.storedTier(ld)
+	d, t, ok := p.storedTier(ld)
 	if !ok || p.Campaign == nil || d.Campaign != p.Campaign.Ordinal {
-		return false
-	}
-	t, ok := ld.Service.domain.Tiers.Of(d)
-	if !ok {
 		return false
 	}
 	p.tier, p.promotion = d, t

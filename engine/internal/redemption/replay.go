@@ -78,6 +78,7 @@ func (r *Replayer) SelectAutomatically(on bool) {
 
 // SetOrder selects the order to evaluate. id is zero for a guest, and need not exist in any shard.
 func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer *wire.Customer, past promo.Past) {
+	r.co.releaseCarts() // the caller may reuse the order's memory
 	r.request.Order, r.request.Now, r.request.Customer = order, wire.Time(at), nil
 	r.co.Customer = customers.CustomerRef{}
 	if id != (coupon.ID{}) {

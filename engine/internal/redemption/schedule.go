@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -42,16 +43,9 @@ func (p *Redeemable) addWindow(ld *loader, w window) {
 
 // loadTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
 func (p *Redeemable) loadTerms(ld *loader) {
-	p.terms = nil
-	d := ld.Service.render.TermsOf(ld.View, ld.Project, p.Look.View.Code)
-	if d == nil {
-		return
-	}
-	terms, ok := ld.Service.domain.Terms.Of(d)
-	if p.closed = p.closed || !ok; !ok {
-		return
-	}
-	if p.terms = terms; terms.CompiledSchedule == nil {
+	terms, readable := p.storedTerms(ld)
+	p.terms, p.closed = terms, p.closed || !readable
+	if terms == nil || terms.CompiledSchedule == nil {
 		return
 	}
 	start := p.Look.View.Created
@@ -59,6 +53,20 @@ func (p *Redeemable) loadTerms(ld *loader) {
 		start = p.Look.View.From
 	}
 	p.addWindow(ld, window{terms.CompiledSchedule, start})
+}
+
+// storedTerms returns the code's own terms, or nil.
+func (p *Redeemable) storedTerms(ld *loader) (terms *domain.CompiledTerms, readable bool) {
+	if p.indexed != nil {
+		return p.indexed.Tier.Terms, true
+	}
+
+	d := ld.Service.render.TermsOf(ld.View, ld.Project, p.Look.View.Code)
+	if d == nil {
+		return nil, true
+	}
+
+	return ld.Service.domain.Terms.Of(d)
 }
 
 // loadSchedule loads the campaign's schedule. An unreadable one, from a newer version, fails

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,7 +15,7 @@ const preflightProducts = 100
 
 // pricedProducts returns one-unit lines for the first matching products with a price, cheapest
 // first.
-func (svc *Service) pricedProducts(p *catalog.Project, is func(*domain.CatalogItem) bool) (lines []wire.OrderItem) {
+func (svc *Service) pricedProducts(p *catalog.Project, is func(*productindex.Item) bool) (lines []wire.OrderItem) {
 	v := svc.core.Catalog.View()
 	if !svc.domain.HasProducts(v, p.Ordinal) {
 		return nil
@@ -25,9 +25,9 @@ func (svc *Service) pricedProducts(p *catalog.Project, is func(*domain.CatalogIt
 			if len(lines) == preflightProducts {
 				return
 			}
-			g := domain.CatalogItem{Product: d}
+			g := productindex.Item{Product: d}
 			if kind == catalog.DocumentSKU {
-				g = domain.CatalogItem{Product: v.Document(d.Parent), Sku: d}
+				g = productindex.Item{Product: v.Document(d.Parent), Sku: d}
 			}
 			g = svc.domain.DecodeProduct(g)
 			if price, ok := g.Price(p, p.Currency); ok && price > 0 && !g.IsCard() && is(&g) {
@@ -43,7 +43,7 @@ func (svc *Service) pricedProducts(p *catalog.Project, is func(*domain.CatalogIt
 
 // productCarts returns carts of increasing size across the price range.
 func (svc *Service) productCarts(p *catalog.Project) (carts []wire.Order) {
-	lines := svc.pricedProducts(p, func(*domain.CatalogItem) bool { return true })
+	lines := svc.pricedProducts(p, func(*productindex.Item) bool { return true })
 	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
 		var o wire.Order
 		for i := range n {
@@ -64,7 +64,7 @@ func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfal
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}
-		lines := svc.pricedProducts(p, func(g *domain.CatalogItem) bool { return svc.vouchers.IsOneOf(p, g, need.Of) })
+		lines := svc.pricedProducts(p, func(g *productindex.Item) bool { return svc.vouchers.IsOneOf(p, g, need.Of) })
 		if len(lines) == 0 {
 			continue
 		}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -122,7 +122,7 @@ func (svc *Service) highestPrice(v catalog.View, p *catalog.Project, named []wir
 	var highest int64
 	allPriced, withSKUs := true, map[uint32]bool{}
 
-	consider := func(item domain.CatalogItem, needsPrice bool) {
+	consider := func(item productindex.Item, needsPrice bool) {
 		item = svc.domain.DecodeProduct(item)
 		if !svc.IsOneOf(p, &item, named) {
 			return
@@ -135,10 +135,10 @@ func (svc *Service) highestPrice(v catalog.View, p *catalog.Project, named []wir
 
 	v.EachDocument(p.Ordinal, catalog.DocumentSKU, func(d *catalog.Document) {
 		withSKUs[d.Parent] = true
-		consider(domain.CatalogItem{Product: v.Document(d.Parent), Sku: d}, true)
+		consider(productindex.Item{Product: v.Document(d.Parent), Sku: d}, true)
 	})
 	v.EachDocument(p.Ordinal, catalog.DocumentProduct, func(d *catalog.Document) {
-		consider(domain.CatalogItem{Product: d}, !withSKUs[d.Ordinal])
+		consider(productindex.Item{Product: d}, !withSKUs[d.Ordinal])
 	})
 
 	return bound{highest, allPriced && highest > 0}
@@ -164,7 +164,7 @@ func (svc *Service) resolveProducts(v catalog.View, p *catalog.Project, named []
 }
 
 // IsOneOf reports whether an item is among products, SKUs and collections, named by catalog ID.
-func (svc *Service) IsOneOf(p *catalog.Project, g *domain.CatalogItem, named []wire.NamedGoods) bool {
+func (svc *Service) IsOneOf(p *catalog.Project, g *productindex.Item, named []wire.NamedGoods) bool {
 	v := svc.core.Catalog.View()
 	return slices.ContainsFunc(named, func(goods wire.NamedGoods) bool {
 		if goods.Object != redemption.ObjectCollection {

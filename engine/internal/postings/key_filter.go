@@ -1,4 +1,4 @@
-package offerindex
+package postings
 
 import (
 	"math/bits"
@@ -19,17 +19,17 @@ func newKeyFilter(keys int) keyFilter {
 
 func (f keyFilter) capacity() int { return len(f) * 64 / filterBitsPerKey }
 
-// locate uses only the lower half of the key, like postings.
-func (f keyFilter) locate(k key) (word *atomic.Uint64, bit uint64) {
+// locate uses only the lower half of the key, like Table.
+func (f keyFilter) locate(k Key) (word *atomic.Uint64, bit uint64) {
 	return &f[uint32(k)/64&uint32(len(f)-1)], 1 << (k % 64)
 }
 
-func (f keyFilter) add(k key) {
+func (f keyFilter) add(k Key) {
 	word, bit := f.locate(k)
 	word.Or(bit)
 }
 
-func (f keyFilter) mayHave(k key) bool {
+func (f keyFilter) mayHave(k Key) bool {
 	word, bit := f.locate(k)
 
 	return word.Load()&bit != 0

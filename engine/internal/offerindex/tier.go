@@ -1,0 +1,58 @@
+package offerindex
+
+import (
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Tier is a promotion tier with everything that the catalog has about it, so that a request looks up
+// nothing but its counters.
+type Tier struct {
+	*domain.Tier
+
+	Code    domain.CodeRef        // of its hidden code
+	Terms   *domain.CompiledTerms // nil if it has none
+	Rules   []Rule                // the campaign's, followed by its own
+	Counted []catalog.Limit       // the campaign's limits, joined with its own and its counters
+}
+
+// Rule is a validation rule with its compiled form.
+type Rule struct {
+	Stored   *catalog.ValidationRule // nil if deleted
+	Compiled *promo.Rules            // nil if unreadable
+}
+
+// compileTier returns nil if the tier's terms are unreadable.
+func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
+	project, code := ix.view.Project(ix.project), []byte(e.Document.ID)
+	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: decoded.CountedIn(e.Campaign)}
+
+	if d, hasTerms := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, ix.domain.TermsKey(project, code)); hasTerms {
+		terms, readable := ix.domain.Terms.Of(d)
+		if !readable {
+			return nil
+		}
+
+		t.Terms = terms
+	}
+
+	for rule := range domain.RulesOfCode(ix.view, ix.project, e.Campaign, t.Terms) {
+		compiled, _ := ix.compile(rule)
+		t.Rules = append(t.Rules, Rule{Stored: rule, Compiled: compiled})
+	}
+
+	return t
+}
+
+// FindTier returns the entry of an enabled tier, or nil.
+func (ix *Index) FindTier(id string) *Entry {
+	d, ok := ix.view.DocumentByRef(ix.project, catalog.DocumentTier, id)
+	if !ok {
+		return nil
+	}
+
+	_, e, _ := ix.entries.Get(d.Ordinal)
+
+	return e
+}

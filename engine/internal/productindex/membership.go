@@ -1,0 +1,105 @@
+package productindex
+
+import (
+	"encoding/binary"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine/internal/postings"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Calendar determines how filters read dates.
+type Calendar struct {
+	Zone      *time.Location
+	UTCBounds bool // see promo.Filter
+}
+
+func (c Calendar) meets(stored *promo.Filter, now int64, field func(string) []byte) bool {
+	filter := *stored
+	filter.UTCBounds = c.UTCBounds
+
+	return filter.Meets(now, c.Zone, field)
+}
+
+// epoch is everything besides a product that its collections depend on.
+type epoch struct {
+	Calendar
+	collections *byte // see collections.identity
+
+	// The local date, or zero if no filter depends on it. None depends on the time of day.
+	year, day int
+}
+
+func (cs *collections) epochAt(calendar Calendar, now int64) epoch {
+	e := epoch{Calendar: calendar, collections: cs.identity}
+
+	if cs.dated > 0 {
+		local := time.UnixMilli(now).In(calendar.Zone)
+		e.year, e.day = local.Year(), local.YearDay()
+	}
+
+	return e
+}
+
+// membership is the set of collections that contain an item in one epoch. It is immutable.
+type membership struct {
+	epoch    epoch
+	ordinals []uint32       // ascending
+	names    []postings.Key // see collection.nameKeys
+}
+
+func (m *membership) has(ordinal uint32) bool {
+	_, found := slices.BinarySearch(m.ordinals, ordinal)
+
+	return found
+}
+
+// sharedOrdinalsMax bounds a membershipTable, at about 25 bytes for each ordinal. An entry's overhead
+// counts as entryOrdinals.
+const (
+	sharedOrdinalsMax = 2 << 20
+	entryOrdinals     = 8
+)
+
+// membershipTable lets items with the same collections share one membership.
+type membershipTable struct {
+	mu       sync.Mutex
+	entries  map[membershipKey]*membership
+	ordinals int
+}
+
+type membershipKey struct {
+	epoch    epoch
+	ordinals string
+}
+
+func (t *membershipTable) of(e epoch, members []*collection) *membership {
+	var ordinals []byte
+	for _, c := range members {
+		ordinals = binary.AppendUvarint(ordinals, uint64(c.document.Ordinal))
+	}
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+
+	if known := t.entries[membershipKey{e, string(ordinals)}]; known != nil {
+		return known
+	}
+
+	if t.entries == nil || t.ordinals > sharedOrdinalsMax {
+		t.entries, t.ordinals = map[membershipKey]*membership{}, 0
+	}
+
+	m := &membership{epoch: e}
+	for _, c := range members {
+		m.ordinals = append(m.ordinals, c.document.Ordinal)
+		m.names = append(m.names, c.nameKeys()...)
+	}
+
+	t.entries[membershipKey{e, string(ordinals)}] = m
+	t.ordinals += entryOrdinals + len(members)
+
+	return m
+}

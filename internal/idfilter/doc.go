@@ -1,0 +1,3 @@
+// Package idfilter provides a small Bloom filter for the IDs of products. It rules out most of the order
+// lines that a discount does not name, without comparing each line with each target.
+package idfilter
