@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/scrip-engine/scrip/internal/units"
@@ -22,7 +23,10 @@ type share struct {
 
 // sharesOf sorts runs by position, and returns their discounts.
 func sharesOf(runs units.Runs) (shares []share) {
-	for _, run := range runs.Sort(units.ByPosition) {
+	shares = slices.Grow(shares, len(runs))
+
+	for i := range runs.Sort(units.ByPosition) {
+		run := &runs[i]
 		if len(shares) > 0 {
 			last := &shares[len(shares)-1]
 			if last.Line == run.Line && last.End() == run.First && last.off == run.Off {
@@ -39,6 +43,10 @@ func sharesOf(runs units.Runs) (shares []share) {
 
 // onLine returns the discounted units of one line.
 func (a *allocation) onLine(line int) []share {
+	if n := len(a.discounted); n == 0 || line < a.discounted[0].Line || line > a.discounted[n-1].Line {
+		return nil
+	}
+
 	start := sort.Search(len(a.discounted), func(i int) bool { return a.discounted[i].Line >= line })
 
 	end := start

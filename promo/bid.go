@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
@@ -17,6 +18,7 @@ type Bid struct {
 	coin     int64 // rounding unit
 
 	lines    []lineMatch
+	involved []int          // the lines that it can discount or require, ascending
 	declined coupon.Outcome // a decline that follows from the lines alone
 
 	promised    units.Set   // units that other codes of the request will make free
@@ -49,31 +51,45 @@ func (g *grant) count() int64 {
 
 // involved returns the discounted and required units.
 func (g *grant) involved() units.Set {
-	if len(g.required) == 0 {
-		return g.discounted.Set()
-	}
-
-	return units.Union(g.discounted.Set(), g.required.Set())
+	return units.SetOf(g.discounted, g.required)
 }
 
 // Bid matches a discount against the order as the next step. The stack must price by unit.
 func (s *Stack) Bid(d *Discount) *Bid { return s.BidWith(d, d.Use()) }
 
 // BidWith is Bid for another use of the discount.
-func (s *Stack) BidWith(d *Discount, use Use) *Bid {
-	b := &Bid{discount: d, stack: s, use: use}
-	b.prepare()
+func (s *Stack) BidWith(d *Discount, use Use) *Bid { return new(Bids).New(s, d, use) }
+
+// Bids holds the memory of bids, for a caller that makes many. The zero value is ready for use.
+type Bids struct {
+	bids     slab.Slab[Bid]
+	matches  slab.Slab[lineMatch]
+	involved slab.Slab[int]
+}
+
+// New is Stack.BidWith for a bid that is valid until Reset, as is its Use.
+func (m *Bids) New(s *Stack, d *Discount, use Use) *Bid {
+	b := &m.bids.Make(1)[0]
+	b.discount, b.stack, b.use = d, s, use
+	b.prepare(m)
 
 	return b
 }
 
+// Reset invalidates all bids.
+func (m *Bids) Reset() {
+	m.bids.Reset()
+	m.matches.Reset()
+	m.involved.Reset()
+}
+
 // prepare completes a bid that has its discount, stack and use.
-func (b *Bid) prepare() {
+func (b *Bid) prepare(memory *Bids) {
 	s := b.stack
 	b.coin = s.coin()
 
 	if !b.reuseMatches() {
-		b.matchLines()
+		b.matchLines(memory)
 	}
 
 	if !b.use.Competes { // selection excludes the units of gifts itself
@@ -107,14 +123,17 @@ func (b *Bid) reuseMatches() bool {
 		return false
 	}
 
-	b.lines, b.declined = earlier.lines, earlier.declined
+	b.lines, b.involved, b.declined = earlier.lines, earlier.involved, earlier.declined
 
 	return true
 }
 
-func (b *Bid) matchLines() {
+// typicalLinesMax is the number of matching lines that need no allocation.
+const typicalLinesMax = 64
+
+func (b *Bid) matchLines(memory *Bids) {
 	d, result := b.discount, &b.stack.result
-	b.lines = make([]lineMatch, len(result.Lines))
+	b.lines = memory.matches.Make(len(result.Lines))
 
 	var gifts []FreeUnits
 	if d.Kind == Unit {
@@ -122,10 +141,11 @@ func (b *Bid) matchLines() {
 	}
 
 	filter := newTargetFilter(d.ApplicableTo)
+	involved := make([]int, 0, typicalLinesMax)
 
 	for i := range b.lines {
 		match, item := &b.lines[i], result.item(b.stack.order, i)
-		match.qualifies = d.countsTowardBuy(item)
+		match.qualifies = d.Buy.Quantity > 0 && d.countsTowardBuy(item)
 
 		switch {
 		case d.Kind == Unit:
@@ -137,19 +157,26 @@ func (b *Bid) matchLines() {
 		default:
 			match.discountable = d.inScope(item)
 		}
+
+		if b.Involves(i) {
+			involved = append(involved, i)
+		}
 	}
 
-	if d.Kind != Unit && !d.coversWholeOrder() {
-		b.declined = b.checkLines()
-	}
+	b.involved = memory.involved.Clone(involved)
+	b.declined = b.checkLines()
 }
 
 // checkLines declines an item discount that matches an unpriced line, or none at all.
 func (b *Bid) checkLines() coupon.Outcome {
+	if b.discount.Kind == Unit || b.discount.coversWholeOrder() {
+		return coupon.OK
+	}
+
 	found := false
 
-	for i, match := range b.lines {
-		if !match.discountable {
+	for _, i := range b.involved {
+		if !b.lines[i].discountable {
 			continue
 		}
 
@@ -192,7 +219,8 @@ func (b *Bid) evaluate() (grant, coupon.Outcome) {
 // grant applies the discount to the available units of pool. The grant of an order-level discount
 // has only its required units.
 func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
-	if b.declined != coupon.OK {
+	isUnconditional := b.discount.coversWholeOrder() && b.discount.Buy.Quantity == 0 && len(b.discount.bundle) == 0
+	if b.declined != coupon.OK || isUnconditional {
 		return grant{}, b.declined
 	}
 
@@ -210,19 +238,31 @@ func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
 
 // available returns a copy of the units of pool that the discount may discount or require.
 func (b *Bid) available(pool units.Runs) units.Runs {
-	pool = pool.Where(func(run *units.Run) bool {
+	found := b.newRuns(len(b.involved))
+
+	for i := range pool {
+		run := &pool[i]
 		if !b.Involves(run.Line) || run.Is(units.Uncounted|units.Given) {
-			return false
+			continue
 		}
 
 		lost := b.use.Competes && run.Is(units.Claimed)
 		used := b.discount.countsUnits() && run.RequiredBy.Intersects(b.sameBenefit)
 
-		return !lost && !used
-	})
+		if !lost && !used {
+			found = pool[i:i+1].AppendNotIn(found, b.use.Excluded)
+		}
+	}
 
-	return pool.NotIn(b.use.Excluded)
+	return found
 }
+
+// newRuns returns room for n runs and for those that rounding splits off. It is valid until the stack
+// evaluates another discount.
+func (b *Bid) newRuns(n int) units.Runs { return b.stack.runs.grants.Empty(2*n + 1) }
+
+// Lines returns the lines for which Involves is true, in ascending order. It must not be modified.
+func (b *Bid) Lines() []int { return b.involved }
 
 // Involves reports whether the discount can discount or require the units of a line.
 func (b *Bid) Involves(line int) bool { return b.lines[line].discountable || b.lines[line].qualifies }

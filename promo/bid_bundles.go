@@ -2,7 +2,6 @@ package promo
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/units"
@@ -11,7 +10,10 @@ import (
 // grantBundles discounts every complete bundle, or returns OrderRules if there is none. All units of
 // a bundle are required units.
 func (b *Bid) grantBundles(pool units.Runs) (grant, coupon.Outcome) {
-	lots, sources := b.bundleLots(b.discountable(pool).NotIn(b.promised))
+	const typicalLots = 4
+
+	lots, sources := make([]lot, 0, typicalLots), make([]units.Runs, 0, typicalLots)
+	lots, sources = b.bundleLots(lots, sources, b.discountable(pool).NotIn(b.promised))
 
 	discounted, fullPrice := b.discount.matchBundles(lots)
 	if discounted == nil {
@@ -19,8 +21,8 @@ func (b *Bid) grantBundles(pool units.Runs) (grant, coupon.Outcome) {
 	}
 
 	var (
-		g       = grant{discounted: make(units.Runs, 0, len(pool))}
-		batch   units.Runs
+		g       = grant{discounted: b.newRuns(2 * len(pool))}
+		batch   = b.newRuns(len(pool))
 		bundles int64
 	)
 
@@ -39,15 +41,15 @@ func (b *Bid) grantBundles(pool units.Runs) (grant, coupon.Outcome) {
 		bundles += count
 	}
 
-	g.required = takeBundles(slices.Clone(g.discounted), fullPrice, bundles, sources)
+	g.required = takeBundles(append(b.newRuns(len(g.discounted)), g.discounted...), fullPrice, bundles, sources)
 	g.discounted = b.capTotal(g.discounted)
 
 	return g, coupon.OK
 }
 
 // bundleLots groups interchangeable units into lots, most expensive first. The units of a lot are
-// in sources, at the index lot.part.
-func (b *Bid) bundleLots(runs units.Runs) (lots []lot, sources []units.Runs) {
+// in sources, at the index lot.part. It appends to both, which must be empty.
+func (b *Bid) bundleLots(lots []lot, sources []units.Runs, runs units.Runs) ([]lot, []units.Runs) {
 	fullPriceItems := 0
 	for i, item := range b.discount.bundle {
 		fullPriceItems |= int(flagOf(item.fullPrice)) << i
@@ -68,8 +70,6 @@ func (b *Bid) bundleLots(runs units.Runs) (lots []lot, sources []units.Runs) {
 
 		return units.DearestFirst(x, y)
 	})
-
-	lots, sources = make([]lot, 0, len(runs)), make([]units.Runs, 0, len(runs))
 
 	together := func(x, y *units.Run) bool { return units.Interchangeable(x, y) && fits(x) == fits(y) }
 	for group := range runs.Groups(together) {

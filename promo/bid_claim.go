@@ -21,6 +21,8 @@ func (c Claim) HasEffect() bool { return c.Saving > 0 || c.Count > 0 }
 // Claim applies the discount to pool, a part of the stack's runs. It returns false if the units do
 // not meet the discount's conditions. An order-level discount always has the whole order as its base.
 func (b *Bid) Claim(pool units.Runs) (Claim, bool) {
+	b.stack.runs.grants.Reset()
+
 	g, outcome := b.grant(pool)
 	if outcome != coupon.OK {
 		return Claim{}, false
@@ -111,8 +113,8 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 	return Saving{Amount: run.Count * b.amountOff(run.Price)}
 }
 
-// Try is Discount for a step that will be rewound. The step must not be stored or kept, because the
-// stack reuses the memory of its discount.
+// Try is Discount for a step that is not stored, such as one that will be rewound. Its discount does not
+// record the matching lines, and the stack reuses that memory for the next step in its place.
 func (s *Stack) Try(d *Discount, use Use) coupon.Outcome {
 	for len(s.trials) <= len(s.steps) {
 		s.trials = append(s.trials, new(discountInUse))

@@ -51,7 +51,7 @@ func (b *Bid) discountable(pool units.Runs) units.Runs {
 	// A bundle may still require a unit that has a discount; see bundleLots.
 	skipsDiscounted := b.use.Once && b.discount.Effect.onItems() && len(b.discount.bundle) == 0
 
-	runs := pool.Where(func(run *units.Run) bool {
+	runs := pool.AppendWhere(b.newRuns(len(pool)), func(run *units.Run) bool {
 		taken := skipsDiscounted && run.Is(units.Discounted)
 		return b.lines[run.Line].discountable && run.Price > 0 && !taken
 	})

@@ -20,7 +20,7 @@ type lot struct {
 // bundleFits returns one bit per bundle item that the line matches.
 func (d *Discount) bundleFits(it *Item) (fits int) {
 	for i, item := range d.bundle {
-		if it.IsGoods() && anyMatches(item.targets, it) {
+		if anyMatches(item.targets, it) && it.IsGoods() {
 			fits |= 1 << i
 		}
 	}

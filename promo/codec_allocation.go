@@ -3,6 +3,7 @@ package promo
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/units"
@@ -78,7 +79,10 @@ func appendSpan(dst []byte, span units.Span) []byte {
 
 // DecodeAllocation completes a decoded step with the output of AppendAllocation. An empty src leaves
 // it a step of the older arithmetic. Errors wrap ErrCorrupt or ErrVersion.
-func (s *Step) DecodeAllocation(src []byte) error {
+func (s *Step) DecodeAllocation(src []byte) error { return s.decodeAllocation(src, nil) }
+
+// decodeAllocation stores the discount and its use in memory, unless that is nil.
+func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	if len(src) == 0 {
 		return nil
 	}
@@ -111,7 +115,11 @@ func (s *Step) DecodeAllocation(src []byte) error {
 
 	s.ByUnit = true
 	if s.Discount != nil && flags&^allocationUnits != 0 {
-		s.Discount = s.Discount.WithUse(use)
+		if memory == nil {
+			memory = new(discountInUse)
+		}
+
+		s.Discount = memory.set(s.Discount, use)
 	}
 
 	return r.err()
@@ -121,7 +129,7 @@ func (r *reader) shares() (shares []share) {
 	var span units.Span
 	for n := r.count(); n > 0 && r.Ok(); n-- {
 		span = r.spanAfter(span)
-		shares = append(shares, share{span, r.number()})
+		shares = append(slices.Grow(shares, n), share{span, r.number()})
 	}
 
 	return shares
@@ -131,7 +139,7 @@ func (r *reader) set() (set units.Set) {
 	var span units.Span
 	for n := r.count(); n > 0 && r.Ok(); n-- {
 		span = r.spanAfter(span)
-		set = append(set, span)
+		set = append(slices.Grow(set, n), span)
 	}
 
 	return set

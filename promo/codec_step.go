@@ -2,7 +2,6 @@ package promo
 
 import (
 	"fmt"
-	"slices"
 )
 
 // Step encoding, format 1. Numbers and strings are encoded as in discounts:
@@ -46,21 +45,39 @@ func AppendStep(dst []byte, s *Step) []byte {
 
 // DecodeStep decodes the step at the start of src and returns the remaining bytes. Errors wrap
 // ErrCorrupt or ErrVersion. The step does not alias src.
-func DecodeStep(src []byte) (s Step, rest []byte, err error) {
+func DecodeStep(src []byte) (s Step, rest []byte, err error) { return decodeStep(src, new(Discount)) }
+
+// DecodeAllocatedStep is DecodeStep followed by DecodeAllocation.
+func DecodeAllocatedStep(step, allocation []byte) (Step, error) {
+	memory := new(discountInUse)
+
+	s, _, err := decodeStep(step, &memory.discount)
+	if err == nil {
+		err = s.decodeAllocation(allocation, memory)
+	}
+
+	return s, err
+}
+
+// decodeStep stores the step's discount in d.
+func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 	r := newReader(src)
 	if version := r.U8(); r.Ok() && version != stepVersion {
 		return Step{}, nil, fmt.Errorf("%w: step %d", ErrVersion, version)
 	}
 	if r.flag() {
-		d, left, err := DecodeDiscount(r.Rest())
+		*d, rest, err = DecodeDiscount(r.Rest())
 		if err != nil {
 			return Step{}, nil, err
 		}
-		s.Discount, r = &d, newReader(left)
+		s.Discount, r = d, newReader(rest)
 	}
 	s.Base, s.Order, s.Items, s.GiftMaximum = r.number(), r.number(), r.number(), r.number()
-	for n := r.count(); n > 0 && r.Ok(); n-- {
-		s.Lines = append(slices.Grow(s.Lines, n), r.number())
+	if n := r.count(); n > 0 {
+		s.Lines = make([]int64, n)
+	}
+	for i := range s.Lines {
+		s.Lines[i] = r.number()
 	}
 	for n := r.count(); n > 0 && r.Ok(); n-- {
 		u := StepUnits{Line: int(r.number()), Free: r.number(), Added: r.number(), Cost: r.number()}

@@ -30,6 +30,9 @@ func (r *reader) flag() bool {
 // number rejects non-minimal varints, keeping encodings canonical (M6).
 func (r *reader) number() int64 {
 	previous := r.Rest()
+	if len(previous) > 0 && previous[0] < 0x80 {
+		return int64(r.U8())
+	}
 	n := r.Uvarint()
 	size := len(previous) - r.Len()
 	switch {

@@ -51,3 +51,14 @@ func CustomerInput(c *wire.Customer, key string) []byte { return customerValue(c
 func (r *Rules) ReadsHistory() bool {
 	return slices.ContainsFunc(r.conditions, func(c condition) bool { return c.subject == customerHistory })
 }
+
+// ReadsOrder reports whether any condition tests the order or its lines.
+func (r *Rules) ReadsOrder() bool {
+	for i := range r.conditions {
+		if r.conditions[i].subject.ofOrder() {
+			return true
+		}
+	}
+
+	return false
+}

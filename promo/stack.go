@@ -23,8 +23,10 @@ type Stack struct {
 	result  Result
 	steps   []Step
 	lines   []Line // result.Lines before the current step
-	runs    runHistory
+	runs    runState
 	trials  []*discountInUse // by step; see Try
+	used    []Item           // see storable
+	bids    Bids             // of the discount that is being applied
 }
 
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
@@ -38,7 +40,7 @@ func (s *Stack) Start(o *Order) coupon.Outcome {
 	if s.outcome != coupon.OK {
 		s.result.reset()
 	}
-	s.runs.computed = 0
+	s.runs.valid, s.runs.isRanked = false, false
 	return s.outcome
 }
 
@@ -116,6 +118,24 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 	s.end(step.Discount, &before, coupon.OK)
 }
 
+// RepeatExactly is Repeat for a step that was priced on an equal order, after equal discounts. Its
+// units therefore need no check.
+func (s *Stack) RepeatExactly(step *Step) {
+	isSameCart := s.byUnit() && step.ByUnit && step.Base == s.result.TotalAmount && len(step.Lines) == len(s.result.Lines)
+
+	if isSameCart && len(step.Units) == 0 {
+		before := s.begin()
+		if step.replay(&s.result) {
+			s.record(step.Discount, &before).allocation = step.allocation
+			return
+		}
+
+		s.restore(&before)
+	}
+
+	s.Repeat(step, true)
+}
+
 // GiftMaximum returns the most a card may pay regardless of its balance, even if Gift would decline
 // it.
 func (s *Stack) GiftMaximum(g Gift) int64 { return g.maximum(&s.result) }
@@ -158,7 +178,7 @@ func (s *Stack) record(d *Discount, before *Result) *Step {
 	} else {
 		s.steps = append(s.steps, Step{})
 	}
-	s.runs.computed = min(s.runs.computed, len(s.steps))
+	s.runs.valid = s.runs.valid && s.runs.steps < len(s.steps)
 	step := &s.steps[len(s.steps)-1]
 	step.Discount, step.GiftMaximum = d, 0
 	if d == nil {

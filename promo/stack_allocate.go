@@ -15,8 +15,11 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	)
 
 	if !d.coversWholeOrder() || d.Buy.Quantity > 0 {
+		s.runs.grants.Reset()
+		s.bids.Reset()
+
 		bid := Bid{discount: d, stack: s, use: d.Use()}
-		bid.prepare()
+		bid.prepare(&s.bids)
 
 		var outcome coupon.Outcome
 		if g, outcome = bid.evaluate(); outcome != coupon.OK {
@@ -27,9 +30,8 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	}
 
 	before := s.begin()
-	isOrderLevel := d.coversWholeOrder()
 
-	if isOrderLevel {
+	if d.coversWholeOrder() {
 		s.discountWholeOrder(d)
 	} else if !s.discountLines(d, &g) {
 		s.restore(&before)
@@ -41,15 +43,11 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 		s.restore(&before)
 		before = s.begin()
 		s.pay(max(before.TotalAmount-s.order.AlreadyPaid, 0), 1)
-		marks.discounted, isOrderLevel = nil, true
+		marks.discounted = nil
 	}
 
 	step := s.record(s.storable(d, &marks), &before)
 	step.allocation = marks
-
-	if !isOrderLevel {
-		s.advance(len(s.steps)-1, g.discounted)
-	}
 
 	return coupon.OK
 }
@@ -175,65 +173,6 @@ func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin 
 	r.addDiscount(amount, 0)
 }
 
-// advance computes the runs after a step from its deductions, which are in order of position.
-func (s *Stack) advance(index int, deductions units.Runs) {
-	step, before := &s.steps[index], s.runsAfter(index)
-
-	var claim units.State
-	if step.Discount.Use().Competes {
-		claim = units.Claimed
-	}
-
-	var state units.State
-	if len(step.allocation.discounted) > 0 {
-		state = claim | step.stateOfDiscounted()
-	}
-
-	next := s.resetRuns(index + 1)
-	*next = before.AppendUpdated(*next, step.deduct(deductions, state))
-
-	if len(step.allocation.required) == 0 {
-		return
-	}
-
-	required := next.In(step.allocation.required)
-	for i := range required {
-		required[i].State |= claim
-		required[i].RequiredBy = required[i].RequiredBy.With(index)
-	}
-
-	*next = next.AppendUpdated(nil, required)
-}
-
-// stateOfDiscounted returns the state that the step gives to the units that it discounts.
-func (s *Step) stateOfDiscounted() units.State {
-	switch {
-	case len(s.Units) > 0:
-		return units.Discounted | units.Given
-	case s.Discount != nil && s.Discount.Effect != ApplyToOrder:
-		return units.Discounted
-	}
-
-	return 0
-}
-
-// deduct lowers the price of each run by its Off, in place. A payment makes nothing free.
-func (s *Step) deduct(runs units.Runs, state units.State) units.Runs {
-	for i := range runs {
-		run := &runs[i]
-		run.State |= state
-
-		if s.Discount != nil && run.Off > 0 && run.Off == run.Price {
-			run.State |= units.Waived
-		}
-
-		run.Price -= run.Off
-		run.Off = 0
-	}
-
-	return runs
-}
-
 // resolvedLinesMax is the size of an order up to which an automatic promotion records all lines that
 // its collections match. In a larger one it records only those that it used, because the record
 // would otherwise grow with lines times promotions.
@@ -251,7 +190,9 @@ func (s *Stack) storable(d *Discount, marks *allocation) *Discount {
 		return d.forOrder(s.order)
 	}
 
-	used := Order{Items: slices.Clone(s.order.Items)}
+	s.used = append(s.used[:0], s.order.Items...)
+
+	used := Order{Items: s.used}
 	for i := range used.Items {
 		used.Items[i].Known = nil
 	}

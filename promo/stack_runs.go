@@ -5,61 +5,53 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
-// runHistory holds the runs of a stack that prices by unit. Units that a discount adds have no
-// price, and therefore no run.
+// runState holds the runs of a stack that prices by unit. Units that a discount adds have no price, and
+// therefore no run.
 //
-// The runs of the undiscounted order and those after an order-level step follow from the lines, and
-// often nothing reads them. They are computed on demand.
-type runHistory struct {
-	after    []units.Runs // after[n] lists the runs after n steps, in order of position
-	computed int          // the leading entries of after that are current
+// The runs follow from the order and the steps, and often nothing reads them. They are computed on
+// demand, and again from the start after a step was removed.
+type runState struct {
+	current units.Runs // in order of position
+	steps   int        // that current includes
+	valid   bool
 
-	scratch units.Runs
-	divider units.LineDivider
-	ranked  []int  // line indexes in canonical order
-	ranks   []rank // by line
+	next, changes, scratch units.Runs
+	grants                 slab.Slab[units.Run] // valid until the next discount is evaluated
+	divider                units.LineDivider
+
+	ranked   []int  // line indexes in canonical order
+	ranks    []rank // by line
+	isRanked bool   // both are those of the current order
 }
 
 // rank is the position of a line in canonical order; see units.Run.
-type rank struct{ product, article int }
+type rank struct {
+	product, article int
+	repeated         bool // another line has the same article
+}
 
 // byUnit reports whether the stack prices by unit.
 func (s *Stack) byUnit() bool { return s.order != nil && s.order.ByUnit && s.outcome == coupon.OK }
 
-// Runs returns the units after all steps, in order of position. The stack must price by unit, and
-// owns the result.
+// Runs returns the units after all steps, in order of position. The stack must price by unit. It
+// owns the result, which is valid until its steps change.
 func (s *Stack) Runs() units.Runs { return s.runsAfter(len(s.steps)) }
 
-// runsAfter returns the units after n steps.
+// runsAfter returns the units after n steps. The result is valid until the next call for another n.
 func (s *Stack) runsAfter(n int) units.Runs {
-	if s.runs.computed == 0 {
+	if !s.runs.valid || s.runs.steps > n {
 		s.startRuns()
 	}
 
-	for s.runs.computed <= n {
-		index := s.runs.computed - 1
-		step := &s.steps[index]
-		s.advance(index, spreadOverArticles(s.runs.after[index], step.Lines, s.coinFor(step.Base)))
+	for ; s.runs.steps < n; s.runs.steps++ {
+		s.advance(s.runs.steps)
 	}
 
-	return s.runs.after[n]
-}
-
-// resetRuns empties the runs after n steps, and returns their memory for the caller to fill.
-func (s *Stack) resetRuns(n int) *units.Runs {
-	if len(s.runs.after) == n {
-		s.runs.after = append(s.runs.after, nil)
-	}
-
-	s.runs.computed = n + 1
-
-	runs := &s.runs.after[n]
-	*runs = (*runs)[:0]
-
-	return runs
+	return s.runs.current
 }
 
 // coin returns the rounding unit of the next step; see coin.go.
@@ -81,46 +73,67 @@ func (s *Stack) startRuns() {
 		coin = s.coinFor(s.steps[0].Base)
 	}
 
-	runs := s.resetRuns(0)
-	*runs = slices.Grow(*runs, len(s.order.Items))
-
-	for line, position := range s.rankLines() {
-		*runs = s.appendLine(*runs, line, position, coin)
+	if !s.runs.isRanked {
+		s.rankLines()
 	}
+
+	runs := slices.Grow(s.runs.current[:0], len(s.order.Items))
+	for line, position := range s.runs.ranks {
+		runs = s.appendLine(runs, line, position, coin)
+	}
+
+	s.runs.current, s.runs.steps, s.runs.valid = runs, 0, true
 }
 
-// rankLines returns the rank of each line.
-func (s *Stack) rankLines() []rank {
-	items, history := s.order.Items, &s.runs
+// rankLines computes the rank of each line.
+func (s *Stack) rankLines() {
+	lines, state := len(s.order.Items), &s.runs
+	state.isRanked = true
 
 	// A stack often restarts with the same order, for which the last result is already sorted.
-	if len(history.ranked) != len(items) {
-		history.ranks = append(history.ranks[:0], make([]rank, len(items))...)
-		history.ranked = slices.Grow(history.ranked[:0], len(items))
-
-		for line := range items {
-			history.ranked = append(history.ranked, line)
-		}
+	if len(state.ranked) == lines && s.assignRanks() {
+		return
 	}
 
-	slices.SortFunc(history.ranked, s.compareArticles)
+	state.ranks = slices.Grow(state.ranks[:0], lines)[:lines]
+	state.ranked = slices.Grow(state.ranked[:0], lines)
 
-	var position rank
+	for line := range lines {
+		state.ranked = append(state.ranked, line)
+	}
 
-	for i, line := range history.ranked {
+	slices.SortFunc(state.ranked, s.compareArticles)
+	s.assignRanks()
+}
+
+// assignRanks numbers the lines in the order of ranked. It returns false if that is not sorted.
+func (s *Stack) assignRanks() bool {
+	items, ranked, ranks := s.order.Items, s.runs.ranked, s.runs.ranks
+	if len(ranked) > 0 {
+		ranks[ranked[0]] = rank{}
+	}
+
+	for i := 1; i < len(ranked); i++ {
+		line, previous := ranked[i], &ranks[ranked[i-1]]
+		next := rank{product: previous.product + 1, article: previous.article + 1}
+
+		order := compareNames(&items[ranked[i-1]], &items[line])
+		if order == 0 {
+			next.product, order = previous.product, s.compareArticles(ranked[i-1], line)
+		}
+
 		switch {
-		case i == 0:
-		case compareNames(&items[history.ranked[i-1]], &items[line]) != 0:
-			position.product++
-			position.article++
-		case s.compareArticles(history.ranked[i-1], line) != 0:
-			position.article++
+		case order > 0:
+			return false
+		case order == 0:
+			previous.repeated = true
+			next = *previous
 		}
 
-		history.ranks[line] = position
+		ranks[line] = next
 	}
 
-	return history.ranks
+	return true
 }
 
 // attributed is implemented by a Known whose collections depend on more than a line's IDs and price.
@@ -188,14 +201,22 @@ func (s *Stack) appendLine(runs units.Runs, index int, position rank, coin int64
 // promised returns the units that are still to become free, where given reports how many units of a
 // line all codes give away. The lines of an article are counted together.
 func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
-	var pending []int64 // by article
+	var (
+		runs    units.Runs
+		pending []int64 // by article
+	)
 
-	runs := s.Runs()
-	for i := range runs {
-		if run := &runs[i]; run.First == 0 && given(run.Line) > 0 {
-			pending = append(pending, make([]int64, len(s.order.Items)-len(pending))...)
-			pending[run.Article] = sumUnits(pending[run.Article], given(run.Line))
+	for line := range s.order.Items {
+		if given(line) <= 0 {
+			continue
 		}
+
+		if pending == nil {
+			runs, pending = s.Runs(), make([]int64, len(s.order.Items))
+		}
+
+		article := s.runs.ranks[line].article
+		pending[article] = sumUnits(pending[article], given(line))
 	}
 
 	if pending == nil {
@@ -228,6 +249,10 @@ func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
 // will, count toward neither a quantity nor an amount.
 func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 	s.Goods(g, nil)
+
+	if len(s.steps) == 0 && len(given) == 0 {
+		return
+	}
 
 	promised := s.promised(func(line int) int64 { return at(given, line) })
 

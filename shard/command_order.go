@@ -229,8 +229,8 @@ func (c *cursor) part(p *Part) {
 	*p = Part{Slot: c.U16(), Ordinal: c.U32(), Campaign: c.U32(), BasisVersion: c.U32(), BasisMask: c.U32(),
 		Discount: c.Varint(), Applied: c.Varint(), Gift: c.Varint(), GiftMax: c.Varint(), GiftAsked: c.Varint()}
 	p.Lines = c.lines(lines, true)
-	for range c.Count(TakesMax) {
-		takes = append(takes, c.takeOf())
+	for n := c.Count(TakesMax); n > 0; n-- {
+		takes = append(slices.Grow(takes, n), c.takeOf())
 	}
 	p.Takes = takes
 	p.Details = c.requestDetails()

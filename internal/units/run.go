@@ -47,7 +47,9 @@ type Steps string
 func (s Steps) With(step int) Steps { return s + Steps(rune(step)) }
 
 // Intersects reports whether the sets share a step.
-func (s Steps) Intersects(other Steps) bool { return strings.ContainsAny(string(s), string(other)) }
+func (s Steps) Intersects(other Steps) bool {
+	return s != "" && strings.ContainsAny(string(s), string(other))
+}
 
 // Compare defines the canonical order of runs: by article, then most expensive first.
 func Compare(a, b Run) int {

@@ -37,14 +37,20 @@ func (rs Runs) Off() (off int64) {
 }
 
 // Set returns the positions of the units.
-func (rs Runs) Set() Set {
-	if len(rs) == 0 {
+func (rs Runs) Set() Set { return SetOf(rs, nil) }
+
+// SetOf returns the positions of the units of two lists, which may overlap.
+func SetOf(a, b Runs) Set {
+	if len(a)+len(b) == 0 {
 		return nil
 	}
 
-	spans := make([]Span, len(rs))
-	for i := range rs {
-		spans[i] = rs[i].Span
+	spans := make([]Span, 0, len(a)+len(b))
+
+	for _, runs := range [...]Runs{a, b} {
+		for i := range runs {
+			spans = append(spans, runs[i].Span)
+		}
 	}
 
 	return normalize(spans)
@@ -52,7 +58,10 @@ func (rs Runs) Set() Set {
 
 // Sort sorts the runs in place and returns them.
 func (rs Runs) Sort(compare func(a, b Run) int) Runs {
-	slices.SortFunc(rs, compare)
+	if len(rs) > 1 {
+		slices.SortFunc(rs, compare)
+	}
+
 	return rs
 }
 
@@ -73,6 +82,17 @@ func (rs Runs) Where(keep func(*Run) bool) Runs {
 	}
 
 	return kept
+}
+
+// AppendWhere appends the runs that keep accepts to dst.
+func (rs Runs) AppendWhere(dst Runs, keep func(*Run) bool) Runs {
+	for i := range rs {
+		if keep(&rs[i]) {
+			dst = append(dst, rs[i])
+		}
+	}
+
+	return dst
 }
 
 // First returns the first n units, or all if there are fewer.
@@ -109,17 +129,22 @@ func (rs *Runs) MoveTo(dst Runs, n int64) Runs {
 }
 
 // In returns the units that are in the set.
-func (rs Runs) In(set Set) (inside Runs) {
-	inside = make(Runs, 0, min(len(rs), len(set)))
+func (rs Runs) In(set Set) Runs { return rs.AppendIn(make(Runs, 0, min(len(rs), len(set))), set) }
 
+// AppendIn appends the units that are in the set to dst.
+func (rs Runs) AppendIn(dst Runs, set Set) Runs {
 	for i := range rs {
 		run := &rs[i]
+		if !set.mayHaveLine(run.Line) {
+			continue
+		}
+
 		for _, span := range set.overlapping(run.Span) {
-			inside = append(inside, run.between(max(run.First, span.First), min(run.End(), span.End())))
+			dst = append(dst, run.between(max(run.First, span.First), min(run.End(), span.End())))
 		}
 	}
 
-	return inside
+	return dst
 }
 
 // NotIn returns the units that are not in the set. For an empty set, that is the receiver itself.
@@ -128,8 +153,13 @@ func (rs Runs) NotIn(set Set) Runs {
 		return rs
 	}
 
-	outside := make(Runs, 0, len(rs))
-	for _, run := range rs {
+	return rs.AppendNotIn(make(Runs, 0, len(rs)), set)
+}
+
+// AppendNotIn appends the units that are not in the set to outside.
+func (rs Runs) AppendNotIn(outside Runs, set Set) Runs {
+	for i := range rs {
+		run := &rs[i]
 		next := run.First
 		for _, span := range set.overlapping(run.Span) {
 			if next < span.First {
@@ -218,5 +248,9 @@ func (rs Runs) appendMerged(run *Run, first, end int64) Runs {
 		return rs
 	}
 
-	return append(rs, run.between(first, end))
+	rs = append(rs, *run)
+	added := &rs[len(rs)-1]
+	added.First, added.Count = first, end-first
+
+	return rs
 }

@@ -32,6 +32,10 @@ func (rs Runs) Scale(total, coin int64) Runs {
 		return rs
 	}
 
+	if len(rs) == 1 && coin <= 1 && total >= 0 {
+		return rs.divideEvenly(total)
+	}
+
 	rs.Sort(Compare)
 
 	articles := make([]articleShare, 0, typicalArticles)
@@ -46,6 +50,23 @@ func (rs Runs) Scale(total, coin int64) Runs {
 	for i := range articles {
 		rs = rs.divideAmongUnits(&articles[i], coin)
 	}
+
+	return rs
+}
+
+// divideEvenly is Scale for a single run. Its first units get the remainder.
+func (rs Runs) divideEvenly(total int64) Runs {
+	each, remainder := total/rs[0].Count, total%rs[0].Count
+	rs[0].Off = each
+
+	if remainder == 0 {
+		return rs
+	}
+
+	rs = append(rs, rs[0])
+	more, less := &rs[0], &rs[1]
+	more.Count, more.Off = remainder, each+1
+	less.First, less.Count = more.End(), less.Count-remainder
 
 	return rs
 }

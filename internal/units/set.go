@@ -66,3 +66,8 @@ func (s Set) overlapping(span Span) Set {
 
 	return s[start:end]
 }
+
+// mayHaveLine reports whether a line lies between the first and the last of the set.
+func (s Set) mayHaveLine(line int) bool {
+	return len(s) > 0 && s[0].Line <= line && line <= s[len(s)-1].Line
+}

@@ -38,14 +38,20 @@ func (l *Limit) Ceiling() int64 {
 
 // LimitAt binds a limit to the period that contains at.
 func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *Limit {
-	p := promo.Period(l.Period)
+	return new(Limit).Bind(l, at, zone)
+}
+
+// Bind is LimitAt in the memory of l.
+func (l *Limit) Bind(stored *catalog.Limit, at int64, zone *time.Location) *Limit {
+	p := promo.Period(stored.Period)
 	within, _ := p.At(at, zone)
 	date := within
 	if p != promo.AllTime && zone != time.UTC {
 		year, month, day := time.UnixMilli(within.From).In(zone).Date()
 		date, _ = p.At(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).UnixMilli(), time.UTC)
 	}
-	return &Limit{Limit: l, Within: within, date: date}
+	*l = Limit{Limit: stored, Within: within, date: date}
+	return l
 }
 
 // Scopes and Measures map API names to shard values.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
 // Query selects offers. Results are unexpired, and ordered by campaign and hierarchy.
@@ -76,12 +77,14 @@ func (ix *Index) appendPosted(found []*Entry, table *postings.Table, s *Search) 
 	s.ids = postings.Distinct(table.AppendIDs(s.ids[:0], s.keys...))
 
 	for _, id := range s.ids {
-		if _, e, _ := ix.entries.Get(id); s.meets(e.ruleNeeds) {
-			found = append(found, e)
-		}
+		_, e, _ := ix.entries.Get(id)
+		prefetch.Shared(e)
+		found = append(found, e)
 	}
 
-	return found
+	Prefetch(found[len(found)-len(s.ids):])
+
+	return slices.DeleteFunc(found, func(e *Entry) bool { return !s.meets(e.ruleNeeds) })
 }
 
 func (ix *Index) arrange(found []*Entry, wanted []Kind) []*Entry {

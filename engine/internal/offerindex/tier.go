@@ -1,8 +1,11 @@
 package offerindex
 
 import (
+	"cmp"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -15,6 +18,7 @@ type Tier struct {
 	Terms   *domain.CompiledTerms // nil if it has none
 	Rules   []Rule                // the campaign's, followed by its own
 	Counted []catalog.Limit       // the campaign's limits, joined with its own and its counters
+	Benefit promo.Benefit         // of its discount
 }
 
 // Rule is a validation rule with its compiled form.
@@ -27,6 +31,7 @@ type Rule struct {
 func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
 	project, code := ix.view.Project(ix.project), []byte(e.Document.ID)
 	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: decoded.CountedIn(e.Campaign)}
+	t.Benefit = decoded.CompiledDiscount.BenefitIn(e.Campaign.Ordinal)
 
 	if d, hasTerms := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, ix.domain.TermsKey(project, code)); hasTerms {
 		terms, readable := ix.domain.Terms.Of(d)
@@ -55,4 +60,40 @@ func (ix *Index) FindTier(id string) *Entry {
 	_, e, _ := ix.entries.Get(d.Ordinal)
 
 	return e
+}
+
+// Prefetch loads the tiers of entries into the CPU cache. Each pass follows one more pointer, so that
+// the cache misses of different entries overlap.
+func Prefetch(entries []*Entry) {
+	eachTier := func(visit func(*Tier)) {
+		for _, e := range entries {
+			if e.Tier != nil {
+				visit(e.Tier)
+			}
+		}
+	}
+
+	for _, e := range entries {
+		prefetch.Shared(e.Campaign)
+		prefetch.Line(e.Document)
+	}
+
+	eachTier(prefetch.Shared[Tier])
+
+	eachTier(func(t *Tier) {
+		prefetch.Shared(t.Tier)
+		prefetch.SharedSlice(t.Code.Query.Folded)
+		prefetch.SharedSlice(t.Counted)
+	})
+
+	eachTier(func(t *Tier) {
+		prefetch.SharedSlice(t.CompiledDiscount.ApplicableTo)
+		prefetch.String(t.Name)
+	})
+
+	eachTier(func(t *Tier) {
+		if targets := t.CompiledDiscount.ApplicableTo; len(targets) > 0 {
+			prefetch.String(cmp.Or(targets[0].ID, targets[0].SourceID))
+		}
+	})
 }

@@ -77,8 +77,9 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 	if len(s.was) > 0 {
 		now.Items = slices.Clone(now.Items) // updateDelivery modifies them
 	}
+	s.free = make([]int64, len(now.Items))
 	for i := range now.Items {
-		s.free = append(s.free, now.Items[i].Quantity.Or(1))
+		s.free[i] = now.Items[i].Quantity.Or(1)
 	}
 	if ch.RedeemsAgain { // the evaluation checks retained card payments
 		err = s.cancelReturned(was)
@@ -250,9 +251,12 @@ func (s *cardSale) excludeUnsold() {
 
 // add validates the remaining units and, if the order is paid, adds a card for each.
 func (s *cardSale) add() error {
+	products := s.e.domain.ProductIndexes.At(s.v, s.p.Ordinal)
+	products.Prefetch(s.now.Items)
+
 	stored := len(s.cards)
 	for i, units := range s.free {
-		g := s.e.domain.LineProduct(s.v, s.p.Ordinal, &s.now.Items[i])
+		g := products.FindLine(&s.now.Items[i])
 		if units == 0 || !g.IsCard() {
 			continue
 		}

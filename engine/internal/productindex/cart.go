@@ -45,6 +45,8 @@ type Line struct {
 
 // Resolve replaces the cart's lines. It refers to items, which must not change while it is in use.
 func (c *Cart) Resolve(ix *Index, items []wire.OrderItem, calendar Calendar) {
+	ix.Prefetch(items)
+
 	c.Reset()
 	c.index, c.epoch = ix, ix.collections.epochAt(calendar, c.now)
 	c.Lines = slices.Grow(c.Lines, len(items))[:len(items)]

@@ -1,8 +1,10 @@
 package productindex
 
 import (
-	"maps"
+	"cmp"
+	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
@@ -11,16 +13,24 @@ import (
 // namePages keeps a page at about 1,000 entries for 500,000 items with two names each.
 const namePages = 1024
 
-// names maps IDs and source IDs to compiled items. It holds only names that exist and that a request
-// has used, so the catalog bounds its size.
+// names is a hash table from IDs and source IDs to compiled items. It holds only names that exist and
+// that a request has used, so the catalog bounds its size. Reading takes no lock.
 //
-// Two indexes share a page only if every name that belongs on it means the same in both of their
-// views. Either of them may therefore add to it.
-type names [namePages]*namePage
+// Two tables share a page only if every name that belongs on it means the same in both of their views.
+// Either of them may therefore add to it.
+type names [namePages]atomic.Pointer[namePage]
 
+// namePage uses linear probing. A full page is replaced by a larger one.
 type namePage struct {
-	mu      sync.RWMutex
-	entries map[postings.Key]named
+	slots []nameSlot // a power of two, at most three quarters full
+
+	mu   sync.Mutex // held while adding
+	used int
+}
+
+type nameSlot struct {
+	key   atomic.Uint64 // 0 until entry is set, which never changes afterward
+	entry named
 }
 
 // named holds the items that have a name. Either may be nil.
@@ -28,156 +38,113 @@ type named struct{ product, sku *compiled }
 
 // has rules out a missing entry and a hash collision.
 func (n named) has(name string) bool {
-	found := n.product
-	if found == nil {
-		found = n.sku
-	}
+	found := cmp.Or(n.product, n.sku)
 
 	return found != nil && (found.document.Key == name || found.document.ID == name)
 }
 
+// keyOf returns the hash of a name, which is never 0.
+func keyOf(name string) uint64 { return uint64(postings.NameKey(name)) | 1<<63 }
+
 func newNames() *names {
 	table := new(names)
 	for i := range table {
-		table[i] = new(namePage)
+		table[i].Store(&namePage{slots: make([]nameSlot, 1)})
 	}
 
 	return table
 }
 
-func (p *namePage) get(key postings.Key) named {
-	p.mu.RLock()
-	defer p.mu.RUnlock()
+func (n *names) pageOf(key uint64) *atomic.Pointer[namePage] { return &n[key%namePages] }
 
-	return p.entries[key]
+func (n *names) get(key uint64) named {
+	if slot, found := n.pageOf(key).Load().find(key); found {
+		return slot.entry
+	}
+
+	return named{}
 }
 
-func (p *namePage) put(key postings.Key, entry named) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
+// put may lose the entry if another call replaces the page. The next lookup then adds it again.
+func (n *names) put(key uint64, entry named) {
+	page := n.pageOf(key).Load()
 
-	if p.entries == nil {
-		p.entries = map[postings.Key]named{}
+	page.mu.Lock()
+	defer page.mu.Unlock()
+
+	if hasRoom := 4*(page.used+1) <= 3*len(page.slots); hasRoom {
+		page.add(key, entry)
+		return
 	}
 
-	p.entries[key] = entry
-}
-
-func (p *namePage) clone() *namePage {
-	p.mu.RLock()
-	defer p.mu.RUnlock()
-
-	return &namePage{entries: maps.Clone(p.entries)}
-}
-
-func (ix *Index) lookup(name string) named {
-	if name == "" || ix.names == nil {
-		return named{}
-	}
-
-	key := postings.NameKey(name)
-	page := ix.names[key%namePages]
-
-	if found := page.get(key); found.has(name) {
-		return found
-	}
-
-	found := named{product: ix.compileNamed(catalog.DocumentProduct, name), sku: ix.compileNamed(catalog.DocumentSKU, name)}
-	if found.has(name) {
-		page.put(key, found)
-	}
-
-	return found
-}
-
-func (ix *Index) compileNamed(kind catalog.DocumentKind, name string) *compiled {
-	d, ok := ix.view.DocumentByRef(ix.project, kind, name)
-	if !ok {
-		return nil
-	}
-
-	return ix.compileOnce(d)
-}
-
-// compileOnce returns the compiled form of a document, which its names and its SKUs share.
-func (ix *Index) compileOnce(d *catalog.Document) *compiled {
-	for _, name := range [...]string{d.ID, d.Key} {
-		key := postings.NameKey(name)
-		found := ix.names[key%namePages].get(key)
-
-		for _, known := range [...]*compiled{found.product, found.sku} {
-			if known != nil && known.document == d {
-				return known
-			}
-		}
-	}
-
-	product := ix.view.Document(d.Parent)
-	if d.Kind != catalog.DocumentSKU || product == nil {
-		return compile(d, nil)
-	}
-
-	// If a SKU has the product's ID as its source ID, looking that up could lead back here.
-	if _, isAmbiguous := ix.view.DocumentByRef(ix.project, catalog.DocumentSKU, product.ID); isAmbiguous {
-		return compile(d, compile(product, nil))
-	}
-
-	return compile(d, ix.lookup(product.ID).product)
-}
-
-// editsMax is the number of changed items above which it is faster to start with an empty table.
-const editsMax = 10_000
-
-// namesIn returns the table for another view.
-func (ix *Index) namesIn(v catalog.View) *names {
-	if v.CountDocuments(ix.project, catalog.DocumentProduct) == 0 {
-		return nil
-	}
-
-	if ix.names == nil {
-		return newNames()
-	}
-
-	changed := ix.changed(v, catalog.DocumentProduct, catalog.DocumentSKU)
-
-	switch {
-	case len(changed) == 0:
-		return ix.names
-	case len(changed) > editsMax:
-		return newNames()
-	}
-
-	var affected []*catalog.Document
-
-	for _, ordinal := range changed {
-		affected = append(affected, ix.view.Document(ordinal), v.Document(ordinal))
-		affected = append(affected, v.DocumentsOfParent(ordinal)...) // SKUs inherit
-	}
-
-	return ix.names.without(affected)
+	larger := page.copyWithout(nil, 2*len(page.slots))
+	larger.add(key, entry)
+	n.pageOf(key).CompareAndSwap(page, larger)
 }
 
 // without returns a table that lacks the names of the documents, and has its own pages for them. It
 // ignores nil documents.
 func (n *names) without(documents []*catalog.Document) *names {
-	next := *n
+	removed := make([][]uint64, namePages)
 
 	for _, d := range documents {
 		if d == nil {
 			continue
 		}
 
-		for _, name := range [...]string{d.ID, d.Key} {
-			key := postings.NameKey(name)
-
-			page := key % namePages
-			if next[page] == n[page] {
-				next[page] = n[page].clone()
-			}
-
-			delete(next[page].entries, key)
+		for _, name := range [...]string{d.ID, cmp.Or(d.Key, d.ID)} {
+			key := keyOf(name)
+			removed[key%namePages] = append(removed[key%namePages], key)
 		}
 	}
 
-	return &next
+	next := new(names)
+
+	for i, keys := range removed {
+		page := n[i].Load()
+		if len(keys) > 0 {
+			page = page.copyWithout(keys, len(page.slots))
+		}
+
+		next[i].Store(page)
+	}
+
+	return next
+}
+
+// slot returns the place of a key after a number of collisions.
+func (p *namePage) slot(key, collisions uint64) *nameSlot {
+	return &p.slots[(key/namePages+collisions)&uint64(len(p.slots)-1)]
+}
+
+// find returns the slot that has a key, or else the empty one where it belongs.
+func (p *namePage) find(key uint64) (slot *nameSlot, found bool) {
+	for collisions := uint64(0); ; collisions++ {
+		slot = p.slot(key, collisions)
+
+		if stored := slot.key.Load(); stored == key || stored == 0 {
+			return slot, stored == key
+		}
+	}
+}
+
+// add keeps an existing entry. The page must have room, and be locked or not yet shared.
+func (p *namePage) add(key uint64, entry named) {
+	if slot, found := p.find(key); !found {
+		slot.entry = entry
+		slot.key.Store(key)
+		p.used++
+	}
+}
+
+func (p *namePage) copyWithout(removed []uint64, slots int) *namePage {
+	next := &namePage{slots: make([]nameSlot, slots)}
+
+	for i := range p.slots {
+		if key := p.slots[i].key.Load(); key != 0 && !slices.Contains(removed, key) {
+			next.add(key, p.slots[i].entry)
+		}
+	}
+
+	return next
 }

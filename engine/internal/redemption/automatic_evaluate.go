@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -32,6 +33,21 @@ type tierSelection struct {
 	unheld units.Set // the old units of a changed order that it did not discount; see holding
 }
 
+// selectionBuffers is the memory of selection that an Evaluation reuses.
+type selectionBuffers struct {
+	work   selection.Work
+	states slab.Slab[tierSelection]
+	offers slab.Slab[selection.Offer]
+	parts  slab.Slab[*Part]
+}
+
+func (b *selectionBuffers) reset() {
+	b.work.Reset()
+	b.states.Reset()
+	b.offers.Reset()
+	b.parts.Reset()
+}
+
 // codeSet is one choice among the discount codes that the request names.
 type codeSet struct {
 	skips  []string // for each named redeemable
@@ -50,7 +66,9 @@ func evaluateAutomatic(in *Input) *Evaluation {
 	tiers := ev.screenTiers()
 	rules := ev.selectionRules(named, tiers)
 	sets := ev.codeSets(rules, tiers)
-	work := &selection.Work{Err: in.automatic.cancelled}
+
+	work := &ev.selection.work
+	work.Err = in.automatic.cancelled
 
 	for range selectionsMax {
 		set, picked := ev.selectBest(tiers, sets, rules, work)
@@ -88,7 +106,7 @@ func (ev *Evaluation) restart() {
 
 // automaticParts returns the automatic tiers, oldest first.
 func (ev *Evaluation) automaticParts() []*Part {
-	tiers := make([]*Part, 0, len(ev.Parts))
+	tiers := ev.selection.parts.Empty(len(ev.Parts))
 
 	for i := range ev.Parts {
 		if ev.Parts[i].automatic {
@@ -109,7 +127,7 @@ func (ev *Evaluation) screenTiers() []*Part {
 	clear(ev.pendingUsage)
 
 	tiers := ev.automaticParts()
-	states := make([]tierSelection, len(tiers))
+	states := ev.selection.states.Make(len(tiers))
 	change := ev.newCartChange()
 
 	for i, p := range tiers {
@@ -153,8 +171,6 @@ func (ev *Evaluation) screenCandidate(p *Part) {
 	ev.screening = true
 	ev.evaluateCode(p)
 	ev.screening = false
-
-	clear(ev.pendingUsage)
 
 	if p.check.Refuses {
 		ev.withholdGifts(p) // a gift that is out of stock is no near miss
@@ -217,11 +233,11 @@ func (p *Part) isOptional() bool { return p.selection != nil && p.previous == ni
 
 // selectBest selects promotions for each set of codes, and returns the best set with its promotions.
 func (ev *Evaluation) selectBest(tiers []*Part, sets []codeSet, rules *selection.Rules, work *selection.Work) (chosen codeSet, picked []*Part) {
-	eligible := slices.DeleteFunc(slices.Clone(tiers), func(p *Part) bool { return p.selection.offer.Discount == nil })
+	eligible := slices.DeleteFunc(ev.selection.parts.Clone(tiers), func(p *Part) bool { return p.selection.offer.Discount == nil })
 
-	offers := make([]selection.Offer, len(eligible))
-	for i, p := range eligible {
-		offers[i] = p.selection.offer
+	offers := ev.selection.offers.Empty(len(eligible) + len(ev.named()))
+	for _, p := range eligible {
+		offers = append(offers, p.selection.offer)
 	}
 
 	ev.restart()
@@ -229,7 +245,7 @@ func (ev *Evaluation) selectBest(tiers []*Part, sets []codeSet, rules *selection
 	var best selection.Result
 
 	for i, set := range sets {
-		result := selection.Select(&ev.Stack, slices.Concat(offers, set.offers), rules, work)
+		result := selection.Select(&ev.Stack, append(offers, set.offers...), rules, work)
 		if i == 0 || result.Saving > best.Saving {
 			best, chosen = result, set
 		}
@@ -238,6 +254,8 @@ func (ev *Evaluation) selectBest(tiers []*Part, sets []codeSet, rules *selection
 	for i, p := range eligible {
 		p.selection.lost = best.Lost[i]
 	}
+
+	picked = ev.selection.parts.Empty(len(best.Picks))
 
 	for _, pick := range best.Picks {
 		if pick.Offer < len(eligible) {
@@ -316,3 +334,10 @@ func (in *Input) acceptsNoOffer() bool {
 }
 
 func (p *Part) isUnreserved() bool { return p.selection != nil && p.selection.unreserved }
+
+// isOnlyShown reports whether a selected promotion's step ends up in a response, but in no command.
+func (ev *Evaluation) isOnlyShown(p *Part) bool {
+	isBrowsing := ev.quote && !ev.reservesPromotions() && ev.replaces == nil
+
+	return isBrowsing && p.selection != nil && !slices.ContainsFunc(p.usages, isUnitLimit)
+}

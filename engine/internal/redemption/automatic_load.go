@@ -110,7 +110,7 @@ func (ld *loader) loadCandidates() error {
 		return err
 	}
 
-	ld.requested = slices.Grow(slices.Clip(ld.requested[:named]), len(tiers))
+	ld.requested = append(ld.buf.requested.Empty(named+len(tiers)), ld.requested[:named]...)
 	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(tiers)), len(tiers)
 
 	for i, tier := range tiers {

@@ -147,6 +147,9 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	q.Details = ev.withSelection(q.Details)
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
+		if p.isUnreserved() {
+			continue
+		}
 		p.markReportedPromotion(&steps[i])
 		ev.buf.step = promo.AppendStep(ev.buf.step[:0], &steps[i])
 		p.use.Details = make([]byte, 0, len(ev.buf.step)+typicalChildDetailsBytes)

@@ -189,7 +189,7 @@ func (ev *Evaluation) evaluateCode(p *Part) {
 		// recheck them.
 		p.check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
 	}
-	for i := range p.usages {
+	for i := 0; i < len(p.usages) && !ev.screening; i++ {
 		ev.addUsage(p.usages[i].MeterKey(v.Campaign, f.Customer), p.usages[i].Cost(&p.use))
 	}
 }
@@ -258,7 +258,7 @@ func (ev *Evaluation) applyDiscount(p *Part) coupon.Outcome {
 	if ev.screening {
 		return ev.offerDiscount(p, d)
 	}
-	decline := ev.Stack.Discount(ev.limitUnits(p, ev.withUse(p, d)))
+	decline := ev.addStep(p, d)
 	if decline == coupon.OK && ev.req.Sold {
 		decline = ev.applyReportedAmount(p)
 	}
@@ -267,6 +267,14 @@ func (ev *Evaluation) applyDiscount(p *Part) coupon.Outcome {
 		p.use.Discount, p.use.Applied = step.Order, step.Taken()
 	}
 	return decline
+}
+
+func (ev *Evaluation) addStep(p *Part, d *promo.Discount) coupon.Outcome {
+	if ev.isOnlyShown(p) {
+		return ev.Stack.Try(d, p.selection.use)
+	}
+
+	return ev.Stack.Discount(ev.limitUnits(p, ev.withUse(p, d)))
 }
 
 // discountInOrderCurrency returns the discount in the order's currency. It returns false if there is no such

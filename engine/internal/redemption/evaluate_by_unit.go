@@ -104,6 +104,10 @@ func (p *Part) benefit() promo.Benefit {
 		return promo.Benefit{}
 	}
 
+	if p.indexed != nil && p.discount == &p.indexed.Tier.CompiledDiscount {
+		return p.indexed.Tier.Benefit
+	}
+
 	return cmp.Or(p.discount.Use().Benefit, p.discount.BenefitIn(p.Look.View.Campaign))
 }
 

@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -81,7 +82,10 @@ func (ld *loader) addRule(p *Redeemable, rule *catalog.ValidationRule) {
 // CaptureOrder captures the order before the code, so that its own free items cannot satisfy its
 // rules.
 func (ev *Evaluation) CaptureOrder(p *Part) {
-	if len(p.Rules) == 0 {
+	readsOrder := func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.ReadsOrder() }
+	isPreliminary := ev.screening || p.quoted != nil // explanations read the last capture of the others
+
+	if len(p.Rules) == 0 || isPreliminary && !slices.ContainsFunc(p.Rules, readsOrder) {
 		return
 	}
 	result := ev.Stack.Result()

@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -47,6 +46,8 @@ type evaluationBuffers struct {
 	freeUnits    []int64               // free units of each line; empty if there are none
 	scratch      *promo.Stack          // scratch for evaluating a single code
 	pendingUsage map[coupon.Hash]int64 // usage of each limit by the codes applied so far
+
+	selection selectionBuffers
 
 	body shard.Order // of the command
 	buf  struct {
@@ -103,7 +104,7 @@ func (p *Part) copyFrom(code *Redeemable) {
 
 // Release returns ev to its pool.
 func (ev *Evaluation) Release() {
-	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details)+cap(ev.buf.quote) > 2*render.BufferBytesMax {
+	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details)+cap(ev.buf.quote) > pooledBytesMax {
 		return
 	}
 	for i := range ev.Parts {
@@ -113,6 +114,7 @@ func (ev *Evaluation) Release() {
 		p.limits, p.usages, p.counters = limits, takes, meters
 	}
 	clear(ev.lines)
+	ev.selection.reset()
 	ev.Parts, ev.sorted, ev.chosen = ev.Parts[:0], ev.sorted[:0], ev.chosen[:0]
 	e := ev.Service
 	ev.evaluationState = evaluationState{}

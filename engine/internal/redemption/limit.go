@@ -48,7 +48,7 @@ func (ld *loader) loadLimits(p *Redeemable) {
 			subject = normalizeIdentifier(ld.Project, typed)
 			l = ld.subtractLegacyUsage(p, l, zone, subject, typed)
 		}
-		ld.addLimit(p, domain.LimitAt(l, ld.countsAt(), zone), subject)
+		ld.addLimit(p, ld.buf.limits.Make(1)[0].Bind(l, ld.countsAt(), zone), subject)
 	}
 	ld.loadRuleLimits(p)
 	if p.Look.View.Referral {

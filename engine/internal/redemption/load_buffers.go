@@ -4,13 +4,20 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // pooledCodesMax bounds the per-code state that is kept between requests. It covers the promotions
 // that a large cart matches.
 const pooledCodesMax = 256
+
+// pooledBytesMax bounds the encoded data that is kept between requests. It covers a cart of 100 lines
+// with the catalog's names and metadata.
+const pooledBytesMax = 96 << 10
 
 // fromPool returns a pooled value, or a new one.
 func fromPool[T any](pool *sync.Pool) *T {
@@ -28,6 +35,9 @@ type loadBuffers struct {
 
 	receipt shard.Record // read by loadReceipt
 	record  shard.Record // of a replayed result
+
+	requested slab.Slab[wire.Redeemable] // with the candidate tiers
+	limits    slab.Slab[domain.Limit]
 }
 
 // loadState is the part of loadBuffers that is used both before and after the commit.
@@ -67,6 +77,8 @@ func newLoadBuffers() *loadBuffers {
 // reset drops the references to a request, and any memory that an unusually large one needed.
 func (b *loadBuffers) reset() {
 	b.newCodes(0)
+	b.requested.Reset()
+	b.limits.Reset()
 	clear(b.customer.DataKey[:])
 	if cap(b.codes) > 2*pooledCodesMax { // growth at most doubles it
 		b.codes = nil

@@ -30,7 +30,7 @@ type priceQuote struct {
 func (q *priceQuote) tiers() (ids []string) {
 	for i := 0; q != nil && i < len(q.codes); i++ {
 		if id := q.codes[i].tier; id != "" {
-			ids = append(ids, id)
+			ids = append(slices.Grow(ids, len(q.codes)-i), id)
 		}
 	}
 
@@ -95,6 +95,7 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 func (ev *Evaluation) newQuote() *priceQuote {
 	quote := &priceQuote{at: ev.Now, lines: len(ev.Cart.Order.Items), inputs: ev.ruleInputs(), omittedPromotions: ev.omittedPromotions}
 	quote.binding = ev.binding(quote.inputs)
+	quote.codes = make([]quotedCode, 0, len(ev.sorted))
 
 	for _, p := range ev.sorted {
 		code := quotedCode{index: p.index, responseIndex: p.responseIndex, skip: p.skip}
@@ -228,7 +229,12 @@ func (ev *Evaluation) applyQuoted(p *Part) coupon.Outcome {
 		return ev.priced
 	}
 
-	ev.Stack.Repeat(&p.quoted.step, true)
+	if ev.stepsBefore == 0 {
+		ev.Stack.RepeatExactly(&p.quoted.step)
+	} else {
+		ev.Stack.Repeat(&p.quoted.step, true) // the quote binds the amounts of earlier requests, but not their units
+	}
+
 	p.fillStep(ev.lastStep())
 
 	p.use.Foreign = ev.Cart.IsForeign()

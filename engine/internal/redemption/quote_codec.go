@@ -3,6 +3,7 @@ package redemption
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
@@ -74,7 +75,10 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 		q.inputs = append(q.inputs, ruleInput{object: string(text()), key: string(text())})
 	}
 
-	for range r.Count(coupon.OrderRedemptionsMax) {
+	codes := r.Count(coupon.OrderRedemptionsMax)
+	q.codes = slices.Grow(q.codes, codes)
+
+	for range codes {
 		code := quotedCode{index: int(r.Uvarint()), responseIndex: int(r.Uvarint()), tier: string(text()), skip: string(text())}
 		code.decline, code.units, code.points = coupon.Outcome(r.Uvarint()), int64(r.Uvarint()), int64(r.Uvarint())
 
@@ -97,9 +101,7 @@ func (c *quotedCode) decodeStep(step, allocation []byte) (err error) {
 		return nil
 	}
 
-	if c.step, _, err = promo.DecodeStep(step); err != nil {
-		return err
-	}
+	c.step, err = promo.DecodeAllocatedStep(step, allocation)
 
-	return c.step.DecodeAllocation(allocation)
+	return err
 }

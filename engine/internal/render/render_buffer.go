@@ -33,15 +33,16 @@ type Buffer struct {
 
 // ResponseMemory is the part of a Buffer that a response points into.
 type ResponseMemory struct {
-	Text      []byte
-	Orders    slab[wire.OrderCalculated]
-	items     slab[wire.OrderItemCalculated]
-	Vouchers  slab[wire.Voucher]
-	lists     slab[voucherLists]
-	customers slab[wire.SimpleCustomer]
-	results   slab[wire.RedeemableResult]
-	discounts slab[wire.Discount]
-	tiers     slab[tierMemory]
+	Text        []byte
+	Orders      slab[wire.OrderCalculated]
+	items       slab[wire.OrderItemCalculated]
+	Vouchers    slab[wire.Voucher]
+	lists       slab[voucherLists]
+	customers   slab[wire.SimpleCustomer]
+	results     slab[wire.RedeemableResult]
+	discounts   slab[wire.Discount]
+	tiers       slab[tierMemory]
+	adjustments slab[wire.Adjustment]
 
 	discount      *promo.Discount // the last discount rendered
 	discountShown *wire.Discount
@@ -84,7 +85,7 @@ func (svc *Service) Recycle(b *Buffer) {
 	b.Text, b.Orders, b.items = b.Text[:0], b.Orders[:0], b.items[:0]
 	b.Vouchers, b.lists, b.customers = b.Vouchers[:0], b.lists[:0], b.customers[:0]
 	b.results, b.discounts, b.tiers = b.results[:0], b.discounts[:0], b.tiers[:0]
-	b.Steps, b.Tiers = nil, b.Tiers[:0]
+	b.Steps, b.Tiers, b.adjustments = nil, b.Tiers[:0], b.adjustments[:0]
 	clear(b.children)
 	b.children, b.cart = b.children[:0], b.cart[:0]
 	b.Lines, b.Profile = nil, domain.DecryptedProfile{}
@@ -106,6 +107,14 @@ func (b *Buffer) newItems(n int) []wire.OrderItemCalculated {
 		return make([]wire.OrderItemCalculated, n)
 	}
 	return b.items.make(n)
+}
+
+func (b *Buffer) newAdjustments(n int) []wire.Adjustment {
+	if b == nil {
+		return make([]wire.Adjustment, n)
+	}
+
+	return b.adjustments.make(n)
 }
 
 // newChildren returns n empty records.

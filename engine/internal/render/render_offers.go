@@ -50,8 +50,9 @@ func WithoutLines(order *wire.OrderCalculated) *wire.OrderCalculated {
 func (s *OrderSteps) RenderOffers(out *wire.OrderCalculated, offers []wire.AppliedOffer, omitted int) {
 	out.Offers = offers
 
+	room := s.buffer.newAdjustments(len(out.Items)) // most lines have at most one
 	for i := range out.Items {
-		out.Items[i].Adjustments = []wire.Adjustment{}
+		out.Items[i].Adjustments = room[i : i : i+1]
 	}
 
 	if omitted > 0 {

@@ -135,11 +135,10 @@ func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error
 	steps = make([]promo.Step, len(children))
 
 	for i := range children {
-		if steps[i], _, err = promo.DecodeStep(shard.DetailOf(children[i].Details, shard.TagStep)); err != nil {
-			return nil, err
-		}
+		details := children[i].Details
 
-		if err := steps[i].DecodeAllocation(shard.DetailOf(children[i].Details, shard.TagAllocation)); err != nil {
+		steps[i], err = promo.DecodeAllocatedStep(shard.DetailOf(details, shard.TagStep), shard.DetailOf(details, shard.TagAllocation))
+		if err != nil {
 			return nil, err
 		}
 	}

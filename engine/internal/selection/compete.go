@@ -21,10 +21,19 @@ const exactGroupMax = 4
 type competition struct {
 	*selector
 
-	reserved    units.Set    // for gifts
-	independent [][]int      // by line, oldest first
-	winners     map[unit]int // cache of winner
+	reserved units.Set // for gifts
+	lines    []lineState
+	winners  map[unit]int // cache of winner, for lines with many promotions
 }
+
+// lineState lists the promotions that compete for a line.
+type lineState struct {
+	isWanted    bool
+	independent []int // oldest first
+}
+
+// uncachedMax is the number of promotions that are compared faster than a winner is looked up.
+const uncachedMax = 4
 
 // unit identifies the first unit of a run.
 type unit struct {
@@ -46,36 +55,30 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 		return nil
 	}
 
-	c := &competition{selector: s, reserved: reserved, independent: make([][]int, len(s.cart.Result().Lines)), winners: map[unit]int{}}
-
-	pool := s.cart.Runs().NotIn(reserved).Where(func(run *units.Run) bool {
-		isWanted := slices.ContainsFunc(offers, func(i int) bool { return s.bids[i].Involves(run.Line) })
-		return isWanted && !run.Is(units.Claimed|units.Uncounted)
-	})
-
-	var others []int
+	c := &competition{selector: s, reserved: reserved, lines: s.work.lines.Make(len(s.cart.Result().Lines))}
+	pool, others := c.wantedUnits(offers), s.work.indexes.Empty(len(offers))
 
 	for _, i := range offers {
 		lost[i] = wire.LostOutbid
 
-		if s.bids[i].IsIndependent() {
+		if s.entries[i].bid.IsIndependent() {
 			pool = c.addIndependent(i, pool)
 			continue
 		}
 
 		others = append(others, i)
 
-		if s.alone[i].Saving > s.offers[i].Budget {
+		if s.entries[i].alone.Saving > s.offers[i].Budget {
 			lost[i] = wire.LostExhausted // unless it wins fewer units
 		}
 	}
 
 	var claimed []units.Span
 
-	picks = make([]Pick, 0, min(len(offers), len(pool)))
+	picks = s.work.picks.Empty(len(offers))
 
 	for _, g := range c.groups(others, pool) {
-		best := c.search(g)
+		best := c.search(&g)
 		claimed = append(claimed, best.claimed...)
 
 		for _, i := range best.offers {
@@ -85,16 +88,46 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 		}
 	}
 
-	return c.fill(picks, pool.NotIn(units.Union(claimed)), lost)
+	return c.fill(picks, c.without(pool, units.Union(claimed)), lost)
+}
+
+// wantedUnits returns the free units of the lines that any of the promotions matches.
+func (c *competition) wantedUnits(offers []int) units.Runs {
+	matches := 0
+
+	for _, i := range offers {
+		for _, line := range c.entries[i].bid.Lines() {
+			c.lines[line].isWanted = true
+			matches++
+		}
+	}
+
+	runs := c.without(c.cart.Runs(), c.reserved)
+
+	return runs.AppendWhere(c.work.runs.Empty(min(matches, len(runs))), func(run *units.Run) bool {
+		return c.lines[run.Line].isWanted && !run.Is(units.Claimed|units.Uncounted)
+	})
+}
+
+// without is Runs.NotIn.
+func (c *competition) without(runs units.Runs, set units.Set) units.Runs {
+	if len(set) == 0 {
+		return runs
+	}
+
+	return runs.AppendNotIn(c.work.runs.Empty(len(runs)), set)
 }
 
 // addIndependent enters a promotion for its lines. It returns the pool split so that the promotion
 // applies to each run entirely or not at all.
 func (c *competition) addIndependent(offer int, pool units.Runs) units.Runs {
-	for line := range c.independent {
-		if c.bids[offer].Involves(line) {
-			c.independent[line] = append(c.independent[line], offer)
+	for _, line := range c.entries[offer].bid.Lines() {
+		state := &c.lines[line]
+		if state.independent == nil {
+			state.independent = c.work.indexes.Empty(uncachedMax)
 		}
+
+		state.independent = append(state.independent, offer)
 	}
 
 	excluded := c.use(offer).Excluded
@@ -108,24 +141,33 @@ func (c *competition) addIndependent(offer int, pool units.Runs) units.Runs {
 // winner returns the independent promotion with the largest unrounded saving on a run, or -1. The
 // oldest wins a tie.
 func (c *competition) winner(run units.Run) int {
-	if len(c.independent[run.Line]) == 0 {
-		return -1
+	if len(c.lines[run.Line].independent) <= uncachedMax {
+		return c.findWinner(run)
+	}
+
+	if c.winners == nil {
+		c.winners = map[unit]int{}
 	}
 
 	key := unit{run.Line, run.First}
-	if known, ok := c.winners[key]; ok {
-		return known
+
+	best, isKnown := c.winners[key]
+	if !isKnown {
+		best = c.findWinner(run)
+		c.winners[key] = best
 	}
 
+	return best
+}
+
+func (c *competition) findWinner(run units.Run) int {
 	best, most := -1, promo.Saving{}
 
-	for _, i := range c.independent[run.Line] {
-		if saving := c.bids[i].SavingOn(run); saving.Compare(most) > 0 {
+	for _, i := range c.lines[run.Line].independent {
+		if saving := c.entries[i].bid.SavingOn(run); saving.Compare(most) > 0 {
 			best, most = i, saving
 		}
 	}
-
-	c.winners[key] = best
 
 	return best
 }
@@ -133,13 +175,20 @@ func (c *competition) winner(run units.Run) int {
 // fill gives each unit its best independent promotion, and appends those to picks. If what one wins
 // exceeds its budget, its units go to the next best.
 func (c *competition) fill(picks []Pick, pool units.Runs, lost []string) []Pick {
-	won := make([]units.Runs, len(c.offers))
+	won := c.work.pools.Make(len(c.offers))
 
 	for len(pool) > 0 && !c.work.isCancelled() {
 		for _, run := range pool {
-			if winner := c.winner(run); winner >= 0 {
-				won[winner] = append(won[winner], run)
+			winner := c.winner(run)
+			if winner < 0 {
+				continue
 			}
+
+			if won[winner] == nil {
+				won[winner] = c.work.runs.Empty(len(c.entries[winner].bid.Lines()))
+			}
+
+			won[winner] = append(won[winner], run)
 		}
 
 		pool = nil
@@ -167,17 +216,19 @@ func (c *competition) fill(picks []Pick, pool units.Runs, lost []string) []Pick 
 
 // unitsLost returns the units that an independent promotion matches and has not won.
 func (c *competition) unitsLost(offer int, won units.Runs) units.Set {
-	matching := c.cart.Runs().Where(func(run *units.Run) bool { return c.bids[offer].Involves(run.Line) })
+	bid := c.entries[offer].bid
+
+	matching := c.cart.Runs().AppendWhere(c.work.runs.Empty(len(bid.Lines())), func(run *units.Run) bool { return bid.Involves(run.Line) })
 	if matching.Count() == won.Count() {
 		return nil
 	}
 
-	return matching.NotIn(won.Set()).Set()
+	return c.without(matching, won.Set()).Set()
 }
 
 func (c *competition) exceedsBudget(offer int, won units.Runs) bool {
 	budget := c.offers[offer].Budget
-	if c.alone[offer].Saving <= budget {
+	if c.entries[offer].alone.Saving <= budget {
 		return false
 	}
 
@@ -188,9 +239,10 @@ func (c *competition) exceedsBudget(offer int, won units.Runs) bool {
 
 // withdraw removes an independent promotion from the competition.
 func (c *competition) withdraw(offer int) {
-	for line := range c.independent {
-		if position, found := slices.BinarySearch(c.independent[line], offer); found {
-			c.independent[line] = slices.Delete(c.independent[line], position, position+1)
+	for _, line := range c.entries[offer].bid.Lines() {
+		state := &c.lines[line]
+		if position, found := slices.BinarySearch(state.independent, offer); found {
+			state.independent = slices.Delete(state.independent, position, position+1)
 		}
 	}
 

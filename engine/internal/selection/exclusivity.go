@@ -55,10 +55,12 @@ func (s *selector) fixed() []Class {
 }
 
 // candidates returns the candidates that have not lost and that keep accepts.
-func (s *selector) candidates(lost []string, keep func(Class) bool) (found []int) {
+func (s *selector) candidates(lost []string, keep func(Class) bool) []int {
+	found := s.work.indexes.Empty(len(s.offers))
+
 	for i := range s.offers {
 		if s.offers[i].Role == Candidate && lost[i] == "" && keep(s.offers[i].Class) {
-			found = append(slices.Grow(found, len(s.offers)-i), i)
+			found = append(found, i)
 		}
 	}
 
@@ -81,7 +83,7 @@ func (s *selector) combinations(lost []string) [][]string {
 	}
 
 	only := func(lists ...[]int) []string {
-		removed := slices.Clone(lost)
+		removed := s.work.reasons.Clone(lost)
 		for _, i := range s.candidates(lost, func(Class) bool { return true }) {
 			removed[i] = wire.LostExcluded
 		}
@@ -118,11 +120,11 @@ func (s *selector) combinations(lost []string) [][]string {
 // last, and the oldest wins a tie.
 func (s *selector) bestFirst(a, b int) int {
 	saving := func(i int) int64 {
-		if s.alone[i].Saving > s.offers[i].Budget {
+		if s.entries[i].alone.Saving > s.offers[i].Budget {
 			return -1
 		}
 
-		return s.alone[i].Saving
+		return s.entries[i].alone.Saving
 	}
 
 	return cmp.Or(cmp.Compare(saving(b), saving(a)), cmp.Compare(a, b))

@@ -18,17 +18,21 @@ type tally struct {
 	rules *Rules
 
 	total, exclusive int64
-	byCategory       map[string]int64
+	byCategory       map[string]int64 // only of the categories that have a limit
 
 	promotions, giftProducts int
 }
 
 func (t *tally) add(c Class) {
 	t.total++
-	t.byCategory[c.Category]++
 
-	if t.rules.hasExclusiveCategory(c) {
+	isExclusive := t.rules.hasExclusiveCategory(c)
+	if isExclusive {
 		t.exclusive++
+	}
+
+	if isExclusive || t.rules.LimitsCategories {
+		t.byCategory[c.Category]++
 	}
 }
 

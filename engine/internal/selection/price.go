@@ -12,7 +12,7 @@ import (
 
 // price applies the codes and the promotions that are not removed, stage by stage.
 func (s *selector) price(removed []string) Result {
-	result := Result{Lost: slices.Clone(removed), Picks: make([]Pick, 0, min(len(s.offers), coupon.PromotionsMax))}
+	result := Result{Lost: s.work.reasons.Clone(removed), Picks: s.work.picks.Empty(min(len(s.offers), coupon.PromotionsMax))}
 	campaigns := s.tiersByStage(&result)
 
 	defer s.cart.Rewind(len(s.cart.Steps()))
@@ -40,19 +40,22 @@ func (s *selector) price(removed []string) Result {
 // stage, best first. Later stages choose among them once the earlier discounts are known. Item
 // promotions and gifts enter with their best tier alone.
 func (s *selector) tiersByStage(result *Result) (stages [promo.StageShipping + 1][][]int) {
-	for _, tiers := range s.campaigns(result.Lost) {
+	campaigns := s.campaigns(result.Lost)
+	stages[promo.StageItems] = s.work.lists.Empty(len(campaigns))
+
+	for _, tiers := range campaigns {
 		slices.SortFunc(tiers, func(a, b int) int {
 			return cmp.Or(cmp.Compare(s.offers[b].Role, s.offers[a].Role), s.bestFirst(a, b)) // a retained tier stays
 		})
 
 		best, stage := tiers[0], s.stage(tiers[0])
-		alternatives := []int{best}
+		alternatives := tiers[:1]
 
 		for _, i := range tiers[1:] {
 			switch {
 			case stage >= promo.StageOrder && s.stage(i) == stage && s.offers[i].Role == s.offers[best].Role:
 				alternatives = append(alternatives, i)
-			case s.alone[i].Saving > s.offers[i].Budget:
+			case s.entries[i].alone.Saving > s.offers[i].Budget:
 				result.Lost[i] = wire.LostExhausted
 			default:
 				result.Lost[i] = wire.LostBetterTier
@@ -66,17 +69,22 @@ func (s *selector) tiersByStage(result *Result) (stages [promo.StageShipping + 1
 }
 
 // campaigns groups the remaining promotions by campaign, oldest first.
-func (s *selector) campaigns(lost []string) (campaigns [][]int) {
-	for i := range s.offers {
-		last := len(campaigns) - 1
+func (s *selector) campaigns(lost []string) [][]int {
+	campaigns, remaining := s.work.lists.Empty(len(s.offers)), s.work.indexes.Empty(len(s.offers))
 
-		switch {
-		case s.offers[i].Role == Code || lost[i] != "":
-		case last >= 0 && s.offers[campaigns[last][0]].Campaign == s.offers[i].Campaign:
-			campaigns[last] = append(campaigns[last], i)
-		default:
-			campaigns = append(campaigns, []int{i})
+	for i := range s.offers {
+		if s.offers[i].Role != Code && lost[i] == "" {
+			remaining = append(remaining, i)
 		}
+	}
+
+	for len(remaining) > 0 {
+		end := 1
+		for end < len(remaining) && s.offers[remaining[end]].Campaign == s.offers[remaining[0]].Campaign {
+			end++
+		}
+
+		campaigns, remaining = append(campaigns, remaining[:end:end]), remaining[end:]
 	}
 
 	return campaigns
@@ -108,7 +116,7 @@ func (s *selector) largest(campaigns [][]int, result *Result) [][]int {
 // they take no part in item promotions.
 func (s *selector) unitsOfGifts(lost []string) (free units.Set) {
 	for i := range s.offers {
-		if lost[i] == "" && s.stage(i) == promo.StageGifts && len(s.alone[i].Units) > 0 {
+		if lost[i] == "" && s.stage(i) == promo.StageGifts && len(s.entries[i].alone.Units) > 0 {
 			claim, _ := s.claim(i, s.cart.Runs().NotIn(free)) // a gift has no condition
 			free = units.Union(free, claim.Units)
 		}
@@ -122,7 +130,8 @@ func (s *selector) applyBestTier(result *Result, tiers []int) {
 	best, most := -1, int64(-1)
 
 	for _, i := range tiers {
-		claim, _ := s.cart.Bid(s.offers[i].Discount).Claim(s.cart.Runs()) // a decline has no effect
+		d := s.offers[i].Discount
+		claim, _ := s.work.bids.New(s.cart, d, d.Use()).Claim(s.cart.Runs()) // a decline has no effect
 
 		switch {
 		case !claim.HasEffect():

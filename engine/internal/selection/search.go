@@ -15,13 +15,13 @@ type group struct {
 }
 
 // groups partitions the promotions that are not independent.
-func (c *competition) groups(offers []int, pool units.Runs) (groups []*group) {
+func (c *competition) groups(offers []int, pool units.Runs) (groups []group) {
 	if len(offers) == 0 {
 		return nil
 	}
 
 	// Each promotion points to an older one of its group, and the oldest to itself.
-	older := make([]int, len(c.offers))
+	older := c.work.indexes.Make(len(c.offers))
 	oldest := func(i int) int {
 		for older[i] != i {
 			older[i] = older[older[i]]
@@ -31,38 +31,37 @@ func (c *competition) groups(offers []int, pool units.Runs) (groups []*group) {
 		return i
 	}
 
-	firstOnLine := slices.Repeat([]int{-1}, len(c.independent))
+	firstOnLine := slices.Repeat([]int{-1}, len(c.lines))
 
 	for _, i := range offers {
 		older[i] = i
 
-		for line, first := range firstOnLine {
-			switch {
-			case !c.bids[i].Involves(line):
-			case first < 0:
+		for _, line := range c.entries[i].bid.Lines() {
+			if firstOnLine[line] < 0 {
 				firstOnLine[line] = i
-			default:
-				a, b := oldest(first), oldest(i)
-				older[max(a, b)] = min(a, b)
 			}
+
+			a, b := oldest(firstOnLine[line]), oldest(i)
+			older[max(a, b)] = min(a, b)
 		}
 	}
 
-	byOldest := map[int]*group{}
+	groups = make([]group, 0, len(offers))
+	positions := c.work.indexes.Make(len(c.offers)) // of each group, by its oldest promotion
 
 	for _, i := range offers {
 		if oldest(i) == i {
-			byOldest[i] = new(group)
-			groups = append(groups, byOldest[i])
+			positions[i] = len(groups)
+			groups = append(groups, group{c.work.indexes.Empty(exactGroupMax), c.work.runs.Empty(1 + len(c.entries[i].bid.Lines()))})
 		}
 
-		g := byOldest[oldest(i)]
+		g := &groups[positions[oldest(i)]]
 		g.offers = append(g.offers, i)
 	}
 
 	for _, run := range pool {
 		if first := firstOnLine[run.Line]; first >= 0 {
-			g := byOldest[oldest(first)]
+			g := &groups[positions[oldest(first)]]
 			g.pool = append(g.pool, run)
 		}
 	}
@@ -90,12 +89,15 @@ func (c *competition) searchExactly(prefix sequence, offers []int, pool units.Ru
 			continue
 		}
 
-		move, ok := c.try(i, pool)
+		move, ok := c.tryAfter(prefix, i, pool)
 		if !ok {
 			continue
 		}
 
-		found := c.searchExactly(prefix.then(move), offers, pool.NotIn(move.Units))
+		found := prefix.then(move)
+		if len(found.offers) < len(offers) {
+			found = c.searchExactly(found, offers, c.without(pool, move.Units))
+		}
 
 		// A free item of unknown price gains nothing, but is better than none.
 		order := found.gain.Compare(best.gain)
@@ -143,7 +145,7 @@ func (c *competition) takeInOrder(moves []move, pool units.Runs) (taken sequence
 		}
 
 		if ok && next.isWorthwhile() {
-			taken, pool = taken.then(next), pool.NotIn(next.Units)
+			taken, pool = taken.then(next), c.without(pool, next.Units)
 		}
 	}
 
@@ -183,14 +185,25 @@ func (c *competition) try(offer int, pool units.Runs) (move, bool) {
 	return c.moveOf(offer, claim, pool)
 }
 
-// tryFirst is try for the whole pool of a group. It reuses the promotion's result on its own, unless
-// gifts have taken some of its lines' units.
-func (c *competition) tryFirst(offer int, pool units.Runs) (move, bool) {
-	if slices.ContainsFunc(c.reserved, func(span units.Span) bool { return c.bids[offer].Involves(span.Line) }) {
+// tryAfter is try for the pool that prefix leaves.
+func (c *competition) tryAfter(prefix sequence, offer int, pool units.Runs) (move, bool) {
+	if len(prefix.offers) > 0 || len(c.reserved) > 0 {
 		return c.try(offer, pool)
 	}
 
-	return c.moveOf(offer, c.alone[offer], pool)
+	c.work.spendOn(c.entries[offer].alone, pool) // the count affects prices, so it ignores the shortcut
+
+	return c.moveOf(offer, c.entries[offer].alone, pool)
+}
+
+// tryFirst is try for the whole pool of a group. It reuses the promotion's result on its own, unless
+// gifts have taken some of its lines' units.
+func (c *competition) tryFirst(offer int, pool units.Runs) (move, bool) {
+	if slices.ContainsFunc(c.reserved, func(span units.Span) bool { return c.entries[offer].bid.Involves(span.Line) }) {
+		return c.try(offer, pool)
+	}
+
+	return c.moveOf(offer, c.entries[offer].alone, pool)
 }
 
 func (c *competition) moveOf(offer int, claim promo.Claim, pool units.Runs) (move, bool) {
@@ -198,12 +211,12 @@ func (c *competition) moveOf(offer int, claim promo.Claim, pool units.Runs) (mov
 		return move{}, false
 	}
 
-	claimed := pool.In(claim.Units)
+	claimed := pool.AppendIn(c.work.runs.Empty(len(claim.Units)), claim.Units)
 	m := move{Claim: claim, offer: offer, gain: promo.Saving{Amount: claim.Saving}, size: max(claimed.Count(), 1)}
 
 	for _, run := range claimed {
 		if winner := c.winner(run); winner >= 0 {
-			m.gain = m.gain.Minus(c.bids[winner].SavingOn(run))
+			m.gain = m.gain.Minus(c.entries[winner].bid.SavingOn(run))
 		}
 	}
 

@@ -51,9 +51,14 @@ type selector struct {
 	rules  *Rules
 	work   *Work
 
-	stages []promo.Stage
-	bids   []*promo.Bid
-	alone  []promo.Claim // the effect of each promotion or gift on its own
+	entries []entry // by offer
+}
+
+// entry is an offer as matched against the cart.
+type entry struct {
+	stage promo.Stage
+	bid   *promo.Bid
+	alone promo.Claim // the effect of a promotion or gift on its own
 }
 
 // Select returns the combination of offers that saves the most. offers lists the promotions from the
@@ -61,9 +66,9 @@ type selector struct {
 //
 // cart must price by unit. Select uses it for trials and leaves it as it was.
 func Select(cart *promo.Stack, offers []Offer, rules *Rules, work *Work) Result {
-	s := &selector{cart: cart, offers: offers, rules: rules, work: work, stages: make([]promo.Stage, len(offers))}
+	s := &selector{cart: cart, offers: offers, rules: rules, work: work, entries: work.entries.Make(len(offers))}
 	for i := range offers {
-		s.stages[i] = cart.StageOf(offers[i].Discount)
+		s.entries[i].stage = cart.StageOf(offers[i].Discount)
 	}
 
 	lost := s.bid()
@@ -81,8 +86,7 @@ func Select(cart *promo.Stack, offers []Offer, rules *Rules, work *Work) Result 
 
 // bid evaluates each offer on its own. It returns the reasons of the promotions that cannot apply.
 func (s *selector) bid() (lost []string) {
-	lost = make([]string, len(s.offers))
-	s.bids, s.alone = make([]*promo.Bid, len(s.offers)), make([]promo.Claim, len(s.offers))
+	lost = s.work.reasons.Make(len(s.offers))
 
 	for i := range s.offers {
 		offer := &s.offers[i]
@@ -95,13 +99,13 @@ func (s *selector) bid() (lost []string) {
 			continue
 		}
 
-		s.bids[i] = s.cart.BidWith(offer.Discount, s.use(i))
+		s.entries[i].bid = s.work.bids.New(s.cart, offer.Discount, s.use(i))
 
 		var applies bool
-		s.alone[i], applies = s.claim(i, s.cart.Runs())
+		s.entries[i].alone, applies = s.claim(i, s.cart.Runs())
 
 		// An item promotion may still have an effect once others have taken their units.
-		mayHaveEffect := s.alone[i].HasEffect() || applies && s.stage(i) == promo.StageItems
+		mayHaveEffect := s.entries[i].alone.HasEffect() || applies && s.stage(i) == promo.StageItems
 		if offer.Role != Code && !mayHaveEffect {
 			lost[i] = wire.LostNoEffect
 		}
@@ -110,11 +114,11 @@ func (s *selector) bid() (lost []string) {
 	return lost
 }
 
-func (s *selector) stage(offer int) promo.Stage { return s.stages[offer] }
+func (s *selector) stage(offer int) promo.Stage { return s.entries[offer].stage }
 
 // use returns how an offer takes part in the sale, before any competition.
 func (s *selector) use(offer int) promo.Use {
-	if bid := s.bids[offer]; bid != nil && s.offers[offer].Role == Candidate && s.stage(offer) == promo.StageItems {
+	if bid := s.entries[offer].bid; bid != nil && s.offers[offer].Role == Candidate && s.stage(offer) == promo.StageItems {
 		return bid.Use()
 	}
 
@@ -129,8 +133,8 @@ func (s *selector) use(offer int) promo.Use {
 
 // claim applies an offer to some units of the undiscounted cart.
 func (s *selector) claim(offer int, pool units.Runs) (promo.Claim, bool) {
-	claim, applies := s.bids[offer].Claim(pool)
-	s.work.spend(len(pool)/runsScannedPerStep + len(claim.Units))
+	claim, applies := s.entries[offer].bid.Claim(pool)
+	s.work.spendOn(claim, pool)
 
 	return claim, applies
 }

@@ -1,5 +1,11 @@
 package selection
 
+import (
+	"github.com/scrip-engine/scrip/internal/slab"
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+)
+
 const (
 	// stepsMax bounds the optional work of a request. A step is the pricing of one run by one offer.
 	// Beyond the bound, each offer is still evaluated once on its own, so the result is never worse
@@ -18,9 +24,39 @@ type Work struct {
 	Err func() error
 
 	steps int
+
+	// The memory of the selections and their results.
+	bids    promo.Bids
+	entries slab.Slab[entry]
+	lines   slab.Slab[lineState]
+	picks   slab.Slab[Pick]
+	reasons slab.Slab[string]
+	indexes slab.Slab[int]
+	lists   slab.Slab[[]int]
+	runs    slab.Slab[units.Run]
+	pools   slab.Slab[units.Runs]
+}
+
+// Reset prepares for another request, and invalidates the results of earlier selections.
+func (w *Work) Reset() {
+	w.Err, w.steps = nil, 0
+
+	w.bids.Reset()
+	w.entries.Reset()
+	w.lines.Reset()
+	w.picks.Reset()
+	w.reasons.Reset()
+	w.indexes.Reset()
+	w.lists.Reset()
+	w.runs.Reset()
+	w.pools.Reset()
 }
 
 func (w *Work) spend(steps int) { w.steps += 1 + steps }
+
+func (w *Work) spendOn(claim promo.Claim, pool units.Runs) {
+	w.spend(len(pool)/runsScannedPerStep + len(claim.Units))
+}
 
 func (w *Work) isCancelled() bool { return w.Err != nil && w.Err() != nil }
 

@@ -1,0 +1,3 @@
+// Package slab allocates short-lived slices from memory that is reused, and therefore still in the
+// CPU cache.
+package slab
