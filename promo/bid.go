@@ -128,43 +128,47 @@ func (b *Bid) reuseMatches() bool {
 	return true
 }
 
-// typicalLinesMax is the number of matching lines that need no allocation.
-const typicalLinesMax = 64
-
 func (b *Bid) matchLines(memory *Bids) {
-	d, result := b.discount, &b.stack.result
-	b.lines = memory.matches.Make(len(result.Lines))
+	s, filter := b.stack, b.discount.lineFilter()
+
+	candidates := s.names.appendCandidates(make([]int, 0, typicalLinesMax), s.order.Items, &filter)
+	for added := len(s.order.Items); added < len(s.result.Lines); added++ {
+		candidates = append(candidates, added)
+	}
+
+	b.lines, b.involved = memory.matches.Make(len(s.result.Lines)), memory.involved.Empty(len(candidates))
 
 	var gifts []FreeUnits
-	if d.Kind == Unit {
-		gifts = d.free(new([1]FreeUnits))
+	if b.discount.Kind == Unit {
+		gifts = b.discount.free(new([1]FreeUnits))
 	}
 
-	filter := newTargetFilter(d.ApplicableTo)
-	involved := make([]int, 0, typicalLinesMax)
-
-	for i := range b.lines {
-		match, item := &b.lines[i], result.item(b.stack.order, i)
-		match.qualifies = d.Buy.Quantity > 0 && d.countsTowardBuy(item)
-
-		switch {
-		case d.Kind == Unit:
-			match.discountable = mayFree(gifts, item)
-		case len(d.bundle) > 0:
-			match.fits = uint8(d.bundleFits(item))
-			match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
-		case filter.excludes(item):
-		default:
-			match.discountable = d.inScope(item)
-		}
+	for _, i := range candidates {
+		b.lines[i] = b.discount.match(s.result.item(s.order, i), gifts)
 
 		if b.Involves(i) {
-			involved = append(involved, i)
+			b.involved = append(b.involved, i)
 		}
 	}
 
-	b.involved = memory.involved.Clone(involved)
 	b.declined = b.checkLines()
+}
+
+// match tests one line. gifts are the free units of a UNIT discount.
+func (d *Discount) match(item *Item, gifts []FreeUnits) (match lineMatch) {
+	match.qualifies = d.countsTowardBuy(item)
+
+	switch {
+	case d.Kind == Unit:
+		match.discountable = mayFree(gifts, item)
+	case len(d.bundle) > 0:
+		match.fits = uint8(d.bundleFits(item))
+		match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
+	default:
+		match.discountable = d.inScope(item)
+	}
+
+	return match
 }
 
 // checkLines declines an item discount that matches an unpriced line, or none at all.

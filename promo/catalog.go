@@ -34,11 +34,11 @@ type Known interface {
 
 // forOrder returns d with catalog matches resolved to explicit targets, and with line roles. The
 // recorded step is then self-contained, even if a collection changes before a return.
-func (d *Discount) forOrder(o *Order) *Discount {
+func (d *Discount) forOrder(o *Order, names *lineNames) *Discount {
 	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
 		return d
 	}
-	to, of := d.resolveTargets(d.ApplicableTo, o.Items), d.resolveTargets(d.Buy.Of, o.Items)
+	to, of := d.resolveTargets(d.ApplicableTo, o.Items, names), d.resolveTargets(d.Buy.Of, o.Items, names)
 	var roles []LineRole
 	if d.OfGoods {
 		roles = rolesOf(o)
@@ -47,8 +47,8 @@ func (d *Discount) forOrder(o *Order) *Discount {
 		return d
 	}
 	clone := *d
-	clone.ApplicableTo, clone.Buy.Of, clone.Roles, clone.Scopes = to, of, roles, d.resolveScopes(o.Items)
-	clone.bundle = d.mapBundle(func(of []Target) []Target { return d.resolveTargets(of, o.Items) })
+	clone.ApplicableTo, clone.Buy.Of, clone.Roles, clone.Scopes = to, of, roles, d.resolveScopes(o.Items, names)
+	clone.bundle = d.mapBundle(func(of []Target) []Target { return d.resolveTargets(of, o.Items, names) })
 	return &clone
 }
 
@@ -58,19 +58,18 @@ func sameTargets(a, b []Target) bool {
 }
 
 // resolveTargets adds a target for each line that matches only through the catalog.
-func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
+func (d *Discount) resolveTargets(targets []Target, items []Item, names *lineNames) []Target {
 	input := withoutPositional(targets, items)
 	if len(input) == 0 {
 		return input
 	}
 
-	filter := newTargetFilter(input)
 	matches := func(it *Item) bool { return anyMatches(input, it) }
 	targets = slices.Clip(input)
 
-	for i := range items {
+	for _, i := range names.appendNamed(make([]int, 0, typicalLinesMax), items, input...) {
 		it := &items[i]
-		if it.Known == nil || filter.excludes(it) || !matches(it) {
+		if it.Known == nil || !matches(it) {
 			continue
 		}
 
@@ -78,7 +77,7 @@ func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
 		plain.Known = nil
 
 		if !anyMatches(targets, &plain) {
-			targets = append(targets, d.targetAmong(items, i, matches))
+			targets = append(targets, d.targetAmong(items, names, i, matches))
 		}
 	}
 
@@ -87,7 +86,7 @@ func (d *Discount) resolveTargets(targets []Target, items []Item) []Target {
 
 // targetAmong returns a target for a matching line. If its ID would also cover a non-matching line,
 // such as a sale item, it targets the line's position. v1.1.0 discounts cover both.
-func (d *Discount) targetAmong(items []Item, line int, matches func(*Item) bool) Target {
+func (d *Discount) targetAmong(items []Item, names *lineNames, line int, matches func(*Item) bool) Target {
 	t := targetOf(&items[line])
 	if !d.OfGoods {
 		return t
@@ -95,9 +94,8 @@ func (d *Discount) targetAmong(items []Item, line int, matches func(*Item) bool)
 	if !t.SKU && t.ID != "" {
 		t.SourceID = withoutSKU
 	}
-	filter := newTargetFilter([]Target{t})
-	for i := range items {
-		if i != line && !filter.excludes(&items[i]) && t.matches(&items[i]) && !matches(&items[i]) {
+	for _, i := range names.appendNamed(make([]int, 0, typicalLinesMax), items, t) {
+		if i != line && t.matches(&items[i]) && !matches(&items[i]) {
 			return targetAt(line + 1)
 		}
 	}

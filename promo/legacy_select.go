@@ -143,7 +143,7 @@ func (s *Stack) unitsByLine(d *Discount) []int64 {
 	before, r := s.begin(), &s.result
 	defer s.restore(&before)
 	r.earlier = s.steps
-	if d.forOrder(s.order).apply(s.order, r) != coupon.OK {
+	if d.forOrder(s.order, &s.names).apply(s.order, r) != coupon.OK {
 		return nil
 	}
 	var step Step

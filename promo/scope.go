@@ -66,19 +66,19 @@ func (d *Discount) inScope(it *Item) bool {
 }
 
 // resolveScopes is resolveTargets for scopes.
-func (d *Discount) resolveScopes(items []Item) []Scope {
+func (d *Discount) resolveScopes(items []Item, names *lineNames) []Scope {
 	scopes := slices.Clone(d.Scopes)
 	for i := range scopes {
 		scopes[i].Excluded = withoutPositional(scopes[i].Excluded, items)
 		s, input := &scopes[i], scopes[i]
 		s.Included = slices.Clone(s.Included)
 		for k := range s.Included {
-			s.Included[k].Of = d.resolveTargets(s.Included[k].Of, items)
+			s.Included[k].Of = d.resolveTargets(s.Included[k].Of, items, names)
 		}
 		for line, it := range items {
 			plain := it
 			if plain.Known = nil; input.excludes(&it) && !s.excludes(&plain) {
-				s.Excluded = append(slices.Clip(s.Excluded), d.targetAmong(items, line, input.excludes))
+				s.Excluded = append(slices.Clip(s.Excluded), d.targetAmong(items, names, line, input.excludes))
 			}
 		}
 	}

@@ -26,7 +26,10 @@ type Stack struct {
 	runs    runState
 	trials  []*discountInUse // by step; see Try
 	used    []Item           // see storable
-	bids    Bids             // of the discount that is being applied
+	names   lineNames
+
+	hasShipping Answer // Unknown until StageOf needs it
+	bids        Bids   // of the discount that is being applied
 }
 
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
@@ -41,6 +44,8 @@ func (s *Stack) Start(o *Order) coupon.Outcome {
 		s.result.reset()
 	}
 	s.runs.valid, s.runs.isRanked = false, false
+	s.names.reset()
+	s.hasShipping = Unknown
 	return s.outcome
 }
 
@@ -60,7 +65,7 @@ func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	case s.allocates(d):
 		return s.discountByUnit(d)
 	}
-	d = d.forOrder(s.order)
+	d = d.forOrder(s.order, &s.names)
 	before, outcome := s.begin(), coupon.OK
 	if s.order != nil {
 		s.result.earlier = s.steps

@@ -187,7 +187,7 @@ func (s *Stack) storable(d *Discount, marks *allocation) *Discount {
 
 	hasExclusions := slices.ContainsFunc(d.Scopes, func(scope Scope) bool { return len(scope.Excluded) > 0 })
 	if !use.Competes || len(s.order.Items) <= resolvedLinesMax || hasExclusions {
-		return d.forOrder(s.order)
+		return d.forOrder(s.order, &s.names)
 	}
 
 	s.used = append(s.used[:0], s.order.Items...)
@@ -201,5 +201,8 @@ func (s *Stack) storable(d *Discount, marks *allocation) *Discount {
 		used.Items[span.Line].Known = s.order.Items[span.Line].Known
 	}
 
-	return d.forOrder(&used)
+	// The names of the whole order include those of used.
+	s.names.complete(s.order.Items, true)
+
+	return d.forOrder(&used, &s.names)
 }

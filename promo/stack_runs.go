@@ -256,10 +256,10 @@ func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 
 	promised := s.promised(func(line int) int64 { return at(given, line) })
 
-	free := s.Runs().NotIn(promised.Set()).Where(func(run *units.Run) bool {
+	free := s.Runs().Where(func(run *units.Run) bool {
 		return run.Is(units.Given) || run.Is(units.Waived) && g.Items[run.Line].IsGoods()
 	})
-	free = append(free, promised...)
+	free = append(free.NotIn(promised.Set()), promised...)
 
 	for line := range free.Sort(units.ByPosition).Groups(units.SameLine) {
 		item := &g.Items[line[0].Line]

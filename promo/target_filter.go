@@ -2,44 +2,108 @@ package promo
 
 import "github.com/scrip-engine/scrip/internal/idfilter"
 
-// targetFilter rules out most of the lines that a list of targets does not match.
+// targetFilter rules out most of the lines that some lists of targets do not match.
 type targetFilter struct {
-	ids   idfilter.Filter
-	byIDs bool // the targets match only lines that have one of their IDs
+	names          idfilter.Filter
+	hasCollections bool
+	matchesOthers  bool // a line can match without having one of the names
 }
 
-// identified is implemented by a Known that can list the IDs for which Is reports true.
-type identified interface{ CatalogIDs() *idfilter.Filter }
+func (f *targetFilter) add(targets []Target) {
+	f.matchesOthers = f.matchesOthers || len(targets) == 0
 
-func newTargetFilter(targets []Target) (f targetFilter) {
 	for i := range targets {
 		t := &targets[i]
-		if t.Collection || t.SourceID == unnamedLines || t.isPositional() {
-			return f
-		}
 
-		f.ids.Add(t.ID)
-		f.ids.Add(t.SourceID)
+		f.names.Add(t.ID)
+		f.names.Add(t.SourceID)
+		f.hasCollections = f.hasCollections || t.Collection
+		f.matchesOthers = f.matchesOthers || t.SourceID == unnamedLines || t.isPositional()
+	}
+}
+
+// lineFilter returns a filter for the lines that the discount can discount or require.
+func (d *Discount) lineFilter() (f targetFilter) {
+	f.matchesOthers = d.Kind == Unit
+
+	if len(d.bundle) == 0 {
+		f.add(d.ApplicableTo)
 	}
 
-	f.byIDs = len(targets) > 0
+	for i := range d.bundle {
+		f.add(d.bundle[i].targets)
+	}
+
+	if d.Buy.Quantity > 0 {
+		f.add(d.Buy.Of)
+	}
 
 	return f
 }
 
-// excludes reports whether the line certainly matches no target.
-func (f *targetFilter) excludes(it *Item) bool { return f.byIDs && !f.mayName(it) }
+// lineNames holds the names by which targets can match each line of an order. The zero value is empty.
+type lineNames struct {
+	lines          []idfilter.Filter
+	hasCollections bool // only then are the lines' collections determined
+}
 
-func (f *targetFilter) mayName(it *Item) bool {
-	if it.Role == RoleShipping || f.ids.MayHave(it.SourceID) || f.ids.MayHave(it.ProductID) || f.ids.MayHave(it.SKUID) {
-		return true
+// namedByCatalog is implemented by a Known that can list the arguments for which Is is true and, with
+// collections, those for which In is Yes.
+type namedByCatalog interface {
+	AddNames(to *idfilter.Filter, collections bool)
+}
+
+func (n *lineNames) reset() { n.lines, n.hasCollections = n.lines[:0], false }
+
+// typicalLinesMax is the number of lines that can be listed without an allocation.
+const typicalLinesMax = 64
+
+// appendCandidates appends the indexes of the items that may match. Until reset, all calls must have
+// the same items.
+func (n *lineNames) appendCandidates(dst []int, items []Item, f *targetFilter) []int {
+	if !f.matchesOthers {
+		n.complete(items, f.hasCollections)
 	}
 
-	if it.Known == nil {
-		return false
+	for i := range items {
+		if f.matchesOthers || f.names.MayIntersect(&n.lines[i]) {
+			dst = append(dst, i)
+		}
 	}
 
-	known, ok := it.Known.(identified)
+	return dst
+}
 
-	return !ok || f.ids.MayIntersect(known.CatalogIDs())
+// appendNamed is appendCandidates for one list of targets.
+func (n *lineNames) appendNamed(dst []int, items []Item, targets ...Target) []int {
+	var filter targetFilter
+	filter.add(targets)
+
+	return n.appendCandidates(dst, items, &filter)
+}
+
+// complete determines the names, unless it has already.
+func (n *lineNames) complete(items []Item, collections bool) {
+	if len(n.lines) == len(items) && (n.hasCollections || !collections) {
+		return
+	}
+
+	n.lines, n.hasCollections = append(n.lines[:0], make([]idfilter.Filter, len(items))...), collections
+
+	for i := range items {
+		it, names := &items[i], &n.lines[i]
+
+		names.Add(it.ProductID)
+		names.Add(it.SKUID)
+		names.Add(it.SourceID)
+
+		known, listsNames := it.Known.(namedByCatalog)
+		if listsNames {
+			known.AddNames(names, collections)
+		}
+
+		if it.Role == RoleShipping || it.Known != nil && !listsNames {
+			*names = idfilter.Full()
+		}
+	}
 }

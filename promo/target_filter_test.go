@@ -15,17 +15,25 @@ func TestTargetFilterKeepsEveryMatch(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		id := func() string { return ids[random.IntN(len(ids))] }
 
-		d := Discount{OfGoods: true}
+		targets := func() (list []Target) {
+			for range random.IntN(3) {
+				list = append(list, Target{SKU: random.IntN(2) == 0, ID: id(), SourceID: id()})
+			}
+
+			return list
+		}
+
+		d := Discount{OfGoods: true, ApplicableTo: targets(), Buy: Buy{Quantity: random.Int64N(2), Of: targets()}}
 		for range random.IntN(3) {
-			d.ApplicableTo = append(d.ApplicableTo, Target{SKU: random.IntN(2) == 0, ID: id(), SourceID: id()})
+			d.bundle = append(d.bundle, bundleItem{targets: targets()})
 		}
 
 		item := Item{ProductID: id(), SKUID: id(), SourceID: id(), Role: Role(random.IntN(3)), position: random.Int32N(2)}
 
-		if filter, ok := newTargetFilter(d.ApplicableTo); ok && filter.excludes(&item) {
+		if filter := d.lineFilter(); len(new(lineNames).appendCandidates(nil, []Item{item}, &filter)) == 0 {
 			excluded++
 
-			if d.inScope(&item) {
+			if d.match(&item, nil) != (lineMatch{}) {
 				t.Fatalf("seed %d: the filter excludes a matching line", seed)
 			}
 		}

@@ -15,17 +15,22 @@ func (d *Discount) Gives(it *Item) bool {
 
 // free returns a Unit discount's products, using the argument as storage for a single one.
 func (d *Discount) free(one *[1]FreeUnits) []FreeUnits {
-	units := d.Units
 	if d.Effect != AddManyItems {
 		one[0] = d.unit()
-		units = one[:]
+		one[0].ofGoods = one[0].ofGoods || d.OfGoods
+
+		return one[:]
 	}
-	if d.OfGoods {
-		units = slices.Clone(units)
-		for i := range units {
-			units[i].ofGoods = true
-		}
+
+	if !d.OfGoods {
+		return d.Units
 	}
+
+	units := slices.Clone(d.Units)
+	for i := range units {
+		units[i].ofGoods = true
+	}
+
 	return units
 }
 

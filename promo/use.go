@@ -128,7 +128,28 @@ func (d *Discount) StageIn(items []Item) Stage {
 }
 
 // StageOf returns the stage of a discount in the stack's order.
-func (s *Stack) StageOf(d *Discount) Stage { return d.StageIn(s.order.Items) }
+func (s *Stack) StageOf(d *Discount) Stage {
+	if s.hasShipping == Unknown {
+		s.hasShipping = AnswerOf(s.order.hasShipping())
+	}
+
+	if s.hasShipping == No {
+		return d.Stage()
+	}
+
+	return d.StageIn(s.order.Items)
+}
+
+// hasShipping reports whether any line is shipping.
+func (o *Order) hasShipping() bool {
+	for i := range o.Items {
+		if o.Items[i].IsShipping() {
+			return true
+		}
+	}
+
+	return false
+}
 
 func isNotShipping(it *Item) bool { return !it.IsShipping() }
 

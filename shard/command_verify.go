@@ -6,16 +6,34 @@ import (
 
 // Verify decodes a command without applying it. Proposers must call it, because a malformed
 // committed command stops the group (R6). Errors wrap ErrFormat.
-func Verify(cmd []byte) error {
+func Verify(cmd []byte) error { return new(Verifier).Verify(cmd) }
+
+// Verifier reuses memory for many calls of Verify. The zero value is ready for use.
+type Verifier struct{ parts []Part }
+
+// Verify is like the function Verify.
+func (v *Verifier) Verify(cmd []byte) error {
 	var h Header
 	body, _, err := decodeCommand(cmd, &h)
 	if err != nil {
 		return err
 	}
-	if err := verifyBody(h.Kind, body); err != nil {
+	if err := v.verifyBody(h.Kind, body); err != nil {
 		return fmt.Errorf("%v: %w", h.Kind, err)
 	}
 	return nil
+}
+
+func (v *Verifier) verifyBody(kind Kind, body []byte) error {
+	if kind != KindOrder {
+		return verifyBody(kind, body)
+	}
+
+	order := Order{Parts: v.parts}
+	err := decodeOrder(body, &order, new(Customer))
+	v.parts = order.Parts
+
+	return err
 }
 
 func verifyBody(kind Kind, body []byte) error {
@@ -48,8 +66,6 @@ func verifyBody(kind Kind, body []byte) error {
 		return new(Claim).fields(newDecoder(body)).end()
 	case KindArchive:
 		return new(Archive).fields(newDecoder(body)).end()
-	case KindOrder:
-		return decodeOrder(body, new(Order), new(Customer))
 	case KindReplace:
 		return decodeReplace(body, new(Replace), new(Order), new(Customer))
 	case KindPast:

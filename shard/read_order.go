@@ -49,14 +49,8 @@ func (s *Shard) lookupMeter(campaign uint32, t *Take, customer coupon.ID, sessio
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	v := MeterView{Used: s.usedOf(campaign, t, name), Reserved: s.reservations.meter(name)}
-	if own := s.reservations.byName[session]; own != nil {
-		for i := range own.parts {
-			own.eachMeter(&own.parts[i], func(meter coupon.Hash, amount int64) {
-				if meter == name {
-					v.Reserved -= amount
-				}
-			})
-		}
+	if v.Reserved != 0 {
+		v.Reserved -= s.reservations.byName[session].amountOn(name)
 	}
 	return v
 }

@@ -79,7 +79,9 @@ func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bo
 // ChangeDetails copies details, passing the selected fields through change. A nil result drops the
 // field. Copying stops at malformed data.
 func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []byte) []byte) []byte {
-	out := make([]byte, 0, len(details))
+	const typicalGrowth = 256 // such as by decrypted strings
+
+	out := make([]byte, 0, len(details)+typicalGrowth)
 	for c := newCursor(details); c.Len() > 0; {
 		t := Tag(c.U8())
 		v := c.Bytes(recordBytesMax)

@@ -148,7 +148,11 @@ func (rs *reservations) count(h *reservation, sign int64) {
 // addMeter adjusts a reserved total. A thousand maximal amounts overflow int64, so a carry keeps it
 // exact.
 func (rs *reservations) addMeter(name coupon.Hash, by int64) {
-	sum := rs.meters[name] + by
+	if by == 0 {
+		return
+	}
+	previous := rs.meters[name]
+	sum := previous + by
 	if sum < 0 {
 		carry := int64(1)
 		if by < 0 {
@@ -157,7 +161,7 @@ func (rs *reservations) addMeter(name coupon.Hash, by int64) {
 		addTo(rs.carried, name, carry)
 		sum &= math.MaxInt64
 	}
-	addTo(rs.meters, name, sum-rs.meters[name])
+	addTo(rs.meters, name, sum-previous)
 }
 
 // reservedSumMax caps reported totals. It exceeds every limit, yet adding usage cannot overflow.
@@ -168,6 +172,30 @@ func (rs *reservations) meter(name coupon.Hash) int64 {
 		return reservedSumMax
 	}
 	return min(rs.meters[name], reservedSumMax)
+}
+
+// amountOn returns what the reservation, which may be nil, holds of a meter.
+func (res *reservation) amountOn(name coupon.Hash) (sum int64) {
+	for i := 0; res != nil && i < len(res.parts); i++ {
+		p := &res.parts[i]
+
+		mayCount := name.Hi == campaignMeter(p.campaign, MeasureUses).Hi
+		for k := range p.takes {
+			mayCount = mayCount || p.takes[k].meter == name
+		}
+
+		if !mayCount {
+			continue
+		}
+
+		res.eachMeter(p, func(meter coupon.Hash, amount int64) {
+			if meter == name {
+				sum += amount
+			}
+		})
+	}
+
+	return sum
 }
 
 // eachMeter calls f for every meter and every counter of the campaign that a part of

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/go-faster/jx"
 )
@@ -287,7 +288,7 @@ func AppendItems(dst []byte, items []OrderItem) []byte {
 // DecodeItems decodes the output of AppendItems. It does not retain stored.
 func DecodeItems(stored []byte) ([]OrderItem, error) {
 	var r reader
-	if err := r.start(append(append([]byte(`{"items":`), stored...), '}')); err != nil {
+	if err := r.start(slices.Concat([]byte(`{"items":`), stored, []byte("}"))); err != nil {
 		return nil, err
 	}
 	o := Order{Items: make([]OrderItem, 0, min(bytes.Count(stored, []byte("},{"))+1, OrderItemsMax))}

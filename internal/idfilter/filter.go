@@ -1,5 +1,7 @@
 package idfilter
 
+import "math"
+
 // Filter is an approximate set of IDs, with one bit for each. The zero value is empty.
 type Filter [4]uint64
 
@@ -11,16 +13,15 @@ func (f *Filter) Add(id string) {
 	}
 }
 
-// MayHave reports false only if the ID was not added.
-func (f *Filter) MayHave(id string) bool {
-	if id == "" {
-		return false
+// AddAll adds the IDs of another filter.
+func (f *Filter) AddAll(other *Filter) {
+	for i := range f {
+		f[i] |= other[i]
 	}
-
-	bit := bitOf(id)
-
-	return f[bit/64]&(1<<(bit%64)) != 0
 }
+
+// Full returns a filter that has every ID.
+func Full() Filter { return Filter{math.MaxUint64, math.MaxUint64, math.MaxUint64, math.MaxUint64} }
 
 // MayIntersect reports false only if the filters have no ID in common.
 func (f *Filter) MayIntersect(other *Filter) bool {

@@ -56,6 +56,8 @@ type Core struct {
 	succession succession
 
 	locations locationCache
+
+	verifiers sync.Pool // of *shard.Verifier
 }
 
 // New returns a Core without open logs.

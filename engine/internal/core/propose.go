@@ -60,7 +60,14 @@ func (co *Core) verifyCommand(ctx context.Context, cmd []byte) error {
 			return err
 		}
 	}
-	if err := shard.Verify(cmd); err != nil {
+
+	verifier, pooled := co.verifiers.Get().(*shard.Verifier)
+	if !pooled {
+		verifier = new(shard.Verifier)
+	}
+	defer co.verifiers.Put(verifier)
+
+	if err := verifier.Verify(cmd); err != nil {
 		co.Log.Error("command cannot be encoded for the log", "error", err)
 		return ErrInvalidCommand
 	}

@@ -29,7 +29,7 @@ func (svc *Service) InSegment(v catalog.View, p *catalog.Project, segment *catal
 			return false, false
 		}
 	}
-	return svc.MeetsFilter(p, set.Filter, profile.Now, facts.Field), true
+	return svc.meetsFilter(p, set.Filter, profile.Now, facts.Field), true
 }
 
 // isMember tests all of a customer's merged IDs.
@@ -62,8 +62,8 @@ func (svc *Service) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool)
 	return summary, err == nil
 }
 
-// MeetsFilter evaluates the filter of a segment or product collection.
-func (svc *Service) MeetsFilter(p *catalog.Project, stored *promo.Filter, now int64, field func(string) []byte) bool {
+// meetsFilter evaluates the filter of a segment.
+func (svc *Service) meetsFilter(p *catalog.Project, stored *promo.Filter, now int64, field func(string) []byte) bool {
 	filter := *stored
 	filter.UTCBounds = svc.core.IsLegacy(p)
 	return filter.Meets(now, svc.domain.ZoneOf(p, new(catalog.Campaign)), field)

@@ -57,6 +57,9 @@ type MetadataCipher struct {
 	V       catalog.View
 	Project uint32
 	Kind    shard.Kind
+
+	// SkipsLines saves decoding the order lines, if they have no strings to encrypt.
+	SkipsLines bool
 }
 
 func isMetadata(tag shard.Tag) bool {
@@ -123,27 +126,41 @@ func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
 }
 
 func OrderHasStrings(o *wire.Order) bool {
-	if o == nil {
-		return false
+	return o != nil && HasStrings(o.Metadata) || LinesHaveStrings(o)
+}
+
+// LinesHaveStrings is HasStrings for the lines of an order, which may be nil.
+func LinesHaveStrings(o *wire.Order) bool {
+	for i := 0; o != nil && i < len(o.Items); i++ {
+		if metadata := o.Items[i].Metadata; len(metadata) > 0 && HasStrings(metadata) {
+			return true
+		}
 	}
-	has := HasStrings(o.Metadata)
-	for i := range o.Items {
-		has = has || HasStrings(o.Items[i].Metadata)
-	}
-	return has
+
+	return false
+}
+
+// Cipher returns the cipher for a kind of record.
+func (svc *Service) Cipher(kind shard.Kind, project uint32) *MetadataCipher {
+	return &MetadataCipher{E: svc, V: svc.core.Catalog.View(), Project: project, Kind: kind}
 }
 
 // EncryptMetadata encrypts the metadata strings in details with a customer's key. If the result would
 // exceed the size limit, they stay in plaintext.
 func (svc *Service) EncryptMetadata(kind shard.Kind, project uint32, customer coupon.ID, details []byte, maximum int) []byte {
+	return svc.Cipher(kind, project).EncryptFor(customer, details, maximum)
+}
+
+// EncryptFor is Encrypt with the key of a customer, who may be zero.
+func (t *MetadataCipher) EncryptFor(customer coupon.ID, details []byte, maximum int) []byte {
 	if customer == (coupon.ID{}) {
 		return details
 	}
-	owner, exists := svc.ownerOf(project, customer)
+	owner, exists := t.E.ownerOf(t.Project, customer)
 	if !exists {
 		return details // the shard rejects the command
 	}
-	return (&MetadataCipher{svc, svc.core.Catalog.View(), project, kind}).Encrypt(details, &owner.DataKey, maximum)
+	return t.Encrypt(details, &owner.DataKey, maximum)
 }
 
 func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, maximum int) []byte {
@@ -151,7 +168,8 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 		return details
 	}
 	var original []byte
-	stored := shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, requested []byte) []byte {
+	mayChange := func(tag shard.Tag) bool { return isMetadata(tag) && (tag != shard.TagItems || !t.SkipsLines) }
+	stored := shard.ChangeDetails(details, mayChange, func(tag shard.Tag, requested []byte) []byte {
 		left := t.redact(tag, requested)
 		if len(left) == len(requested) {
 			return requested
@@ -198,7 +216,8 @@ func (t *MetadataCipher) decrypt(details, encrypted []byte, owner *shard.Custome
 			return nil, errors.Join(err, unread)
 		}
 	}
-	return shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, stored []byte) []byte {
+	wasEncrypted := func(tag shard.Tag) bool { return isMetadata(tag) && shard.HasField(original, tag) }
+	return shard.ChangeDetails(details, wasEncrypted, func(tag shard.Tag, stored []byte) []byte {
 		requested := shard.DetailOf(original, tag)
 		if requested == nil {
 			return stored
@@ -244,7 +263,7 @@ func (svc *Service) decryptOrRedact(rec *shard.Record) {
 	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
 		return
 	}
-	t, encrypted := MetadataCipher{svc, svc.core.Catalog.View(), rec.Project, rec.Kind}, shard.DetailOf(rec.Details, shard.TagTexts)
+	t, encrypted := svc.Cipher(rec.Kind, rec.Project), shard.DetailOf(rec.Details, shard.TagTexts)
 	if encrypted == nil {
 		if _, exists := svc.core.ShardOf(rec.Customer.Slot).State.CustomerProject(rec.Customer); exists {
 			return

@@ -140,7 +140,9 @@ func NewestRollback(g *core.ShardGroup, red, rec *shard.Record) (bool, error) {
 func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
 	ok, err := StoredReversal(g, kind, red, rec)
 	if ok {
-		g.Show(rec)
+		shown := *rec // so that rec stays on the stack: most redemptions have no reversal
+		g.Show(&shown)
+		*rec = shown
 	}
 	return ok, err
 }

@@ -69,7 +69,7 @@ func (t *Tier) CountedIn(c *catalog.Campaign) []catalog.Limit {
 		return t.Counted
 	}
 
-	return JoinLimits(c.Limits, t.Counted)
+	return joinLimits(c.Limits, t.Counted)
 }
 
 type tierCache struct {
@@ -86,7 +86,7 @@ func (k *tierCache) Of(d *catalog.Document) (*Tier, bool) {
 			return t, err
 		}
 		t.CompiledSchedule, err = ReadSchedule(t.Schedule)
-		t.Counted = JoinLimits(TierCounters[:], t.Limits)
+		t.Counted = joinLimits(TierCounters[:], t.Limits)
 		return t, err
 	})
 }
@@ -110,8 +110,8 @@ var TierCounters = [...]catalog.Limit{
 	{Scope: wire.ScopePerCode, Measure: wire.MeasureDiscountAmount, Most: coupon.AmountMax},
 }
 
-// JoinLimits merges limits. Of two that share a counter, the lower one wins.
-func JoinLimits(some, more []catalog.Limit) []catalog.Limit {
+// joinLimits merges limits. Of two that share a counter, the lower one wins.
+func joinLimits(some, more []catalog.Limit) []catalog.Limit {
 	out := slices.Clone(some)
 	for i := range more {
 		identity := string(more[i].AppendIdentity(nil))

@@ -10,11 +10,11 @@ import (
 // Cache holds the newest index of each project.
 type Cache = viewcache.Cache[Index, *Index]
 
-// RuleCompiler returns false for a nil or unreadable rule.
-type RuleCompiler func(*catalog.ValidationRule) (*promo.Rules, bool)
+// ruleCompiler returns false for a nil or unreadable rule.
+type ruleCompiler func(*catalog.ValidationRule) (*promo.Rules, bool)
 
 // NewCache returns an empty cache.
-func NewCache(d *domain.Service, compile RuleCompiler) *Cache {
+func NewCache(d *domain.Service, compile ruleCompiler) *Cache {
 	return &Cache{Empty: func(project uint32) *Index {
 		return &Index{domain: d, compile: compile, project: project, tables: newTables()}
 	}}

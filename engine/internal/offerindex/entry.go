@@ -88,6 +88,7 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	}
 
 	e.Tier = ix.compileTier(e, tier)
+	e.links = append(e.links, postings.NameKey(d.ID))
 
 	return e, &tier.CompiledDiscount
 }

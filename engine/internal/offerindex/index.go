@@ -15,7 +15,7 @@ import (
 type Index struct {
 	*tables
 	domain  *domain.Service
-	compile RuleCompiler
+	compile ruleCompiler
 	project uint32
 	view    catalog.View
 }
@@ -24,7 +24,7 @@ type Index struct {
 type tables struct {
 	entries  *btreemap.BTreeMap[uint32, *Entry]
 	matching [kinds]postings.Table // entries by one of their needs
-	links    postings.Table        // entries by the rules, terms and line fields that they depend on
+	links    postings.Table        // entries by their ID, and the rules, terms and line fields that they depend on
 	needKeys int                   // in the needs of all entries
 
 	near    postings.Table // possible near misses that are on no ladder
@@ -32,12 +32,22 @@ type tables struct {
 	ladders []Ladder
 }
 
+const treeDegree = 32
+
+// fork returns a copy-on-write copy of a tree that is no longer modified. Clone writes to its
+// receiver, so it gets a private one.
+func fork[K, V any](tree *btreemap.BTreeMap[K, V]) *btreemap.BTreeMap[K, V] {
+	private := *tree
+
+	return private.Clone()
+}
+
 func newTables() *tables {
 	t := &tables{
-		entries: postings.NewTree[uint32, *Entry](cmp.Compare[uint32]),
+		entries: btreemap.New[uint32, *Entry](treeDegree, cmp.Compare[uint32]),
 		links:   postings.NewTable(),
 		near:    postings.NewTable(),
-		rungs:   postings.NewTree[rung, *Entry](compareRungs),
+		rungs:   btreemap.New[rung, *Entry](treeDegree, compareRungs),
 	}
 
 	for kind := range t.matching {
@@ -49,11 +59,11 @@ func newTables() *tables {
 
 func (t *tables) fork() *tables {
 	next := &tables{
-		entries:  postings.ForkTree(t.entries),
+		entries:  fork(t.entries),
 		links:    t.links.Fork(),
 		needKeys: t.needKeys,
 		near:     t.near.Fork(),
-		rungs:    postings.ForkTree(t.rungs),
+		rungs:    fork(t.rungs),
 		ladders:  slices.Clone(t.ladders),
 	}
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
 // Query selects offers. Results are unexpired, and ordered by campaign and hierarchy.
@@ -76,15 +75,7 @@ func (ix *Index) eachEntry() iter.Seq2[uint32, *Entry] {
 func (ix *Index) appendPosted(found []*Entry, table *postings.Table, s *Search) []*Entry {
 	s.ids = postings.Distinct(table.AppendIDs(s.ids[:0], s.keys...))
 
-	for _, id := range s.ids {
-		_, e, _ := ix.entries.Get(id)
-		prefetch.Shared(e)
-		found = append(found, e)
-	}
-
-	Prefetch(found[len(found)-len(s.ids):])
-
-	return slices.DeleteFunc(found, func(e *Entry) bool { return !s.meets(e.ruleNeeds) })
+	return slices.DeleteFunc(ix.appendEntries(found, s.ids), func(e *Entry) bool { return !s.meets(e.ruleNeeds) })
 }
 
 func (ix *Index) arrange(found []*Entry, wanted []Kind) []*Entry {

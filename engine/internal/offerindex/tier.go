@@ -2,9 +2,12 @@ package offerindex
 
 import (
 	"cmp"
+	"slices"
+	"unique"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/promo"
 )
@@ -18,7 +21,9 @@ type Tier struct {
 	Terms   *domain.CompiledTerms // nil if it has none
 	Rules   []Rule                // the campaign's, followed by its own
 	Counted []catalog.Limit       // the campaign's limits, joined with its own and its counters
-	Benefit promo.Benefit         // of its discount
+
+	// WithBenefit is the discount with its promo.Benefit, which is slow to compute.
+	WithBenefit *promo.Discount
 }
 
 // Rule is a validation rule with its compiled form.
@@ -30,8 +35,12 @@ type Rule struct {
 // compileTier returns nil if the tier's terms are unreadable.
 func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
 	project, code := ix.view.Project(ix.project), []byte(e.Document.ID)
-	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: decoded.CountedIn(e.Campaign)}
-	t.Benefit = decoded.CompiledDiscount.BenefitIn(e.Campaign.Ordinal)
+	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: withSharedNames(decoded.CountedIn(e.Campaign))}
+
+	t.WithBenefit = &decoded.CompiledDiscount
+	if benefit := t.WithBenefit.BenefitIn(e.Campaign.Ordinal); benefit != (promo.Benefit{}) {
+		t.WithBenefit = t.WithBenefit.WithUse(promo.Use{Benefit: benefit})
+	}
 
 	if d, hasTerms := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, ix.domain.TermsKey(project, code)); hasTerms {
 		terms, readable := ix.domain.Terms.Of(d)
@@ -50,21 +59,55 @@ func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
 	return t
 }
 
-// FindTier returns the entry of an enabled tier, or nil.
-func (ix *Index) FindTier(id string) *Entry {
-	d, ok := ix.view.DocumentByRef(ix.project, catalog.DocumentTier, id)
-	if !ok {
-		return nil
+// withSharedNames returns a copy of limits whose scopes and measures all tiers share, so that comparing
+// them causes no cache miss.
+func withSharedNames(limits []catalog.Limit) []catalog.Limit {
+	limits = slices.Clone(limits)
+
+	for i := range limits {
+		l := &limits[i]
+		l.Scope, l.Measure = unique.Make(l.Scope).Value(), unique.Make(l.Measure).Value()
 	}
 
-	_, e, _ := ix.entries.Get(d.Ordinal)
-
-	return e
+	return limits
 }
 
-// Prefetch loads the tiers of entries into the CPU cache. Each pass follows one more pointer, so that
+// FindTiers returns the entry of each tier, or nil for one that is not enabled.
+func (ix *Index) FindTiers(ids []string) []*Entry {
+	const typicalTiersMax = 32
+
+	ordinals := make([]uint32, 0, typicalTiersMax)
+	for _, id := range ids {
+		ordinals = ix.links.AppendIDs(ordinals, postings.NameKey(id))
+	}
+
+	entries := make([]*Entry, len(ids))
+
+	for _, e := range ix.appendEntries(make([]*Entry, 0, typicalTiersMax), ordinals) {
+		if id, _ := e.identity(); slices.Contains(ids, id) {
+			entries[slices.Index(ids, id)] = e
+		}
+	}
+
+	return entries
+}
+
+// appendEntries appends the entries with the given IDs, and prefetches them.
+func (ix *Index) appendEntries(dst []*Entry, ids []uint32) []*Entry {
+	for _, id := range ids {
+		_, e, _ := ix.entries.Get(id)
+		prefetch.Shared(e)
+		dst = append(dst, e)
+	}
+
+	prefetchTiers(dst[len(dst)-len(ids):])
+
+	return dst
+}
+
+// prefetchTiers loads the tiers of entries into the CPU cache. Each pass follows one more pointer, so that
 // the cache misses of different entries overlap.
-func Prefetch(entries []*Entry) {
+func prefetchTiers(entries []*Entry) {
 	eachTier := func(visit func(*Tier)) {
 		for _, e := range entries {
 			if e.Tier != nil {
@@ -83,12 +126,15 @@ func Prefetch(entries []*Entry) {
 	eachTier(func(t *Tier) {
 		prefetch.Shared(t.Tier)
 		prefetch.SharedSlice(t.Code.Query.Folded)
-		prefetch.SharedSlice(t.Counted)
+		prefetch.Line(&t.Counted[0])
+
+		if t.WithBenefit != &t.CompiledDiscount {
+			prefetch.Shared(t.WithBenefit)
+		}
 	})
 
 	eachTier(func(t *Tier) {
 		prefetch.SharedSlice(t.CompiledDiscount.ApplicableTo)
-		prefetch.String(t.Name)
 	})
 
 	eachTier(func(t *Tier) {

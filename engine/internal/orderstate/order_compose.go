@@ -78,7 +78,9 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		return nil, err
 	}
 	if domain.OrderHasStrings(now) {
-		sale.Details = svc.domain.EncryptMetadata(shard.KindSale, p.Ordinal, customer, sale.Details, domain.EncryptedDetailsBytesMax)
+		cipher := svc.domain.Cipher(shard.KindSale, p.Ordinal)
+		cipher.SkipsLines = !domain.LinesHaveStrings(now)
+		sale.Details = cipher.EncryptFor(customer, sale.Details, domain.EncryptedDetailsBytesMax)
 	}
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())

@@ -179,7 +179,8 @@ func (o *ShopOrder) linesOfSale() ([]wire.OrderItem, error) {
 
 // purchasedLines is s.PurchasedLines without a copy of lines that stay the same.
 func purchasedLines(s *render.StoredOrder) []wire.OrderItem {
-	if hasFreeUnits(s) {
+	storesLinesAsOrdered := s.Parent.Kind == shard.KindOrder && !s.IsJoined
+	if hasFreeUnits(s) && !storesLinesAsOrdered {
 		return s.PurchasedLines()
 	}
 

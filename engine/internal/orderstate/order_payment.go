@@ -94,6 +94,7 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 	s := &OrderRequest{StoredOrder: stored}
 	var replacedAt domain.Moment
 	members := stored.Members()
+	s.RolledBackAt, s.Remaining = slices.Grow(s.RolledBackAt, len(members)), slices.Grow(s.Remaining, len(members))
 	for k := range members {
 		var back shard.Record
 		red, rolledBackAt := &members[k], domain.Moment{}

@@ -99,14 +99,14 @@ func (p *Payment) listedFreeItems(lines []wire.OrderItem, requests []*OrderReque
 		return 0
 	}
 
-	listed := make([]wire.OrderItemCalculated, len(lines))
-	for i := range lines {
-		listed[i].OrderItem = lines[i]
-	}
+	var listed []wire.OrderItemCalculated
 
 	for _, s := range requests {
 		for i := range s.Children {
 			if added := s.CostOfAdded(i, nil, false); added > 0 && p.includes(s.Children[i].ID) {
+				if listed == nil {
+					listed = AsCalculated(lines)
+				}
 				cost += added - s.CostOfAdded(i, listed, true)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 )
 
 // keyFilter rules out most keys that have no postings, at the cost of one memory access instead of a
-// tree search. Bits are only ever set, so forks share a filter and read it while another one adds.
+// search. Bits are only ever set, so forks share a filter and read it while another one adds.
 type keyFilter []atomic.Uint64
 
 // filterBitsPerKey keeps the false positives of a full filter near 6%.

@@ -21,17 +21,12 @@ type Cart struct {
 	now   int64
 	epoch epoch
 	none  membership // of unknown products
-
-	// Offers test all lines against one collection in turn.
-	lastName       string
-	lastCollection *collection
 }
 
 // Line is an order line with its catalog item.
 type Line struct {
 	Item
 	Requested *wire.OrderItem
-	IDs       idfilter.Filter // the IDs and source IDs of the item
 
 	// IsMerchandise excludes shipping, fees and gift cards. The caller sets it after Resolve.
 	IsMerchandise bool
@@ -56,13 +51,6 @@ func (c *Cart) Resolve(ix *Index, items []wire.OrderItem, calendar Calendar) {
 
 		line.Item, line.Requested, line.cart = ix.FindLine(item), item, c
 		line.isCategory = item.SourceID == wire.SourceOther || strings.HasPrefix(item.SourceID, wire.SourceOfCollection)
-
-		for _, d := range [...]*catalog.Document{line.Product, line.Sku} {
-			if d != nil {
-				line.IDs.Add(d.ID)
-				line.IDs.Add(d.Key)
-			}
-		}
 	}
 }
 
@@ -97,18 +85,10 @@ func (c *Cart) moveTo(now int64) {
 	}
 }
 
-func (c *Cart) collection(name string) *collection {
-	if name != c.lastName {
-		c.lastName, c.lastCollection = name, c.index.collection(name)
-	}
-
-	return c.lastCollection
-}
-
 // In reports whether the line is in the collection with an ID or name. With asPurchased, a filter
 // matches only merchandise and sees Line.Field. Otherwise it tests the stored item, as in evaluation 1.
 func (l *Line) In(name string, asPurchased bool) promo.Answer {
-	c := l.cart.collection(name)
+	c := l.cart.index.collections.named(name)
 
 	switch {
 	case c == nil:
@@ -120,16 +100,35 @@ func (l *Line) In(name string, asPurchased bool) promo.Answer {
 		return promo.Unknown
 	}
 
-	if l.stored == nil {
-		l.match()
-	}
+	l.match()
 
 	if asPurchased && c.Filter != nil {
 		// A filter such as "not on sale" must not match shipping.
-		return promo.AnswerOf(l.IsMerchandise && l.purchased.has(c.document.Ordinal))
+		return promo.AnswerOf(l.IsMerchandise && l.purchased.has(c.ordinal))
 	}
 
-	return promo.AnswerOf(l.stored.has(c.document.Ordinal))
+	return promo.AnswerOf(l.stored.has(c.ordinal))
+}
+
+// AddNames adds the IDs and source IDs of the line's item and, with collections, every name for which In
+// can report Yes.
+func (l *Line) AddNames(to *idfilter.Filter, collections bool) {
+	for _, d := range [...]*catalog.Document{l.Product, l.Sku} {
+		if d != nil {
+			to.Add(d.ID)
+			to.Add(d.Key)
+		}
+	}
+
+	switch {
+	case !collections:
+	case l.isCategory:
+		*to = idfilter.Full()
+	default:
+		l.match()
+		to.AddAll(&l.stored.filter)
+		to.AddAll(&l.purchased.filter)
+	}
 }
 
 // AppendNameKeys appends the keys of the line's IDs, and of the collections that contain it under any
@@ -170,16 +169,14 @@ func (l *Line) AppendNameKeys(dst []postings.Key) []postings.Key {
 func (l *Line) appendCollectionKeys(dst []postings.Key) []postings.Key {
 	if l.isCategory {
 		sent, ok := strings.CutPrefix(l.Requested.SourceID, wire.SourceOfCollection)
-		if c := l.cart.collection(sent); ok && c != nil {
+		if c := l.cart.index.collections.named(sent); ok && c != nil {
 			dst = append(dst, c.nameKeys()...)
 		}
 
 		return dst
 	}
 
-	if l.stored == nil {
-		l.match()
-	}
+	l.match()
 
 	if l.IsMerchandise && l.purchased != l.stored {
 		dst = append(dst, l.purchased.names...)
@@ -188,8 +185,12 @@ func (l *Line) appendCollectionKeys(dst []postings.Key) []postings.Key {
 	return append(dst, l.stored.names...)
 }
 
-// match finds the line's collections.
+// match finds the line's collections, unless it has already.
 func (l *Line) match() {
+	if l.stored != nil {
+		return
+	}
+
 	cart := l.cart
 	l.stored = l.storedCollections()
 
@@ -227,6 +228,10 @@ func (l *Line) collectionsWhere(contains func(*collection) bool) *membership {
 }
 
 func (l *Line) overridesFilteredField() (overrides bool) {
+	if it := l.Requested; len(it.Metadata)+len(it.SKU.Metadata)+len(it.Product.Metadata) == 0 {
+		return false
+	}
+
 	compare := func(field string, value []byte) {
 		overrides = overrides || !bytes.Equal(value, l.Item.Field(field))
 	}

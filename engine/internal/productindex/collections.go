@@ -1,12 +1,9 @@
 package productindex
 
 import (
-	"cmp"
+	"maps"
 	"slices"
 	"strings"
-	"sync"
-
-	"github.com/RaduBerinde/btreemap"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
@@ -46,6 +43,7 @@ func (d *Definition) Contains(item *Item, calendar Calendar, now int64) bool {
 type collection struct {
 	Definition
 	document *catalog.Document
+	ordinal  uint32
 	readable bool
 
 	// Its places in the tables.
@@ -64,22 +62,25 @@ const collectionKeysMax = 750_000
 
 // collections holds a project's collections. Views with the same collections share it.
 type collections struct {
-	byOrdinal *btreemap.BTreeMap[uint32, *collection]
-	matching  postings.Table // by member, or by a value that the filter needs
-	fields    postings.Table // by the fields that the filter tests
+	byOrdinal    map[uint32]*collection
+	byID, byName map[string]*collection
+
+	matching postings.Table // by member, or by a value that the filter needs
+	fields   postings.Table // by the fields that the filter tests
 
 	plainFields []string // the fields other than metadata that any filter has tested
 	dated       int      // filters whose result can vary by day
 
 	// identity distinguishes this value from all others, without keeping it alive.
 	identity    *byte
-	byName      sync.Map // caches Index.collection
 	memberships membershipTable
 }
 
 func newCollections() *collections {
 	return &collections{
-		byOrdinal: postings.NewTree[uint32, *collection](cmp.Compare[uint32]),
+		byOrdinal: map[uint32]*collection{},
+		byID:      map[string]*collection{},
+		byName:    map[string]*collection{},
 		matching:  postings.NewTable(),
 		fields:    postings.NewTable(),
 		identity:  new(byte),
@@ -88,7 +89,9 @@ func newCollections() *collections {
 
 func (cs *collections) fork() *collections {
 	return &collections{
-		byOrdinal:   postings.ForkTree(cs.byOrdinal),
+		byOrdinal:   maps.Clone(cs.byOrdinal),
+		byID:        maps.Clone(cs.byID),
+		byName:      maps.Clone(cs.byName),
 		matching:    cs.matching.Fork(),
 		fields:      cs.fields.Fork(),
 		plainFields: slices.Clone(cs.plainFields),
@@ -107,32 +110,26 @@ func (ix *Index) collectionsIn(v catalog.View) *collections {
 	next := ix.collections.fork()
 
 	for _, ordinal := range changed {
-		next.remove(ordinal)
+		next.remove(ordinal) // all of them first, because one can take the name of another
+	}
 
+	for _, ordinal := range changed {
 		if d := v.Document(ordinal); d != nil {
 			definition, readable := ix.read(v, d)
-			next.add(&collection{Definition: definition, document: d, readable: readable})
+			next.add(&collection{Definition: definition, document: d, ordinal: ordinal, readable: readable})
 		}
 	}
 
 	return next
 }
 
-// collection returns the collection with an ID or name, or nil.
-func (ix *Index) collection(name string) *collection {
-	if known, ok := ix.collections.byName.Load(name); ok {
-		return known.(*collection)
+// named returns the collection with an ID or else a name, or nil.
+func (cs *collections) named(name string) *collection {
+	if c := cs.byID[name]; c != nil || name == "" {
+		return c
 	}
 
-	d, ok := ix.view.DocumentByRef(ix.project, catalog.DocumentCollection, name)
-	if !ok {
-		return nil
-	}
-
-	_, found, _ := ix.collections.byOrdinal.Get(d.Ordinal)
-	ix.collections.byName.Store(strings.Clone(name), found) // name may point into a request
-
-	return found
+	return cs.byName[name]
 }
 
 // memberKey returns the key of a product or SKU. The complement keeps it apart from postings.Always.
@@ -152,9 +149,9 @@ func (cs *collections) add(c *collection) {
 		c.posted = postings.Need{postings.Always}
 	}
 
-	cs.byOrdinal.ReplaceOrInsert(c.document.Ordinal, c)
-	cs.matching.Add(c.posted, c.document.Ordinal)
-	cs.fields.Add(c.fields, c.document.Ordinal)
+	cs.byOrdinal[c.ordinal], cs.byID[c.document.ID], cs.byName[c.document.Key] = c, c, c
+	cs.matching.Add(c.posted, c.ordinal)
+	cs.fields.Add(c.fields, c.ordinal)
 }
 
 func (cs *collections) addFilter(c *collection) {
@@ -175,10 +172,14 @@ func (cs *collections) addFilter(c *collection) {
 }
 
 func (cs *collections) remove(ordinal uint32) {
-	_, c, found := cs.byOrdinal.Delete(ordinal)
-	if !found {
+	c := cs.byOrdinal[ordinal]
+	if c == nil {
 		return
 	}
+
+	delete(cs.byOrdinal, ordinal)
+	delete(cs.byID, c.document.ID)
+	delete(cs.byName, c.document.Key)
 
 	cs.matching.Remove(c.posted, ordinal)
 	cs.fields.Remove(c.fields, ordinal)
@@ -203,8 +204,7 @@ func (cs *collections) candidates(line *Line) (found []*collection) {
 	}
 
 	for _, ordinal := range postings.Distinct(cs.matching.AppendIDs(nil, keys...)) {
-		_, c, _ := cs.byOrdinal.Get(ordinal)
-		found = append(found, c)
+		found = append(found, cs.byOrdinal[ordinal])
 	}
 
 	return found

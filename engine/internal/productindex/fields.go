@@ -159,6 +159,13 @@ func JSONText(text string) []byte {
 		return nil
 	}
 
+	needsEscape := func(c rune) bool {
+		return c < ' ' || c > '~' || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&'
+	}
+	if !strings.ContainsFunc(text, needsEscape) {
+		return []byte(`"` + text + `"`)
+	}
+
 	value, err := json.Marshal(text)
 	if err != nil {
 		panic("encode string: " + err.Error())

@@ -60,7 +60,7 @@ func (ix *Index) changed(v catalog.View, kinds ...catalog.DocumentKind) (ordinal
 func (ix *Index) HasProducts() bool { return ix.names != nil }
 
 // HasCollections reports whether the project has any collection.
-func (ix *Index) HasCollections() bool { return ix.collections.byOrdinal.Len() > 0 }
+func (ix *Index) HasCollections() bool { return len(ix.collections.byOrdinal) > 0 }
 
 // FindLine returns the product and SKU of an order line.
 func (ix *Index) FindLine(line *wire.OrderItem) Item {

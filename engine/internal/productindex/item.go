@@ -76,3 +76,13 @@ func (g *Item) Metadata() wire.Raw {
 
 // IsCard reports whether the product is a gift card.
 func (g *Item) IsCard() bool { return g.Product != nil && g.Content.GiftCard != nil }
+
+// Is reports whether id is the ID or source ID of the product or, if sku is set, the SKU.
+func (g *Item) Is(sku bool, id string) bool {
+	d := g.Product
+	if sku {
+		d = g.Sku
+	}
+
+	return d != nil && (d.ID == id || d.Key == id)
+}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/postings"
+	"github.com/scrip-engine/scrip/internal/idfilter"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -46,8 +47,9 @@ func (cs *collections) epochAt(calendar Calendar, now int64) epoch {
 // membership is the set of collections that contain an item in one epoch. It is immutable.
 type membership struct {
 	epoch    epoch
-	ordinals []uint32       // ascending
-	names    []postings.Key // see collection.nameKeys
+	ordinals []uint32        // ascending
+	names    []postings.Key  // see collection.nameKeys
+	filter   idfilter.Filter // of the same names
 }
 
 func (m *membership) has(ordinal uint32) bool {
@@ -78,7 +80,7 @@ type membershipKey struct {
 func (t *membershipTable) of(e epoch, members []*collection) *membership {
 	var ordinals []byte
 	for _, c := range members {
-		ordinals = binary.AppendUvarint(ordinals, uint64(c.document.Ordinal))
+		ordinals = binary.AppendUvarint(ordinals, uint64(c.ordinal))
 	}
 
 	t.mu.Lock()
@@ -94,8 +96,10 @@ func (t *membershipTable) of(e epoch, members []*collection) *membership {
 
 	m := &membership{epoch: e}
 	for _, c := range members {
-		m.ordinals = append(m.ordinals, c.document.Ordinal)
+		m.ordinals = append(m.ordinals, c.ordinal)
 		m.names = append(m.names, c.nameKeys()...)
+		m.filter.Add(c.document.ID)
+		m.filter.Add(c.document.Key)
 	}
 
 	t.entries[membershipKey{e, string(ordinals)}] = m

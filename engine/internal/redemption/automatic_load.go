@@ -28,6 +28,7 @@ type automaticMode struct {
 	candidates int  // trailing entries of Input.Codes
 
 	quoteIsVoid bool // an attempt has found that the session's quote is for another cart
+	wasDeclined bool // the shard has declined an attempt
 
 	onOrder redeemedOffers
 	replays bool // the receipt is an earlier request on the order, under any key
@@ -113,6 +114,10 @@ func (ld *loader) loadCandidates() error {
 	ld.requested = append(ld.buf.requested.Empty(named+len(tiers)), ld.requested[:named]...)
 	ld.Codes, ld.automatic.candidates = ld.buf.resizeCodes(named, named+len(tiers)), len(tiers)
 
+	const typicalTiersMax = 64
+
+	hashes := make([]coupon.Hash, 0, typicalTiersMax)
+
 	for i, tier := range tiers {
 		ref := ld.codeOf(tier)
 		ref.Query.Session = ld.session.name
@@ -124,7 +129,11 @@ func (ld *loader) loadCandidates() error {
 		if err := ld.addCode(named+i, ref); err != nil {
 			return err
 		}
+
+		hashes = append(hashes, ref.Query.Hash)
 	}
+
+	ld.Group.State.Prefetch(hashes)
 
 	return nil
 }
@@ -161,10 +170,10 @@ func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
 	listed := slices.Grow(ld.markNamedTiers(required), len(required))
 	tiers = make([]candidateTier, 0, len(required))
 
-	for _, id := range required {
-		if !slices.Contains(listed, id) {
+	for i, entry := range ld.offerIndex().FindTiers(required) {
+		if id := required[i]; !slices.Contains(listed, id) {
 			listed = append(listed, id)
-			tiers = append(tiers, newCandidateTier(id, ld.offerIndex().FindTier(id)))
+			tiers = append(tiers, newCandidateTier(id, entry))
 		}
 	}
 

@@ -131,6 +131,7 @@ func (co *Checkout) errContended() error {
 func (co *Checkout) evaluateInput(ctx context.Context) error {
 	if co.req.Order != nil { // otherwise the journal position is unknown; see markJournalPos
 		co.orderHistory.source = historySource{loader: &co.loader, ctx: ctx}
+		defer func() { co.orderHistory.source = historySource{} }() // rendering must not block
 	}
 
 	if err := co.loadPooledPoints(ctx); err != nil {

@@ -122,12 +122,13 @@ func (ev *Evaluation) encryptMetadata(q *shard.Order) {
 	if !ev.isStacked() {
 		details = &q.Parts[0].Details
 	}
+	t := ev.Service.domain.Cipher(shard.KindRedeem, q.Project)
+	t.SkipsLines = !domain.LinesHaveStrings(ev.Order)
 	if q.NewCustomer == nil {
-		*details = ev.Service.domain.EncryptMetadata(shard.KindRedeem, q.Project, q.Customer, *details, domain.EncryptedDetailsBytesMax)
+		*details = t.EncryptFor(q.Customer, *details, domain.EncryptedDetailsBytesMax)
 		return
 	}
 	q.NewCustomer.Fresh = true // a concurrent creation has a different key
-	t := domain.MetadataCipher{E: ev.Service.domain, V: ev.View, Project: q.Project, Kind: shard.KindRedeem}
 	*details = t.Encrypt(*details, &q.NewCustomer.DataKey, domain.EncryptedDetailsBytesMax)
 }
 

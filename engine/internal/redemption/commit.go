@@ -140,5 +140,7 @@ func (co *Checkout) settleCartDecline(reply *shard.Reply) (done bool, err error)
 		return true, core.Declined(co.Call, reply.Outcome, "")
 	}
 
+	co.automatic.wasDeclined = true
+
 	return false, nil
 }

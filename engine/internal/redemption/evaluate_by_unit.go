@@ -91,7 +91,12 @@ func (ev *Evaluation) withUse(p *Part, d *promo.Discount) *promo.Discount {
 
 // withSharingRules is withUse before any competition between promotions.
 func (ev *Evaluation) withSharingRules(p *Part, d *promo.Discount) *promo.Discount {
-	use := promo.Use{Benefit: p.benefit(), Once: ev.rules.ProductsMode == wire.ProductsOnce}
+	once := ev.rules.ProductsMode == wire.ProductsOnce
+	if p.indexed != nil && d == &p.indexed.Tier.CompiledDiscount && !once {
+		return p.indexed.Tier.WithBenefit
+	}
+
+	use := promo.Use{Benefit: p.benefit(), Once: once}
 	if !use.Once && use.Benefit == (promo.Benefit{}) {
 		return d
 	}
@@ -102,10 +107,6 @@ func (ev *Evaluation) withSharingRules(p *Part, d *promo.Discount) *promo.Discou
 func (p *Part) benefit() promo.Benefit {
 	if p.discount == nil {
 		return promo.Benefit{}
-	}
-
-	if p.indexed != nil && p.discount == &p.indexed.Tier.CompiledDiscount {
-		return p.indexed.Tier.Benefit
 	}
 
 	return cmp.Or(p.discount.Use().Benefit, p.discount.BenefitIn(p.Look.View.Campaign))

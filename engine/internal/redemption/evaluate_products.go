@@ -64,11 +64,11 @@ func (k *resolvedLine) In(collection string) promo.Answer {
 	return k.Line.In(collection, ev.PurchasedOnly)
 }
 
-// CatalogIDs returns the IDs for which Is can report true, so that most lines need no such call.
-func (k *resolvedLine) CatalogIDs() *idfilter.Filter {
+// AddNames lets package promo rule out most lines without calling In or Is.
+func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
 	k.ev.readProducts = true
-
-	return &k.IDs
+	k.ev.resolved.SetTime(k.ev.Now)
+	k.Line.AddNames(to, collections)
 }
 
 // InSet reports whether a product or SKU is in a collection.
@@ -81,11 +81,8 @@ func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *producti
 // Is satisfies promo.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
 	k.ev.readProducts = true
-	d := k.Product
-	if sku {
-		d = k.Sku
-	}
-	return d != nil && (d.ID == id || d.Key == id)
+
+	return k.Line.Is(sku, id)
 }
 
 // inCollection tests a line against a collection, named by ID or name. known is false if that does

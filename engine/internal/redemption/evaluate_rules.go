@@ -183,7 +183,10 @@ func (k *RuleContext) IsHolder() bool {
 }
 
 // Past returns the customer's order history.
-func (k *RuleContext) Past() promo.Past { return k.Ev.Past() }
+func (k *RuleContext) Past() promo.Past {
+	past, _ := k.Ev.Past()
+	return past
+}
 
 // InSegment reports whether the customer is in a segment.
 func (k *RuleContext) InSegment(segment string) (in, known bool) { return k.Ev.inSegment(segment) }

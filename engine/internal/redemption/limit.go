@@ -21,7 +21,8 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	if p.wrongStore = p.exists && ld.isWrongStore(p); !p.exists {
 		return
 	}
-	own := p.limitsOf(ld.readOnly)
+	isUnreserved := p.automatic && ld.session.reserves() && !ld.reservesPromotions()
+	own := p.limitsOf(ld.readOnly || isUnreserved)
 	if len(own)+len(p.Rules) == 0 && !p.Look.View.Referral {
 		return
 	}
@@ -57,7 +58,8 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	if len(p.usages) == 0 {
 		return
 	}
-	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages)
+	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages[:ld.decisiveLimits(p)])
+	p.counters = append(p.counters, make([]shard.MeterView, len(p.usages)-len(p.counters))...)
 	ld.loadReservedCounters(p)
 	ld.loadReservedUnits(p)
 	ld.resolveDurations(p, zone)

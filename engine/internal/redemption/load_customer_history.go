@@ -31,9 +31,9 @@ type historySource struct {
 	err    error
 }
 
-// Past returns the customer's order history. If that cannot be loaded, checkHistory rejects the result
-// of the evaluation.
-func (in *Input) Past() promo.Past {
+// Past returns the customer's order history, and whether it is loaded. If it is not, or loading fails,
+// checkHistory rejects the result of the evaluation.
+func (in *Input) Past() (promo.Past, bool) {
 	history := &in.orderHistory
 	history.needed = true
 
@@ -41,7 +41,7 @@ func (in *Input) Past() promo.Past {
 		source.err = source.loader.LoadOrderHistory(source.ctx)
 	}
 
-	return history.Past
+	return history.Past, history.loaded
 }
 
 // LoadOrderHistory loads the history if a rule needs it.

@@ -3,6 +3,7 @@ package redemption
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -12,17 +13,45 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// limitsOf returns the limits that apply to the code. Read-only requests can skip TierCounters.
-func (p *Redeemable) limitsOf(reads bool) []catalog.Limit {
+// limitsOf returns the limits that apply to a code. If the request commits no use of it, that can
+// leave out a tier's TierCounters.
+func (p *Redeemable) limitsOf(uncommitted bool) []catalog.Limit {
 	switch {
 	case p.Campaign == nil:
 		return nil
-	case p.promotion == nil || reads && len(p.promotion.Limits) == 0:
+	case p.promotion == nil:
 		return p.Campaign.Limits
+	}
+
+	skipsCounters := uncommitted && len(p.promotion.Limits) == 0
+
+	switch {
+	case p.indexed != nil && skipsCounters:
+		return p.indexed.Tier.Counted[:len(p.Campaign.Limits)]
 	case p.indexed != nil:
 		return p.indexed.Tier.Counted
+	case skipsCounters:
+		return p.Campaign.Limits
 	}
+
 	return p.promotion.CountedIn(p.Campaign)
+}
+
+// decisiveLimits returns how many of a code's leading limits can affect the evaluation. The others only
+// count, so their usage is not read. If one overflows, the shard declines and the next attempt reads it.
+func (ld *loader) decisiveLimits(p *Redeemable) int {
+	n := len(p.usages)
+
+	hasLimits := func(rule PartRule) bool { return len(rule.LimitIndexes) > 0 }
+	if !p.automatic || ld.readOnly || ld.automatic.wasDeclined || slices.ContainsFunc(p.Rules, hasLimits) {
+		return n
+	}
+
+	for n > 0 && p.usages[n-1].Limit == countOnly && p.usages[n-1].Measure <= shard.MeasureDiscount {
+		n--
+	}
+
+	return n
 }
 
 func (p *Redeemable) isTier() bool {

@@ -39,7 +39,10 @@ func (in *Input) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTie
 	for i := range in.Codes {
 		if code := &in.Codes[i]; code.tier != nil {
 			place := &code.Look.View
-			tiers = append(tiers, render.LoadedTier{Slot: place.Slot, Ordinal: place.Ordinal, Document: code.tier, Campaign: code.Campaign})
+			tiers = append(tiers, render.LoadedTier{
+				Slot: place.Slot, Ordinal: place.Ordinal, Document: code.tier, Campaign: code.Campaign,
+				Decoded: code.promotion, LacksTerms: code.terms == nil,
+			})
 		}
 	}
 
@@ -47,24 +50,25 @@ func (in *Input) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTie
 }
 
 // stepsForResponse copies the steps of a stacked redemption, so that its response need not decode
-// them again. It returns nil if a step gives free units, whose record has only some of their fields.
+// them again. It returns nil if a step adds free units, whose record has only some of their fields.
 func (ev *Evaluation) stepsForResponse() []promo.Step {
 	if !ev.isStacked() || ev.quote {
 		return nil
 	}
 
+	addsUnits := func(u promo.StepUnits) bool { return u.Added > 0 || u.New != promo.Item{} }
 	steps := slices.Clone(ev.ownSteps())
 	amounts := make([]int64, 0, len(steps)*len(ev.Cart.Order.Items))
 
 	for i := range steps {
 		step := &steps[i]
-		if len(step.Units) > 0 {
+		if slices.ContainsFunc(step.Units, addsUnits) {
 			return nil
 		}
 
 		start := len(amounts)
 		amounts = append(amounts, step.Lines...)
-		step.Lines, step.Units = slices.Clip(amounts[start:]), nil
+		step.Lines, step.Units = slices.Clip(amounts[start:]), slices.Clone(step.Units)
 	}
 
 	return steps

@@ -1,7 +1,9 @@
 package redemption
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -40,6 +42,9 @@ type asyncReservation struct {
 	ctx context.Context
 	out *wire.ValidationResponse
 	to  Answered
+
+	rendered *render.Buffer // holds out, if that was rendered before the commit
+	ttl      int64          // of the session in such a response
 }
 
 // submit is a non-blocking propose. If it succeeds, OnResult owns r.
@@ -49,11 +54,43 @@ func (r *asyncReservation) submit() error {
 		return err
 	}
 
+	if err := r.renderEarly(); err != nil {
+		return err
+	}
+
 	if err := r.val.Service.core.Submit(r.ctx, r.val.Group, cmd, r); err != nil {
 		return r.val.endCommit(err)
 	}
 
 	return nil
+}
+
+// renderEarly renders the response to a successful commit, and releases the evaluation. The next request
+// then reuses that memory while it is still in the CPU cache. A response with a declined code has to
+// wait, because rendering logs the decline.
+func (r *asyncReservation) renderEarly() error {
+	val := r.val
+
+	hasDecline := slices.ContainsFunc(val.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses })
+	if !val.automatic.enabled || hasDecline || val.session.multiCapture {
+		return nil
+	}
+
+	r.rendered, r.ttl = fromPool[render.Buffer](&val.Service.render.Buffers), val.Evaluation.sessionTTL()
+	err := val.render(r.rendered, r.out)
+	val.setEvaluation(nil)
+
+	return err
+}
+
+// deliverRendered completes the response of renderEarly.
+func (r *asyncReservation) deliverRendered(reply *shard.Reply) {
+	val := r.val
+
+	until := cmp.Or(reply.ReservedUntil, val.Now+r.ttl)
+	r.out.Session = val.session.requested.Granted(val.session.key, r.ttl, wire.Time(until))
+
+	r.respond(r.rendered, nil)
 }
 
 // OnResult satisfies raftstore.Waiter.
@@ -85,6 +122,11 @@ func (r *asyncReservation) settle(reply shard.Reply) {
 
 func (r *asyncReservation) deliver(reply shard.Reply, err error) {
 	val := r.val
+	if isFirstResult := val.Evaluation == nil; err == nil && isFirstResult {
+		r.deliverRendered(&reply)
+		return
+	}
+
 	if err := val.conclude(r.ctx, reply, err); err != nil {
 		val.logDecline(refusals.Validation, err)
 		r.to.Answered(err)
@@ -94,7 +136,12 @@ func (r *asyncReservation) deliver(reply shard.Reply, err error) {
 	}
 
 	b := fromPool[render.Buffer](&val.Service.render.Buffers)
-	err = val.render(b, r.out)
+	r.respond(b, val.render(b, r.out))
+}
+
+// respond passes on the response in b, and releases the request.
+func (r *asyncReservation) respond(b *render.Buffer, err error) {
+	val := r.val
 	if err == nil {
 		val.keepApplicable(r.out)
 	}

@@ -106,3 +106,34 @@ func TestReservationIncludesEarlierRedemptionsOfItsOrder(t *testing.T) {
 		}
 	}
 }
+
+// Both responses are rendered with the promotion before the commit, which grants it only to the first.
+func TestReserveLaterPricesAgainAfterLosingAPromotion(t *testing.T) {
+	s := newStorefront(t)
+	s.promotion("last", amountOffOrder(100), campaignLimit("discount_amount", 100))
+
+	var totals [2]int64
+
+	done := make(chan error, len(totals))
+	wave := s.Redemption.BeginWave()
+
+	for i := range totals {
+		req, out := s.request(automatically, orderOf(s.newName(), "1*hat@500")), new(wire.ValidationResponse)
+		req.Session = &wire.Session{Type: "LOCK", Key: s.newName(), Paying: true}
+
+		s.Redemption.ReserveLater(s.Context(), s.Call, req, out, answerFunc(func(err error) {
+			if err == nil && out.Session != nil {
+				totals[i] = out.Order.TotalAmount
+			}
+			done <- err
+		}))
+	}
+
+	wave.End()
+	s.OK(<-done)
+	s.OK(<-done)
+
+	if want := [2]int64{400, 500}; totals != want {
+		t.Errorf("totals = %v, want %v", totals, want)
+	}
+}

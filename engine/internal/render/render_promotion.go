@@ -20,20 +20,18 @@ func (svc *Service) Tier(v catalog.View, d *catalog.Document) *wire.PromotionTie
 
 // DescribeTier renders a tier without usage. An unreadable one has no content.
 func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
-	return svc.describeTier(nil, v, d, v.Campaign(d.Campaign))
+	return svc.describeTier(nil, v, &LoadedTier{Document: d, Campaign: v.Campaign(d.Campaign)})
 }
 
-// describeTier is DescribeTier with the tier's campaign, which may be nil.
-func (svc *Service) describeTier(b *Buffer, v catalog.View, d *catalog.Document, c *catalog.Campaign) *wire.PromotionTier {
+// describeTier is DescribeTier with what the caller has already loaded.
+func (svc *Service) describeTier(b *Buffer, v catalog.View, loaded *LoadedTier) *wire.PromotionTier {
+	d, c := loaded.Document, loaded.Campaign
 	memory := b.newTier()
 	out := &memory.tier
 	*out = wire.PromotionTier{ID: d.ID, Metadata: b.metadata(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
 		ValidationAssignment: wire.NoAssignments()}
-	if of := svc.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
-		if terms, ok := svc.domain.Terms.Of(of); ok && terms.Rule != "" {
-			out.ValidationAssignment.Data = append(out.ValidationAssignment.Data, assignmentText(domain.AssignmentOfCode(of, terms, wire.ObjectPromotionTier, d.ID)))
-			out.ValidationAssignment.Total = 1
-		}
+	if !loaded.LacksTerms {
+		svc.addTierRule(out, v, d)
 	}
 	if d.Updated != d.Created {
 		out.UpdatedAt = wire.Time(d.Updated)
@@ -43,8 +41,11 @@ func (svc *Service) describeTier(b *Buffer, v catalog.View, d *catalog.Document,
 		memory.campaign = wire.PromotionCampaign{ID: c.ID, StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End),
 			Active: c.Active, Schedule: domain.RenderSchedule(c.Schedule), Object: wire.ObjectCampaign}
 	}
-	t, ok := svc.domain.Tiers.Of(d)
-	if !ok {
+	t := loaded.Decoded
+	if t == nil {
+		t, _ = svc.domain.Tiers.Of(d)
+	}
+	if t == nil {
 		return out
 	}
 	out.Name, out.Banner, out.Hierarchy, out.Category, out.Active = t.Name, t.Banner, t.Hierarchy, t.Category, !t.Off
@@ -55,6 +56,15 @@ func (svc *Service) describeTier(b *Buffer, v catalog.View, d *catalog.Document,
 		out.Limits = append(out.Limits, Limit(&t.Limits[i]))
 	}
 	return out
+}
+
+func (svc *Service) addTierRule(out *wire.PromotionTier, v catalog.View, d *catalog.Document) {
+	if of := svc.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
+		if terms, ok := svc.domain.Terms.Of(of); ok && terms.Rule != "" {
+			out.ValidationAssignment.Data = append(out.ValidationAssignment.Data, assignmentText(domain.AssignmentOfCode(of, terms, wire.ObjectPromotionTier, d.ID)))
+			out.ValidationAssignment.Total = 1
+		}
+	}
 }
 
 func (svc *Service) tierSummary(v catalog.View, d *catalog.Document) *wire.PromotionSummary {
@@ -88,7 +98,11 @@ type LoadedTier struct {
 	Slot     uint16
 	Ordinal  uint32
 	Document *catalog.Document
-	Campaign *catalog.Campaign
+	Campaign *catalog.Campaign // may be nil
+
+	// These save lookups if they are set.
+	Decoded    *domain.Tier
+	LacksTerms bool
 }
 
 // TierAsOf renders rec's tier as far as it is known, or nil for a voucher.
@@ -113,7 +127,7 @@ func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec 
 func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
 	for i := 0; b != nil && i < len(b.Tiers); i++ {
 		if tier := &b.Tiers[i]; tier.Slot == rec.ID.Slot && tier.Ordinal == rec.Ordinal {
-			return svc.describeTier(b, v, tier.Document, tier.Campaign)
+			return svc.describeTier(b, v, tier)
 		}
 	}
 
@@ -124,7 +138,7 @@ func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, 
 
 	id := svc.domain.TierID(g, rec)
 	if d, ok := v.DocumentByRef(rec.Project, catalog.DocumentTier, id); ok {
-		return svc.describeTier(b, v, d, campaign)
+		return svc.describeTier(b, v, &LoadedTier{Document: d, Campaign: campaign})
 	}
 
 	return &wire.PromotionTier{ID: id, CampaignID: campaign.ID, Metadata: domain.MetadataOr(nil), Object: wire.ObjectPromotionTier}

@@ -2,55 +2,65 @@ package postings
 
 import (
 	"cmp"
-	"math"
 	"slices"
-
-	"github.com/RaduBerinde/btreemap"
 )
 
-// NewTree returns an empty tree.
-func NewTree[K, V any](compare func(a, b K) int) *btreemap.BTreeMap[K, V] {
-	const degree = 32
-
-	return btreemap.New[K, V](degree, compare)
-}
-
-// ForkTree returns a copy-on-write copy of a tree that is no longer modified. Clone writes to its
-// receiver, so it gets a private one.
-func ForkTree[K, V any](tree *btreemap.BTreeMap[K, V]) *btreemap.BTreeMap[K, V] {
-	private := *tree
-
-	return private.Clone()
-}
+// tablePages keeps a lookup within a few cache lines, and a page cheap to copy.
+const tablePages = 256
 
 // Table maps keys to IDs. To fit a pair in 8 bytes it keeps only the lower half of the key, so
 // callers must verify what they find.
 type Table struct {
-	pairs *btreemap.BTreeMap[uint64, struct{}]
+	pages [][]uint64 // sorted pairs; nil until the first is added
+	owned []bool     // the pages that no other table has; nil if even the list of pages is shared
+	pairs int
 
 	filter   keyFilter
 	filtered int // keys added to the filter, including those removed since
 }
 
 // NewTable returns an empty table.
-func NewTable() Table {
-	return Table{pairs: NewTree[uint64, struct{}](cmp.Compare[uint64]), filter: newKeyFilter(0)}
-}
+func NewTable() Table { return Table{filter: newKeyFilter(0)} }
 
 // Fork returns a copy to modify. The original may only be read from then on.
 func (t *Table) Fork() Table {
-	return Table{pairs: ForkTree(t.pairs), filter: t.filter, filtered: t.filtered}
+	next := *t
+	next.owned = nil
+
+	return next
 }
 
 // Len returns the number of pairs.
-func (t *Table) Len() int { return t.pairs.Len() }
+func (t *Table) Len() int { return t.pairs }
 
 func pairOf(k Key, id uint32) uint64 { return uint64(k)<<32 | uint64(id) }
+
+// ownPage returns the page of a key for modifying.
+func (t *Table) ownPage(k Key) *[]uint64 {
+	if t.owned == nil {
+		shared := t.pages
+		t.pages, t.owned = make([][]uint64, tablePages), make([]bool, tablePages)
+		copy(t.pages, shared)
+	}
+
+	page := &t.pages[k%tablePages]
+	if !t.owned[k%tablePages] {
+		*page, t.owned[k%tablePages] = slices.Clone(*page), true
+	}
+
+	return page
+}
 
 // Add posts an ID under each key.
 func (t *Table) Add(keys []Key, id uint32) {
 	for _, k := range keys {
-		t.pairs.ReplaceOrInsert(pairOf(k, id), struct{}{})
+		page := t.ownPage(k)
+
+		if i, found := slices.BinarySearch(*page, pairOf(k, id)); !found {
+			*page = slices.Insert(*page, i, pairOf(k, id))
+			t.pairs++
+		}
+
 		t.filter.add(k)
 	}
 
@@ -61,37 +71,49 @@ func (t *Table) Add(keys []Key, id uint32) {
 }
 
 func (t *Table) rebuildFilter() {
-	t.filter, t.filtered = newKeyFilter(2*t.pairs.Len()), t.pairs.Len()
+	t.filter, t.filtered = newKeyFilter(2*t.pairs), t.pairs
 
-	for pair := range t.pairs.Ascend(btreemap.Min[uint64](), btreemap.Max[uint64]()) {
-		t.filter.add(Key(pair >> 32))
+	for _, page := range t.pages {
+		for _, pair := range page {
+			t.filter.add(Key(pair >> 32))
+		}
 	}
 }
 
 // Remove reverses Add.
 func (t *Table) Remove(keys []Key, id uint32) {
 	for _, k := range keys {
-		t.pairs.Delete(pairOf(k, id))
+		page := t.ownPage(k)
+
+		if i, found := slices.BinarySearch(*page, pairOf(k, id)); found {
+			*page = slices.Delete(*page, i, i+1)
+			t.pairs--
+		}
 	}
 }
 
-func (t *Table) each(k Key, yield func(id uint32) bool) {
-	first, last := btreemap.GE(pairOf(k, 0)), btreemap.LE(pairOf(k, math.MaxUint32))
+// from returns the rest of a page, starting with the pairs of a key.
+func (t *Table) from(k Key) []uint64 {
+	if t.pairs == 0 || !t.filter.mayHave(k) {
+		return nil
+	}
 
-	t.pairs.AscendFunc(first, last, func(pair uint64, _ struct{}) bool { return yield(uint32(pair)) })
+	page := t.pages[k%tablePages]
+	start, _ := slices.BinarySearch(page, pairOf(k, 0))
+
+	return page[start:]
 }
 
 // AppendIDs appends the IDs under each key.
 func (t *Table) AppendIDs(dst []uint32, keys ...Key) []uint32 {
 	for _, k := range keys {
-		if !t.filter.mayHave(k) {
-			continue
-		}
+		for _, pair := range t.from(k) {
+			if pair != pairOf(k, uint32(pair)) {
+				break
+			}
 
-		t.each(k, func(id uint32) bool {
-			dst = append(dst, id)
-			return true
-		})
+			dst = append(dst, uint32(pair))
+		}
 	}
 
 	return dst
@@ -102,14 +124,10 @@ func (t *Table) Has(k Key) bool { return t.count(k, 1) > 0 }
 
 // count returns the number of IDs under a key, up to limit.
 func (t *Table) count(k Key, limit int) (n int) {
-	if !t.filter.mayHave(k) {
-		return 0
-	}
-
-	t.each(k, func(uint32) bool {
+	pairs := t.from(k)
+	for n < min(limit, len(pairs)) && pairs[n] == pairOf(k, uint32(pairs[n])) {
 		n++
-		return n < limit
-	})
+	}
 
 	return n
 }

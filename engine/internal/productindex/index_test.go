@@ -1,0 +1,180 @@
+package productindex_test
+
+import (
+	"bytes"
+	"fmt"
+	"reflect"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/postings"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// compiledLine implements promo.Known as a checkout does.
+type compiledLine struct {
+	*productindex.Line
+	asPurchased bool
+}
+
+func (l compiledLine) In(collection string) promo.Answer { return l.Line.In(collection, l.asPurchased) }
+
+func (s *randomShop) resolve(v catalog.View, items []wire.OrderItem) *productindex.Cart {
+	cart := new(productindex.Cart)
+	cart.Resolve(s.Domain.ProductIndexes.At(v, s.project()), items, s.calendar)
+	cart.SetTime(s.now)
+
+	for i := range items {
+		it := toItem(&items[i])
+		cart.Lines[i].IsMerchandise = it.IsGoods()
+	}
+
+	return cart
+}
+
+func (s *randomShop) compareLine(got compiledLine, want *interpretedLine) {
+	s.Helper()
+
+	sameContent := reflect.DeepEqual(got.Content, want.Content) && reflect.DeepEqual(got.SKU, want.SKU)
+	if got.Product != want.Product || got.Sku != want.Sku || !sameContent {
+		s.Fatalf("item of %+v = %+v, want %+v", got.Requested, got.Item, want.Item)
+	}
+
+	keys := got.AppendNameKeys(nil)
+
+	for _, collection := range []string{"c0", "c1", "c2", "c3", "c4", "c5", s.pick(s.collectionIDs...)} {
+		answer := want.In(collection)
+		if got.In(collection) != answer {
+			s.Fatalf("%+v in %s = %d, want %d", got.Requested, collection, got.In(collection), answer)
+		}
+
+		if answer == promo.Yes && !slices.Contains(keys, postings.NameKey(collection)) {
+			s.Fatalf("the keys of %+v lack %s", got.Requested, collection)
+		}
+	}
+}
+
+// recordedSteps applies the discounts, and returns what a sale would store of them.
+func recordedSteps(items []promo.Item, discounts []*promo.Discount) (encoded []byte) {
+	var stack promo.Stack
+	stack.Start(&promo.Order{ByUnit: true, Items: items})
+
+	for _, d := range discounts {
+		if stack.Discount(d) == coupon.OK {
+			step := &stack.Steps()[len(stack.Steps())-1]
+			encoded = promo.AppendAllocation(promo.AppendStep(encoded, step), step)
+		}
+	}
+
+	return encoded
+}
+
+// compareCart compares the two forms of a random cart, and reports whether it got a discount.
+func (s *randomShop) compareCart(v catalog.View) bool {
+	s.Helper()
+
+	items, asPurchased := s.cart(), s.rng.IntN(3) > 0
+	cart := s.resolve(v, items)
+	compiled, interpreted := make([]promo.Item, len(items)), make([]promo.Item, len(items))
+
+	for i := range items {
+		got, want := compiledLine{&cart.Lines[i], asPurchased}, s.interpret(v, &items[i])
+		want.asPurchased = asPurchased
+
+		s.compareLine(got, want)
+
+		compiled[i], interpreted[i] = toItem(&items[i]), toItem(&items[i])
+		compiled[i].Known, interpreted[i].Known = got, want
+	}
+
+	discounts := []*promo.Discount{s.discount(), s.discount(), s.discount()}
+
+	got, want := recordedSteps(compiled, discounts), recordedSteps(interpreted, discounts)
+	if !bytes.Equal(got, want) {
+		s.Fatalf("steps of %s = %q, want %q", wire.AppendItems(nil, items), got, want)
+	}
+
+	return len(want) > 0
+}
+
+//test:norace
+func TestCompiledCartsMatchTheInterpreter(t *testing.T) {
+	const cartsPerEdit = 20
+
+	s := newRandomShop(t)
+	carts, discounted := suite.Size(10_000, 100_000), 0
+	older := s.Core.Catalog.View()
+
+	for range carts / cartsPerEdit {
+		s.edit()
+
+		for range cartsPerEdit {
+			v := s.Core.Catalog.View()
+
+			switch choice := s.rng.IntN(100); {
+			case choice == 0:
+				older = v
+			case choice < 20:
+				v = older // edits have overtaken the request
+			}
+
+			if s.compareCart(v) {
+				discounted++
+			}
+		}
+	}
+
+	if discounted < carts/4 {
+		t.Errorf("discounted carts = %d of %d, want at least a quarter", discounted, carts)
+	}
+}
+
+func TestEditsKeepOtherProductsCompiled(t *testing.T) {
+	s := newRandomShop(t)
+	find := func() *productindex.Content {
+		return s.Domain.FindProduct(s.Core.Catalog.View(), s.project(), "hat", "", "", "").Content
+	}
+
+	s.Product(`{"source_id":"hat","name":"Hat"}`)
+	first := find()
+
+	s.putProduct()
+	s.replaceCollection(productindex.Item{})
+
+	if got := find(); got != first || got.Name != "Hat" {
+		t.Errorf("content = %p, want the existing one (%p)", got, first)
+	}
+}
+
+func TestConcurrentLookupsSeeTheirOwnView(t *testing.T) {
+	s := newRandomShop(t)
+
+	var views []catalog.View
+	for range 100 {
+		s.edit()
+		views = append(views, s.Core.Catalog.View())
+	}
+
+	var readers sync.WaitGroup
+
+	for range 4 {
+		readers.Go(func() {
+			for i := range 10 * len(views) {
+				v, items := views[i/10], []wire.OrderItem{{SourceID: fmt.Sprint("n", i%10)}}
+				got, want := &s.resolve(v, items).Lines[0], s.interpret(v, &items[0])
+
+				if got.Product != want.Product || got.Sku != want.Sku || got.In("c0", false) != want.In("c0") {
+					t.Errorf("%s in view %d differs from the interpreter", items[0].SourceID, v.Index())
+				}
+			}
+		})
+	}
+
+	readers.Wait()
+}
