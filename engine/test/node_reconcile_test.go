@@ -90,12 +90,16 @@ func TestRedemptionsAfterRestoreAreFoundAfterNextRestore(t *testing.T) {
 		return out
 	}
 	goesOn := func(c *Config) { c.EndRecovery = true }
-	restored("first")
-	first := in("first", goesOn)
-	lost := first.shop().Redeem("CARD", `,"order":{"source_id":"o-1","amount":300}`)
-	was := first.core.Shards[0].State.Generation()
-	w.ok(first.Close())
-	for i, tried := 0, map[bool]bool{}; !tried[true] || !tried[false]; i++ { // generations are drawn
+
+	// Generations are random. Drawing both anew makes either order equally likely in each round.
+	for i, tried := 0, map[bool]bool{}; !tried[true] || !tried[false]; i++ {
+		firstDir := "first-" + strconv.Itoa(i)
+		restored(firstDir)
+		first := in(firstDir, goesOn)
+		lost := first.shop().Redeem("CARD", `,"order":{"source_id":"o-1","amount":300}`)
+		was := first.core.Shards[0].State.Generation()
+		w.ok(first.Close())
+
 		dir := "next-" + strconv.Itoa(i)
 		restored(dir)
 		next := in(dir, func(c *Config) { c.Reconcile = true })
