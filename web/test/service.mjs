@@ -269,7 +269,7 @@ await test(async () => {
   await fritz.getByRole('link', { name: 'bell-week' }).click()
   await fritz.getByRole('row', { name: /Erstattet/ }).first().waitFor()
   await go(fritz, 'Filialen')
-  await fritz.getByRole('rowheader').getByRole('link').click() // of all that was redeemed in no branch
+  await fritz.getByRole('rowheader').getByRole('link', { name: 'Webshop' }).click() // of all that was redeemed in no branch
   await fritz.getByRole('cell', { name: /^…ONCE/ }).first().waitFor()
   await fritz.getByRole('combobox', { name: 'Filiale' }).press('h')
   await fritz.getByRole('table').waitFor({ state: 'detached' })
