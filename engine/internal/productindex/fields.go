@@ -160,7 +160,11 @@ func JSONText(text string) []byte {
 	}
 
 	needsEscape := func(c rune) bool {
-		return c < ' ' || c > '~' || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&'
+		isPrintableASCII := c >= ' ' && c <= '~'
+		isSyntax := c == '"' || c == '\\'
+		isHTML := c == '<' || c == '>' || c == '&'
+
+		return !isPrintableASCII || isSyntax || isHTML
 	}
 	if !strings.ContainsFunc(text, needsEscape) {
 		return []byte(`"` + text + `"`)
