@@ -8,6 +8,7 @@
 //	Propose    queue → entry → StoreLogs (synced) → Apply → reply; works on any node
 //	Submit     Propose with a callback
 //	ReadIndex  waits until the local Machine has every acknowledged write
+//	BeginRead  ReadIndex in two steps, for several groups at once
 //	Snapshot   Machine.Snapshot → file → fsync, rename, fsync → log truncation
 //	Backup     a new snapshot of every group, then a manifest
 //	Restore    turns a backup into a new node's data directory

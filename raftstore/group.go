@@ -24,7 +24,7 @@ type Group[R any] struct {
 	prop          *proposer[R]
 	raft          *raft.Raft
 	reads         readIndexer
-	followerReads readIndexer
+	followerReads readRounds
 	transport     *peerTransport // nil if standalone
 	backoff       backoff
 	digests       digests

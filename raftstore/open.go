@@ -1,7 +1,6 @@
 package raftstore
 
 import (
-	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -201,10 +200,8 @@ func (g *Group[R]) start(m Machine[R]) error {
 	if g.transport != nil {
 		g.backoff.begin(r, h.cfg.HeartbeatTimeout)
 	}
-	g.reads.view = raftView{raft: r, peers: h.peers, group: g.cfg.ID, id: raft.ServerID(h.identity.NodeID), prog: g.prog, stop: g.stop, failStop: h.failStop}
-	g.reads.ctx, g.reads.cancel = context.WithCancel(context.Background())
-	g.followerReads.other = g.followerReadIndex
-	g.followerReads.ctx, g.followerReads.cancel = context.WithCancel(context.Background())
+	g.reads.open(raftView{raft: r, peers: h.peers, group: g.cfg.ID, id: raft.ServerID(h.identity.NodeID), prog: g.prog, stop: g.stop, failStop: h.failStop})
+	g.followerReads.open(g.followerReadIndex)
 	g.log.running.Store(true)
 	h.failStop.onFail(g.cfg.ID, func() { g.prop.die(); g.reads.cancel(); g.followerReads.cancel() })
 	g.loops.Add(2)

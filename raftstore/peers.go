@@ -29,12 +29,11 @@ type peers struct {
 	next     atomic.Uint64
 	requests sync.WaitGroup // request goroutines
 
-	mu          sync.Mutex // guards the fields below
-	closed      bool
-	calls       map[uint64]call
-	groups      map[uint32]peerGroup
-	probeQueues map[string]*probeQueue
-	files       map[uint64]*download
+	mu     sync.Mutex // guards the fields below
+	closed bool
+	calls  map[uint64]call
+	groups map[uint32]peerGroup
+	files  map[uint64]*download
 }
 
 // call is a pending RPC.
@@ -60,6 +59,8 @@ type peerGroup interface {
 	peerState() peerState
 	// readIndex returns a read index if this node is the leader.
 	readIndex(ctx context.Context) (index, term uint64, err error)
+	// readIndexWith returns a read index for one follower if no probe is needed. It does not block.
+	readIndexWith(follower string, term uint64) (index uint64, ok bool)
 	// lost is called when a peer's process has exited.
 	lost(node string)
 	// late is called when a raft response arrives after its timeout.
@@ -84,7 +85,7 @@ const bytesPerMilli = 1 << 10
 func openPeers(h *Host) (*peers, error) {
 	p := &peers{
 		net: h.cfg.Network, self: h.identity.NodeID, failStop: h.failStop, rpcTimeout: h.cfg.rpcTimeout, supports: h.cfg.SupportedVersion,
-		calls: make(map[uint64]call), groups: make(map[uint32]peerGroup), probeQueues: make(map[string]*probeQueue),
+		calls: make(map[uint64]call), groups: make(map[uint32]peerGroup),
 		handlers: h.handlers, fetches: make(chan struct{}, filesMax), copies: &h.copies, files: make(map[uint64]*download),
 	}
 	p.next.Store(rand.Uint64() >> 1) // so responses to a previous process match no call

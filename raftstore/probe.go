@@ -1,11 +1,10 @@
 package raftstore
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
-	"sync"
-	"time"
 
 	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/raftstore/network"
@@ -50,119 +49,43 @@ func (p *peers) serveProbe(body []byte) ([]byte, error) {
 	return b, nil
 }
 
-// probeQueue batches probes to one node. While one frame is in flight, new probes accumulate for the
-// next.
-type probeQueue struct {
-	mu   sync.Mutex // guards the fields below
-	busy bool
-	next *probeRound // unsent; nil without waiters
-}
-
-type probeRound struct {
-	groups []uint32
-	done   chan struct{}
-	states map[uint32]peerState
-	err    error
-}
-
 // probe queries a node's state in a group, using a frame sent after the call began.
 func (p *peers) probe(ctx context.Context, node string, group uint32) (peerState, error) {
-	p.mu.Lock()
-	l := p.probeQueues[node]
-	if l == nil {
-		l = new(probeQueue)
-		p.probeQueues[node] = l
-	}
-	p.mu.Unlock()
-	r := l.join(p, node, group)
-	if r == nil {
-		return peerState{}, ErrClosed
-	}
-	select {
-	case <-r.done:
-		s, ok := r.states[group]
-		if r.err == nil && !ok {
-			return s, fmt.Errorf("group %d is not open on node %s", group, node)
-		}
-		return s, r.err
-	case <-ctx.Done():
-		return peerState{}, ctx.Err()
-	}
-}
+	request := binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(nil, 1), group)
 
-func (l *probeQueue) join(p *peers, node string, group uint32) *probeRound {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.next == nil {
-		l.next = &probeRound{done: make(chan struct{})}
-	}
-	r := l.next
-	r.groups = append(r.groups, group)
-	if !l.busy {
-		if !p.begin() {
-			return nil
-		}
-		l.busy = true
-		go l.run(p, node)
-	}
-	return r
-}
-
-// run sends rounds until none is pending.
-func (l *probeQueue) run(p *peers, node string) {
-	defer p.requests.Done()
-	for {
-		l.mu.Lock()
-		r := l.next
-		l.next = nil
-		l.busy = r != nil
-		l.mu.Unlock()
-		if r == nil {
-			return
-		}
-		responded := make(chan struct{})
-		p.requests.Add(1) // safe: this goroutine keeps the counter above zero
-		go func() {
-			defer p.requests.Done()
-			defer close(responded)
-			r.states, r.err = p.terms(node, r.groups)
-			close(r.done)
-		}()
-		select {
-		case <-responded:
-		case <-time.After(probeStep):
-		}
-	}
-}
-
-// probeStep limits how long a possibly lost response delays the next round.
-const probeStep = 20 * time.Millisecond
-
-func (p *peers) terms(node string, groups []uint32) (map[uint32]peerState, error) {
-	b := binary.LittleEndian.AppendUint32(nil, uint32(len(groups)))
-	for _, id := range groups {
-		b = binary.LittleEndian.AppendUint32(b, id)
-	}
-	body, err := p.roundTrip(nil, node, network.Frame{Kind: rpcProbe, Body: b})
+	body, err := p.roundTrip(ctx.Done(), node, network.Frame{Kind: rpcProbe, Body: request})
 	if err != nil {
-		return nil, err
+		return peerState{}, cmp.Or(ctx.Err(), err)
 	}
+
 	r := binread.New(body)
-	version := r.U32()
-	responses := make(map[uint32]peerState, len(groups))
-	for range min(int(r.U32()), len(groups)) {
-		responses[r.U32()] = peerState{term: r.U64(), applied: r.U64(), version: version}
+
+	version, open := r.U32(), r.U32()
+	if r.Ok() && open == 0 {
+		return peerState{}, fmt.Errorf("group %d is not open on node %s", group, node)
 	}
+
+	if r.U32() != group {
+		r.Fail("group")
+	}
+
+	state := peerState{term: r.U64(), applied: r.U64(), version: version}
 	if !r.Ok() {
-		return nil, fmt.Errorf("%w: term response: %s", ErrCorrupt, r.Fault())
+		return peerState{}, fmt.Errorf("%w: term response: %s", ErrCorrupt, r.Fault())
 	}
-	return responses, nil
+
+	return state, nil
 }
 
 // requestReadIndex requests an index that covers everything acknowledged before the call. The entry
 // there has the leader's term.
-func (p *peers) requestReadIndex(ctx context.Context, leader string, group uint32) (index, term uint64, err error) {
-	body, err := p.roundTrip(ctx.Done(), leader, network.Frame{Kind: rpcReadIndex, Group: group})
+//
+//	request   the follower's term u64, which releases up to v1.4.0 omit and ignore
+//	response  index u64 | term u64
+func (p *peers) requestReadIndex(ctx context.Context, leader string, group uint32, ownTerm uint64) (index, term uint64, err error) {
+	request := binary.LittleEndian.AppendUint64(nil, ownTerm)
+
+	body, err := p.roundTrip(ctx.Done(), leader, network.Frame{Kind: rpcReadIndex, Group: group, Body: request})
 	if err != nil {
 		return 0, 0, err
 	}
@@ -175,6 +98,14 @@ func (p *peers) requestReadIndex(ctx context.Context, leader string, group uint3
 }
 
 func (p *peers) serveReadIndex(in inbound, g peerGroup) {
+	request := binread.New(in.frame.Body)
+	if term := request.U64(); request.Ok() {
+		if index, ok := g.readIndexWith(in.from, term); ok {
+			in.reply(encodeReadIndex(index, term), nil)
+			return
+		}
+	}
+
 	if !p.begin() {
 		return
 	}
@@ -183,6 +114,10 @@ func (p *peers) serveReadIndex(in inbound, g peerGroup) {
 		ctx, cancel := context.WithDeadline(context.Background(), in.deadline)
 		defer cancel()
 		index, term, err := g.readIndex(ctx)
-		in.reply(binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, index), term), err)
+		in.reply(encodeReadIndex(index, term), err)
 	}()
+}
+
+func encodeReadIndex(index, term uint64) []byte {
+	return binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, index), term)
 }

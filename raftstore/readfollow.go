@@ -26,7 +26,7 @@ func (g *Group[R]) followerReadIndex(ctx context.Context) (uint64, error) {
 			}
 		}
 	})
-	index, term, err := g.host.peers.requestReadIndex(rpcCtx, leader, g.cfg.ID)
+	index, term, err := g.host.peers.requestReadIndex(rpcCtx, leader, g.cfg.ID, g.raft.CurrentTerm())
 	if err != nil {
 		return 0, fmt.Errorf("%w: query node %s: %w", ErrNotLeader, leader, err)
 	}
@@ -51,6 +51,11 @@ func (g *Group[R]) readIndex(ctx context.Context) (index, term uint64, err error
 		return 0, 0, ErrNotLeader // the entry at index may belong to another term
 	}
 	return index, term, err
+}
+
+// readIndexWith implements peerGroup.
+func (g *Group[R]) readIndexWith(follower string, term uint64) (index uint64, ok bool) {
+	return g.reads.confirmWith(raft.ServerID(follower), term)
 }
 
 // peerState implements peerGroup.

@@ -1,11 +1,10 @@
 package raftstore
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"sync"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -30,28 +29,15 @@ type leaderView interface {
 	wait(ctx context.Context, index uint64) error
 }
 
-// readIndexer batches leadership confirmations into rounds. A round is valid only for callers that
-// arrived before it started; later ones join the next.
+// readIndexer computes read indexes on the leader. docs/adr/0065 proves them linearizable.
 type readIndexer struct {
+	readRounds
 	view leaderView
-	// other replaces confirm on followers. It is nil for leader reads.
-	other func(context.Context) (uint64, error)
-	// ctx cancels rounds when the group closes.
-	ctx    context.Context
-	cancel context.CancelFunc
-
-	rounds sync.WaitGroup
-
-	mu      sync.Mutex // guards the fields below
-	closed  error      // nil while open
-	running bool
-	next    *round // starts after the current round; nil without waiters
 }
 
-type round struct {
-	done  chan struct{}
-	index uint64
-	err   error
+func (r *readIndexer) open(view leaderView) {
+	r.view = view
+	r.readRounds.open(r.confirm)
 }
 
 // ReadIndex confirms leadership, waits until the local machine has applied everything acknowledged
@@ -64,6 +50,47 @@ type round struct {
 // A request needs no ReadIndex if this node proposed and applied an entry after it arrived.
 func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 	g.met.readIndexes.Inc()
+
+	return g.awaitReadIndex(ctx)
+}
+
+// PendingRead is a ReadIndex in progress. It may be abandoned.
+type PendingRead struct {
+	round *round // nil if the node needs no peer
+	group interface {
+		awaitReadIndex(context.Context) (uint64, error)
+	}
+}
+
+// BeginRead starts a ReadIndex without waiting, so that several groups share one round trip's time.
+func (g *Group[R]) BeginRead() PendingRead {
+	g.met.readIndexes.Inc()
+
+	read := PendingRead{group: g}
+
+	switch {
+	case g.transport == nil:
+	case g.raft.State() != raft.Leader:
+		read.round = g.followerReads.join()
+	case !g.reads.isAlone():
+		read.round = g.reads.join()
+	}
+
+	return read
+}
+
+// Wait returns what ReadIndex would have returned when the read began.
+func (r PendingRead) Wait(ctx context.Context) (uint64, error) {
+	if r.round != nil {
+		if index, err := r.round.wait(ctx); !errors.Is(err, ErrNotLeader) {
+			return index, err
+		}
+	}
+
+	return r.group.awaitReadIndex(ctx)
+}
+
+func (g *Group[R]) awaitReadIndex(ctx context.Context) (uint64, error) {
 	if g.transport == nil {
 		return g.reads.index(ctx)
 	}
@@ -94,94 +121,73 @@ func (g *Group[R]) awaitLeaderPoll(ctx context.Context) error {
 // tryReadIndex attempts a read index without waiting for an election.
 func (g *Group[R]) tryReadIndex(ctx context.Context) (uint64, error) {
 	if g.raft.State() != raft.Leader {
-		return g.followerReads.index(ctx)
+		return g.followerReads.join().wait(ctx)
 	}
 	return g.reads.index(ctx)
 }
 
 func (r *readIndexer) index(ctx context.Context) (uint64, error) {
-	if r.other == nil {
-		if voters, self := r.view.others(); len(voters) == 0 {
-			return r.confirm(ctx, voters, self) // cheaper than joining a round
-		}
+	if r.isAlone() {
+		return r.confirm(ctx) // cheaper than joining a round
 	}
-	current, err := r.join()
-	if err != nil {
-		return 0, err
-	}
-	defer cpugate.Suspend(ctx).Resume()
-	select {
-	case <-current.done:
-		return current.index, current.err
-	case <-ctx.Done():
-		return 0, fmt.Errorf("%w: %w", ErrNotProposed, ctx.Err())
-	}
+
+	return r.join().wait(ctx)
 }
 
-// shut cancels running rounds and prevents new ones, so that they can be awaited.
-func (r *readIndexer) shut(cause error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.closed = cmp.Or(r.closed, cause)
-	r.cancel()
+func (r *readIndexer) isAlone() bool {
+	voters, _ := r.view.others()
+
+	return len(voters) == 0
 }
 
-// join returns a round that starts after the call.
-func (r *readIndexer) join() (*round, error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.closed != nil {
-		return nil, r.closed
-	}
-	if r.running {
-		if r.next == nil {
-			r.next = &round{done: make(chan struct{})}
-		}
-		return r.next, nil
-	}
-	r.running = true
-	first := &round{done: make(chan struct{})}
-	r.rounds.Add(1)
-	go r.run(first)
-	return first, nil
+// committed returns the leader's term and commit index. ready is false until an entry of that term is
+// applied, because the commit index may not cover earlier terms before.
+func (r *readIndexer) committed() (term, commit uint64, ready bool) {
+	applied := r.view.appliedTerm() // first, so that commit includes that entry
+	term, leads, commit := r.view.state()
+
+	return term, commit, leads && applied == term
 }
 
-// run runs rounds until none is pending.
-func (r *readIndexer) run(current *round) {
-	defer r.rounds.Done()
-	for current != nil {
-		if r.other != nil {
-			current.index, current.err = r.other(r.ctx)
-		} else {
-			voters, self := r.view.others()
-			current.index, current.err = r.confirm(r.ctx, voters, self)
-		}
-		r.mu.Lock()
-		if current.err != nil && r.closed != nil {
-			current.err = r.closed // report the cause of the cancellation
-		}
-		close(current.done)
-		current, r.next = r.next, nil
-		r.running = current != nil
-		r.mu.Unlock()
+func (r *readIndexer) stillLeads(term uint64) bool {
+	current, leads, _ := r.view.state()
+
+	return leads && current == term
+}
+
+// confirmWith returns a read index without a probe, if this node and the follower are a majority in
+// one term. The follower read its term after its callers arrived, so the index is valid only for them.
+func (r *readIndexer) confirmWith(follower raft.ServerID, followerTerm uint64) (index uint64, ok bool) {
+	const otherVotersMax = 2
+
+	term, commit, ready := r.committed()
+	if !ready || followerTerm != term {
+		return 0, false
 	}
+
+	voters, self := r.view.others()
+	isMajority := self && slices.Contains(voters, follower) && len(voters) <= otherVotersMax
+
+	return commit, isMajority && r.stillLeads(term)
 }
 
 // confirm computes one read index. A later leader needs a majority that has moved to its term.
 // Majorities intersect, so if a majority reports our term after the call began, no later leader had
-// committed anything by then. An applied entry of our term ensures that the commit index covers
-// earlier terms.
-func (r *readIndexer) confirm(ctx context.Context, voters []raft.ServerID, self bool) (uint64, error) {
-	term, leads, commit := r.view.state()
-	if !leads || r.view.appliedTerm() != term {
+// committed anything by then.
+func (r *readIndexer) confirm(ctx context.Context) (uint64, error) {
+	term, commit, ready := r.committed()
+	if !ready {
 		return 0, ErrNotLeader
 	}
+
+	voters, self := r.view.others()
 	if !r.majority(ctx, voters, self, term) {
 		return 0, fmt.Errorf("%w: no majority of the voters is in term %d", ErrNotLeader, term)
 	}
-	if t, leads, _ := r.view.state(); t != term || !leads {
+	if !r.stillLeads(term) {
 		return 0, ErrNotLeader
 	}
+
 	if err := r.view.wait(ctx, commit); err != nil {
 		return 0, fmt.Errorf("%w: wait for entry %d: %w", ErrNotProposed, commit, err)
 	}

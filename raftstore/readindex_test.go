@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
@@ -59,8 +58,8 @@ func newScene(voters ...raft.ServerID) *scene {
 }
 
 func newReadIndexer(t *testing.T, v leaderView) *readIndexer {
-	p := &readIndexer{view: v}
-	p.ctx, p.cancel = context.WithCancel(context.Background())
+	p := new(readIndexer)
+	p.open(v)
 	t.Cleanup(func() { p.cancel(); p.rounds.Wait() })
 	return p
 }
@@ -109,58 +108,78 @@ func TestReadIndexNeedsTermMajorityAndState(t *testing.T) {
 // Without it: an answer given before a request arrived would count for it;
 // that is the hole in raft's VerifyLeader.
 func TestReadIndexRoundStartsAfterItsCallers(t *testing.T) {
-	s := newScene("b", "c")
+	s := newScene("b")
 	p := newReadIndexer(t, s)
-	call := func() chan error {
-		out := make(chan error, 1)
-		go func() {
-			_, err := p.index(context.Background())
-			out <- err
-		}()
-		return out
-	}
-	first := call()
-	request := <-s.asked
-	<-s.asked // the other voter is silent
-	var late []chan error
-	for range 3 {
-		late = append(late, call())
-	}
-	for { // until somebody waits for the next round
-		p.mu.Lock()
-		waiting := p.next != nil
-		p.mu.Unlock()
-		if waiting {
-			break
-		}
-		time.Sleep(time.Millisecond) // sleep: polls a state; nothing depends on how long
-	}
-	request <- true
-	if err := <-first; err != nil {
+
+	first := p.join()
+	firstProbe := <-s.asked
+
+	// The second round neither joins the first nor waits for it.
+	second := p.join()
+	secondProbe := <-s.asked
+
+	firstProbe <- true
+	if _, err := first.wait(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range late {
-		select {
-		case err := <-c:
-			t.Fatalf("answered by a round that had started before: %v", err)
-		default:
-		}
+
+	secondProbe <- false
+	if _, err := second.wait(t.Context()); !errors.Is(err, ErrNotLeader) {
+		t.Errorf("error of the later caller = %v, want ErrNotLeader", err)
 	}
-	// However many wait, they are answered by rounds of their own: at most two more.
-	go func() {
-		for {
-			select {
-			case q := <-s.asked:
-				q <- true
-			case <-p.ctx.Done():
-				return
+}
+
+func TestCallersShareARoundAtTheLimit(t *testing.T) {
+	s := newScene("b")
+	p := newReadIndexer(t, s)
+
+	var probe chan bool
+	for range roundsMax {
+		p.join()
+		probe = <-s.asked
+	}
+
+	waiting := p.join()
+	if p.join() != waiting {
+		t.Fatal("a round started above the limit")
+	}
+
+	probe <- false
+	(<-s.asked) <- true
+
+	if _, err := waiting.wait(t.Context()); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestFollowerCompletesOnlyAMajorityOfItsTerm(t *testing.T) {
+	cases := map[string]struct {
+		edit func(*scene)
+		want bool
+	}{
+		"three voters":          {func(*scene) {}, true},
+		"two voters":            {func(s *scene) { s.voters = s.voters[:1] }, true},
+		"four voters":           {func(s *scene) { s.voters = append(s.voters, "d") }, false},
+		"five voters":           {func(s *scene) { s.voters = append(s.voters, "d", "e") }, false},
+		"non-voter":             {func(s *scene) { s.voters[0] = "d" }, false},
+		"leader without a vote": {func(s *scene) { s.self = false }, false},
+		"follower is ahead":     {func(s *scene) { s.term, s.applied = 2, 2 }, false},
+		"follower is behind":    {func(s *scene) { s.term, s.applied = 4, 4 }, false},
+		"no entry of the term":  {func(s *scene) { s.applied = 2 }, false},
+		"not the leader":        {func(s *scene) { s.leads = false }, false},
+		"elected again":         {func(s *scene) { s.change = func(s *scene) { s.term = 5 } }, false},
+	}
+
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			s := newScene("b", "c")
+			c.edit(s)
+
+			index, ok := newReadIndexer(t, s).confirmWith("b", 3)
+			if ok != c.want || ok && index != s.commit {
+				t.Errorf("confirmWith = %d, %v, want %d, %v", index, ok, s.commit, c.want)
 			}
-		}
-	}()
-	for _, c := range late {
-		if err := <-c; err != nil {
-			t.Fatal(err)
-		}
+		})
 	}
 }
 
