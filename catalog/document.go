@@ -266,6 +266,8 @@ func (x *txn) raiseForDocument(scope FenceScope, d *Document) {
 		x.raiseFence(CampaignFence, d.Campaign)
 	case scope != NoFence:
 		x.raiseFence(ProjectFence, d.Project)
+	default:
+		x.raiseSoftFence(d)
 	}
 }
 

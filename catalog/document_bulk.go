@@ -75,10 +75,10 @@ func (b *PutDocuments) apply(x *txn) Reply {
 			d.ID = x.mintDocument(d)
 		}
 		x.next.putDocument(old, d)
+		x.raiseForDocument(b.Fence, d)
 		put[i] = d
 	}
 	first := put[0]
-	x.raiseForDocument(b.Fence, first)
 	if first.Kind != DocumentDueState && first.Kind != DocumentBacktest { // their other writes are not journaled either
 		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 	}

@@ -21,18 +21,19 @@ const (
 
 // The kinds of frames, in the order in which they come.
 const (
-	frameHeader   = 1
-	frameCluster  = 2
-	frameProject  = 3
-	frameKey      = 4
-	frameCampaign = 5
-	frameJob      = 6
-	frameFence    = 7
-	frameReceipt  = 8
-	frameRecord   = 9
-	frameRule     = 10
-	frameDocument = 11
-	frameEnd      = 255
+	frameHeader    = 1
+	frameCluster   = 2
+	frameProject   = 3
+	frameKey       = 4
+	frameCampaign  = 5
+	frameJob       = 6
+	frameFence     = 7
+	frameReceipt   = 8
+	frameRecord    = 9
+	frameRule      = 10
+	frameDocument  = 11
+	frameSoftFence = 12
+	frameEnd       = 255
 )
 
 type snapshotHeader struct {
@@ -77,6 +78,7 @@ func (f *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	writeTable(out, frameRecord, r.journal)
 	writeTable(out, frameRule, r.rules)
 	writeTable(out, frameDocument, r.documents)
+	writeTable(out, frameSoftFence, r.softFences)
 	out.frame(frameEnd, snapshotEnd{Frames: out.frames})
 	if out.err == nil {
 		out.err = out.w.Flush()
@@ -227,6 +229,8 @@ func (r *root) readObject(kind byte, payload []byte) error {
 		return readInto(payload, func(j *Job) { r.putJob(nil, j) })
 	case frameFence:
 		return readInto(payload, func(f *Fence) { r.fences = r.fences.put(f.target(), f) })
+	case frameSoftFence:
+		return readInto(payload, r.putSoftFence)
 	case frameReceipt:
 		return readInto(payload, r.putReceipt)
 	case frameRecord:

@@ -20,8 +20,9 @@ type root struct {
 	rules     tree[ValidationRule] // with tombstones
 	documents tree[Document]
 
-	fences  tree[Fence]  // pending raises, by scope and ordinal
-	journal tree[Record] // by seq
+	fences     tree[Fence]     // pending raises, by scope and ordinal
+	softFences tree[softFence] // by project
+	journal    tree[Record]    // by seq
 
 	receipts       tree[receipt] // by scope and key
 	expiries       tree[receipt] // client keys, by expiration
@@ -73,7 +74,7 @@ type anyTree interface {
 // trees must list every tree; an omitted one is never initialized.
 func (r *root) trees() []anyTree {
 	return []anyTree{
-		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.journal,
+		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal,
 		&r.receipts, &r.expiries, &r.mintedExpiries,
 		&r.projectNames, &r.projectIDs, &r.appIDs, &r.keyIDs, &r.projectKeys,
 		&r.campaignNames, &r.campaignIDs, &r.liveCampaigns, &r.campaignCount,

@@ -134,6 +134,8 @@ func (s *Shard) applyFence(_ *Header, body []byte, r *Reply) error {
 	case q.Scope == FenceProject && q.Ordinal < projectsMax:
 		s.growMeta(0, q.Ordinal)
 		s.fences[q.Ordinal] = max(s.fences[q.Ordinal], q.Index)
+	case q.Scope == FenceSoft && q.Ordinal < projectsMax:
+		s.softFences.raise(q.Ordinal, q.Index)
 	case q.Scope == FenceCampaign:
 		c := s.campaignOf(q.Ordinal)
 		if c == nil {

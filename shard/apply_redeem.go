@@ -89,7 +89,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 			}
 		}
 	}
-	if !s.admit(h, s.readCodes(o), r) {
+	if !s.admit(h, max(s.readCodes(o), s.softFenceFor(h, o.Project)), r) {
 		return nil
 	}
 	if o.usesLiveBalance && o.codes[0].row == nil {

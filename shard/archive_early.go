@@ -38,6 +38,9 @@ func (s *Shard) advanceEarlyArchive(upTo uint64) {
 
 func (s *Shard) readEarlyArchive(r *snapshotReader) {
 	seq, until := r.u64(), r.i64()
+	if isAbsent := seq == 0 && until == 0; isAbsent && r.version > snapshotVersionEarly {
+		return
+	}
 	if seq == 0 || seq > s.journal.archived || until < 0 {
 		r.fail("early archive")
 	}

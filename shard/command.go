@@ -125,6 +125,8 @@ const (
 	HeaderBytes    = 89
 	// versionWithLocation is the command version whose header is followed by a Spot.
 	versionWithLocation = 2
+	// versionAfterBarrier is added to the command version for Header.AfterBarrier, since no flag is free.
+	versionAfterBarrier = 1 << 7
 )
 
 // AlwaysFrom and AlwaysUntil are the ends of an unbounded interval.
@@ -171,6 +173,9 @@ type Header struct {
 	Message *Message
 	// At is the location where the command originated.
 	At Spot
+	// AfterBarrier exempts the command from the soft fence: its evaluation saw every write that was
+	// acknowledged before its request. It needs format 6.
+	AfterBarrier bool
 }
 
 // ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
@@ -187,6 +192,9 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	if h.At.Branch != 0 {
 		version = versionWithLocation
 	}
+	if h.AfterBarrier {
+		version |= versionAfterBarrier
+	}
 	dst = append(dst, EntryFormat, version)
 	dst = le.AppendUint16(dst, uint16(h.Kind))
 	dst = le.AppendUint16(dst, h.Flags)
@@ -202,7 +210,7 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	dst = append(dst, h.FingerprintVersion)
 	dst = le.AppendUint64(dst, h.Fingerprint)
 	dst = le.AppendUint32(dst, h.Actor)
-	if dst = le.AppendUint64(dst, h.Seen); version == versionWithLocation {
+	if dst = le.AppendUint64(dst, h.Seen); h.At.Branch != 0 {
 		return h.At.appendTo(dst)
 	}
 	return dst
@@ -210,12 +218,15 @@ func AppendHeader(dst []byte, h *Header) []byte {
 
 const headerKeyAt = 52
 
+// layoutOf returns the version that determines the length of a command's header.
+func layoutOf(cmd []byte) byte { return cmd[1] &^ versionAfterBarrier }
+
 // DecodeHeader decodes a header and returns the command body, which aliases b.
 func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if len(b) < HeaderBytes {
 		return nil, fmt.Errorf("command of %d bytes: %w", len(b), ErrFormat)
 	}
-	if b[0] != EntryFormat || b[1] != CommandVersion && b[1] != versionWithLocation {
+	if b[0] != EntryFormat || layoutOf(b) != CommandVersion && layoutOf(b) != versionWithLocation {
 		return nil, fmt.Errorf("command format %d version %d: %w", b[0], b[1], ErrFormat)
 	}
 	le := binary.LittleEndian
@@ -235,11 +246,12 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 		Fingerprint:        le.Uint64(b[69:]),
 		Actor:              le.Uint32(b[77:]),
 		Seen:               le.Uint64(b[81:]),
+		AfterBarrier:       b[1]&versionAfterBarrier != 0,
 	}
 	if h.Slot >= coupon.Slots {
 		return nil, fmt.Errorf("slot %d: %w", h.Slot, ErrFormat)
 	}
-	if body = b[HeaderBytes:]; b[1] == CommandVersion {
+	if body = b[HeaderBytes:]; layoutOf(b) == CommandVersion {
 		return body, nil
 	}
 	if len(body) < locationBytes || decodeLocation(body).Branch == 0 {

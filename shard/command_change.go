@@ -135,6 +135,9 @@ type FenceScope uint8
 const (
 	FenceProject  FenceScope = 1
 	FenceCampaign FenceScope = 2
+	// FenceSoft is a project's fence for redemptions and reservations without Header.AfterBarrier. It
+	// needs format 6.
+	FenceSoft FenceScope = 3
 )
 
 // Fence raises a fence to a catalog index (P7). Commands evaluated at a lower index get Stale.
@@ -154,7 +157,7 @@ func (r *Fence) fields(c *coder) *coder {
 	c.u8((*uint8)(&r.Scope))
 	c.u32(&r.Ordinal)
 	c.u64(&r.Index)
-	c.check((r.Scope == FenceProject || r.Scope == FenceCampaign) && r.Ordinal != 0, "scope of a fence")
+	c.check(r.Scope >= FenceProject && r.Scope <= FenceSoft && r.Ordinal != 0, "scope of a fence")
 	if c.more(r.Terms) {
 		if !c.writes {
 			r.Terms = true

@@ -22,6 +22,9 @@ func (j *Joining) joinRest() error {
 		for project, fence := range l.State.fences {
 			s.fences[project] = max(s.fences[project], fence)
 		}
+		for project, fence := range l.State.softFences {
+			s.softFences.raise(uint32(project), fence)
+		}
 		for _, place := range l.State.cancelled.list() {
 			s.cancelled.set(uint64(place))
 		}

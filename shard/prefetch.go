@@ -227,7 +227,7 @@ func (s *Shard) prefetchImport(codes []NewCode) {
 
 // placeOfRedeem extracts the code's location from a Redeem without decoding it.
 func placeOfRedeem(cmd []byte) (slot uint16, ordinal uint32, ok bool) {
-	if len(cmd) < HeaderBytes+5 || cmd[1] != CommandVersion || Kind(binary.LittleEndian.Uint16(cmd[2:])) != KindRedeem {
+	if len(cmd) < HeaderBytes+5 || layoutOf(cmd) != CommandVersion || Kind(binary.LittleEndian.Uint16(cmd[2:])) != KindRedeem {
 		return 0, 0, false
 	}
 	slot = binary.LittleEndian.Uint16(cmd[6:])

@@ -75,6 +75,7 @@ type Shard struct {
 	merges       rows // in time order
 	campaigns    []*campaignState
 	fences       []uint64 // by project ordinal
+	softFences   softFences
 	jobs         map[uint64]*jobState
 	jobOrder     []uint64 // ascending
 
@@ -155,6 +156,7 @@ func (s *Shard) reset() {
 	s.namesOf = index{wide: true}
 	s.campaigns = make([]*campaignState, 1)
 	s.fences = make([]uint64, 1)
+	s.softFences = nil
 	s.jobs, s.jobOrder = map[uint64]*jobState{}, nil
 	s.reservations = newReservations()
 	s.meters, s.metersAdded, s.meterSweep = 0, 0, meterCursor{}

@@ -16,7 +16,7 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat5:
+	case kind > lastKindOfFormat5 || cmd[1]&versionAfterBarrier != 0:
 		return 6
 	case flagsOf(cmd)&FlagKeyCheck != 0:
 		return 4

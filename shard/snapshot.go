@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"slices"
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -53,6 +54,7 @@ type Snapshot struct {
 	reservations  []*reservation // immutable
 	cancelled     []uint16       // buckets; see table_cancelled.go
 	fences        []uint64
+	softFences    softFences
 	campaigns     []*campaignState // live pointers; old values are in campaignUndo
 	jobs          []jobAt
 	lens          [coupon.Slots]slotLens
@@ -84,6 +86,7 @@ func (s *Shard) Snapshot() (*Snapshot, error) {
 		hand: s.meterSweep, reservations: append([]*reservation(nil), s.reservations.queue...),
 		cancelled:    s.cancelled.list(),
 		fences:       append([]uint64(nil), s.fences...),
+		softFences:   slices.Clone(s.softFences),
 		campaigns:    append([]*campaignState(nil), s.campaigns...),
 		campaignUndo: map[uint32]campaignState{},
 	}

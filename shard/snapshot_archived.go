@@ -15,7 +15,7 @@ func SnapshotArchived(in io.Reader) (seq, chain uint64, err error) {
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {
 		r.fail("magic")
 	}
-	if version := r.u16(); version == 0 || version > snapshotVersionEarly {
+	if version := r.u16(); version == 0 || version > snapshotVersionSoft {
 		r.fail("version")
 	}
 

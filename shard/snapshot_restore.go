@@ -87,7 +87,7 @@ func (s *Shard) Restore(in io.Reader) error {
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {
 		r.fail("magic")
 	}
-	if r.version = r.u16(); r.version == 0 || r.version > snapshotVersionEarly {
+	if r.version = r.u16(); r.version == 0 || r.version > snapshotVersionSoft {
 		r.fail("version")
 	}
 	if r.err != nil {
@@ -96,6 +96,9 @@ func (s *Shard) Restore(in io.Reader) error {
 	s.readMeta(r)
 	if r.version >= snapshotVersionEarly {
 		s.readEarlyArchive(r)
+	}
+	if r.version >= snapshotVersionSoft {
+		s.softFences = readSoftFences(r)
 	}
 	s.readShared(r, &s.issues, issueRowBytes)
 	s.readShared(r, &s.order, orderRowBytes)

@@ -23,6 +23,8 @@ const (
 	// snapshotVersionEarly adds earlyArchive. It is written only after early archiving, so that older
 	// nodes can load snapshots until the upgrade is finalized.
 	snapshotVersionEarly = 4
+	// snapshotVersionSoft adds softFences, and is likewise written only if there are any.
+	snapshotVersionSoft = 5
 	// sliceRows is the number of rows copied per lock acquisition: tens of microseconds, well under
 	// the 5 ms that a snapshot may stall Apply.
 	sliceRows  = 512
@@ -71,17 +73,33 @@ func (snap *Snapshot) WriteTo(out io.Writer) (int64, error) {
 	return w.n, w.err
 }
 
+// version returns the oldest version that can hold the state.
+func (snap *Snapshot) version() uint16 {
+	switch {
+	case len(snap.softFences) > 0:
+		return snapshotVersionSoft
+	case snap.earlySeq != 0:
+		return snapshotVersionEarly
+	}
+
+	return snapshotVersion
+}
+
 func (snap *Snapshot) write(w *snapshotWriter) {
+	version := snap.version()
+
 	w.raw([]byte(snapshotMagic))
-	if snap.earlySeq == 0 {
-		w.u16(snapshotVersion)
-		snap.writeMeta(w)
-	} else {
-		w.u16(snapshotVersionEarly)
-		snap.writeMeta(w)
+	w.u16(version)
+	snap.writeMeta(w)
+
+	if version >= snapshotVersionEarly {
 		w.u64(snap.earlySeq)
 		w.i64(snap.earlyUntil)
 	}
+	if version >= snapshotVersionSoft {
+		snap.softFences.write(w)
+	}
+
 	snap.writeShared(w, &snap.issues, issueRowBytes)
 	snap.writeShared(w, &snap.order, orderRowBytes)
 	snap.writeShared(w, &snap.forgotten, erasureRowBytes)

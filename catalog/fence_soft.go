@@ -1,0 +1,81 @@
+package catalog
+
+import "github.com/scrip-engine/scrip/wire"
+
+// softFence marks the last change to a project's documents that evaluations read, and that no other
+// fence covers. Unlike a Fence, it rejects only evaluations that skipped the read barrier. It is never
+// marked done: it is owed for as long as a shard has a lower one.
+type softFence struct {
+	Project uint32 `json:"project"`
+	Index   uint64 `json:"index"`
+	// Import is the ordinal of a job that writes products, or 0. Until that job ends, evaluations
+	// must pass the barrier, and so further changes need no fence.
+	Import uint32 `json:"import,omitempty"`
+}
+
+// SoftFence returns the index of a project's soft fence, or 0. While importing is true, later changes
+// do not raise it.
+func (v View) SoftFence(project uint32) (index uint64, importing bool) {
+	fence, ok := v.r.softFences.at(key32(project))
+	if !ok {
+		return 0, false
+	}
+
+	_, importing = v.r.activeJobs.at(key32(fence.Import))
+
+	return fence.Index, importing
+}
+
+// raiseSoftFence records a change to d.
+func (x *txn) raiseSoftFence(d *Document) {
+	if x.version < Format6 || !d.Kind.isEvaluated() {
+		return
+	}
+
+	view := View{&x.next}
+	if _, importing := view.SoftFence(d.Project); importing {
+		return
+	}
+
+	fence := &softFence{Project: d.Project, Index: x.next.index}
+
+	for _, job := range view.ActiveJobs() {
+		if job.Project == d.Project && job.writesProducts() {
+			fence.Import = job.Ordinal
+			break
+		}
+	}
+
+	x.next.putSoftFence(fence)
+}
+
+func (r *root) putSoftFence(fence *softFence) {
+	r.softFences = r.softFences.put(key32(fence.Project), fence)
+}
+
+func (j *Job) writesProducts() bool {
+	switch j.Kind {
+	case wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata, wire.AsyncSKUsImport:
+		return true
+	}
+
+	return false
+}
+
+// isEvaluated reports whether a checkout may read documents of this kind before the read barrier. A new
+// kind is fenced until it is listed here. The list is part of the log format.
+func (k DocumentKind) isEvaluated() bool {
+	switch k {
+	case DocumentEarningRule, DocumentEarnings, DocumentReferral, DocumentReferee,
+		DocumentExport, DocumentImportAnswer, DocumentBacktest, DocumentBacktestReport,
+		DocumentBackup, DocumentNode,
+		DocumentStaff, DocumentStaffSession, DocumentFormerStaff, DocumentSavedFilter, DocumentRequest,
+		DocumentKeyUse, DocumentPortalEnds, DocumentMail, DocumentMailText,
+		DocumentWebhook, DocumentWebhookState, DocumentSink, DocumentSinkState,
+		DocumentSource, DocumentSourceState, DocumentDeadLetter,
+		DocumentAutomations, DocumentDueState, DocumentTimer, DocumentCardSales, DocumentBeyondLimit:
+		return false
+	}
+
+	return true
+}
