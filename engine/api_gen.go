@@ -4,6 +4,10 @@ package engine
 
 import (
 	"context"
+	"io"
+	"net/netip"
+	"time"
+
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
@@ -17,9 +21,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
-	"io"
-	"net/netip"
-	"time"
 )
 
 // AuditQuery filters the audit log. Empty fields match everything.
@@ -49,640 +50,1029 @@ type Visitor = access.Visitor
 // AddCard assigns a gift card to the customer who enters its code. The shard rejects cards with
 // another owner.
 func (e *Engine) AddCard(ctx context.Context, c Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
-	return e.access.AddCard(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.AddCard(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Ask creates an approval request for a call just rejected for lack of approval. The returned error
 // identifies the request.
 func (e *Engine) Ask(ctx context.Context, c Call) error {
-	return e.access.Ask(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.Ask(ctx, c)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // AskForFile requests approval to export a campaign's available codes.
 func (e *Engine) AskForFile(ctx context.Context, c Call, req *wire.FileRequest) (*wire.Request, error) {
-	return e.access.AskForFile(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.AskForFile(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Audit lists audit entries, newest first. Some roles see only their own actions.
 func (e *Engine) Audit(ctx context.Context, c Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
-	return e.access.Audit(ctx, c, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Audit(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AuditRecords returns the chained audit records after a sequence number, for external archiving.
 func (e *Engine) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
-	return e.access.AuditRecords(ctx, after)
-}
-
-// Authenticate returns the Caller for an app ID and token. It does not allocate.
-func (e *Engine) Authenticate(appID, token []byte) (Caller, bool) {
-	return e.access.Authenticate(appID, token)
-}
-
-// AuthenticateBearer returns the Caller for a bearer token.
-func (e *Engine) AuthenticateBearer(token []byte) (Caller, bool) {
-	return e.access.AuthenticateBearer(token)
-}
-
-// AuthenticateManagement returns the Caller for a management key.
-func (e *Engine) AuthenticateManagement(id, token []byte) (Caller, bool) {
-	return e.access.AuthenticateManagement(id, token)
-}
-
-// AuthenticatePublic returns the caller for a public key.
-func (e *Engine) AuthenticatePublic(appID, token []byte) (Caller, bool) {
-	return e.access.AuthenticatePublic(appID, token)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new([][]byte), failure
+	}
+	r0, failure := e.access.AuditRecords(ctx, after)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // BeginSecondFactor returns the setup data for an authenticator app, or removes the second factor
 // and returns nil. Setup takes effect with ConfirmSecondFactor.
 func (e *Engine) BeginSecondFactor(ctx context.Context, c Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error) {
-	return e.access.BeginSecondFactor(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.BeginSecondFactor(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ChangeSigningKey revokes all bearer tokens; API keys can obtain new ones. Use it after a leak of
 // the data directory, a backup or cluster.secret.
 func (e *Engine) ChangeSigningKey(ctx context.Context) error {
-	return e.access.ChangeSigningKey(ctx)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.ChangeSigningKey(ctx)
+	return e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // ChangeStaffPassword changes the caller's password and revokes their other sessions.
 func (e *Engine) ChangeStaffPassword(ctx context.Context, c Call, req *wire.StaffPassword) error {
-	return e.access.ChangeStaffPassword(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.ChangeStaffPassword(ctx, c, req)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Claim assigns the customer a code from a claimable campaign. Repeated claims return the same
 // code.
 func (e *Engine) Claim(ctx context.Context, c Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
-	return e.access.Claim(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Claim(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ConfirmSecondFactor enables the second factor and returns the backup codes, which are shown only
 // once.
 func (e *Engine) ConfirmSecondFactor(ctx context.Context, c Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error) {
-	return e.access.ConfirmSecondFactor(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ConfirmSecondFactor(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
 // the secret.
 func (e *Engine) CreateKey(ctx context.Context, c Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return e.access.CreateKey(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.CreateKey(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateProject creates a project and its first ADMIN key. Only this response contains the secret.
 func (e *Engine) CreateProject(ctx context.Context, c Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
-	return e.access.CreateProject(ctx, c, req)
-}
-
-// CustomerDevice returns the device token that a browser stores after signing in with email. See
-// Shopper.
-func (e *Engine) CustomerDevice(email string) string {
-	return e.access.CustomerDevice(email)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.CreateProject(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CustomerToken creates a token that identifies a customer in public-key requests. The shop's
 // server calls it after authenticating the customer.
 func (e *Engine) CustomerToken(ctx context.Context, c Call, ref string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
-	return e.access.CustomerToken(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.CustomerToken(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeclineRequest declines an approval request.
 func (e *Engine) DeclineRequest(ctx context.Context, c Call, id string, req *wire.RequestDecline) (*wire.Request, error) {
-	return e.access.DeclineRequest(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.DeclineRequest(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteMail deletes an email, canceling it if still queued.
 func (e *Engine) DeleteMail(ctx context.Context, c Call, id string) error {
-	return e.access.DeleteMail(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.DeleteMail(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteMailText deletes a custom email template, restoring the built-in one if the language has
 // one.
 func (e *Engine) DeleteMailText(ctx context.Context, c Call, ref string) error {
-	return e.access.DeleteMailText(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.DeleteMailText(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeletePortalCustomer erases the signed-in customer at their own request.
 func (e *Engine) DeletePortalCustomer(ctx context.Context, c Call, s Shopper) error {
-	return e.access.DeletePortalCustomer(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.DeletePortalCustomer(ctx, c, s)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteSavedFilter deletes a filter. Owners and admins may delete other members' shared filters.
 func (e *Engine) DeleteSavedFilter(ctx context.Context, c Call, id string) error {
-	return e.access.DeleteSavedFilter(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.DeleteSavedFilter(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteStaff deletes a member with all sessions.
 func (e *Engine) DeleteStaff(ctx context.Context, c Call, id string) error {
-	return e.access.DeleteStaff(ctx, c, id)
-}
-
-// Denied records an authentication failure for appID, or an authorization failure for caller, that
-// occurred outside the engine. It does not retain appID.
-func (e *Engine) Denied(appID []byte, caller Caller) {
-	e.access.Denied(appID, caller)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.DeleteStaff(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // EndStaffSession revokes one of the caller's sessions.
 func (e *Engine) EndStaffSession(ctx context.Context, c Call, id string) error {
-	return e.access.EndStaffSession(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.EndStaffSession(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // EnterPortal exchanges a link or emailed code for a portal session and its token.
 func (e *Engine) EnterPortal(ctx context.Context, c Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
-	return e.access.EnterPortal(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new(string), nil, failure
+	}
+	r0, r1, failure := e.access.EnterPortal(ctx, c, s, req)
+	return r0, r1, e.core.EndRequest(ctx, &c, failure)
 }
 
 // EnterStaff starts a session for an identity that the caller has verified, creating the member if
 // needed. The provider's role applies, except that the last owner is never demoted.
 func (e *Engine) EnterStaff(ctx context.Context, c Call, from Visitor, identity *Identity) (*Entry, error) {
-	return e.access.EnterStaff(ctx, c, from, identity)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.EnterStaff(ctx, c, from, identity)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // FilteredKeys lists the keys that match filters, which has the syntax used in Page.
 func (e *Engine) FilteredKeys(ctx context.Context, c Call, filters string) (*wire.List[wire.APIKey], error) {
-	return e.access.FilteredKeys(ctx, c, filters)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.FilteredKeys(ctx, c, filters)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // FirstStaffLink returns a setup link token for the first owner, if no user can sign in yet.
 func (e *Engine) FirstStaffLink(ctx context.Context) (token string, err error) {
-	return e.access.FirstStaffLink(ctx)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.access.FirstStaffLink(ctx)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // ForgetGuesser lifts a brute-force block.
 func (e *Engine) ForgetGuesser(ctx context.Context, c Call, id string) error {
-	return e.access.ForgetGuesser(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.ForgetGuesser(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Guessers lists clients that tried invalid codes through public keys, most failures first.
 func (e *Engine) Guessers(ctx context.Context, c Call) (*wire.List[wire.Guesser], error) {
-	return e.access.Guessers(ctx, c)
-}
-
-// InProject returns the caller scoped to another project, if permitted.
-func (e *Engine) InProject(c Caller, ref string) (Caller, bool) {
-	return e.access.InProject(c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Guessers(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // IntrospectToken reports whether a bearer token is active. Tokens of other API keys are reported
 // as inactive.
 func (e *Engine) IntrospectToken(ctx context.Context, c Call, token string) (*wire.OAuthTokenState, error) {
-	return e.access.IntrospectToken(ctx, c, token)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.IntrospectToken(ctx, c, token)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // InviteManagedUser invites a team member, with one role across all projects.
 func (e *Engine) InviteManagedUser(ctx context.Context, c Call, req *wire.ManagedUserInvite) error {
-	return e.access.InviteManagedUser(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.InviteManagedUser(ctx, c, req)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // InviteStaff creates a team member and returns a link for setting their password.
 func (e *Engine) InviteStaff(ctx context.Context, c Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
-	return e.access.InviteStaff(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.InviteStaff(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Keys lists the project's keys, revoked ones too.
 func (e *Engine) Keys(ctx context.Context, c Call) (*wire.List[wire.APIKey], error) {
-	return e.access.Keys(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Keys(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // LeavePortal signs the customer out of this session, or all sessions.
 func (e *Engine) LeavePortal(ctx context.Context, c Call, s Shopper, everywhere bool) error {
-	return e.access.LeavePortal(ctx, c, s, everywhere)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.LeavePortal(ctx, c, s, everywhere)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // LinkStaff creates a new link for a team member who lost their invitation or password.
 func (e *Engine) LinkStaff(ctx context.Context, c Call, id string) (*wire.StaffLink, error) {
-	return e.access.LinkStaff(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.LinkStaff(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MailTexts lists a project's email templates in every available language.
 func (e *Engine) MailTexts(ctx context.Context, c Call) (*wire.List[wire.MailText], error) {
-	return e.access.MailTexts(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.MailTexts(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
 // so reading it requires permission to manage the team.
 func (e *Engine) Mails(ctx context.Context, c Call) (*wire.List[wire.Mail], error) {
-	return e.access.Mails(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Mails(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ManagedProject reads the caller's project.
 func (e *Engine) ManagedProject(ctx context.Context, c Call) (*wire.ManagedProject, error) {
-	return e.access.ManagedProject(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ManagedProject(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ManagedStacking returns the project's stacking rules.
 func (e *Engine) ManagedStacking(ctx context.Context, c Call) (*wire.ManagedStacking, error) {
-	return e.access.ManagedStacking(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ManagedStacking(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ManagedUser reads a member by id or e-mail address.
 func (e *Engine) ManagedUser(ctx context.Context, c Call, ref string) (*wire.ManagedUser, error) {
-	return e.access.ManagedUser(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ManagedUser(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ManagedUsers lists the team.
 func (e *Engine) ManagedUsers(ctx context.Context, c Call) (*wire.List[wire.ManagedUser], error) {
-	return e.access.ManagedUsers(ctx, c)
-}
-
-// MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
-// it after Authenticate, which tries to catch up.
-func (e *Engine) MayDeny() error {
-	return e.access.MayDeny()
-}
-
-// OAuthToken exchanges an app id and token for a bearer token.
-func (e *Engine) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
-	return e.access.OAuthToken(appID, token)
-}
-
-// OpensFrom reports whether a Bound caller's IP allowlist includes addr.
-func (e *Engine) OpensFrom(c Caller, addr netip.Addr) bool {
-	return e.access.OpensFrom(c, addr)
-}
-
-// OriginAllowed reports whether a project allows public keys from origin. Project 0 matches any,
-// for CORS preflights, which carry no key.
-func (e *Engine) OriginAllowed(project uint32, origin []byte) bool {
-	return e.access.OriginAllowed(project, origin)
-}
-
-// PortalCaller returns the caller for a portal token. Each operation checks revocation itself.
-func (e *Engine) PortalCaller(token []byte) (Caller, bool) {
-	return e.access.PortalCaller(token)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ManagedUsers(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalConsents grants or withdraws the signed-in customer's consents.
 func (e *Engine) PortalConsents(ctx context.Context, c Call, s Shopper, input map[string]bool) error {
-	return e.access.PortalConsents(ctx, c, s, input)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.PortalConsents(ctx, c, s, input)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalExport exports all of the signed-in customer's data.
 func (e *Engine) PortalExport(ctx context.Context, c Call, s Shopper) (*wire.PortalExport, error) {
-	return e.access.PortalExport(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalExport(ctx, c, s)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalHistory lists the transactions of one of the customer's cards.
 func (e *Engine) PortalHistory(ctx context.Context, c Call, s Shopper, id string, p Page) (*wire.List[wire.Transaction], error) {
-	return e.access.PortalHistory(ctx, c, s, id, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalHistory(ctx, c, s, id, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalLink creates a portal sign-in link for a customer that the shop's server has authenticated.
 func (e *Engine) PortalLink(ctx context.Context, c Call, ref string, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
-	return e.access.PortalLink(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalLink(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalProfile returns the signed-in customer's profile.
 func (e *Engine) PortalProfile(ctx context.Context, c Call, s Shopper) (*wire.CustomerAnswer, error) {
-	return e.access.PortalProfile(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalProfile(ctx, c, s)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalRedemptions lists the customer's redemptions, newest first.
 func (e *Engine) PortalRedemptions(ctx context.Context, c Call, s Shopper, p Page) (*wire.List[wire.RedemptionEntry], error) {
-	return e.access.PortalRedemptions(ctx, c, s, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalRedemptions(ctx, c, s, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PortalSession returns the signed-in customer's session.
 func (e *Engine) PortalSession(ctx context.Context, c Call, s Shopper) (*wire.PortalSession, error) {
-	return e.access.PortalSession(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PortalSession(ctx, c, s)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Project reads the caller's project.
 func (e *Engine) Project(ctx context.Context, c Call) (*wire.Project, error) {
-	return e.access.Project(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Project(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Projects lists the projects that the caller can access.
 func (e *Engine) Projects(ctx context.Context, c Call) (*wire.List[wire.ManagedProject], error) {
-	return e.access.Projects(ctx, c)
-}
-
-// PublicAddress returns the public URL of path, as used in emails.
-func (e *Engine) PublicAddress(path string) string {
-	return e.access.PublicAddress(path)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Projects(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicConsents lists the consent definitions.
 func (e *Engine) PublicConsents(ctx context.Context, c Call, s Shopper) (*wire.Consents, error) {
-	return e.access.PublicConsents(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicConsents(ctx, c, s)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicCustomer adds to the profile of the customer of the token.
 func (e *Engine) PublicCustomer(ctx context.Context, c Call, s Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
-	return e.access.PublicCustomer(ctx, c, s, req)
-}
-
-// PublicOrigins returns the allowed origins of all active projects.
-func (e *Engine) PublicOrigins() (all []string) {
-	return e.access.PublicOrigins()
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicCustomer(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicPromotionTiers lists the available tiers, without usage or limits.
 func (e *Engine) PublicPromotionTiers(ctx context.Context, c Call, s Shopper, p Page) (*wire.List[wire.PromotionTier], error) {
-	return e.access.PublicPromotionTiers(ctx, c, s, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicPromotionTiers(ctx, c, s, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicPublish assigns a code to the token's customer. It requires a join_once campaign; otherwise
 // a browser could obtain unlimited codes.
 func (e *Engine) PublicPublish(ctx context.Context, c Call, s Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
-	return e.access.PublicPublish(ctx, c, s, campaign, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicPublish(ctx, c, s, campaign, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicQualify is Qualify for public keys. It shows a customer's codes only with a customer token,
 // and only campaigns whose codes a browser can obtain.
 func (e *Engine) PublicQualify(ctx context.Context, c Call, s Shopper, req *wire.QualificationRequest) (*wire.Qualification, error) {
-	return e.access.PublicQualify(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicQualify(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicRedeem is Redeem for public keys.
 func (e *Engine) PublicRedeem(ctx context.Context, c Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	return e.access.PublicRedeem(ctx, c, s, req, out)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.PublicRedeem(ctx, c, s, req, out)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicTrack records a custom event for the authenticated customer.
 func (e *Engine) PublicTrack(ctx context.Context, c Call, s Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-	return e.access.PublicTrack(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicTrack(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicUpdateConsents updates the consents of the authenticated customer, whom ref must identify.
 func (e *Engine) PublicUpdateConsents(ctx context.Context, c Call, s Shopper, ref string, input map[string]bool) error {
-	return e.access.PublicUpdateConsents(ctx, c, s, ref, input)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.PublicUpdateConsents(ctx, c, s, ref, input)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicValidate is Validate for public keys.
 func (e *Engine) PublicValidate(ctx context.Context, c Call, s Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
-	return e.access.PublicValidate(ctx, c, s, req, out)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.PublicValidate(ctx, c, s, req, out)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
 func (e *Engine) PublicValidatePromotions(ctx context.Context, c Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	return e.access.PublicValidatePromotions(ctx, c, s, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicValidatePromotions(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicValidateVoucher is ValidateVoucher for public keys.
 func (e *Engine) PublicValidateVoucher(ctx context.Context, c Call, s Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
-	return e.access.PublicValidateVoucher(ctx, c, s, code, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicValidateVoucher(ctx, c, s, code, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PublicVouchers lists the codes owned by the token's customer.
 func (e *Engine) PublicVouchers(ctx context.Context, c Call, s Shopper, q VoucherQuery) (*wire.List[wire.Voucher], error) {
-	return e.access.PublicVouchers(ctx, c, s, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PublicVouchers(ctx, c, s, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutMailText sets a custom email template. ref has the form name.language.
 func (e *Engine) PutMailText(ctx context.Context, c Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
-	return e.access.PutMailText(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PutMailText(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutSavedFilter saves a filter, replacing any with the same list and name.
 func (e *Engine) PutSavedFilter(ctx context.Context, c Call, req *wire.SavedFilterPut) (*wire.SavedFilter, error) {
-	return e.access.PutSavedFilter(ctx, c, req)
-}
-
-// RedemptionRefused counts a redemption rejected with the given error key before it reached the
-// engine.
-func (e *Engine) RedemptionRefused(key string) {
-	e.access.RedemptionRefused(key)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.PutSavedFilter(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ReleaseRequest approves a request and applies its change once.
 func (e *Engine) ReleaseRequest(ctx context.Context, c Call, id string) (*wire.Request, error) {
-	return e.access.ReleaseRequest(ctx, c, id)
-}
-
-// RepeatBy sets the function that applies approved changes. They wait until it is set.
-func (e *Engine) RepeatBy(by Repeater) {
-	e.access.RepeatBy(by)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.ReleaseRequest(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Request returns an approval request.
 func (e *Engine) Request(ctx context.Context, c Call, id string) (*wire.Request, error) {
-	return e.access.Request(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Request(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // RequestedFile returns the ID of an approved export, to its requester only.
 func (e *Engine) RequestedFile(ctx context.Context, c Call, id string) (export string, err error) {
-	return e.access.RequestedFile(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.access.RequestedFile(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Requests lists the approval requests visible to the caller, newest first.
 func (e *Engine) Requests(ctx context.Context, c Call) (*wire.Requests, error) {
-	return e.access.Requests(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Requests(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ResetStaffPassword emails a password reset link without revealing whether the account exists.
 func (e *Engine) ResetStaffPassword(ctx context.Context, c Call, from Visitor, req *wire.StaffReset) error {
-	return e.access.ResetStaffPassword(ctx, c, from, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.ResetStaffPassword(ctx, c, from, req)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // RevokeKey permanently revokes a key; no later request with it succeeds (P7). A project's last
 // non-expiring admin key cannot be revoked.
 func (e *Engine) RevokeKey(ctx context.Context, c Call, id string) error {
-	return e.access.RevokeKey(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.RevokeKey(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // RevokeToken revokes a bearer token of the caller's key. An invalid token is not an error.
 func (e *Engine) RevokeToken(ctx context.Context, c Call, token string) error {
-	return e.access.RevokeToken(ctx, c, token)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.RevokeToken(ctx, c, token)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // RotateKey issues a new secret. The previous one stays valid until the next rotation, so clients
 // can switch without downtime.
 func (e *Engine) RotateKey(ctx context.Context, c Call, id string) (*wire.APIKey, error) {
-	return e.access.RotateKey(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.RotateKey(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SavedFilters lists the project's filters visible to the caller, their own first.
 func (e *Engine) SavedFilters(ctx context.Context, c Call, project string) (*wire.List[wire.SavedFilter], error) {
-	return e.access.SavedFilters(ctx, c, project)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.SavedFilters(ctx, c, project)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SendMail durably queues an email; delivery failures appear in the email list. Callers must rate
 // limit unauthenticated use.
 func (e *Engine) SendMail(ctx context.Context, c *Call, m *Mail) error {
-	return e.access.SendMail(ctx, c, m)
+	ctx, failure := e.core.BeginRequest(ctx, c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.SendMail(ctx, c, m)
+	return e.core.EndRequest(ctx, c, failure)
 }
 
 // SendPortalCode emails a sign-in code without revealing whether the address belongs to a customer.
 func (e *Engine) SendPortalCode(ctx context.Context, c Call, s Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
-	return e.access.SendPortalCode(ctx, c, s, req)
-}
-
-// SendsMail reports whether email is available. Features that need it should be hidden otherwise.
-func (e *Engine) SendsMail() bool {
-	return e.access.SendsMail()
-}
-
-// ServesAt sets the public URL to use if Config.PublicURL is empty.
-func (e *Engine) ServesAt(url string) {
-	e.access.ServesAt(url)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.SendPortalCode(ctx, c, s, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SetStaffLanguage stores the caller's console language for use in emails.
 func (e *Engine) SetStaffLanguage(ctx context.Context, c Call, req *wire.StaffLanguage) error {
-	return e.access.SetStaffLanguage(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.SetStaffLanguage(ctx, c, req)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // SignIn verifies a member's credentials and starts a session.
 func (e *Engine) SignIn(ctx context.Context, c Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
-	return e.access.SignIn(ctx, c, from, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.SignIn(ctx, c, from, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SignOut revokes the caller's session.
 func (e *Engine) SignOut(ctx context.Context, c Call) error {
-	return e.access.SignOut(ctx, c)
-}
-
-// StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
-// before calling methods with it.
-func (e *Engine) StaffCaller(token []byte) (Caller, bool) {
-	return e.access.StaffCaller(token)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.SignOut(ctx, c)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // StaffLink lets an operator regain access. It returns a sign-in link for a team member or, with
 // create, a new owner.
 func (e *Engine) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
-	return e.access.StaffLink(ctx, email, create)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.StaffLink(ctx, email, create)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // StaffMembers lists the team.
 func (e *Engine) StaffMembers(ctx context.Context, c Call) (*wire.List[wire.StaffMember], error) {
-	return e.access.StaffMembers(ctx, c)
-}
-
-// StaffSession returns the caller's session.
-func (e *Engine) StaffSession(ctx context.Context, c Call) (*wire.StaffSession, error) {
-	return e.access.StaffSession(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.StaffMembers(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // StaffSessions lists the caller's sessions, newest first.
 func (e *Engine) StaffSessions(ctx context.Context, c Call) (*wire.List[wire.StaffSession], error) {
-	return e.access.StaffSessions(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.StaffSessions(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateManagedProject changes the caller's project.
 func (e *Engine) UpdateManagedProject(ctx context.Context, c Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
-	return e.access.UpdateManagedProject(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UpdateManagedProject(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateManagedStacking updates the stacking rules. A nil req restores the defaults.
 func (e *Engine) UpdateManagedStacking(ctx context.Context, c Call, req *wire.StackingRulesUpdate) (*wire.ManagedStacking, error) {
-	return e.access.UpdateManagedStacking(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UpdateManagedStacking(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateManagedUser gives a member another role.
 func (e *Engine) UpdateManagedUser(ctx context.Context, c Call, ref string, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
-	return e.access.UpdateManagedUser(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UpdateManagedUser(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateProject updates the project's settings. They apply to redemptions once it returns.
 func (e *Engine) UpdateProject(ctx context.Context, c Call, req *wire.ProjectUpdate) (*wire.Project, error) {
-	return e.access.UpdateProject(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UpdateProject(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateStaff updates a team member. Changing their role or disabling them revokes their sessions.
 func (e *Engine) UpdateStaff(ctx context.Context, c Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
-	return e.access.UpdateStaff(ctx, c, id, req)
-}
-
-// UseMailer replaces the mailer set by Config.Mail. In-flight emails use the previous one.
-func (e *Engine) UseMailer(m Mailer) {
-	e.access.UseMailer(m)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UpdateStaff(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UseStaffLink sets a password through a single-use link and starts a session. Without a password,
 // it only identifies the link's user.
 func (e *Engine) UseStaffLink(ctx context.Context, c Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
-	return e.access.UseStaffLink(ctx, c, from, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.UseStaffLink(ctx, c, from, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Wallet lists the customer's codes and claimable offers. Each is evaluated like a redemption, so
 // the portal agrees with checkout.
 func (e *Engine) Wallet(ctx context.Context, c Call, s Shopper) (*wire.Wallet, error) {
-	return e.access.Wallet(ctx, c, s)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.access.Wallet(ctx, c, s)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // WithdrawRequest withdraws one of the caller's approval requests.
 func (e *Engine) WithdrawRequest(ctx context.Context, c Call, id string) error {
-	return e.access.WithdrawRequest(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.access.WithdrawRequest(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // ActivateCard sells a blank gift card and returns once it is funded. It is idempotent by source
 // ID.
 func (e *Engine) ActivateCard(ctx context.Context, c Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
-	return e.automation.ActivateCard(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.ActivateCard(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Automations returns the project's automation settings.
 func (e *Engine) Automations(ctx context.Context, c Call) (*wire.Automations, error) {
-	return e.automation.Automations(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.Automations(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CardPage renders a printable page for the sold gift card identified by name, from its URL. The
 // reader's languages apply if the buyer chose none.
 func (e *Engine) CardPage(ctx context.Context, name, languages string) (html string, err error) {
-	return e.automation.CardPage(ctx, name, languages)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.automation.CardPage(ctx, name, languages)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // ReplaceCard blocks a gift card, moves its balance to a new card with the same terms, and returns
 // that card. Repeated calls return the same card, unless funds were added since, which go to
 // another new card.
 func (e *Engine) ReplaceCard(ctx context.Context, c Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
-	return e.automation.ReplaceCard(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.ReplaceCard(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SendCard sends or resends an order's gift card to the line item's current address, and emits an
 // event. number starts at 1.
 func (e *Engine) SendCard(ctx context.Context, c Call, order, number string) (*wire.SoldCard, error) {
-	return e.automation.SendCard(ctx, c, order, number)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.SendCard(ctx, c, order, number)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SoldCards lists the gift cards that an order has sold, by its id or source id.
 func (e *Engine) SoldCards(ctx context.Context, c Call, order string) (*wire.List[wire.SoldCard], error) {
-	return e.automation.SoldCards(ctx, c, order)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.SoldCards(ctx, c, order)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // StopPage renders the unsubscribe page for the signed name in its URL. It withdraws consent only
 // if stops is set, since scanners open links in emails. languages is the reader's Accept-Language.
 func (e *Engine) StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error) {
-	return e.automation.StopPage(ctx, name, languages, stops)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.automation.StopPage(ctx, name, languages, stops)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // UpdateAutomations updates the settings. Newly enabled automations are not retroactive.
 func (e *Engine) UpdateAutomations(ctx context.Context, c Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
-	return e.automation.UpdateAutomations(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.automation.UpdateAutomations(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Backtest returns a backtest with its report, if it has one.
 func (e *Engine) Backtest(ctx context.Context, c Call, id string) (*wire.Backtest, error) {
-	return e.backtest.Backtest(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.backtest.Backtest(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // BacktestCSV returns a function that writes the per-order results as CSV.
 func (e *Engine) BacktestCSV(ctx context.Context, c Call, id string) (func(context.Context, io.Writer) error, error) {
-	return e.backtest.BacktestCSV(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new(func(context.Context, io.Writer) error), failure
+	}
+	r0, failure := e.backtest.BacktestCSV(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Backtests returns a campaign's backtests, without reports.
 func (e *Engine) Backtests(ctx context.Context, c Call, ref string, page Page) (*wire.List[wire.Backtest], error) {
-	return e.backtest.Backtests(ctx, c, ref, page)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.backtest.Backtests(ctx, c, ref, page)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CancelBacktest stops a backtest. A finished one is returned unchanged.
 func (e *Engine) CancelBacktest(ctx context.Context, c Call, id string) (*wire.Backtest, error) {
-	return e.backtest.CancelBacktest(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.backtest.CancelBacktest(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateBacktest queues a job that replays past orders against a campaign. The orders come from a
 // CSV or .xlsx file, or from the project if file is nil.
 func (e *Engine) CreateBacktest(ctx context.Context, c Call, ref string, req *wire.BacktestRequest, file io.Reader) (*wire.Backtest, error) {
-	return e.backtest.CreateBacktest(ctx, c, ref, req, file)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.backtest.CreateBacktest(ctx, c, ref, req, file)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PreviewBacktestFile returns the mapping table of an order file, and the reason why a backtest would
 // reject it, if any. It uses only the Dates and Map of the request, and stores nothing.
 func (e *Engine) PreviewBacktestFile(ctx context.Context, c Call, ref string, req *wire.BacktestRequest, file io.Reader) (*wire.ImportReport, error) {
-	return e.backtest.PreviewBacktestFile(ctx, c, ref, req, file)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.backtest.PreviewBacktestFile(ctx, c, ref, req, file)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Credentials are an app id and its token.
@@ -722,162 +1112,302 @@ type KnownRedemption = bulk.KnownRedemption
 
 // AsyncAction reads a job.
 func (e *Engine) AsyncAction(ctx context.Context, c Call, id string) (*wire.AsyncAction, error) {
-	return e.bulk.AsyncAction(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.AsyncAction(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AsyncActions lists jobs.
 func (e *Engine) AsyncActions(ctx context.Context, c Call, page Page) (*wire.List[wire.AsyncAction], error) {
-	return e.bulk.AsyncActions(ctx, c, page)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.AsyncActions(ctx, c, page)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CancelJob asynchronously stops a job on any node and returns it. Completed work remains, and
 // unprocessed rows become rejects. A finished job is unaffected.
 func (e *Engine) CancelJob(ctx context.Context, c Call, id string) (*wire.AsyncAction, error) {
-	return e.bulk.CancelJob(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.CancelJob(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ChangeMatching starts a job that updates or deletes all matching codes.
 func (e *Engine) ChangeMatching(ctx context.Context, c Call, req *wire.MatchingChange) (*wire.Accepted, error) {
-	return e.bulk.ChangeMatching(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ChangeMatching(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ChangeMetadata starts a job that sets metadata on the listed objects.
 func (e *Engine) ChangeMetadata(ctx context.Context, c Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error) {
-	return e.bulk.ChangeMetadata(ctx, c, kind, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ChangeMetadata(ctx, c, kind, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateExport starts an export that includes all previously acknowledged writes.
 func (e *Engine) CreateExport(ctx context.Context, c Call, req *wire.ExportCreate) (*wire.Export, error) {
-	return e.bulk.CreateExport(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.CreateExport(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteExport cancels an export and removes its file.
 func (e *Engine) DeleteExport(ctx context.Context, c Call, id string) error {
-	return e.bulk.DeleteExport(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.DeleteExport(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteImportAnswer deletes a saved answer, so the next import with that column prompts again.
 func (e *Engine) DeleteImportAnswer(ctx context.Context, c Call, id string) error {
-	return e.bulk.DeleteImportAnswer(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.DeleteImportAnswer(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Export reads an export.
 func (e *Engine) Export(ctx context.Context, c Call, id string) (*wire.Export, error) {
-	return e.bulk.Export(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.Export(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ExportCSV streams a campaign's codes (the project's if campaign is empty) in creation order, with
 // no size limit. It includes all previously acknowledged writes; concurrently created codes may be
 // missing.
 func (e *Engine) ExportCSV(ctx context.Context, c Call, campaign string, w io.Writer) error {
-	return e.bulk.ExportCSV(ctx, c, campaign, w)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.ExportCSV(ctx, c, campaign, w)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // ExportFile opens the file of an export.
 func (e *Engine) ExportFile(ctx context.Context, c Call, id string) (*ExportFile, error) {
-	return e.bulk.ExportFile(ctx, c, id)
-}
-
-// ExportLink verifies a download token. The returned caller must be used only to read that export.
-func (e *Engine) ExportLink(id, token string) (Caller, bool) {
-	return e.bulk.ExportLink(id, token)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ExportFile(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ExportPoints starts a ledger export for one member, or the whole program if member is empty.
 func (e *Engine) ExportPoints(ctx context.Context, c Call, program, member string, req *wire.ExportCreate) (*wire.Export, error) {
-	return e.bulk.ExportPoints(ctx, c, program, member, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ExportPoints(ctx, c, program, member, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ExportPointsExpiration starts an export of a program's past and future points expirations.
 func (e *Engine) ExportPointsExpiration(ctx context.Context, c Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
-	return e.bulk.ExportPointsExpiration(ctx, c, program, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ExportPointsExpiration(ctx, c, program, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ExportTransactions starts an export of the ledger of a card, or of the cards of a campaign.
 func (e *Engine) ExportTransactions(ctx context.Context, c Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
-	return e.bulk.ExportTransactions(ctx, c, code, campaign, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ExportTransactions(ctx, c, code, campaign, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Exports lists exports.
 func (e *Engine) Exports(ctx context.Context, c Call, p Page) (*wire.List[wire.Export], error) {
-	return e.bulk.Exports(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.Exports(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Generate starts a job that generates codes from the request's or the campaign's pattern.
 func (e *Engine) Generate(ctx context.Context, c Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
-	return e.bulk.Generate(ctx, c, campaign, count, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.Generate(ctx, c, campaign, count, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Import durably stores a file of codes with its digest and starts an import job that survives
 // crashes. If campaign is "", each code joins the campaign named in its row, or is standalone.
 func (e *Engine) Import(ctx context.Context, c Call, campaign string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
-	return e.bulk.Import(ctx, c, campaign, format, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.Import(ctx, c, campaign, format, body)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ImportAnswers lists the project's saved answers to import questions.
 func (e *Engine) ImportAnswers(ctx context.Context, c Call, page Page) (*wire.List[wire.ImportAnswer], error) {
-	return e.bulk.ImportAnswers(ctx, c, page)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ImportAnswers(ctx, c, page)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ImportFile is Import with options. It reads the whole file first and rejects one that would be
 // misread. A dry run returns the report.
 func (e *Engine) ImportFile(ctx context.Context, c Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
-	return e.bulk.ImportFile(ctx, c, req, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, nil, failure
+	}
+	r0, r1, failure := e.bulk.ImportFile(ctx, c, req, body)
+	return r0, r1, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ImportHistory starts a job that imports historical orders or redemptions from another system. It
 // uses only the Dates and Answers hints.
 func (e *Engine) ImportHistory(ctx context.Context, c Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	return e.bulk.ImportHistory(ctx, c, opts, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ImportHistory(ctx, c, opts, body)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ImportRows durably stores a file with its digest and starts a job that upserts one object per
 // row. The job survives crashes.
 func (e *Engine) ImportRows(ctx context.Context, c Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
-	return e.bulk.ImportRows(ctx, c, kind, format, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ImportRows(ctx, c, kind, format, body)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MayReadPINs runs the checks of PINsCSV, so that errors can be reported before a download starts.
 func (e *Engine) MayReadPINs(ctx context.Context, c Call, id string) error {
-	return e.bulk.MayReadPINs(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.MayReadPINs(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PINsCSV streams the codes and PINs that a job generated, omitting cards since deleted or given a
 // new PIN.
 func (e *Engine) PINsCSV(ctx context.Context, c Call, id string, w io.Writer) error {
-	return e.bulk.PINsCSV(ctx, c, id, w)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.PINsCSV(ctx, c, id, w)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // PreviewMatching counts the codes that ChangeMatching would affect.
 func (e *Engine) PreviewMatching(ctx context.Context, c Call, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
-	return e.bulk.PreviewMatching(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.PreviewMatching(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Reconcile reports whether a redemption and its refunds exist. If not, apply recreates them
 // idempotently; without apply, an error explains why that would fail. It requires Config.Reconcile.
 func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (exists bool, err error) {
-	return e.bulk.Reconcile(ctx, k, apply)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(bool), failure
+	}
+	r0, failure := e.bulk.Reconcile(ctx, k, apply)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // ReconcileCredits is Reconcile for a balance change.
 func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (exists bool, err error) {
-	return e.bulk.ReconcileCredits(ctx, k, apply)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(bool), failure
+	}
+	r0, failure := e.bulk.ReconcileCredits(ctx, k, apply)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
 // RejectsCSV streams all of a job's rejected rows with their error keys; the job itself lists only
 // the first 100. Only recent jobs retain them. If the whole job failed, row 0 has the reason.
 func (e *Engine) RejectsCSV(ctx context.Context, c Call, id string, w io.Writer) error {
-	return e.bulk.RejectsCSV(ctx, c, id, w)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.bulk.RejectsCSV(ctx, c, id, w)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // TryHistory is a dry run of ImportHistory.
 func (e *Engine) TryHistory(ctx context.Context, c Call, opts wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	return e.bulk.TryHistory(ctx, c, opts, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.TryHistory(ctx, c, opts, body)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // TryRows is a dry run of ImportRows, with the same validation of each row.
 func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format ImportFormat, body io.Reader) (*wire.ImportReport, error) {
-	return e.bulk.TryRows(ctx, c, kind, format, body)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.TryRows(ctx, c, kind, format, body)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UndoJob reverts a job. A ChangeMatching job is reverted to the previous values.
@@ -887,7 +1417,12 @@ func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format Import
 // whose balance changed. Campaigns created by an import are deleted with their last code, and its
 // idempotency key is released for reuse.
 func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
-	return e.bulk.UndoJob(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.UndoJob(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AssignmentQuery filters validation rule assignments. Empty fields match everything.
@@ -899,304 +1434,584 @@ type TierQuery = campaigns.TierQuery
 // AssignValidationRule assigns a rule to a campaign, voucher or promotion tier. It is in effect
 // when the call returns (P7).
 func (e *Engine) AssignValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
-	return e.campaigns.AssignValidationRule(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.AssignValidationRule(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Branch returns a store by ID or source ID.
 func (e *Engine) Branch(ctx context.Context, c Call, ref string) (*wire.Branch, error) {
-	return e.campaigns.Branch(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Branch(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // BranchBudgets lists the open stores where a campaign is valid, with each store's limit usage.
 func (e *Engine) BranchBudgets(ctx context.Context, c Call, campaign string) (*wire.List[wire.BranchBudget], error) {
-	return e.campaigns.BranchBudgets(ctx, c, campaign)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.BranchBudgets(ctx, c, campaign)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Branches lists stores, including closed ones.
 func (e *Engine) Branches(ctx context.Context, c Call, p Page) (*wire.List[wire.Branch], error) {
-	return e.campaigns.Branches(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Branches(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Campaign returns a campaign by name or ID. The read is linearizable.
 func (e *Engine) Campaign(ctx context.Context, c Call, ref string) (*wire.Campaign, error) {
-	return e.campaigns.Campaign(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Campaign(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CampaignStacks lists all stacks of a campaign.
 func (e *Engine) CampaignStacks(ctx context.Context, c Call, campaign string) (*wire.List[wire.PromotionStack], error) {
-	return e.campaigns.CampaignStacks(ctx, c, campaign)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CampaignStacks(ctx, c, campaign)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CampaignTiers lists all tiers of a campaign in their hierarchy.
 func (e *Engine) CampaignTiers(ctx context.Context, c Call, campaign string) (*wire.List[wire.PromotionTier], error) {
-	return e.campaigns.CampaignTiers(ctx, c, campaign)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CampaignTiers(ctx, c, campaign)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Campaigns lists campaigns, excluding deleted ones.
 func (e *Engine) Campaigns(ctx context.Context, c Call, q CampaignQuery) (*wire.List[wire.Campaign], error) {
-	return e.campaigns.Campaigns(ctx, c, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Campaigns(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Categories lists categories.
 func (e *Engine) Categories(ctx context.Context, c Call, p Page) (*wire.List[wire.Category], error) {
-	return e.campaigns.Categories(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Categories(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Category reads a category by its id or name.
 func (e *Engine) Category(ctx context.Context, c Call, ref string) (*wire.Category, error) {
-	return e.campaigns.Category(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Category(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CollectionProducts lists the products and SKUs that a collection has at the moment.
 func (e *Engine) CollectionProducts(ctx context.Context, c Call, ref string, p Page) (*wire.List[wire.CollectionProduct], error) {
-	return e.campaigns.CollectionProducts(ctx, c, ref, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CollectionProducts(ctx, c, ref, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateCampaign creates a campaign. More than one code is generated by a job, which is written
 // atomically with the campaign.
 func (e *Engine) CreateCampaign(ctx context.Context, c Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
-	return e.campaigns.CreateCampaign(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CreateCampaign(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateProductCollection creates a static or filter-based collection of products and SKUs.
 func (e *Engine) CreateProductCollection(ctx context.Context, c Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error) {
-	return e.campaigns.CreateProductCollection(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CreateProductCollection(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreatePromotionStack groups tiers of a campaign under one ID.
 func (e *Engine) CreatePromotionStack(ctx context.Context, c Call, campaign string, req *wire.PromotionStackCreate) (*wire.PromotionStack, error) {
-	return e.campaigns.CreatePromotionStack(ctx, c, campaign, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CreatePromotionStack(ctx, c, campaign, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreatePromotionTier adds a tier to a campaign of the type PROMOTION. When it returns, the tier
 // can be redeemed (P8).
 func (e *Engine) CreatePromotionTier(ctx context.Context, c Call, campaign string, req *wire.PromotionTierCreate) (*wire.PromotionTier, error) {
-	return e.campaigns.CreatePromotionTier(ctx, c, campaign, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CreatePromotionTier(ctx, c, campaign, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateValidationRule creates an unassigned validation rule.
 func (e *Engine) CreateValidationRule(ctx context.Context, c Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error) {
-	return e.campaigns.CreateValidationRule(ctx, c, req)
-}
-
-// Default returns a Call with full access to the default project, for embedding programs.
-func (e *Engine) Default() Call {
-	return e.campaigns.Default()
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.CreateValidationRule(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteCampaign deletes a campaign and its codes but not their redemptions. The returned job does
 // the work that remains after the fences are raised.
 func (e *Engine) DeleteCampaign(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
-	return e.campaigns.DeleteCampaign(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.DeleteCampaign(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteCategory deletes a category. Codes and campaigns keep its name.
 func (e *Engine) DeleteCategory(ctx context.Context, c Call, ref string) error {
-	return e.campaigns.DeleteCategory(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteCategory(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteDraft is DeleteCampaign for a campaign that has never been launched. From format 4, the
 // check is atomic with the deletion.
 func (e *Engine) DeleteDraft(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
-	return e.campaigns.DeleteDraft(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.DeleteDraft(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteMetadataSchema deletes a schema: such objects may have any metadata.
 func (e *Engine) DeleteMetadataSchema(ctx context.Context, c Call, ref string) error {
-	return e.campaigns.DeleteMetadataSchema(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteMetadataSchema(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteProduct deletes a product with its SKUs.
 func (e *Engine) DeleteProduct(ctx context.Context, c Call, ref string) error {
-	return e.campaigns.DeleteProduct(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteProduct(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteProductCollection deletes a collection but not its products.
 func (e *Engine) DeleteProductCollection(ctx context.Context, c Call, ref string) error {
-	return e.campaigns.DeleteProductCollection(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteProductCollection(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeletePromotionStack deletes a stack but not its tiers.
 func (e *Engine) DeletePromotionStack(ctx context.Context, c Call, campaign, id string) error {
-	return e.campaigns.DeletePromotionStack(ctx, c, campaign, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeletePromotionStack(ctx, c, campaign, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeletePromotionTier deletes a tier. Its redemptions stay, and can be rolled back.
 func (e *Engine) DeletePromotionTier(ctx context.Context, c Call, id string) error {
-	return e.campaigns.DeletePromotionTier(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeletePromotionTier(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteSKU deletes a SKU of a product.
 func (e *Engine) DeleteSKU(ctx context.Context, c Call, product, ref string) error {
-	return e.campaigns.DeleteSKU(ctx, c, product, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteSKU(ctx, c, product, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteValidationRule deletes a rule that has no assignments.
 func (e *Engine) DeleteValidationRule(ctx context.Context, c Call, id string) error {
-	return e.campaigns.DeleteValidationRule(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.DeleteValidationRule(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // MetadataSchemas lists the schemas matching filters, in the syntax of Page. ref names the list's
 // data field.
 func (e *Engine) MetadataSchemas(ctx context.Context, c Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
-	return e.campaigns.MetadataSchemas(ctx, c, ref, filters)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.MetadataSchemas(ctx, c, ref, filters)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // OwnProject returns an error unless the caller's key belongs to project, as named in a management
 // API path.
 func (e *Engine) OwnProject(ctx context.Context, c Call, project string) error {
-	return e.campaigns.OwnProject(ctx, c, project)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.OwnProject(ctx, c, project)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Product reads a product by its id or source id.
 func (e *Engine) Product(ctx context.Context, c Call, ref string) (*wire.Product, error) {
-	return e.campaigns.Product(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Product(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ProductCollection reads a collection by its id or name.
 func (e *Engine) ProductCollection(ctx context.Context, c Call, ref string) (*wire.ProductCollection, error) {
-	return e.campaigns.ProductCollection(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.ProductCollection(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ProductCollections lists collections.
 func (e *Engine) ProductCollections(ctx context.Context, c Call, p Page) (*wire.List[wire.ProductCollection], error) {
-	return e.campaigns.ProductCollections(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.ProductCollections(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Products lists products.
 func (e *Engine) Products(ctx context.Context, c Call, p Page) (*wire.List[wire.Product], error) {
-	return e.campaigns.Products(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Products(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PromotionStack returns a stack. The read is linearizable.
 func (e *Engine) PromotionStack(ctx context.Context, c Call, campaign, id string) (*wire.PromotionStack, error) {
-	return e.campaigns.PromotionStack(ctx, c, campaign, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PromotionStack(ctx, c, campaign, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PromotionStacks lists the stacks of all campaigns in the order of creation.
 func (e *Engine) PromotionStacks(ctx context.Context, c Call, p Page) (*wire.List[wire.PromotionStack], error) {
-	return e.campaigns.PromotionStacks(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PromotionStacks(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PromotionTiers lists the tiers of all campaigns in the order of creation.
 func (e *Engine) PromotionTiers(ctx context.Context, c Call, q TierQuery) (*wire.List[wire.PromotionTier], error) {
-	return e.campaigns.PromotionTiers(ctx, c, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PromotionTiers(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutBranch updates the store named by ref. Without ref it upserts by source ID.
 func (e *Engine) PutBranch(ctx context.Context, c Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
-	return e.campaigns.PutBranch(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutBranch(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutCategory updates the category named by ref. Without ref it upserts by name.
 func (e *Engine) PutCategory(ctx context.Context, c Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
-	return e.campaigns.PutCategory(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutCategory(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutMetadataSchema updates the schema named by ref. Without ref it upserts by object type. It
 // applies to later writes only.
 func (e *Engine) PutMetadataSchema(ctx context.Context, c Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
-	return e.campaigns.PutMetadataSchema(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutMetadataSchema(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutProduct updates the product named by ref. Without ref it upserts by ID or source ID.
 func (e *Engine) PutProduct(ctx context.Context, c Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
-	return e.campaigns.PutProduct(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutProduct(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutSKU is PutProduct for a variant of a product.
 func (e *Engine) PutSKU(ctx context.Context, c Call, product, ref string, req *wire.SKUPut) (*wire.SKU, error) {
-	return e.campaigns.PutSKU(ctx, c, product, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutSKU(ctx, c, product, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutTill is PutBranch for a register.
 func (e *Engine) PutTill(ctx context.Context, c Call, ref string, req *wire.TillPut) (*wire.Till, error) {
-	return e.campaigns.PutTill(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.PutTill(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // RuleAssignments lists the assignments that match query.
 func (e *Engine) RuleAssignments(ctx context.Context, c Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
-	return e.campaigns.RuleAssignments(ctx, c, query)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.RuleAssignments(ctx, c, query)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SKU reads a SKU by its id or source id.
 func (e *Engine) SKU(ctx context.Context, c Call, ref string) (*wire.SKU, error) {
-	return e.campaigns.SKU(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.SKU(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SKUs lists the SKUs of a product.
 func (e *Engine) SKUs(ctx context.Context, c Call, product string, p Page) (*wire.List[wire.SKU], error) {
-	return e.campaigns.SKUs(ctx, c, product, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.SKUs(ctx, c, product, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SetCampaignEnabled enables or disables a campaign. Once a disable returns, no node redeems its
 // codes (P7).
 func (e *Engine) SetCampaignEnabled(ctx context.Context, c Call, ref string, on bool) (*wire.Campaign, error) {
-	return e.campaigns.SetCampaignEnabled(ctx, c, ref, on)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.SetCampaignEnabled(ctx, c, ref, on)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SetPromotionTierEnabled enables or disables a tier. Once a disable returns, no node redeems it
 // (P7).
 func (e *Engine) SetPromotionTierEnabled(ctx context.Context, c Call, id string, on bool) (*wire.PromotionTier, error) {
-	return e.campaigns.SetPromotionTierEnabled(ctx, c, id, on)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.SetPromotionTierEnabled(ctx, c, id, on)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Till returns a register by ID or source ID.
 func (e *Engine) Till(ctx context.Context, c Call, ref string) (*wire.Till, error) {
-	return e.campaigns.Till(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Till(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Tills lists registers, including closed ones.
 func (e *Engine) Tills(ctx context.Context, c Call, p Page) (*wire.List[wire.Till], error) {
-	return e.campaigns.Tills(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.Tills(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UnassignValidationRule removes an assignment. The rule no longer applies once it returns.
 func (e *Engine) UnassignValidationRule(ctx context.Context, c Call, id, assignment string) error {
-	return e.campaigns.UnassignValidationRule(ctx, c, id, assignment)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.campaigns.UnassignValidationRule(ctx, c, id, assignment)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateCampaign applies a partial update. When it returns, the update is in effect on every node
 // (P7).
 func (e *Engine) UpdateCampaign(ctx context.Context, c Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
-	return e.campaigns.UpdateCampaign(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.UpdateCampaign(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateProductCollection changes a collection's name or filter. The change is in effect when it
 // returns.
 func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
-	return e.campaigns.UpdateProductCollection(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.UpdateProductCollection(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdatePromotionStack applies a partial update, which is in effect when it returns (P7).
 func (e *Engine) UpdatePromotionStack(ctx context.Context, c Call, campaign, id string, req *wire.PromotionStackUpdate) (*wire.PromotionStack, error) {
-	return e.campaigns.UpdatePromotionStack(ctx, c, campaign, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.UpdatePromotionStack(ctx, c, campaign, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdatePromotionTier updates the given fields of a tier.
 func (e *Engine) UpdatePromotionTier(ctx context.Context, c Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
-	return e.campaigns.UpdatePromotionTier(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.UpdatePromotionTier(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateValidationRule applies a partial update. When it returns, every redemption uses the new
 // rule (P7).
 func (e *Engine) UpdateValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
-	return e.campaigns.UpdateValidationRule(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.UpdateValidationRule(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ValidationRule returns a validation rule by ID.
 func (e *Engine) ValidationRule(ctx context.Context, c Call, id string) (*wire.ValidationRule, error) {
-	return e.campaigns.ValidationRule(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.ValidationRule(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
 func (e *Engine) ValidationRuleAssignments(ctx context.Context, c Call, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
-	return e.campaigns.ValidationRuleAssignments(ctx, c, id, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.ValidationRuleAssignments(ctx, c, id, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ValidationRules lists validation rules.
 func (e *Engine) ValidationRules(ctx context.Context, c Call, p Page) (*wire.List[wire.ValidationRule], error) {
-	return e.campaigns.ValidationRules(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.campaigns.ValidationRules(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Ask accompanies a call that requests approval if it is required.
@@ -1236,100 +2051,174 @@ const RoleUser = core.RoleUser
 
 const RoleViewer = core.RoleViewer
 
-// DataAge returns how stale a read with Call.Stale may be. known is false until the node has caught
-// up with a leader.
-func (e *Engine) DataAge() (oldest time.Duration, known bool) {
-	return e.core.DataAge()
-}
-
 // Consents lists the consents that customers can give.
 func (e *Engine) Consents(ctx context.Context, c Call) (*wire.Consents, error) {
-	return e.customers.Consents(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.Consents(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateSegment creates a static or filter-based customer segment.
 func (e *Engine) CreateSegment(ctx context.Context, c Call, req *wire.SegmentCreate) (*wire.Segment, error) {
-	return e.customers.CreateSegment(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.CreateSegment(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Customer returns a customer by ID or source ID. The read is linearizable.
 func (e *Engine) Customer(ctx context.Context, c Call, ref string) (*wire.CustomerAnswer, error) {
-	return e.customers.Customer(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.Customer(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CustomerSegments lists the segments that a customer is in.
 func (e *Engine) CustomerSegments(ctx context.Context, c Call, ref string) (*wire.List[wire.SegmentName], error) {
-	return e.customers.CustomerSegments(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.CustomerSegments(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Customers lists customers. A page requested with starting_after extends to the end of its last
 // millisecond, so that no customer is skipped.
 func (e *Engine) Customers(ctx context.Context, c Call, q CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
-	return e.customers.Customers(ctx, c, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.Customers(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteCustomer erases a customer by destroying the profile's encryption key, which is purged from
 // the log and snapshots soon after. Earlier backups still contain it. Redemptions keep an anonymous
 // ID.
 func (e *Engine) DeleteCustomer(ctx context.Context, c Call, ref string) error {
-	return e.customers.DeleteCustomer(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.customers.DeleteCustomer(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteCustomerPermanently is DeleteCustomer with the response of the legacy endpoint.
 func (e *Engine) DeleteCustomerPermanently(ctx context.Context, c Call, ref string) (*wire.PermanentDeletion, error) {
-	return e.customers.DeleteCustomerPermanently(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.DeleteCustomerPermanently(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteSegment deletes a segment. Conditions on it then evaluate to unknown.
 func (e *Engine) DeleteSegment(ctx context.Context, c Call, ref string) error {
-	return e.customers.DeleteSegment(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.customers.DeleteSegment(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // MergeCustomers irreversibly merges the request's customer into ref. All identifiers then resolve
 // to ref, limit usage is summed, codes of both remain usable, and empty profile fields are filled
 // from the merged customer.
 func (e *Engine) MergeCustomers(ctx context.Context, c Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
-	return e.customers.MergeCustomers(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.MergeCustomers(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PutCustomer creates a customer, or updates the one with the request's ID or source ID. Without
 // either, the idempotency key identifies the new customer.
 func (e *Engine) PutCustomer(ctx context.Context, c Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
-	return e.customers.PutCustomer(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.PutCustomer(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Segment reads a segment by its id or name.
 func (e *Engine) Segment(ctx context.Context, c Call, ref string) (*wire.Segment, error) {
-	return e.customers.Segment(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.Segment(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Segments lists segments.
 func (e *Engine) Segments(ctx context.Context, c Call, p Page) (*wire.List[wire.Segment], error) {
-	return e.customers.Segments(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.Segments(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SetEarlierOrders sets a customer's order totals from before the migration to Scrip, replacing
 // earlier values. They are stored as one aggregate order that no list shows.
 func (e *Engine) SetEarlierOrders(ctx context.Context, c Call, ref string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
-	return e.customers.SetEarlierOrders(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.SetEarlierOrders(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateConsents grants or withdraws a customer's consents.
 func (e *Engine) UpdateConsents(ctx context.Context, c Call, customer string, requested map[string]bool) error {
-	return e.customers.UpdateConsents(ctx, c, customer, requested)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.customers.UpdateConsents(ctx, c, customer, requested)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateCustomer applies a partial update; null clears a field. Metadata is merged by key, and the
 // address is replaced as a whole.
 func (e *Engine) UpdateCustomer(ctx context.Context, c Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
-	return e.customers.UpdateCustomer(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.customers.UpdateCustomer(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 const DefaultProject = domain.DefaultProject
 
 // MetadataSchema returns a schema by ID or object type.
 func (e *Engine) MetadataSchema(ctx context.Context, c Call, ref string) (*wire.MetadataSchema, error) {
-	return e.domain.MetadataSchema(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.domain.MetadataSchema(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Carrier executes a command as an API request by the caller, with an idempotency key.
@@ -1344,142 +2233,267 @@ type SourceOpener = events.SourceOpener
 // WebhookSender delivers webhooks. *webhooks.Sender implements it.
 type WebhookSender = events.WebhookSender
 
-// CarryOut sets the executor of queued commands, which wait until it is called.
-func (e *Engine) CarryOut(by Carrier) {
-	e.events.CarryOut(by)
-}
-
 // CreateSink creates a sink for future events.
 func (e *Engine) CreateSink(ctx context.Context, c Call, req *wire.SinkPut) (*wire.Sink, error) {
-	return e.events.CreateSink(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.CreateSink(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateSource creates a command source that starts at the queue's oldest message.
 func (e *Engine) CreateSource(ctx context.Context, c Call, req *wire.SourcePut) (*wire.Source, error) {
-	return e.events.CreateSource(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.CreateSource(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateWebhook creates a webhook for future events.
 func (e *Engine) CreateWebhook(ctx context.Context, c Call, req *wire.WebhookPut) (*wire.Webhook, error) {
-	return e.events.CreateWebhook(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.CreateWebhook(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeadLetters lists a source's invalid messages, oldest first.
 func (e *Engine) DeadLetters(ctx context.Context, c Call, source string) (*wire.List[wire.DeadLetter], error) {
-	return e.events.DeadLetters(ctx, c, source)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.DeadLetters(ctx, c, source)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteSink deletes a sink.
 func (e *Engine) DeleteSink(ctx context.Context, c Call, id string) error {
-	return e.events.DeleteSink(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.DeleteSink(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteSource deletes a source and its dead letters.
 func (e *Engine) DeleteSource(ctx context.Context, c Call, id string) error {
-	return e.events.DeleteSource(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.DeleteSource(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteWebhook deletes a webhook.
 func (e *Engine) DeleteWebhook(ctx context.Context, c Call, id string) error {
-	return e.events.DeleteWebhook(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.DeleteWebhook(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DropDeadLetter discards a dead letter.
 func (e *Engine) DropDeadLetter(ctx context.Context, c Call, source, id string) error {
-	return e.events.DropDeadLetter(ctx, c, source, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.DropDeadLetter(ctx, c, source, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Events lists events after a cursor, the oldest first; "" is the beginning.
 func (e *Engine) Events(ctx context.Context, c Call, cursor string, limit int) (*wire.List[wire.Event], error) {
-	return e.events.Events(ctx, c, cursor, limit)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Events(ctx, c, cursor, limit)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // FollowEvents delivers events after a cursor until ctx ends or deliver fails.
 func (e *Engine) FollowEvents(ctx context.Context, c Call, cursor string, deliver func(wire.Event) error) error {
-	return e.events.FollowEvents(ctx, c, cursor, deliver)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.FollowEvents(ctx, c, cursor, deliver)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // FollowTestEvents delivers the test events requested on this node until ctx ends or deliver fails.
 func (e *Engine) FollowTestEvents(ctx context.Context, c Call, deliver func(wire.Event) error) error {
-	return e.events.FollowTestEvents(ctx, c, deliver)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.FollowTestEvents(ctx, c, deliver)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // ReplaySink resends the events of a time range, then resumes.
 func (e *Engine) ReplaySink(ctx context.Context, c Call, id string, req *wire.SinkReplay) (*wire.Sink, error) {
-	return e.events.ReplaySink(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.ReplaySink(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
 // command is applied or declined; a decline is returned as the error.
 func (e *Engine) RetryDeadLetter(ctx context.Context, c Call, source, id string) error {
-	return e.events.RetryDeadLetter(ctx, c, source, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.events.RetryDeadLetter(ctx, c, source, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // SendTestEvent sends a sample event to listening streams, one receiver or all subscribers, and
 // returns the results.
 func (e *Engine) SendTestEvent(ctx context.Context, c Call, req *wire.TestEventSend) (*wire.TestEventSent, error) {
-	return e.events.SendTestEvent(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.SendTestEvent(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SendWebhookAgain redelivers a recent event and returns the result.
 func (e *Engine) SendWebhookAgain(ctx context.Context, c Call, id, event string) (*wire.WebhookDelivery, error) {
-	return e.events.SendWebhookAgain(ctx, c, id, event)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.SendWebhookAgain(ctx, c, id, event)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Sink returns an event sink.
 func (e *Engine) Sink(ctx context.Context, c Call, id string) (*wire.Sink, error) {
-	return e.events.Sink(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Sink(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Sinks lists the project's event sinks.
 func (e *Engine) Sinks(ctx context.Context, c Call) (*wire.List[wire.Sink], error) {
-	return e.events.Sinks(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Sinks(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Source returns a command source.
 func (e *Engine) Source(ctx context.Context, c Call, id string) (*wire.Source, error) {
-	return e.events.Source(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Source(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Sources lists the project's command sources.
 func (e *Engine) Sources(ctx context.Context, c Call) (*wire.List[wire.Source], error) {
-	return e.events.Sources(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Sources(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // TrackEvent records a custom event, such as a visit or subscription, in the journal. Any resulting
 // referrals and points are processed afterward.
 func (e *Engine) TrackEvent(ctx context.Context, c Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-	return e.events.TrackEvent(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.TrackEvent(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateSink updates the fields set in req. A re-enabled sink resumes at its last position.
 func (e *Engine) UpdateSink(ctx context.Context, c Call, id string, req *wire.SinkPut) (*wire.Sink, error) {
-	return e.events.UpdateSink(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.UpdateSink(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateSource updates the fields set in req. A re-enabled source resumes at its last position.
 func (e *Engine) UpdateSource(ctx context.Context, c Call, id string, req *wire.SourcePut) (*wire.Source, error) {
-	return e.events.UpdateSource(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.UpdateSource(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
 func (e *Engine) UpdateWebhook(ctx context.Context, c Call, id string, req *wire.WebhookPut) (*wire.Webhook, error) {
-	return e.events.UpdateWebhook(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.UpdateWebhook(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Webhook returns a webhook.
 func (e *Engine) Webhook(ctx context.Context, c Call, id string) (*wire.Webhook, error) {
-	return e.events.Webhook(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Webhook(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // WebhookDeliveries lists recent deliveries, newest first.
 func (e *Engine) WebhookDeliveries(ctx context.Context, c Call, id string) (*wire.List[wire.WebhookDelivery], error) {
-	return e.events.WebhookDeliveries(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.WebhookDeliveries(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Webhooks lists the project's webhooks.
 func (e *Engine) Webhooks(ctx context.Context, c Call) (*wire.List[wire.Webhook], error) {
-	return e.events.Webhooks(ctx, c)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.events.Webhooks(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CampaignQuery filters campaigns.
@@ -1502,226 +2516,446 @@ type VoucherQuery = lists.VoucherQuery
 
 // ActivatePendingPoints activates pending points immediately.
 func (e *Engine) ActivatePendingPoints(ctx context.Context, c Call, program, member, id string) (*wire.PointsChanged, error) {
-	return e.loyalty.ActivatePendingPoints(ctx, c, program, member, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.ActivatePendingPoints(ctx, c, program, member, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AddMember assigns a customer the requested loyalty card, or an available one.
 func (e *Engine) AddMember(ctx context.Context, c Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
-	return e.loyalty.AddMember(ctx, c, program, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.AddMember(ctx, c, program, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AddReferees records customers as referred by a code, creating them if necessary.
 func (e *Engine) AddReferees(ctx context.Context, c Call, program, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
-	return e.loyalty.AddReferees(ctx, c, program, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.AddReferees(ctx, c, program, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AssignReward adds a reward to a program at a price in points.
 func (e *Engine) AssignReward(ctx context.Context, c Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
-	return e.loyalty.AssignReward(ctx, c, program, reward, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.AssignReward(ctx, c, program, reward, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // AssignedReward reads the reward of an assignment.
 func (e *Engine) AssignedReward(ctx context.Context, c Call, program, id string) (*wire.Reward, error) {
-	return e.loyalty.AssignedReward(ctx, c, program, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.AssignedReward(ctx, c, program, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Assignment returns a reward assignment.
 func (e *Engine) Assignment(ctx context.Context, c Call, within, id string) (*wire.RewardAssignment, error) {
-	return e.loyalty.Assignment(ctx, c, within, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Assignment(ctx, c, within, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Assignments lists the assignments of a program or reward.
 func (e *Engine) Assignments(ctx context.Context, c Call, within string, p Page) (*wire.List[wire.RewardAssignment], error) {
-	return e.loyalty.Assignments(ctx, c, within, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Assignments(ctx, c, within, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ChangePendingPoints adjusts pending points, or cancels them if all is set.
 func (e *Engine) ChangePendingPoints(ctx context.Context, c Call, program, member, id string, points wire.Opt[int64], all bool) (*wire.PointsChanged, error) {
-	return e.loyalty.ChangePendingPoints(ctx, c, program, member, id, points, all)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.ChangePendingPoints(ctx, c, program, member, id, points, all)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ChangePoints credits or debits a card's points.
 func (e *Engine) ChangePoints(ctx context.Context, c Call, program, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
-	return e.loyalty.ChangePoints(ctx, c, program, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.ChangePoints(ctx, c, program, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateEarningRules adds rules to a program. They apply to orders paid afterward.
 func (e *Engine) CreateEarningRules(ctx context.Context, c Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
-	return e.loyalty.CreateEarningRules(ctx, c, program, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new([]wire.EarningRule), failure
+	}
+	r0, failure := e.loyalty.CreateEarningRules(ctx, c, program, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateLoyaltyProgram creates a campaign of loyalty cards.
 func (e *Engine) CreateLoyaltyProgram(ctx context.Context, c Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
-	return e.loyalty.CreateLoyaltyProgram(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.CreateLoyaltyProgram(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateLoyaltyTiers adds tiers to a program, effective immediately.
 func (e *Engine) CreateLoyaltyTiers(ctx context.Context, c Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
-	return e.loyalty.CreateLoyaltyTiers(ctx, c, program, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new([]wire.LoyaltyTier), failure
+	}
+	r0, failure := e.loyalty.CreateLoyaltyTiers(ctx, c, program, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // CreateReward creates a reward.
 func (e *Engine) CreateReward(ctx context.Context, c Call, req *wire.RewardPut) (*wire.Reward, error) {
-	return e.loyalty.CreateReward(ctx, c, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.CreateReward(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteAssignment removes a reward from a program.
 func (e *Engine) DeleteAssignment(ctx context.Context, c Call, within, id string) error {
-	return e.loyalty.DeleteAssignment(ctx, c, within, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.loyalty.DeleteAssignment(ctx, c, within, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteEarningRule deletes a rule. Points already earned remain, and are still reversed with their
 // orders.
 func (e *Engine) DeleteEarningRule(ctx context.Context, c Call, program, id string) error {
-	return e.loyalty.DeleteEarningRule(ctx, c, program, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.loyalty.DeleteEarningRule(ctx, c, program, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteLoyaltyProgram is DeleteCampaign for a program.
 func (e *Engine) DeleteLoyaltyProgram(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
-	return e.loyalty.DeleteLoyaltyProgram(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.DeleteLoyaltyProgram(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteLoyaltyTier deletes a tier. Points already earned are unaffected.
 func (e *Engine) DeleteLoyaltyTier(ctx context.Context, c Call, program, id string) error {
-	return e.loyalty.DeleteLoyaltyTier(ctx, c, program, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.loyalty.DeleteLoyaltyTier(ctx, c, program, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // DeleteReward deletes a reward and its assignments. Members keep redeemed rewards.
 func (e *Engine) DeleteReward(ctx context.Context, c Call, id string) error {
-	return e.loyalty.DeleteReward(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.loyalty.DeleteReward(ctx, c, id)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // EarningRule reads a rule of a program.
 func (e *Engine) EarningRule(ctx context.Context, c Call, program, id string) (*wire.EarningRule, error) {
-	return e.loyalty.EarningRule(ctx, c, program, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.EarningRule(ctx, c, program, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // EarningRules lists the rules of a program.
 func (e *Engine) EarningRules(ctx context.Context, c Call, program string, p Page) (*wire.List[wire.EarningRule], error) {
-	return e.loyalty.EarningRules(ctx, c, program, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.EarningRules(ctx, c, program, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // EstimatePoints returns the points that an order would earn if a member paid it now. It uses the
 // same calculation as a paid order and writes nothing.
 func (e *Engine) EstimatePoints(ctx context.Context, c Call, ref string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
-	return e.loyalty.EstimatePoints(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.EstimatePoints(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // LoyaltyProgram reads a program by name or id.
 func (e *Engine) LoyaltyProgram(ctx context.Context, c Call, ref string) (*wire.Campaign, error) {
-	return e.loyalty.LoyaltyProgram(ctx, c, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.LoyaltyProgram(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // LoyaltyTier reads a tier of a program.
 func (e *Engine) LoyaltyTier(ctx context.Context, c Call, program, id string) (*wire.LoyaltyTier, error) {
-	return e.loyalty.LoyaltyTier(ctx, c, program, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.LoyaltyTier(ctx, c, program, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // LoyaltyTiers lists the tiers of a program.
 func (e *Engine) LoyaltyTiers(ctx context.Context, c Call, program string, p Page) (*wire.List[wire.LoyaltyTier], error) {
-	return e.loyalty.LoyaltyTiers(ctx, c, program, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.LoyaltyTiers(ctx, c, program, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Member reads a card by its code or id. program is the campaign that it must be of, or "".
 func (e *Engine) Member(ctx context.Context, c Call, program, ref string) (*wire.Voucher, error) {
-	return e.loyalty.Member(ctx, c, program, ref)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Member(ctx, c, program, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MemberActivity lists a card's events.
 func (e *Engine) MemberActivity(ctx context.Context, c Call, program, ref string, p Page) (*wire.List[wire.Event], error) {
-	return e.loyalty.MemberActivity(ctx, c, program, ref, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.MemberActivity(ctx, c, program, ref, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MemberRewards lists the rewards available to a member, optionally only the affordable ones.
 func (e *Engine) MemberRewards(ctx context.Context, c Call, member string, affordable bool, p Page) (*wire.List[wire.MemberReward], error) {
-	return e.loyalty.MemberRewards(ctx, c, member, affordable, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.MemberRewards(ctx, c, member, affordable, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MemberTiers lists the tier that a member is in, or none.
 func (e *Engine) MemberTiers(ctx context.Context, c Call, member string) (*wire.List[wire.LoyaltyTier], error) {
-	return e.loyalty.MemberTiers(ctx, c, member)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.MemberTiers(ctx, c, member)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // MemberTransactions lists the ledger of a card.
 func (e *Engine) MemberTransactions(ctx context.Context, c Call, program, ref string, p Page) (*wire.List[wire.Transaction], error) {
-	return e.loyalty.MemberTransactions(ctx, c, program, ref, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.MemberTransactions(ctx, c, program, ref, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Members lists the cards of a program.
 func (e *Engine) Members(ctx context.Context, c Call, program string, q VoucherQuery) (*wire.List[wire.Voucher], error) {
-	return e.loyalty.Members(ctx, c, program, q)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Members(ctx, c, program, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // PendingPoints lists the pending points of a card, or of the whole program if member is "".
 func (e *Engine) PendingPoints(ctx context.Context, c Call, program, member string, p Page) (*wire.List[wire.PendingPoints], error) {
-	return e.loyalty.PendingPoints(ctx, c, program, member, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.PendingPoints(ctx, c, program, member, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ProgramTransactions lists the combined ledger of a program's cards. Opening balances from bulk
 // imports appear in each card's own ledger.
 func (e *Engine) ProgramTransactions(ctx context.Context, c Call, program string, p Page) (*wire.List[wire.Transaction], error) {
-	return e.loyalty.ProgramTransactions(ctx, c, program, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.ProgramTransactions(ctx, c, program, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // RedeemReward spends a member's points and issues the reward.
 func (e *Engine) RedeemReward(ctx context.Context, c Call, program, member string, req *wire.RedeemRequest) (*wire.Redemption, error) {
-	return e.loyalty.RedeemReward(ctx, c, program, member, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.RedeemReward(ctx, c, program, member, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // ReferralHolders lists a referral code's referrer and referees.
 func (e *Engine) ReferralHolders(ctx context.Context, c Call, program, ref string, p Page) (*wire.List[wire.ReferralHolder], error) {
-	return e.loyalty.ReferralHolders(ctx, c, program, ref, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.ReferralHolders(ctx, c, program, ref, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // RemoveReferee removes a referee from a referral code.
 func (e *Engine) RemoveReferee(ctx context.Context, c Call, program, ref, holder string) error {
-	return e.loyalty.RemoveReferee(ctx, c, program, ref, holder)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.loyalty.RemoveReferee(ctx, c, program, ref, holder)
+	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // Reward reads a reward.
 func (e *Engine) Reward(ctx context.Context, c Call, id string) (*wire.Reward, error) {
-	return e.loyalty.Reward(ctx, c, id)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Reward(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // Rewards lists rewards.
 func (e *Engine) Rewards(ctx context.Context, c Call, p Page) (*wire.List[wire.Reward], error) {
-	return e.loyalty.Rewards(ctx, c, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.Rewards(ctx, c, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // SetEarningRuleEnabled enables or disables an earning rule.
 func (e *Engine) SetEarningRuleEnabled(ctx context.Context, c Call, program, id string, on bool) (*wire.EarningRule, error) {
-	return e.loyalty.SetEarningRuleEnabled(ctx, c, program, id, on)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.SetEarningRuleEnabled(ctx, c, program, id, on)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
 // their rate, since the multiplier applies to the result.
 func (e *Engine) TierEarningRules(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.EarningRule], error) {
-	return e.loyalty.TierEarningRules(ctx, c, program, id, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.TierEarningRules(ctx, c, program, id, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // TierRewards lists a program's rewards at a tier's prices.
 func (e *Engine) TierRewards(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.MemberReward], error) {
-	return e.loyalty.TierRewards(ctx, c, program, id, p)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.TierRewards(ctx, c, program, id, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateAssignment changes a reward's price. within identifies the program or the reward.
 func (e *Engine) UpdateAssignment(ctx context.Context, c Call, within, id string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
-	return e.loyalty.UpdateAssignment(ctx, c, within, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.UpdateAssignment(ctx, c, within, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
 func (e *Engine) UpdateEarningRule(ctx context.Context, c Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
-	return e.loyalty.UpdateEarningRule(ctx, c, program, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.UpdateEarningRule(ctx, c, program, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateLoyaltyProgram is UpdateCampaign for a program.
 func (e *Engine) UpdateLoyaltyProgram(ctx context.Context, c Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
-	return e.loyalty.UpdateLoyaltyProgram(ctx, c, ref, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.UpdateLoyaltyProgram(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // UpdateReward updates the given fields of a reward.
 func (e *Engine) UpdateReward(ctx context.Context, c Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
-	return e.loyalty.UpdateReward(ctx, c, id, req)
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.loyalty.UpdateReward(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
 // BackupConfig configures continuous backup.
@@ -1864,6 +3098,784 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 	return node.RepairArchive(ctx, cfg)
 }
 
+// Order reads an order by its id or source id.
+func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalculated, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Order(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// OrderChanges lists a redeemed order's edits and returns with the amounts due, oldest first.
+func (e *Engine) OrderChanges(ctx context.Context, c Call, ref string) (*wire.List[wire.OrderChanged], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.OrderChanges(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Orders lists orders, whether written by the shop or created by a redemption.
+func (e *Engine) Orders(ctx context.Context, c Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Orders(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PutOrder creates an order, or changes the one that has the id or source id of the request.
+func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.PutOrder(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Redemption returns a redemption, rollback or return by ID. The read is linearizable.
+func (e *Engine) Redemption(ctx context.Context, c Call, id string) (*wire.RedemptionEntry, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Redemption(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Return records returned items, reports the customer's refund, and atomically credits gift cards
+// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
+// order without refunding anything twice.
+//
+// Amounts are computed from stored records, and the shard accepts them only if no other return has
+// intervened.
+func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Return(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
+// back a parent reverses all its children. Without an idempotency key, a retry fails with
+// already_rolled_back.
+func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Rollback(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Rollbacks is Rollback with a result for each reversed redemption.
+func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.Rollbacks(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// UpdateOrder applies a partial update. Metadata is merged by key.
+func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.UpdateOrder(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ActivityQuery filters a customer's activity.
+type ActivityQuery = publications.ActivityQuery
+
+// PublicationQuery filters code assignments. Empty fields match everything.
+type PublicationQuery = publications.PublicationQuery
+
+// WalletQuery filters the codes of a customer.
+type WalletQuery = publications.WalletQuery
+
+// Activities lists a customer's actions and their effects.
+func (e *Engine) Activities(ctx context.Context, c Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.publications.Activities(ctx, c, ref, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Publications lists code assignments. Declined ones are not recorded.
+func (e *Engine) Publications(ctx context.Context, c Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.publications.Publications(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Publish assigns one or more codes to a customer.
+func (e *Engine) Publish(ctx context.Context, c Call, req *wire.PublicationCreate) (*wire.Publication, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.publications.Publish(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Redeemables lists the codes that a customer has, the newest first.
+func (e *Engine) Redeemables(ctx context.Context, c Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.publications.Redeemables(ctx, c, ref, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
+// independently, with the same checks as a redemption.
+func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.qualification.Qualify(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// StorePromotions selects the automatic discounts of a store sale, largest first and at most one
+// tier per campaign. A tier is added if it lowers the total and displaces neither an earlier tier
+// nor a card. It can displace a discount code that saves less.
+func (e *Engine) StorePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.qualification.StorePromotions(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
+// independently.
+func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.qualification.ValidatePromotions(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Answered receives the result of an asynchronous redemption.
+type Answered = redemption.Answered
+
+// BeyondLimitQuery filters the list of over-limit sales.
+type BeyondLimitQuery = redemption.BeyondLimitQuery
+
+// ErrPanic is passed to Answered where Redeem would panic. The outcome is unknown.
+var ErrPanic = redemption.ErrPanic
+
+// Wave is a set of requests that arrived together. It must be ended.
+type Wave = redemption.Wave
+
+// BeyondLimit lists the amounts that offline sales granted but that could not be redeemed.
+func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.BeyondLimit(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
+func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.redemption.ChangeOrder(ctx, c, ref, req, out)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// EndSession releases all of a session's reservations. It succeeds even if there are none.
+func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.redemption.EndSession(ctx, c, key)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// Explain traces every check of a redemption with its actual and expected values, at the current or
+// requested time. It writes nothing.
+func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.Explain(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PromotionTier returns a tier by ID. The read is linearizable.
+func (e *Engine) PromotionTier(ctx context.Context, c Call, id string) (*wire.PromotionTier, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.PromotionTier(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Prospect reports a code's purchase requirements and any decline reason that is independent of
+// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
+// skipped if customer is "".
+func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.Prospect(ctx, c, id, customer)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// RedeemBatch redeems up to wire.BatchMax independent items and returns their results in order.
+// Each shard's commands share as few log entries as possible. A repeated key replays the first
+// outcome.
+func (e *Engine) RedeemBatch(ctx context.Context, c Call, req *wire.BatchRequest, out *wire.BatchResponse) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.redemption.RedeemBatch(ctx, c, req, out)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation
+// has expired.
+func (e *Engine) ReleaseSession(ctx context.Context, c Call, code, key string) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.redemption.ReleaseSession(ctx, c, code, key)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// UpdateBeyondLimit marks an over-limit sale as open or resolved.
+func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.UpdateBeyondLimit(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.
+func (e *Engine) ValidateTier(ctx context.Context, c Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.ValidateTier(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole
+// project.
+type LiabilityQuery = reports.LiabilityQuery
+
+// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
+type OverviewQuery = reports.OverviewQuery
+
+// OwedCardsQuery selects the gift cards that had a balance at a given time.
+type OwedCardsQuery = reports.OwedCardsQuery
+
+// RefusalCountQuery filters decline counts. Empty fields match everything.
+type RefusalCountQuery = reports.RefusalCountQuery
+
+// RefusalQuery filters recent declines. Empty fields match everything.
+type RefusalQuery = reports.RefusalQuery
+
+// ReportQuery selects the dates From through To, such as 2027-01-31, in the project's time zone. To
+// defaults to today, and From to a span of 30 days.
+type ReportQuery = reports.ReportQuery
+
+// CampaignOverview reports campaign progress, listing running campaigns that need attention first.
+// It reads counters for all running campaigns, but per-minute totals only for those on the page or
+// near a limit.
+func (e *Engine) CampaignOverview(ctx context.Context, c Call, q OverviewQuery) (*wire.CampaignOverview, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.CampaignOverview(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
+func (e *Engine) CampaignReport(ctx context.Context, c Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.CampaignReport(ctx, c, ref, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// CampaignSummary counts a campaign's codes and redemptions, as of the views. Limit usage and
+// reservations are current.
+func (e *Engine) CampaignSummary(ctx context.Context, c Call, ref string) (*wire.CampaignSummary, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.CampaignSummary(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// CampaignTotals is CampaignSummary in Voucherify's format.
+func (e *Engine) CampaignTotals(ctx context.Context, c Call, ref string) (*wire.CampaignTotals, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.CampaignTotals(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// DaySums totals a day's redemptions, sales and rollbacks by store and register, in the project's
+// time zone. date has the form 2026-11-30; "" means today.
+func (e *Engine) DaySums(ctx context.Context, c Call, date string) (*wire.DaySums, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.DaySums(ctx, c, date)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// DiscountCosts reports discount costs by campaign for a date range, including all previously
+// acknowledged writes.
+func (e *Engine) DiscountCosts(ctx context.Context, c Call, q ReportQuery) (*wire.DiscountCosts, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.DiscountCosts(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// EventsFrom returns the cursor before the first event at or after a time.
+func (e *Engine) EventsFrom(ctx context.Context, c Call, at wire.Time) (string, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.reports.EventsFrom(ctx, c, at)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// EventsNow returns the cursor after every event acknowledged before the call.
+func (e *Engine) EventsNow(ctx context.Context, c Call) (string, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return *new(string), failure
+	}
+	r0, failure := e.reports.EventsNow(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Find returns the objects that match text, best match first.
+func (e *Engine) Find(ctx context.Context, c Call, text string) (*wire.List[wire.Found], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.Find(ctx, c, text)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Liability reports the opening and closing gift card liability and the movements in between. A
+// report that ends in the past is final. An open-ended one includes every write acknowledged before
+// the call.
+func (e *Engine) Liability(ctx context.Context, c Call, q LiabilityQuery) (*wire.Liability, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.Liability(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// OwedCards lists cards with a balance at a given time, newest first. Their total equals the
+// closing balance of Liability.
+func (e *Engine) OwedCards(ctx context.Context, c Call, q OwedCardsQuery) (*wire.OwedCards, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.OwedCards(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// OwedCardsCSV streams all of OwedCards in constant memory.
+func (e *Engine) OwedCardsCSV(ctx context.Context, c Call, q OwedCardsQuery, w io.Writer) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.reports.OwedCardsCSV(ctx, c, q, w)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// Preflight previews a campaign or a change to it: potential cost, guessability of codes and
+// overlapping offers. Sample carts are evaluated like redemptions at the campaign's start. It
+// writes nothing.
+func (e *Engine) Preflight(ctx context.Context, c Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.Preflight(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Redemptions lists matching redemptions, and rollbacks if the query requests them.
+func (e *Engine) Redemptions(ctx context.Context, c Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.Redemptions(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// TestValidationRule evaluates a rule or draft against the given orders or recently redeemed ones.
+// It treats the rule's counters as zero and writes nothing.
+func (e *Engine) TestValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.TestValidationRule(ctx, c, id, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// TillDay returns today's totals for the caller's register, even if it is closed. Without a
+// register, a team member gets their own totals and an API key gets no rows.
+func (e *Engine) TillDay(ctx context.Context, c Call) (*wire.DaySums, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.TillDay(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Timeline lists everything that happened to a code.
+func (e *Engine) Timeline(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Event], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.Timeline(ctx, c, code, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// VoucherRedemptions lists the redemptions and rollbacks of one code.
+func (e *Engine) VoucherRedemptions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.RedemptionEntry], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.VoucherRedemptions(ctx, c, code, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// WeekOverview compares the project's current week with the previous one, as of the views.
+func (e *Engine) WeekOverview(ctx context.Context, c Call) (*wire.WeekOverview, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.WeekOverview(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// AddVoucher issues one code of a campaign.
+func (e *Engine) AddVoucher(ctx context.Context, c Call, campaign, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.AddVoucher(ctx, c, campaign, code, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// CampaignTransactions lists the combined ledger of a campaign's cards. Other vouchers have no
+// ledger.
+func (e *Engine) CampaignTransactions(ctx context.Context, c Call, campaign string, p Page) (*wire.List[wire.Transaction], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.CampaignTransactions(ctx, c, campaign, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ChangeBalance credits or debits a gift or loyalty card. A source ID takes precedence over the
+// idempotency header, so a retry with a fresh header does not move the money twice (P3).
+func (e *Engine) ChangeBalance(ctx context.Context, c Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.ChangeBalance(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// CreateVoucher issues a voucher, generating the code if it is empty.
+func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.CreateVoucher(ctx, c, code, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// DeleteVoucher deletes a code, keeping its redemptions.
+func (e *Engine) DeleteVoucher(ctx context.Context, c Call, ref string) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.vouchers.DeleteVoucher(ctx, c, ref)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// EndPINWait lifts a card's PIN lockout and resets its failure count.
+func (e *Engine) EndPINWait(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.EndPINWait(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// FreeKeptCodes makes codes reserved for an export assignable again.
+func (e *Engine) FreeKeptCodes(ctx context.Context, c Call, campaign, id string) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.vouchers.FreeKeptCodes(ctx, c, campaign, id)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// KeptCodes reports a campaign's available codes, their potential cost, and the codes reserved for
+// exports.
+func (e *Engine) KeptCodes(ctx context.Context, c Call, campaign string) (*wire.KeptCodes, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.KeptCodes(ctx, c, campaign)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PointsExpiration lists a card's points by expiration, earliest first.
+func (e *Engine) PointsExpiration(ctx context.Context, c Call, program, ref string, p Page) (*wire.List[wire.PointsBucket], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.PointsExpiration(ctx, c, program, ref, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// SetVoucherEnabled enables or disables a code. The change applies to every later redemption (P7).
+func (e *Engine) SetVoucherEnabled(ctx context.Context, c Call, ref string, on bool) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.SetVoucherEnabled(ctx, c, ref, on)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
+func (e *Engine) Transactions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Transaction], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.Transactions(ctx, c, code, p)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// UpdateVoucher applies a partial update. Metadata is merged by key.
+func (e *Engine) UpdateVoucher(ctx context.Context, c Call, ref string, req *wire.VoucherUpdate) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.UpdateVoucher(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Voucher returns a code by text or ID. The read is linearizable.
+func (e *Engine) Voucher(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.Voucher(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Vouchers lists codes in order of creation, of the project, a campaign or a
+// holder.
+func (e *Engine) Vouchers(ctx context.Context, c Call, q VoucherQuery) (*wire.List[wire.Voucher], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.vouchers.Vouchers(ctx, c, q)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
+func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	return e.redemption.Redeem(ctx, c, req, out)
+}
+
+// RedeemLater is an asynchronous Redeem that avoids parking a goroutine, whose stack and buffers
+// would go cold in the CPU cache.
+//
+// If isLater is false, the result is in out or err and the callback is not called; that is always
+// so when no log write is needed. Otherwise the engine owns req and out until it calls the
+// callback.
+func (e *Engine) RedeemLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
+	return e.redemption.RedeemLater(ctx, c, req, out, to)
+}
+
+// ReserveLater is Validate without waiting for a reservation's log write. The callback receives the
+// result exactly once, possibly before ReserveLater returns. Until then the engine owns req and out.
+// out points into reused memory, and is valid only during the callback.
+func (e *Engine) ReserveLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to Answered) {
+	e.redemption.ReserveLater(ctx, c, req, out, to)
+}
+
+// Validate returns the result that redeeming the request would have now. It guarantees nothing for
+// later unless the request has a session, which reserves the applicable codes.
+func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	return e.redemption.Validate(ctx, c, req, out)
+}
+
+// ValidateBorrowed is Validate for a caller that encodes the response in use and keeps no part of it.
+// out points into reused memory, and is valid only until use returns.
+func (e *Engine) ValidateBorrowed(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error {
+	return e.redemption.ValidateBorrowed(ctx, c, req, out, use)
+}
+
+// ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
+func (e *Engine) ValidateVoucher(ctx context.Context, c Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+	return e.redemption.ValidateVoucher(ctx, c, code, req)
+}
+
+// Authenticate returns the Caller for an app ID and token. It does not allocate.
+func (e *Engine) Authenticate(appID, token []byte) (Caller, bool) {
+	return e.access.Authenticate(appID, token)
+}
+
+// AuthenticateBearer returns the Caller for a bearer token.
+func (e *Engine) AuthenticateBearer(token []byte) (Caller, bool) {
+	return e.access.AuthenticateBearer(token)
+}
+
+// AuthenticateManagement returns the Caller for a management key.
+func (e *Engine) AuthenticateManagement(id, token []byte) (Caller, bool) {
+	return e.access.AuthenticateManagement(id, token)
+}
+
+// AuthenticatePublic returns the caller for a public key.
+func (e *Engine) AuthenticatePublic(appID, token []byte) (Caller, bool) {
+	return e.access.AuthenticatePublic(appID, token)
+}
+
+// InProject returns the caller scoped to another project, if permitted.
+func (e *Engine) InProject(c Caller, ref string) (Caller, bool) {
+	return e.access.InProject(c, ref)
+}
+
+// MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
+// it after Authenticate, which tries to catch up.
+func (e *Engine) MayDeny() error {
+	return e.access.MayDeny()
+}
+
+// OAuthToken exchanges an app id and token for a bearer token.
+func (e *Engine) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
+	return e.access.OAuthToken(appID, token)
+}
+
+// OpensFrom reports whether a Bound caller's IP allowlist includes addr.
+func (e *Engine) OpensFrom(c Caller, addr netip.Addr) bool {
+	return e.access.OpensFrom(c, addr)
+}
+
+// OriginAllowed reports whether a project allows public keys from origin. Project 0 matches any,
+// for CORS preflights, which carry no key.
+func (e *Engine) OriginAllowed(project uint32, origin []byte) bool {
+	return e.access.OriginAllowed(project, origin)
+}
+
+// PortalCaller returns the caller for a portal token. Each operation checks revocation itself.
+func (e *Engine) PortalCaller(token []byte) (Caller, bool) {
+	return e.access.PortalCaller(token)
+}
+
+// PublicOrigins returns the allowed origins of all active projects.
+func (e *Engine) PublicOrigins() (all []string) {
+	return e.access.PublicOrigins()
+}
+
+// StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
+// before calling methods with it.
+func (e *Engine) StaffCaller(token []byte) (Caller, bool) {
+	return e.access.StaffCaller(token)
+}
+
+// StaffSession returns the caller's session.
+func (e *Engine) StaffSession(ctx context.Context, c Call) (*wire.StaffSession, error) {
+	return e.access.StaffSession(ctx, c)
+}
+
+// DataAge returns how stale a read with Call.Stale may be. known is false until the node has caught
+// up with a leader.
+func (e *Engine) DataAge() (oldest time.Duration, known bool) {
+	return e.core.DataAge()
+}
+
 // AcceptClock clears clock_jump when the clock is correct, as after a suspend. Replicated time then
 // follows the clock, and anything due by then expires. As a safeguard, at must be the current time
 // from another source, and must match the node's clock. Repeated calls are harmless.
@@ -1938,334 +3950,15 @@ func (e *Engine) SafeToStop(ctx context.Context, node string) error {
 	return e.node.SafeToStop(ctx, node)
 }
 
-// Order reads an order by its id or source id.
-func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalculated, error) {
-	return e.orders.Order(ctx, c, ref)
-}
-
-// OrderChanges lists a redeemed order's edits and returns with the amounts due, oldest first.
-func (e *Engine) OrderChanges(ctx context.Context, c Call, ref string) (*wire.List[wire.OrderChanged], error) {
-	return e.orders.OrderChanges(ctx, c, ref)
-}
-
-// Orders lists orders, whether written by the shop or created by a redemption.
-func (e *Engine) Orders(ctx context.Context, c Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
-	return e.orders.Orders(ctx, c, q)
-}
-
-// PutOrder creates an order, or changes the one that has the id or source id of the request.
-func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
-	return e.orders.PutOrder(ctx, c, req)
-}
-
-// Redemption returns a redemption, rollback or return by ID. The read is linearizable.
-func (e *Engine) Redemption(ctx context.Context, c Call, id string) (*wire.RedemptionEntry, error) {
-	return e.orders.Redemption(ctx, c, id)
-}
-
-// Return records returned items, reports the customer's refund, and atomically credits gift cards
-// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
-// order without refunding anything twice.
-//
-// Amounts are computed from stored records, and the shard accepts them only if no other return has
-// intervened.
-func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
-	return e.orders.Return(ctx, c, id, req)
-}
-
-// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
-// back a parent reverses all its children. Without an idempotency key, a retry fails with
-// already_rolled_back.
-func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
-	return e.orders.Rollback(ctx, c, id, req)
-}
-
-// Rollbacks is Rollback with a result for each reversed redemption.
-func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
-	return e.orders.Rollbacks(ctx, c, id, req)
-}
-
-// UpdateOrder applies a partial update. Metadata is merged by key.
-func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
-	return e.orders.UpdateOrder(ctx, c, ref, req)
-}
-
-// ActivityQuery filters a customer's activity.
-type ActivityQuery = publications.ActivityQuery
-
-// PublicationQuery filters code assignments. Empty fields match everything.
-type PublicationQuery = publications.PublicationQuery
-
-// WalletQuery filters the codes of a customer.
-type WalletQuery = publications.WalletQuery
-
-// Activities lists a customer's actions and their effects.
-func (e *Engine) Activities(ctx context.Context, c Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
-	return e.publications.Activities(ctx, c, ref, q)
-}
-
-// Publications lists code assignments. Declined ones are not recorded.
-func (e *Engine) Publications(ctx context.Context, c Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
-	return e.publications.Publications(ctx, c, q)
-}
-
-// Publish assigns one or more codes to a customer.
-func (e *Engine) Publish(ctx context.Context, c Call, req *wire.PublicationCreate) (*wire.Publication, error) {
-	return e.publications.Publish(ctx, c, req)
-}
-
-// Redeemables lists the codes that a customer has, the newest first.
-func (e *Engine) Redeemables(ctx context.Context, c Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
-	return e.publications.Redeemables(ctx, c, ref, q)
-}
-
-// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
-// independently, with the same checks as a redemption.
-func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
-	return e.qualification.Qualify(ctx, c, req)
-}
-
-// StorePromotions selects the automatic discounts of a store sale, largest first and at most one
-// tier per campaign. A tier is added if it lowers the total and displaces neither an earlier tier
-// nor a card. It can displace a discount code that saves less.
-func (e *Engine) StorePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	return e.qualification.StorePromotions(ctx, c, req)
-}
-
-// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
-// independently.
-func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	return e.qualification.ValidatePromotions(ctx, c, req)
-}
-
-// Answered receives the result of an asynchronous redemption.
-type Answered = redemption.Answered
-
-// BeyondLimitQuery filters the list of over-limit sales.
-type BeyondLimitQuery = redemption.BeyondLimitQuery
-
-// ErrPanic is passed to Answered where Redeem would panic. The outcome is unknown.
-var ErrPanic = redemption.ErrPanic
-
-// Wave is a set of requests that arrived together. It must be ended.
-type Wave = redemption.Wave
-
-// BeginWave marks the arrival of several requests. RedeemLater batches their writes until the wave
-// ends, so end it promptly.
-func (e *Engine) BeginWave() Wave {
-	return e.redemption.BeginWave()
-}
-
-// BeyondLimit lists the amounts that offline sales granted but that could not be redeemed.
-func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
-	return e.redemption.BeyondLimit(ctx, c, q)
-}
-
-// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
-// other orders in between. ref is an ID or source ID. It fills out on success.
-func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
-	return e.redemption.ChangeOrder(ctx, c, ref, req, out)
-}
-
-// EndSession releases all of a session's reservations. It succeeds even if there are none.
-func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
-	return e.redemption.EndSession(ctx, c, key)
-}
-
-// Explain traces every check of a redemption with its actual and expected values, at the current or
-// requested time. It writes nothing.
-func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
-	return e.redemption.Explain(ctx, c, req)
-}
-
-// PromotionTier returns a tier by ID. The read is linearizable.
-func (e *Engine) PromotionTier(ctx context.Context, c Call, id string) (*wire.PromotionTier, error) {
-	return e.redemption.PromotionTier(ctx, c, id)
-}
-
-// Prospect reports a code's purchase requirements and any decline reason that is independent of
-// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
-// skipped if customer is "".
-func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
-	return e.redemption.Prospect(ctx, c, id, customer)
-}
-
-// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
-func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	return e.redemption.Redeem(ctx, c, req, out)
-}
-
-// RedeemBatch redeems up to wire.BatchMax independent items and returns their results in order.
-// Each shard's commands share as few log entries as possible. A repeated key replays the first
-// outcome.
-func (e *Engine) RedeemBatch(ctx context.Context, c Call, req *wire.BatchRequest, out *wire.BatchResponse) error {
-	return e.redemption.RedeemBatch(ctx, c, req, out)
-}
-
-// RedeemLater is an asynchronous Redeem that avoids parking a goroutine, whose stack and buffers
-// would go cold in the CPU cache.
-//
-// If isLater is false, the result is in out or err and the callback is not called; that is always
-// so when no log write is needed. Otherwise the engine owns req and out until it calls the
-// callback.
-func (e *Engine) RedeemLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
-	return e.redemption.RedeemLater(ctx, c, req, out, to)
-}
-
-// ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation
-// has expired.
-func (e *Engine) ReleaseSession(ctx context.Context, c Call, code, key string) error {
-	return e.redemption.ReleaseSession(ctx, c, code, key)
-}
-
-// ReserveLater is Validate without waiting for a reservation's log write. The callback receives the
-// result exactly once, possibly before ReserveLater returns. Until then the engine owns req and out.
-// out points into reused memory, and is valid only during the callback.
-func (e *Engine) ReserveLater(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to Answered) {
-	e.redemption.ReserveLater(ctx, c, req, out, to)
-}
-
-// UpdateBeyondLimit marks an over-limit sale as open or resolved.
-func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
-	return e.redemption.UpdateBeyondLimit(ctx, c, id, req)
-}
-
-// Validate returns the result that redeeming the request would have now. It guarantees nothing for
-// later unless the request has a session, which reserves the applicable codes.
-func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
-	return e.redemption.Validate(ctx, c, req, out)
-}
-
-// ValidateBorrowed is Validate for a caller that encodes the response in use and keeps no part of it.
-// out points into reused memory, and is valid only until use returns.
-func (e *Engine) ValidateBorrowed(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error {
-	return e.redemption.ValidateBorrowed(ctx, c, req, out, use)
-}
-
-// ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.
-func (e *Engine) ValidateTier(ctx context.Context, c Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
-	return e.redemption.ValidateTier(ctx, c, id, req)
-}
-
-// ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
-func (e *Engine) ValidateVoucher(ctx context.Context, c Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
-	return e.redemption.ValidateVoucher(ctx, c, code, req)
-}
-
-// Picture renders a code as an image. id comes from the image URL and may end in .png or .svg.
-func (e *Engine) Picture(id string) (image []byte, contentType string, err error) {
-	return e.render.Picture(id)
-}
-
-// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole
-// project.
-type LiabilityQuery = reports.LiabilityQuery
-
-// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
-type OverviewQuery = reports.OverviewQuery
-
-// OwedCardsQuery selects the gift cards that had a balance at a given time.
-type OwedCardsQuery = reports.OwedCardsQuery
-
-// RefusalCountQuery filters decline counts. Empty fields match everything.
-type RefusalCountQuery = reports.RefusalCountQuery
-
-// RefusalQuery filters recent declines. Empty fields match everything.
-type RefusalQuery = reports.RefusalQuery
-
-// ReportQuery selects the dates From through To, such as 2027-01-31, in the project's time zone. To
-// defaults to today, and From to a span of 30 days.
-type ReportQuery = reports.ReportQuery
-
 // CampaignLive returns live campaign statistics, per second for the last few minutes.
 func (e *Engine) CampaignLive(ctx context.Context, c Call, ref string) (*wire.CampaignLive, error) {
 	return e.reports.CampaignLive(ctx, c, ref)
-}
-
-// CampaignOverview reports campaign progress, listing running campaigns that need attention first.
-// It reads counters for all running campaigns, but per-minute totals only for those on the page or
-// near a limit.
-func (e *Engine) CampaignOverview(ctx context.Context, c Call, q OverviewQuery) (*wire.CampaignOverview, error) {
-	return e.reports.CampaignOverview(ctx, c, q)
-}
-
-// CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
-func (e *Engine) CampaignReport(ctx context.Context, c Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
-	return e.reports.CampaignReport(ctx, c, ref, q)
-}
-
-// CampaignSummary counts a campaign's codes and redemptions, as of the views. Limit usage and
-// reservations are current.
-func (e *Engine) CampaignSummary(ctx context.Context, c Call, ref string) (*wire.CampaignSummary, error) {
-	return e.reports.CampaignSummary(ctx, c, ref)
-}
-
-// CampaignTotals is CampaignSummary in Voucherify's format.
-func (e *Engine) CampaignTotals(ctx context.Context, c Call, ref string) (*wire.CampaignTotals, error) {
-	return e.reports.CampaignTotals(ctx, c, ref)
-}
-
-// DaySums totals a day's redemptions, sales and rollbacks by store and register, in the project's
-// time zone. date has the form 2026-11-30; "" means today.
-func (e *Engine) DaySums(ctx context.Context, c Call, date string) (*wire.DaySums, error) {
-	return e.reports.DaySums(ctx, c, date)
-}
-
-// DiscountCosts reports discount costs by campaign for a date range, including all previously
-// acknowledged writes.
-func (e *Engine) DiscountCosts(ctx context.Context, c Call, q ReportQuery) (*wire.DiscountCosts, error) {
-	return e.reports.DiscountCosts(ctx, c, q)
-}
-
-// EventsFrom returns the cursor before the first event at or after a time.
-func (e *Engine) EventsFrom(ctx context.Context, c Call, at wire.Time) (string, error) {
-	return e.reports.EventsFrom(ctx, c, at)
-}
-
-// EventsNow returns the cursor after every event acknowledged before the call.
-func (e *Engine) EventsNow(ctx context.Context, c Call) (string, error) {
-	return e.reports.EventsNow(ctx, c)
-}
-
-// Find returns the objects that match text, best match first.
-func (e *Engine) Find(ctx context.Context, c Call, text string) (*wire.List[wire.Found], error) {
-	return e.reports.Find(ctx, c, text)
-}
-
-// Liability reports the opening and closing gift card liability and the movements in between. A
-// report that ends in the past is final. An open-ended one includes every write acknowledged before
-// the call.
-func (e *Engine) Liability(ctx context.Context, c Call, q LiabilityQuery) (*wire.Liability, error) {
-	return e.reports.Liability(ctx, c, q)
 }
 
 // Nodes returns each node's health and whether the cluster can do without it. It works without a
 // leader.
 func (e *Engine) Nodes(ctx context.Context, c Call) (*wire.List[wire.Node], error) {
 	return e.reports.Nodes(ctx, c)
-}
-
-// OwedCards lists cards with a balance at a given time, newest first. Their total equals the
-// closing balance of Liability.
-func (e *Engine) OwedCards(ctx context.Context, c Call, q OwedCardsQuery) (*wire.OwedCards, error) {
-	return e.reports.OwedCards(ctx, c, q)
-}
-
-// OwedCardsCSV streams all of OwedCards in constant memory.
-func (e *Engine) OwedCardsCSV(ctx context.Context, c Call, q OwedCardsQuery, w io.Writer) error {
-	return e.reports.OwedCardsCSV(ctx, c, q, w)
-}
-
-// Preflight previews a campaign or a change to it: potential cost, guessability of codes and
-// overlapping offers. Sample carts are evaluated like redemptions at the campaign's start. It
-// writes nothing.
-func (e *Engine) Preflight(ctx context.Context, c Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
-	return e.reports.Preflight(ctx, c, ref, req)
-}
-
-// Redemptions lists matching redemptions, and rollbacks if the query requests them.
-func (e *Engine) Redemptions(ctx context.Context, c Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
-	return e.reports.Redemptions(ctx, c, q)
 }
 
 // RefusalCounts counts declines across nodes. The result includes the retained time range, the
@@ -2280,103 +3973,71 @@ func (e *Engine) Refusals(ctx context.Context, c Call, q RefusalQuery) (*wire.Li
 	return e.reports.Refusals(ctx, c, q)
 }
 
-// TestValidationRule evaluates a rule or draft against the given orders or recently redeemed ones.
-// It treats the rule's counters as zero and writes nothing.
-func (e *Engine) TestValidationRule(ctx context.Context, c Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
-	return e.reports.TestValidationRule(ctx, c, id, req)
+// CustomerDevice returns the device token that a browser stores after signing in with email. See
+// Shopper.
+func (e *Engine) CustomerDevice(email string) string {
+	return e.access.CustomerDevice(email)
 }
 
-// TillDay returns today's totals for the caller's register, even if it is closed. Without a
-// register, a team member gets their own totals and an API key gets no rows.
-func (e *Engine) TillDay(ctx context.Context, c Call) (*wire.DaySums, error) {
-	return e.reports.TillDay(ctx, c)
+// Denied records an authentication failure for appID, or an authorization failure for caller, that
+// occurred outside the engine. It does not retain appID.
+func (e *Engine) Denied(appID []byte, caller Caller) {
+	e.access.Denied(appID, caller)
 }
 
-// Timeline lists everything that happened to a code.
-func (e *Engine) Timeline(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Event], error) {
-	return e.reports.Timeline(ctx, c, code, p)
+// PublicAddress returns the public URL of path, as used in emails.
+func (e *Engine) PublicAddress(path string) string {
+	return e.access.PublicAddress(path)
 }
 
-// VoucherRedemptions lists the redemptions and rollbacks of one code.
-func (e *Engine) VoucherRedemptions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.RedemptionEntry], error) {
-	return e.reports.VoucherRedemptions(ctx, c, code, p)
+// RedemptionRefused counts a redemption rejected with the given error key before it reached the
+// engine.
+func (e *Engine) RedemptionRefused(key string) {
+	e.access.RedemptionRefused(key)
 }
 
-// WeekOverview compares the project's current week with the previous one, as of the views.
-func (e *Engine) WeekOverview(ctx context.Context, c Call) (*wire.WeekOverview, error) {
-	return e.reports.WeekOverview(ctx, c)
+// RepeatBy sets the function that applies approved changes. They wait until it is set.
+func (e *Engine) RepeatBy(by Repeater) {
+	e.access.RepeatBy(by)
 }
 
-// AddVoucher issues one code of a campaign.
-func (e *Engine) AddVoucher(ctx context.Context, c Call, campaign, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
-	return e.vouchers.AddVoucher(ctx, c, campaign, code, req)
+// SendsMail reports whether email is available. Features that need it should be hidden otherwise.
+func (e *Engine) SendsMail() bool {
+	return e.access.SendsMail()
 }
 
-// CampaignTransactions lists the combined ledger of a campaign's cards. Other vouchers have no
-// ledger.
-func (e *Engine) CampaignTransactions(ctx context.Context, c Call, campaign string, p Page) (*wire.List[wire.Transaction], error) {
-	return e.vouchers.CampaignTransactions(ctx, c, campaign, p)
+// ServesAt sets the public URL to use if Config.PublicURL is empty.
+func (e *Engine) ServesAt(url string) {
+	e.access.ServesAt(url)
 }
 
-// ChangeBalance credits or debits a gift or loyalty card. A source ID takes precedence over the
-// idempotency header, so a retry with a fresh header does not move the money twice (P3).
-func (e *Engine) ChangeBalance(ctx context.Context, c Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
-	return e.vouchers.ChangeBalance(ctx, c, ref, req)
+// UseMailer replaces the mailer set by Config.Mail. In-flight emails use the previous one.
+func (e *Engine) UseMailer(m Mailer) {
+	e.access.UseMailer(m)
 }
 
-// CreateVoucher issues a voucher, generating the code if it is empty.
-func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
-	return e.vouchers.CreateVoucher(ctx, c, code, req)
+// Default returns a Call with full access to the default project, for embedding programs.
+func (e *Engine) Default() Call {
+	return e.campaigns.Default()
 }
 
-// DeleteVoucher deletes a code, keeping its redemptions.
-func (e *Engine) DeleteVoucher(ctx context.Context, c Call, ref string) error {
-	return e.vouchers.DeleteVoucher(ctx, c, ref)
+// CarryOut sets the executor of queued commands, which wait until it is called.
+func (e *Engine) CarryOut(by Carrier) {
+	e.events.CarryOut(by)
 }
 
-// EndPINWait lifts a card's PIN lockout and resets its failure count.
-func (e *Engine) EndPINWait(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
-	return e.vouchers.EndPINWait(ctx, c, ref)
+// BeginWave marks the arrival of several requests. RedeemLater batches their writes until the wave
+// ends, so end it promptly.
+func (e *Engine) BeginWave() Wave {
+	return e.redemption.BeginWave()
 }
 
-// FreeKeptCodes makes codes reserved for an export assignable again.
-func (e *Engine) FreeKeptCodes(ctx context.Context, c Call, campaign, id string) error {
-	return e.vouchers.FreeKeptCodes(ctx, c, campaign, id)
+// ExportLink verifies a download token. The returned caller must be used only to read that export.
+func (e *Engine) ExportLink(id, token string) (Caller, bool) {
+	return e.bulk.ExportLink(id, token)
 }
 
-// KeptCodes reports a campaign's available codes, their potential cost, and the codes reserved for
-// exports.
-func (e *Engine) KeptCodes(ctx context.Context, c Call, campaign string) (*wire.KeptCodes, error) {
-	return e.vouchers.KeptCodes(ctx, c, campaign)
-}
-
-// PointsExpiration lists a card's points by expiration, earliest first.
-func (e *Engine) PointsExpiration(ctx context.Context, c Call, program, ref string, p Page) (*wire.List[wire.PointsBucket], error) {
-	return e.vouchers.PointsExpiration(ctx, c, program, ref, p)
-}
-
-// SetVoucherEnabled enables or disables a code. The change applies to every later redemption (P7).
-func (e *Engine) SetVoucherEnabled(ctx context.Context, c Call, ref string, on bool) (*wire.Voucher, error) {
-	return e.vouchers.SetVoucherEnabled(ctx, c, ref, on)
-}
-
-// Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
-func (e *Engine) Transactions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Transaction], error) {
-	return e.vouchers.Transactions(ctx, c, code, p)
-}
-
-// UpdateVoucher applies a partial update. Metadata is merged by key.
-func (e *Engine) UpdateVoucher(ctx context.Context, c Call, ref string, req *wire.VoucherUpdate) (*wire.Voucher, error) {
-	return e.vouchers.UpdateVoucher(ctx, c, ref, req)
-}
-
-// Voucher returns a code by text or ID. The read is linearizable.
-func (e *Engine) Voucher(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
-	return e.vouchers.Voucher(ctx, c, ref)
-}
-
-// Vouchers lists codes in order of creation, of the project, a campaign or a
-// holder.
-func (e *Engine) Vouchers(ctx context.Context, c Call, q VoucherQuery) (*wire.List[wire.Voucher], error) {
-	return e.vouchers.Vouchers(ctx, c, q)
+// Picture renders a code as an image. id comes from the image URL and may end in .png or .svg.
+func (e *Engine) Picture(id string) (image []byte, contentType string, err error) {
+	return e.render.Picture(id)
 }

@@ -3,7 +3,6 @@ package test
 import (
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -143,7 +142,7 @@ func (s *simulation) catchUp() {
 			p := s.processOf(n)
 			call := p.campaigns.Default()
 
-			return errors.Join(p.core.AwaitReadIndex(ctx, &call, p.core.CatLog), p.core.SyncShards(ctx, &call))
+			return p.core.Barrier(ctx, &call)
 		})
 	}
 }

@@ -101,7 +101,7 @@ func (p *Service) Ask(ctx context.Context, c core.Call) error {
 
 // AskForFile requests approval to export a campaign's available codes.
 func (p *Service) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequest) (*wire.Request, error) {
-	m, err := p.vouchers.CampaignForExport(ctx, &c, req.CampaignID, core.RoleUser)
+	m, err := p.domain.FindCampaign(ctx, &c, req.CampaignID, core.RoleUser)
 	if err == nil && req.KeepCodes {
 		err = vouchers.CheckReservable(&c, m)
 	}

@@ -31,7 +31,8 @@ func (p *Service) authenticate(appID, token []byte, class catalog.KeyClass) (cor
 // keyWait bounds the wait for an unknown key, which another node may have just created.
 const keyWait = 250 * time.Millisecond
 
-// catchUp is CatalogAdvanced with a timeout of keyWait. MayDeny reports a failure.
+// catchUp waits up to keyWait for a current catalog, and reports whether it is newer than v. MayDeny
+// reports a failure.
 func (p *Service) catchUp(v catalog.View) bool {
 	if p.core.IsStandalone() {
 		return false

@@ -89,7 +89,27 @@ func (p *Service) bearerCaller(v catalog.View, b []byte) (core.Caller, bool) {
 	if k == nil || p.isRevoked(v, k.Project, b) {
 		return core.Caller{}, false
 	}
-	return p.caller(v, k, secret, catalog.ServerKey)
+
+	caller, ok := p.caller(v, k, secret, catalog.ServerKey)
+	if ok && !p.core.IsStandalone() {
+		core.CallerState(&caller).Bearer = &acceptedBearer{access: p, token: b, project: k.Project, catalogIndex: v.Index()}
+	}
+
+	return caller, ok
+}
+
+// acceptedBearer is a token that was checked before the barrier, on a node that may have missed its
+// revocation.
+type acceptedBearer struct {
+	access       *Service
+	token        []byte
+	project      uint32
+	catalogIndex uint64
+}
+
+// IsRevoked repeats the check on a later view.
+func (b *acceptedBearer) IsRevoked(v catalog.View) bool {
+	return v.Index() != b.catalogIndex && b.access.isRevoked(v, b.project, b.token)
 }
 
 // verifyBearer returns a valid token's key and issuing secret, or nil.

@@ -45,7 +45,7 @@ func (p *Service) RevokeToken(ctx context.Context, c core.Call, token string) er
 		return core.Replication(&c, err)
 	}
 	mark := bearerFingerprint(b)
-	return p.updateRevocations(ctx, &c, mark, func(ends *revocationBucket) error {
+	return p.updateRevocations(ctx, &c, mark, catalog.ProjectFence, func(ends *revocationBucket) error {
 		ends.Marks[mark] = bearerExpiry(b)
 		return nil
 	})

@@ -133,7 +133,7 @@ func (p *Service) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*c
 	if p.core.Host.Failed() {
 		return nil, core.Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
-	if err := p.core.AwaitReadIndex(ctx, c, p.core.CatLog); err != nil {
+	if err := p.core.Barrier(ctx, c); err != nil {
 		return nil, err
 	}
 	return p.portalCall(c, s)

@@ -59,7 +59,7 @@ func (p *Service) isPortalTokenRevoked(v catalog.View, in *core.PortalClaims) bo
 // revokePortalToken revokes a token. It fails if the token is already revoked, so only one request succeeds.
 func (p *Service) revokePortalToken(ctx context.Context, c *core.Call, in *core.PortalClaims) error {
 	key := markKey(in.Mark)
-	return p.updateRevocations(ctx, c, key, func(b *revocationBucket) error {
+	return p.updateRevocations(ctx, c, key, catalog.NoFence, func(b *revocationBucket) error {
 		if _, ended := b.Marks[key]; ended {
 			return core.Fail(c, wire.KeyUnauthorized, "The link was already used, or the session has ended")
 		}
@@ -71,14 +71,14 @@ func (p *Service) revokePortalToken(ctx context.Context, c *core.Call, in *core.
 // revokeCustomerTokens revokes all tokens issued to the customer so far.
 func (p *Service) revokeCustomerTokens(ctx context.Context, c *core.Call, in *core.PortalClaims) error {
 	key := customerKey(in.ID)
-	return p.updateRevocations(ctx, c, key, func(b *revocationBucket) error {
+	return p.updateRevocations(ctx, c, key, catalog.NoFence, func(b *revocationBucket) error {
 		b.Before[key] = p.core.Clock.UnixMilli()
 		return nil
 	})
 }
 
 // updateRevocations updates the bucket for key, rerunning edit on conflict.
-func (p *Service) updateRevocations(ctx context.Context, c *core.Call, key string, edit func(*revocationBucket) error) error {
+func (p *Service) updateRevocations(ctx context.Context, c *core.Call, key string, fence catalog.FenceScope, edit func(*revocationBucket) error) error {
 	for range core.EditAttemptsMax {
 		now := p.core.Clock.UnixMilli()
 		d, stored := p.loadRevocations(p.core.Catalog.View(), c.Caller.Project, key)
@@ -97,13 +97,17 @@ func (p *Service) updateRevocations(ctx context.Context, c *core.Call, key strin
 		if err != nil {
 			return core.AsWire(c, err)
 		}
-		put := &catalog.PutDocument{Project: c.Caller.Project, Kind: catalog.DocumentPortalEnds, Key: key[:revocationPrefixLen], Body: text}
+		put := &catalog.PutDocument{Project: c.Caller.Project, Kind: catalog.DocumentPortalEnds, Key: key[:revocationPrefixLen], Body: text, Fence: fence}
 		if d != nil {
 			put.Document, put.Basis = d.Ordinal, d.Version
 		}
 		keyless := *c
 		keyless.Key = ""
-		if _, err = p.core.ChangeCatalog(ctx, &keyless, core.OpPortalRevocation, put, put); !core.IsReevaluate(err) && !core.IsKey(err, wire.KeyDuplicateFound) {
+		reply, err := p.core.ChangeCatalog(ctx, &keyless, core.OpPortalRevocation, put, put)
+		if err == nil {
+			return p.core.RaiseFence(ctx, c, reply.Fence)
+		}
+		if !core.IsWriteConflict(err) {
 			return err
 		}
 	}

@@ -67,8 +67,18 @@ const tokenSeparator = "."
 // StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
 // before calling methods with it.
 func (e *Service) StaffCaller(token []byte) (core.Caller, bool) {
-	id, secret, _ := strings.Cut(string(token), tokenSeparator)
 	v := e.core.Catalog.View()
+
+	caller, ok := e.sessionCaller(v, token)
+	if !ok && e.catchUp(v) {
+		return e.sessionCaller(e.core.Catalog.View(), token)
+	}
+
+	return caller, ok
+}
+
+func (e *Service) sessionCaller(v catalog.View, token []byte) (core.Caller, bool) {
+	id, secret, _ := strings.Cut(string(token), tokenSeparator)
 	p, _ := v.ProjectByRef(domain.DefaultProject)
 	if p == nil || !p.Active {
 		return core.Caller{}, false

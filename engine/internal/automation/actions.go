@@ -18,7 +18,7 @@ type recordedAction struct {
 	shard.Deed
 }
 
-// findAction returns the named action, or nil. It reads local state; see SyncMessages.
+// findAction returns the named action, or nil. It reads local state; see Core.Barrier.
 func (p *project) findAction(name string) (*recordedAction, error) {
 	d := new(recordedAction)
 	if found, err := p.redemption.FindMessage(&p.call, p.core.SystemMessage(p.ordinal, name), &d.rec); !found {

@@ -23,7 +23,7 @@ func (p *project) followPaid(ctx context.Context, a *automations) error {
 		if on.Days > 0 && p.now() < rec.Stamp+on.Days*(24*time.Hour).Milliseconds() {
 			return errLater
 		}
-		if err := p.redemption.SyncMessages(ctx, &p.call); err != nil {
+		if err := p.core.Barrier(ctx, &p.call); err != nil {
 			return err
 		}
 		o, err := p.orderState.FindOrder(ctx, &p.call, p.settings(), p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))

@@ -204,7 +204,7 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 
 // prepare makes newly enabled automations skip everything up to now.
 func (p *project) prepare(ctx context.Context, started []string) error {
-	if err := p.redemption.SyncMessages(ctx, &p.call); err != nil {
+	if err := p.core.Barrier(ctx, &p.call); err != nil {
 		return err
 	}
 	if err := p.ensureCursors(ctx, p.ordinal, mailsCursor); err != nil {

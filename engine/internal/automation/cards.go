@@ -59,7 +59,7 @@ type card struct {
 
 // cardsOf loads an order by ID or source ID, with its cards' current state.
 func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, []*card, error) {
-	if err := p.redemption.SyncMessages(ctx, c); err != nil {
+	if err := p.core.Barrier(ctx, c); err != nil {
 		return nil, nil, err
 	}
 	o, err := p.orderState.FindOrder(ctx, c, p.settings(), ref)

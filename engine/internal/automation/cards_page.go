@@ -96,9 +96,6 @@ func (s *Service) CardPage(ctx context.Context, name, languages string) (html st
 	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.reports.CardPageName(id, n-1))) == 0 {
 		return "", missing
 	}
-	if err := s.redemption.SyncMessages(ctx, &anonymous); err != nil {
-		return "", err
-	}
 	var first shard.Record
 	if ok, err := domain.Event(s.core.ShardOf(id.Slot), id, &first); !ok {
 		return "", cmp.Or(domain.WireError(&anonymous, err), error(missing))

@@ -85,7 +85,7 @@ func (s *Service) authorizeReplacement(ctx context.Context, c *core.Call) error 
 	if err := s.core.VersionFor(ctx, shard.TransferVersion); err != nil {
 		return core.Replication(c, err)
 	}
-	return s.redemption.SyncMessages(ctx, c)
+	return nil
 }
 
 // lostCard loads a gift card and its successors. The card is read last, so a concurrent transfer

@@ -63,7 +63,7 @@ func (p *project) scanCustomers(ctx context.Context, a *automations) error {
 			return nil
 		}
 	}
-	if err := errors.Join(p.redemption.SyncMessages(ctx, &p.call), p.customers.AwaitViews(ctx)); err != nil {
+	if err := errors.Join(p.core.Barrier(ctx, &p.call), p.customers.AwaitViews(ctx)); err != nil {
 		return err
 	}
 	page, err := p.domain.Views.List(views.ListQuery{Kind: views.Customers, Project: p.ordinal, After: d.After, Limit: customerPageSize})

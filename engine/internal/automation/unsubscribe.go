@@ -25,9 +25,6 @@ func (s *Service) StopPage(ctx context.Context, name, languages string, stops bo
 	if err := s.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return "", err
 	}
-	if err := s.redemption.SyncMessages(ctx, &c); err != nil {
-		return "", err
-	}
 	state := s.core.ShardOf(id.Slot).State
 	project, exists := state.CustomerProject(state.Lead(id))
 	template := mails.StoppedPage

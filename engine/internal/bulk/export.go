@@ -206,6 +206,9 @@ func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
 		return core.Caller{}, false
 	}
 	d := e.core.Catalog.View().Document(binary.BigEndian.Uint32(b))
+	if d == nil && e.core.TryBarrier() {
+		d = e.core.Catalog.View().Document(binary.BigEndian.Uint32(b))
+	}
 	if d == nil || d.Kind != catalog.DocumentExport || d.ID != id {
 		return core.Caller{}, false
 	}

@@ -26,7 +26,7 @@ func (b *Bulk) selectUnassigned(ctx context.Context, c *core.Call, x *exportCont
 	if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
 		return core.Replication(c, err)
 	}
-	m, err := b.vouchers.CampaignForExport(ctx, c, req.Parameters.CampaignID, core.RoleUser)
+	m, err := b.domain.FindCampaign(ctx, c, req.Parameters.CampaignID, core.RoleUser)
 	if err != nil {
 		return err
 	}

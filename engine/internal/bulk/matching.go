@@ -306,6 +306,9 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 	}
 	c.Key = ""
 	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
+		if err := b.core.Barrier(ctx, &c); err != nil {
+			return err
+		}
 		_, l, err := b.domain.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
 		if err != nil {
 			return err

@@ -44,9 +44,6 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	if job.Kind == wire.AsyncVouchersMatching {
 		return b.undoMatching(ctx, &c, job)
 	}
-	if err := b.core.AwaitShards(ctx, &c); err != nil {
-		return nil, err
-	}
 	list, into := io.Pipe()
 	created, maker := make(chan int64, 1), makerOf(job)
 	go func() {
@@ -166,6 +163,9 @@ func (b *Bulk) undoRow(c *core.Call, row []byte) (r parsedRow, err error) {
 
 // deleteUnused deletes an unused code, ignoring missing codes.
 func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error {
+	if err := b.core.Barrier(ctx, c); err != nil {
+		return err
+	}
 	r, l, err := b.domain.FindToChange(ctx, c, id, shard.KindDelete, coupon.Hash{})
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil

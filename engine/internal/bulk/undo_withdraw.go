@@ -188,7 +188,7 @@ func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error
 // withdrawAll idempotently withdraws or reinstates codes.
 func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal, restore bool) error {
 	c := core.SystemCall(project)
-	if err := b.core.AwaitShards(ctx, &c); err != nil {
+	if err := b.core.Barrier(ctx, &c); err != nil {
 		return err
 	}
 	var sent sync.WaitGroup

@@ -64,9 +64,6 @@ func (svc *Service) BranchBudgets(ctx context.Context, c core.Call, campaign str
 		return nil, err
 	}
 	v, g := svc.core.Catalog.View(), svc.core.Shards[0] // these limits require a single shard
-	if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
-		return nil, err
-	}
 	zone, out := svc.domain.ZoneOf(domain.ProjectOf(&c, v), m), lists.EmptyList[wire.BranchBudget](wire.ListData)
 	svc.redemption.AdvancePeriods(ctx, &c, g, m, zone)
 	add := func(id, name string) {

@@ -8,27 +8,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Admit starts every API method. It checks the caller's role and store, and waits for a catalog
-// read index.
+// Admit starts every API method, also when background work calls it. It checks the caller's role and
+// store after the barrier. Only a read may be stale.
 func (co *Core) Admit(ctx context.Context, c *Call, role string) error {
 	if err := co.Allow(c, role); err != nil {
 		return err
 	}
-	if err := co.AwaitReadIndex(ctx, c, co.CatLog); err != nil {
-		return err
-	}
-	return co.checkBranch(c)
-}
 
-// AwaitReadIndex makes subsequent reads of log linearizable (P1), unless the call allows stale reads.
-func (co *Core) AwaitReadIndex(ctx context.Context, c *Call, log Readable) error {
-	if c.Stale {
-		return nil
+	if c.Stale && role == RoleUser {
+		c.Stale = false
 	}
-	if _, err := log.ReadIndex(ctx); err != nil {
-		return Replication(c, err)
+
+	if !c.Stale {
+		if err := co.Barrier(ctx, c); err != nil {
+			return err
+		}
 	}
-	return nil
+
+	return co.checkBranch(c)
 }
 
 // DataAge returns how stale a read with Call.Stale may be. known is false until the node has caught
@@ -42,20 +39,11 @@ func (co *Core) DataAge() (oldest time.Duration, known bool) {
 	return oldest, known
 }
 
-// CatalogAdvanced waits for a read index and reports whether the catalog has advanced past v. Redemptions
-// and sign-ins call it only before rejecting; fences protect their successes.
-func (co *Core) CatalogAdvanced(ctx context.Context, v catalog.View) bool {
-	if co.IsStandalone() {
-		return false
-	}
-	return co.Freshness.Confirm(ctx) == nil && co.Catalog.View().Index() != v.Index()
-}
-
 // Allow checks the role and that the node has not failed, without reading the catalog.
 // Authentication and the project fence reject revoked keys and disabled projects.
 func (co *Core) Allow(c *Call, role string) error {
 	if co.Host.Failed() {
-		return Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
+		return failedNodeError(c)
 	}
 	if RoleRank(c.Caller.Role) < RoleRank(role) {
 		return Fail(c, wire.KeyForbidden, "This requires an API key with the role "+role)
@@ -63,12 +51,13 @@ func (co *Core) Allow(c *Call, role string) error {
 	return nil
 }
 
-// MayEvaluate is Core.Allow for requests evaluated against the local catalog, which must be
-// recently confirmed.
-func (co *Core) MayEvaluate(ctx context.Context, c *Call, role string) error {
-	if co.Freshness != nil && !co.Freshness.isFresh(ctx) {
-		return co.NoQuorumError(c)
-	}
+// failedNodeError is the response to every request after a fail-stop.
+func failedNodeError(c *Call) error {
+	return Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
+}
+
+// MayEvaluate is Core.Allow for requests that may have to read the archive.
+func (co *Core) MayEvaluate(c *Call, role string) error {
 	if err := co.Allow(c, role); err != nil {
 		return err
 	}
@@ -92,6 +81,9 @@ func AllowedAt(c *Call, v catalog.View, now int64) error {
 	}
 	k := v.Key(c.Caller.Key)
 	if k == nil || !k.Open(now) || CallerState(&c.Caller).Token != 0 && !k.Holds(CallerState(&c.Caller).Token, now) {
+		return Fail(c, wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
+	}
+	if bearer := CallerState(&c.Caller).Bearer; bearer != nil && bearer.IsRevoked(v) {
 		return Fail(c, wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
 	return nil
@@ -120,26 +112,6 @@ func (co *Core) CheckWritable(c *Call) error {
 		return Fail(c, wire.KeyDiskFull, co.Condition.WhyJobsWait())
 	}
 	return nil
-}
-
-// SyncShards makes subsequent reads of every shard linearizable, even if the call allows stale reads.
-func (co *Core) SyncShards(ctx context.Context, c *Call) error {
-	for _, g := range co.Shards {
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return Replication(c, err)
-		}
-	}
-
-	return nil
-}
-
-// AwaitShards is AwaitReadIndex for every shard.
-func (co *Core) AwaitShards(ctx context.Context, c *Call) error {
-	if c.Stale {
-		return nil
-	}
-
-	return co.SyncShards(ctx, c)
 }
 
 type Readable interface {

@@ -45,6 +45,8 @@ type callerState struct {
 	// Token identifies the presented token, so that access expires with it. 0 binds only to the
 	// key.
 	Token catalog.TokenMark
+	// Bearer is the presented bearer token, or nil.
+	Bearer interface{ IsRevoked(catalog.View) bool }
 	// Session is the ordinal of the user's session document.
 	Session uint32
 	// Actor overrides the actor for background work; 0 means the caller.
@@ -106,7 +108,7 @@ type Call struct {
 	// replays one that was stacked with others.
 	SingleRedemption bool
 	// Stale allows reading local state without contacting other nodes. Engine.DataAge bounds its
-	// age.
+	// age. It applies to reads, and to validations without a session.
 	Stale bool
 	// Branch is the ID or source ID of the store. A register's store is implied.
 	Branch string

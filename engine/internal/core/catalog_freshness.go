@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Fences do not cover validations, or changes to products, segments and texts. A cluster node
-// therefore evaluates only against a catalog confirmed within the last second, so a partitioned
-// node stops serving stale results.
+// A checkout skips the barrier only on a node whose catalog was confirmed within the last second. A
+// partitioned node then proposes nothing, which would have an unknown outcome. This also bounds what a
+// checkout can miss until the cluster has soft fences.
 
 const (
 	catalogMaxAge          = time.Second
@@ -39,12 +39,9 @@ func (p *CatalogFreshness) Confirm(ctx context.Context) error {
 	return nil
 }
 
-// isFresh reports whether the catalog is fresh enough, confirming it again if necessary.
-func (p *CatalogFreshness) isFresh(ctx context.Context) bool {
-	if time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) <= catalogMaxAge {
-		return true
-	}
-	return p.Confirm(ctx) == nil
+// IsFresh reports whether the catalog was confirmed recently.
+func (p *CatalogFreshness) IsFresh() bool {
+	return time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) <= catalogMaxAge
 }
 
 // NoQuorumError returns the error for a node that cannot confirm its catalog.
@@ -61,7 +58,7 @@ func (p *CatalogFreshness) Run(ctx context.Context) {
 	defer t.Stop()
 	for {
 		once, cancel := context.WithTimeout(ctx, catalogConfirmTimeout)
-		_ = p.Confirm(once) // the next request retries and reports the error
+		_ = p.Confirm(once) // requests then wait for the barrier, which reports the error
 		cancel()
 		select {
 		case <-ctx.Done():

@@ -85,7 +85,7 @@ func (co *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req an
 	if err != nil {
 		return reply, CatalogError(c, err)
 	}
-	return reply, nil
+	return reply, co.fenceOwnChange(ctx, c)
 }
 
 // CatalogHeader returns a header with the caller's key and the fingerprint of req. req must hold

@@ -1,7 +1,7 @@
 // Package core provides the foundation shared by all engine features: callers, node state and the
 // write path. It contains no feature logic.
 //
-//   - C1 After Admit, the caller has the required role and catalog reads are linearizable (P1).
+//   - C1 After Admit, the caller has the required role and reads are linearizable (P1); see Barrier.
 //   - C2 All writes go through Change, ChangeCatalog, Propose or Submit. These keep out commands
 //     that are malformed, unreadable by older nodes or decided by a former leader.
 //   - C3 A fenced change is acknowledged only once every shard rejects earlier evaluations (P7);

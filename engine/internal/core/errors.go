@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/http"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -178,3 +179,10 @@ func withoutPaths(err error) string {
 
 // ErrDryRun stops a dry run at the point where it would write.
 var ErrDryRun = errors.New("a dry run writes nothing")
+
+// IsClientError reports whether err rejects a request for its content, and so can depend on state.
+func IsClientError(err error) bool {
+	e, ok := errors.AsType[*wire.Error](err)
+
+	return ok && e.Code < http.StatusInternalServerError && e.Code != http.StatusTooManyRequests
+}

@@ -14,6 +14,8 @@ import (
 // acknowledged. Pending fences are catalog state, so the catalog leader completes them after a
 // crash.
 
+const savedButUnconfirmed = "The change is saved, but a shard has not confirmed it yet"
+
 // RaiseFence raises f on every shard and marks it done. On error, the fence remains pending and the
 // change's outcome is reported as unknown.
 func (co *Core) RaiseFence(ctx context.Context, c *Call, f catalog.Fence) error {
@@ -22,7 +24,7 @@ func (co *Core) RaiseFence(ctx context.Context, c *Call, f catalog.Fence) error 
 	}
 	if err := co.RaiseShards(ctx, c, f); err != nil {
 		co.KickFences()
-		return Fail(c, wire.KeyOutcomeUnknown, "The change is saved, but a shard has not confirmed it yet")
+		return Fail(c, wire.KeyOutcomeUnknown, savedButUnconfirmed)
 	}
 	_, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, &catalog.FenceDone{Fence: f})
 	if err != nil {

@@ -41,9 +41,6 @@ func (svc *Service) StoreCustomer(ctx context.Context, c *core.Call, req *wire.C
 	}
 	if ch.name.ID != (coupon.ID{}) {
 		ch.create = nil
-		if _, err := ch.group().Log.ReadIndex(ctx); err != nil {
-			return coupon.ID{}, core.Replication(c, err)
-		}
 	}
 	id, err := ch.run(ctx)
 	if core.IsKey(err, wire.KeyNotFound) {
@@ -121,9 +118,6 @@ func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role
 		return nil, err
 	}
 	p := domain.ProjectOf(c, view)
-	if err := svc.core.AwaitReadIndex(ctx, c, svc.core.ShardOf(svc.domain.CustomerName(p, ref).Slot()).Log); err != nil {
-		return nil, err
-	}
 	v := new(shard.CustomerView)
 	if !svc.domain.FindCustomer(p, ref, v) {
 		return nil, core.Missing(c, "customer", ref)
@@ -181,9 +175,6 @@ func (svc *Service) UpdateCustomer(ctx context.Context, c core.Call, ref string,
 		requested: &wire.Customer{ID: ref, Email: req.Email.Value, Phone: req.Phone.Value},
 		edit:      func(now *wire.Customer) { patchCustomer(now, req) }}
 	ch.id = svc.identifyCustomerChange(&c, core.OpPatch, ch.name, requested)
-	if _, err := ch.group().Log.ReadIndex(ctx); err != nil {
-		return nil, core.Replication(&c, err)
-	}
 	id, err := ch.run(ctx)
 	if core.IsKey(err, wire.KeyNotFound) {
 		err = core.Missing(&c, "customer", ref)
@@ -247,9 +238,6 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 	name := svc.domain.CustomerName(domain.ProjectOf(c, svc.core.Catalog.View()), ref)
 	id := svc.identifyCustomerChange(c, core.OpErase, name)
 	g := svc.core.ShardOf(name.Slot())
-	if _, err := g.Log.ReadIndex(ctx); err != nil {
-		return noID, core.Replication(c, err)
-	}
 	if customer, done, err := svc.replayCustomerChange(c, name, shard.KindForget, id); done {
 		if err != nil {
 			return noID, err

@@ -27,9 +27,6 @@ func (svc *Service) MergeCustomers(ctx context.Context, c core.Call, ref string,
 	p := domain.ProjectOf(&c, svc.core.Catalog.View())
 	ch := customerChange{e: svc, c: &c, name: svc.domain.CustomerName(p, ref), mergeFrom: svc.domain.CustomerName(p, req.From), edit: func(*wire.Customer) {}}
 	ch.id = svc.identifyCustomerChange(&c, core.OpMerge, ch.name, []byte(req.From))
-	if _, err := ch.group().Log.ReadIndex(ctx); err != nil {
-		return nil, core.Replication(&c, err)
-	}
 	id, err := ch.run(ctx)
 	switch {
 	case core.IsKey(err, wire.KeyNotFound):

@@ -68,17 +68,6 @@ func (r *CustomerRef) EffectiveID() coupon.ID {
 	return r.ID
 }
 
-// IdentifyCurrent is IdentifyCustomer on state that includes every acknowledged write (P1).
-func (svc *Service) IdentifyCurrent(ctx context.Context, c *core.Call, p *catalog.Project, requested *wire.Customer) (CustomerRef, error) {
-	if requested != nil && !svc.core.IsStandalone() {
-		if err := svc.core.AwaitShards(ctx, c); err != nil {
-			return CustomerRef{}, err
-		}
-	}
-
-	return svc.IdentifyCustomer(c, p, requested)
-}
-
 // IdentifyCustomer resolves a request's customer on this node's state, without writing anything.
 func (svc *Service) IdentifyCustomer(c *core.Call, p *catalog.Project, requested *wire.Customer) (CustomerRef, error) {
 	switch requested = svc.promoteSourceID(p, svc.NormalizeCustomerIDs(requested)); {
@@ -205,32 +194,49 @@ func (r *CustomerRef) Colocate(e *Service, code *core.ShardGroup) {
 // EnsureCustomer creates or updates the customer for a change. A new customer on the code's shard
 // is created by the same command; anything else is written first.
 func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *CustomerRef, code *core.ShardGroup) error {
-	if r.Requested == nil {
-		return nil
+	var match domain.IdentityMatch
+	if done, err := svc.AttachNewCustomer(c, r, code, &match); done {
+		return err
 	}
-	match := r.unmatched
-	r.unmatched = domain.IdentityMatch{}
+
+	return svc.SaveCustomer(ctx, c, r, &match)
+}
+
+// AttachNewCustomer is the part of EnsureCustomer that reads no profile and writes nothing. If done is
+// false, the caller must pass match to SaveCustomer.
+func (svc *Service) AttachNewCustomer(c *core.Call, r *CustomerRef, code *core.ShardGroup, match *domain.IdentityMatch) (done bool, err error) {
+	if r.Requested == nil {
+		return true, nil
+	}
+
+	*match, r.unmatched = r.unmatched, domain.IdentityMatch{}
 	if len(match.Names()) == 0 || r.Group.State.LastSeq() != r.unmatchedSeq {
 		var buf [domain.RequestIdentifiersMax]shard.Name
-		match = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
+		*match = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
 	}
-	if r.ID = match.ID; r.ID == (coupon.ID{}) && r.Group == code {
-		return r.NewCustomer(c, match.Names()) // created in the redemption's own command
+
+	r.ID = match.ID
+	if r.ID != (coupon.ID{}) || r.Group != code {
+		return false, nil
 	}
-	if r.ID == (coupon.ID{}) || r.Requested.HasProfile() && !svc.adoptIfUnchanged(c, r, &match) {
+
+	return true, r.NewCustomer(c, match.Names()) // created in the redemption's own command
+}
+
+// SaveCustomer creates or updates the customer with a command of its own, if the request changes them.
+func (svc *Service) SaveCustomer(ctx context.Context, c *core.Call, r *CustomerRef, match *domain.IdentityMatch) error {
+	if r.ID == (coupon.ID{}) || r.Requested.HasProfile() && !svc.adoptIfUnchanged(c, r, match) {
 		id, err := svc.recordCustomer(ctx, c, r)
 		if err != nil {
 			return err
 		}
 		r.ID = id
 	}
+
 	r.Requested, r.Create = nil, nil
+
 	return nil
 }
-
-// IsUnchanged reports whether EnsureCustomer wrote nothing, because this node already has the
-// requested profile.
-func (r *CustomerRef) IsUnchanged() bool { return r.Create == nil && r.Decrypted.Customer != nil }
 
 // Names appends the identifiers that this request gives the customer.
 func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Service) []shard.Name {

@@ -12,8 +12,8 @@ import (
 // Normalized forms are tried only if the exact text has no match, so distinct codes never merge and
 // no stored data depends on this.
 
-// isPlain reports whether text is printable ASCII without spaces.
-func isPlain(text string) bool {
+// IsPlain reports whether text is printable ASCII without spaces.
+func IsPlain(text string) bool {
 	for i := range len(text) {
 		if text[i] <= ' ' || text[i] >= 0x7f {
 			return false

@@ -2,7 +2,6 @@ package domain
 
 import (
 	"bytes"
-	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -27,7 +26,7 @@ func RulesOf(p *catalog.Project) coupon.CodeRules {
 // Resolve returns the code with exactly this text or, failing that, a lookalike.
 func (svc *Service) Resolve(p *catalog.Project, text string, folded []byte) CodeRef {
 	r := svc.ResolveText(p, text, folded)
-	if isPlain(text) {
+	if IsPlain(text) {
 		return r
 	}
 	return svc.resolveLookalike(p, text, r, true)
@@ -131,16 +130,10 @@ func (r *CodeRef) Lookup(l *shard.Look) {
 	}
 }
 
-// LookupLinearizable reads the code after a read index, so that even its absence is linearizable (P1).
-func (svc *Service) LookupLinearizable(ctx context.Context, r *CodeRef, l *shard.Look) error {
-	if !r.Known {
-		l.View, l.HasReceipt = shard.CodeView{}, false
-		return nil
-	}
-	if _, err := r.Group.Log.ReadIndex(ctx); err != nil {
-		return err
-	}
+// LookupNow is LookWithReceipt at the current time, which expires points.
+func (svc *Service) LookupNow(r *CodeRef, l *shard.Look) error {
 	r.Query.Clock = svc.core.Clock.UnixMilli()
+
 	return r.LookWithReceipt(l)
 }
 

@@ -33,9 +33,6 @@ func (svc *Service) UpsertDocument(ctx context.Context, c *core.Call, k core.Doc
 		named.Parent = u.Parent.Ordinal
 	}
 	for range core.EditAttemptsMax {
-		if _, err := svc.core.CatLog.ReadIndex(ctx); err != nil {
-			return nil, core.Replication(c, err)
-		}
 		old, err := u.find(svc.core.Catalog.View(), c, k)
 		if err != nil {
 			return nil, err

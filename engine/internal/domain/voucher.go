@@ -2,6 +2,7 @@ package domain
 
 import (
 	"context"
+	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -11,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// FindCode reads an existing code after a read index.
+// FindCode reads an existing code.
 func (svc *Service) FindCode(ctx context.Context, c *core.Call, ref string) (CodeRef, *shard.Look, error) {
 	return svc.FindToChange(ctx, c, ref, 0, coupon.Hash{})
 }
@@ -24,7 +25,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 		return CodeRef{}, nil, err
 	}
 	r := svc.ResolveText(ProjectOf(c, v), ref, nil)
-	if !isPlain(ref) {
+	if !IsPlain(ref) {
 		_, grouped := coupon.Ungrouped(coupon.AsTyped(ref))
 		// a write must not hit a code that differs by a space
 		r = svc.resolveLookalike(ProjectOf(c, v), ref, r, kind == 0 || grouped)
@@ -33,7 +34,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 	l := new(shard.Look)
 	if c.Stale {
 		r.Lookup(l)
-	} else if err := svc.LookupLinearizable(ctx, &r, l); err != nil {
+	} else if err := svc.LookupNow(&r, l); err != nil {
 		return r, l, core.Replication(c, err)
 	}
 	if err := svc.catchUp(ctx, c, &l.View); err != nil {
@@ -41,7 +42,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 	}
 	if l.View.Found && svc.IsDeleted(&l.View) && !l.HasReceipt && !key.IsZero() {
 		// A concurrent duplicate may have succeeded just before the campaign was deleted.
-		if err := svc.LookupLinearizable(ctx, &r, l); err != nil {
+		if err := errors.Join(svc.core.AwaitConcurrent(ctx), svc.LookupNow(&r, l)); err != nil {
 			return r, l, core.Replication(c, err)
 		}
 	}
@@ -54,7 +55,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 
 // catchUp waits until the catalog has everything that the code refers to.
 func (svc *Service) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) error {
-	if need := max(v.CampaignCreatedIndex, v.Fence); need > svc.core.Catalog.View().Index() {
+	if need := max(v.CampaignCreatedIndex, v.Fence); need > svc.core.Catalog.View().Index() && !c.Stale {
 		if err := svc.core.CatLog.WaitApplied(ctx, need); err != nil {
 			return core.Replication(c, err)
 		}

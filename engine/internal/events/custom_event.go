@@ -23,7 +23,7 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if err := core.CheckBytes(&c, wire.KeyInvalidPayload, "metadata", len(req.Metadata)+len(req.Event), coupon.TailBytesMax-64); err != nil {
 		return nil, err
 	}
-	customer, err := e.customers.IdentifyCurrent(ctx, &c, domain.ProjectOf(&c, e.core.Catalog.View()), req.Customer)
+	customer, err := e.customers.IdentifyCustomer(&c, domain.ProjectOf(&c, e.core.Catalog.View()), req.Customer)
 	switch {
 	case err != nil:
 		return nil, err

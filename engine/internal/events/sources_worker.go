@@ -182,7 +182,7 @@ func (l *sourceWorker) processBatch(ctx context.Context, batch []*inMessage) (le
 	if !ok {
 		return batch, errKeyInactive
 	}
-	if err := l.e.redemption.SyncMessages(ctx, &core.Call{Caller: caller}); err != nil {
+	if err := l.e.core.Barrier(ctx, &core.Call{Caller: caller}); err != nil {
 		return batch, err
 	}
 	if err := l.e.resolveSubjects(ctx, l.d.Project, batch); err != nil {

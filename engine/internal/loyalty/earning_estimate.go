@@ -18,9 +18,6 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 	if err != nil {
 		return nil, err
 	}
-	if err := ly.core.AwaitShards(ctx, &c); err != nil {
-		return nil, err
-	}
 	o, err := ly.requestedOrder(ctx, &c, req)
 	if err != nil {
 		return nil, err

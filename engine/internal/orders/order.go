@@ -32,7 +32,7 @@ func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate
 		return nil, err
 	}
 	var err error
-	if ch.Customer, err = svc.customers.IdentifyCurrent(ctx, c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
+	if ch.Customer, err = svc.customers.IdentifyCustomer(c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
 		return nil, err
 	}
 	if ch.Guard, err = svc.orderState.OrderGuard(ctx, c); err != nil {
@@ -226,9 +226,6 @@ func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.
 		}
 		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))
 	}
-	if _, err := g.Log.ReadIndex(ctx); err != nil {
-		return nil, nil, 0, core.Replication(c, err)
-	}
 	seen = g.State.LastSeq()
 	if o, err = svc.orderState.FindRecentOrder(ctx, c, p, ch.Ref); err != nil {
 		return nil, nil, 0, err
@@ -246,9 +243,6 @@ func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.O
 	}
 	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
-		return nil, err
-	}
-	if err := svc.core.AwaitShards(ctx, &c); err != nil {
 		return nil, err
 	}
 	o, err := svc.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, v), ref)

@@ -23,9 +23,6 @@ func (svc *Service) OrderChanges(ctx context.Context, c core.Call, ref string) (
 	if err != nil {
 		return nil, err
 	}
-	if err := svc.core.AwaitShards(ctx, &c); err != nil {
-		return nil, err
-	}
 	o, err := svc.orderState.FindOrder(ctx, &c, p, ref)
 	if err != nil {
 		return nil, err

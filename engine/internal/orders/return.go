@@ -46,9 +46,6 @@ func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wir
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
 	}
 	g := svc.core.ShardOf(red.Slot)
-	if _, err := g.Log.ReadIndex(ctx); err != nil { // makes the following reads linearizable
-		return nil, core.Replication(&c, err)
-	}
 	named, err := svc.redemption.CurrentID(ctx, &c, red)
 	if err != nil {
 		return nil, err

@@ -103,7 +103,7 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 		}
 		q := requested
 		q.Redemption = current
-		rec, err := svc.prepareRollback(ctx, c, g, &q, req)
+		rec, err := svc.prepareRollback(c, g, &q, req)
 		if err != nil {
 			return nil, err
 		}
@@ -134,15 +134,9 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 
 // prepareRollback reads the redemption, validates the request against it and completes the details
 // of q. The record of an unknown redemption is empty.
-func (svc *Service) prepareRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
+func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
 	rec := new(shard.Record)
-	found, err := domain.Event(g, q.Redemption, rec)
-	if err == nil && !found { // a follower may not have applied it yet
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return nil, core.Replication(c, err)
-		}
-		_, err = domain.Event(g, q.Redemption, rec)
-	}
+	_, err := domain.Event(g, q.Redemption, rec)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
@@ -286,9 +280,6 @@ func (svc *Service) Redemption(ctx context.Context, c core.Call, id string) (*wi
 			continue
 		}
 		g := svc.core.ShardOf(at.Slot)
-		if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
-			return nil, err
-		}
 		at, err := svc.redemption.CurrentID(ctx, &c, at)
 		if err != nil {
 			return nil, err

@@ -38,7 +38,6 @@ type Request struct {
 	candidates []shard.CodePlace // candidates taken from the pool
 	body       shard.Publish
 	spec       shard.Spec        // of new codes
-	rechecked  bool              // the empty pool was rechecked after a read index
 	registered bool              // the campaign was registered with the shard
 	declined   []shard.CodePlace // declined by the shard
 	Paid       bool              // bought with points, so the campaign's join_once does not apply
@@ -56,7 +55,7 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 		return nil, err
 	}
 	n.Service, n.Project = svc, domain.ProjectOf(n.Call, svc.core.Catalog.View())
-	if err := n.identify(ctx); err != nil {
+	if err := n.identify(); err != nil {
 		return nil, err
 	}
 	if out, err := n.replay(); out != nil || err != nil {
@@ -80,8 +79,8 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 }
 
 // identify resolves the customer, shard and idempotency key.
-func (pub *Request) identify(ctx context.Context) (err error) {
-	if pub.customer, err = pub.Service.customers.IdentifyCurrent(ctx, pub.Call, pub.Project, pub.Req.Customer); err != nil {
+func (pub *Request) identify() (err error) {
+	if pub.customer, err = pub.Service.customers.IdentifyCustomer(pub.Call, pub.Project, pub.Req.Customer); err != nil {
 		return err
 	}
 	if pub.customer.Source.IsZero() && pub.customer.Missing == nil {
@@ -367,12 +366,6 @@ func (pub *Request) selectCodes(ctx context.Context) error {
 		return nil
 	case generates:
 		return pub.generate(missing)
-	case !pub.rechecked: // a code may have been added since this node last led
-		if _, err := pub.Group.Log.ReadIndex(ctx); err != nil {
-			return core.Replication(pub.Call, err)
-		}
-		pub.rechecked = true
-		return pub.selectCodes(ctx)
 	case pub.customer.ID == (coupon.ID{}):
 		// A decline must not create a new customer. Resolve them again, though: a concurrent
 		// request may have given them the last code.

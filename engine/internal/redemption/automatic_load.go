@@ -1,7 +1,6 @@
 package redemption
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"slices"
@@ -39,9 +38,8 @@ type automaticMode struct {
 // named returns the codes and tiers that the request names.
 func (in *Input) named() []Redeemable { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
 
-// enableAutomatic validates the option. A promotion that is missing from stale state changes the price
-// without any check in the shard, so the request must read current state (P1).
-func (ld *loader) enableAutomatic(ctx context.Context) error {
+// enableAutomatic validates the option.
+func (ld *loader) enableAutomatic() error {
 	switch order := ld.req.Order; {
 	case ld.req.Past:
 		return core.Field(ld.Call, wire.KeyNotSupported, automaticOption, "is not allowed with past: name the promotions that the order got")
@@ -53,10 +51,6 @@ func (ld *loader) enableAutomatic(ctx context.Context) error {
 
 	ld.automatic = automaticMode{enabled: true, selects: true}
 	ld.Group = ld.Service.core.Shards[0]
-
-	if err := ld.confirmLeadership(ctx); err != nil {
-		return err
-	}
 
 	return ld.checkAutomaticAvailable()
 }
@@ -99,6 +93,8 @@ func (ld *loader) loadCandidates() error {
 	if !ld.automatic.enabled {
 		return nil
 	}
+
+	ld.endSpeculation()
 
 	if ld.quotesUnavailableGift() {
 		ld.fixedPrice = nil
@@ -218,7 +214,7 @@ func (ld *loader) markNamedTiers(required []string) (ids []string) {
 // evaluateCart is evaluateInput for a request with automatic promotions.
 func (co *Checkout) evaluateCart(ctx context.Context) error {
 	if !co.pricesByUnit() {
-		return cmp.Or[error](co.confirm(ctx), core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder))
+		return core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder)
 	}
 
 	co.automatic.cancelled = ctx.Err

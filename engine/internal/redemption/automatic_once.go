@@ -60,6 +60,7 @@ func (ld *loader) loadOrderReceipt(ctx context.Context) error {
 // loadSelection adapts the request to what the order already has. It returns errReload if that
 // changes the codes to load, and sets the receipt if the request has nothing to add.
 func (ld *loader) loadSelection(ctx context.Context) error {
+	ld.endSpeculation()
 	order, err := ld.selectionOrder(ctx)
 	if err != nil {
 		return err
@@ -202,7 +203,7 @@ func (ld *loader) isFurtherPayment(entry *wire.Redeemable, red *shard.Record) bo
 }
 
 func (ld *loader) isCapture() bool {
-	return !ld.session.name.IsZero() && ld.Group.State.MultiCaptureUntil(ld.session.name) > ld.Now
+	return !ld.session.name.IsZero() && ld.verified().MultiCaptureUntil(ld.session.name) > ld.Now
 }
 
 // checkPayments rejects another amount for a card that has paid, unless the order needed no more. The

@@ -90,6 +90,9 @@ func (co *Checkout) run(ctx context.Context, op operation) (shard.Reply, error) 
 			return reply, err
 		}
 		reply, err := co.propose(ctx, op)
+		if err == errReload {
+			continue
+		}
 		if err != nil {
 			return reply, err
 		}
@@ -105,7 +108,7 @@ func (co *Checkout) decide(ctx context.Context, op operation) (reply shard.Reply
 	ctx, span := tracing.Start(ctx, tracing.Evaluate)
 	defer tracing.End(span, nil) // a declined code is not a failure
 	for range domain.AttemptsMax {
-		switch action, err := op.Attempt(ctx); {
+		switch action, err := co.attempt(ctx, op); {
 		case err == errReload:
 		case err != nil:
 			return reply, true, err
@@ -166,13 +169,14 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 	case co.readOnly, co.quote && !co.changesSession():
 		action = actionReport
 	case co.Evaluation.isVerifiedByCommit():
-		return ActionCommit, co.confirmProducts(ctx)
-	}
-	if co.needsClockTick() {
-		return 0, cmp.Or(co.tick(ctx), errReload)
+		return ActionCommit, nil
 	}
 	if err := co.confirm(ctx); err != nil {
 		return 0, err
+	}
+	if co.needsClockTick() {
+		// This makes an expiration final even if the clock moves back, and later declines need no log entry.
+		return 0, cmp.Or(co.Service.domain.Tick(ctx, co.Call, co.Group), errReload)
 	}
 	if !co.consistent {
 		return 0, errReload
@@ -200,7 +204,7 @@ func (co *Checkout) blamedPart() *Part {
 // needsClockTick reports whether a decline depends on a deadline that the local clock has passed
 // but replicated time has not. The caller must advance replicated time to make it final (P9).
 func (co *Checkout) needsClockTick() bool {
-	if co.req.Now != 0 {
+	if co.req.Now != 0 || co.Call.Stale {
 		return false
 	}
 	for i := range co.Evaluation.Parts {

@@ -46,6 +46,7 @@ func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
 	h := co.Service.core.Header(co.Call, shard.KindOrder, co.anchor.slot, id, co.View.Index())
 	h.Seen, h.At = co.journalPos, co.location
 	h.Flags |= co.historyFlag() | co.customerFlag()
+	h.AfterBarrier = co.Confirmed && co.Service.core.HasSoftFences()
 	co.markReconciled(&h)
 	if co.Evaluation.Cart.IsForeign() {
 		h.Flags |= shard.FlagForeign

@@ -22,8 +22,15 @@ func (co *Checkout) propose(ctx context.Context, op operation) (shard.Reply, err
 	return reply, co.endCommit(err)
 }
 
-// prepare performs the writes that op's command depends on, and encodes the command.
+// prepare performs the writes that op's command depends on, and encodes the command. It returns
+// errReload if that ends a speculation.
 func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
+	cmd, err := co.buildCommand(ctx, op)
+
+	return cmd, co.checkSpeculation(err)
+}
+
+func (co *Checkout) buildCommand(ctx context.Context, op operation) ([]byte, error) {
 	if err := co.Service.core.CheckWritable(co.Call); err != nil {
 		return nil, err
 	}
@@ -72,6 +79,8 @@ func (co *Checkout) endCommit(err error) error {
 
 // settle interprets the shard's reply. If done is false, the request needs another attempt.
 func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
+	co.endSpeculation() // only one command can fail for skipping the barrier
+
 	switch reply.Outcome {
 	case coupon.OK:
 		if reply.Replayed {
@@ -84,8 +93,7 @@ func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 		}
 		return false, nil
 	case coupon.Reevaluate, coupon.LookAgain:
-		_, err := co.refreshCustomer()
-		return err != nil, err
+		return false, nil
 	case coupon.TooLate:
 		return true, core.Fail(co.Call, wire.KeyUnavailable, "The command waited too long in the queue")
 	}

@@ -40,6 +40,7 @@ func (in *Input) loadProfile(p *domain.Profile) bool {
 	if in.Customer.Source.IsZero() || requested == nil {
 		return false
 	}
+	in.endSpeculation()
 	var v shard.CustomerView
 	if id := in.Customer.ID; id != (coupon.ID{}) && in.Service.core.ShardOf(id.Slot).State.Customer(in.Project.Ordinal, id, &v) {
 		if err := domain.DecryptProfile(&v, &p.Customer); err != nil {

@@ -58,7 +58,6 @@ func (ev *Evaluation) AttachProducts() {
 // In satisfies promo.Known.
 func (k *resolvedLine) In(collection string) promo.Answer {
 	ev := k.ev
-	ev.readProducts = true
 	ev.resolved.SetTime(ev.Now)
 
 	return k.Line.In(collection, ev.PurchasedOnly)
@@ -66,7 +65,6 @@ func (k *resolvedLine) In(collection string) promo.Answer {
 
 // AddNames lets package promo rule out most lines without calling In or Is.
 func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
-	k.ev.readProducts = true
 	k.ev.resolved.SetTime(k.ev.Now)
 	k.Line.AddNames(to, collections)
 }
@@ -80,8 +78,6 @@ func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *producti
 
 // Is satisfies promo.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
-	k.ev.readProducts = true
-
 	return k.Line.Is(sku, id)
 }
 
@@ -111,7 +107,6 @@ func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, price
 	if len(ev.lines) == 0 {
 		return nil, 0, false
 	}
-	ev.readProducts = true
 	k := &ev.lines[line]
 	price, priced = k.Price(ev.Project, ev.Cart.Currency.String())
 	return k.Metadata(), price, priced
@@ -130,6 +125,7 @@ func (in *Input) inSegment(segment string) (member, known bool) {
 	if !ok {
 		return false, false
 	}
+	in.endSpeculation()
 	profile := in.customerProfile()
 	if profile == nil {
 		return false, false

@@ -178,6 +178,8 @@ func (k *RuleContext) Customer() (c *wire.Customer, created int64) {
 
 // IsHolder reports whether the customer owns the code.
 func (k *RuleContext) IsHolder() bool {
+	k.Ev.endSpeculation() // the shard verifies neither a new owner nor a merge for a rule
+
 	holder := k.P.Look.View.Holder
 	return holder != (coupon.ID{}) && holder == k.Ev.Customer.EffectiveID()
 }

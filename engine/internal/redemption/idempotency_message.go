@@ -11,11 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// SyncMessages makes a subsequent FindMessage linearizable.
-func (svc *Service) SyncMessages(ctx context.Context, c *core.Call) error {
-	return svc.core.SyncShards(ctx, c)
-}
-
 // FindMessage reads the record of a processed queue message of any age, from memory or else the
 // history.
 func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (bool, error) {

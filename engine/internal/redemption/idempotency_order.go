@@ -145,7 +145,7 @@ func (ld *loader) queryByOrder(q *shard.Query) {
 // markJournalPos records the journal position. It must precede reads of memory, history and views.
 func (ld *loader) markJournalPos() {
 	if (ld.req.Order != nil || ld.orderHistory.needed) && ld.Group != nil {
-		ld.journalPos = ld.Group.State.LastSeq()
+		ld.journalPos = ld.verified().LastSeq()
 	}
 }
 

@@ -30,6 +30,7 @@ func (ld *loader) loadPointsReceipt(ctx context.Context) error {
 	if ld.receipt != nil || !ld.spendsOnce() {
 		return nil
 	}
+	ld.endSpeculation()
 	o, err := ld.loadOrderRedemptions(ctx)
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)

@@ -100,7 +100,7 @@ func (ld *loader) loadReceipt() {
 	a := &ld.anchor
 	switch {
 	case a.part == nil:
-	case a.name != 0 && ld.Group.State.OrderReceipt(a.slot, a.name, ld.id.Key, &ld.buf.receipt):
+	case a.name != 0 && ld.verified().OrderReceipt(a.slot, a.name, ld.id.Key, &ld.buf.receipt):
 		ld.receipt = &ld.buf.receipt
 	case a.part.Look.HasReceipt:
 		ld.receipt = &a.part.Look.Receipt

@@ -30,7 +30,6 @@ type Input struct {
 
 	Customer         customers.CustomerRef
 	profile          *profileCache   // decrypted when a rule first needs it
-	readProducts     bool            // an evaluation has used the stored products
 	orderHistory     customerHistory // the customer's order history
 	session          session
 	openReservations int64       // the customer's other reservations
@@ -42,8 +41,9 @@ type Input struct {
 	cancelled  bool             // the stored order is cancelled
 	replaces   *replacement     // the redemptions that an order change replaces, or nil
 
-	carts     cartState
-	automatic automaticMode
+	speculation speculation
+	carts       cartState
+	automatic   automaticMode
 }
 
 // Assumptions replace facts that a hypothetical request does not have. Real redemptions use the

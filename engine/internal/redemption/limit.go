@@ -73,7 +73,7 @@ func (ld *loader) addLimit(p *Redeemable, l *domain.Limit, subject string) {
 
 // loadCounters reads the counters, adding the usage of guests about to be merged.
 func (ld *loader) loadCounters(meters []shard.MeterView, campaign uint32, takes []shard.Take) []shard.MeterView {
-	state, customer := ld.Group.State, &ld.Customer
+	state, customer := ld.verified(), &ld.Customer
 	meters = state.LookTakes(meters, campaign, takes, customer.ID, ld.session.name)
 	for _, id := range state.Apart(customer.ID, customer.Guests) {
 		for i, m := range state.LookTakes(nil, campaign, takes, id, ld.session.name) {

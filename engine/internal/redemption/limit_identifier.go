@@ -30,7 +30,7 @@ func (ld *loader) subtractLegacyUsage(p *Redeemable, l *catalog.Limit, zone *tim
 	}
 	v := &p.Look.View
 	take := ld.Service.domain.UsageFor(domain.LimitAt(l, ld.Now, zone), v, typed)
-	used := ld.Group.State.LookTakes(nil, v.Campaign, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0].Used
+	used := ld.verified().LookTakes(nil, v.Campaign, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0].Used
 	if used == 0 {
 		return l
 	}

@@ -61,6 +61,7 @@ func (ld *loader) loadSubscription(p *Redeemable) {
 	switch {
 	case p.Campaign == nil:
 	case p.isRenewal():
+		ld.endSpeculation() // a rollback may have ended the subscription
 		ld.waiveSignUpTerms(p)
 	case p.Campaign.JoinBy != 0:
 		ld.applyJoinBy(p)

@@ -38,6 +38,7 @@ func (ld *loader) loadReservedUnits(p *Redeemable) {
 	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
 	for i := range p.usages {
 		if isUnitLimit(p.usages[i]) {
+			ld.endSpeculation()
 			p.reservedUnits = max(p.reservedUnits, ld.Group.State.Reserved(ld.session.name, &place, &p.usages[i], ld.Customer.ID))
 		}
 	}

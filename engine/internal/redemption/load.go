@@ -32,11 +32,9 @@ type loader struct {
 	journalPos uint64 // journal position before the load
 	applied    uint64 // log index before the load
 	consistent bool   // no entry was applied while the codes were read
-	Confirmed  bool   // leadership was confirmed after the request arrived
+	Confirmed  bool   // the request has passed the barrier, or allows stale reads
 
-	productsConfirmed bool // see confirmProducts
-	profilesConfirmed bool // see saveCustomer
-	viewsTimedOut     bool // the request has waited for the views in vain
+	viewsTimedOut bool // the request has waited for the views in vain
 }
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
@@ -57,20 +55,13 @@ func (ld *loader) UseView(v catalog.View) {
 	}
 }
 
-// usedStaleCatalog reports whether a newer catalog might admit a request that resolve rejected.
-func (ld *loader) usedStaleCatalog(ctx context.Context) bool {
-	readCatalog := ld.View != catalog.View{}
-
-	return readCatalog && ld.Service.core.CatalogAdvanced(ctx, ld.View)
-}
-
 // resolve authorizes the caller and locates the request's codes.
-func (ld *loader) resolve(ctx context.Context, role string) error {
-	if err := ld.Service.core.MayEvaluate(ctx, ld.Call, role); err != nil {
+func (ld *loader) resolve(role string) error {
+	if err := ld.Service.core.MayEvaluate(ld.Call, role); err != nil {
 		return err
 	}
 	if ld.req.Options.AutomaticPromotions && !ld.req.Sold {
-		if err := ld.enableAutomatic(ctx); err != nil {
+		if err := ld.enableAutomatic(); err != nil {
 			return err
 		}
 	} else if len(ld.req.Redeemables) == 0 {
@@ -94,6 +85,9 @@ func (ld *loader) resolve(ctx context.Context, role string) error {
 // settings or a promotion stack may have changed.
 func (ld *loader) loadCatalog() error {
 	v := ld.Service.core.Catalog.View()
+	if v != ld.speculation.view { // the command's catalog index must also cover what begin has read
+		ld.endSpeculation()
+	}
 	if err := core.StillAllowed(ld.Call, v); err != nil {
 		return err
 	}
@@ -158,101 +152,32 @@ func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := ld.loadOrderStack(ctx); err != nil {
-		return err
-	}
-	if ld.paid.affectsResult() || len(ld.paid.stack.codes) > 0 {
-		return ld.confirm(ctx) // another node may have rolled some of them back
-	}
-	return nil
+	return ld.loadOrderStack(ctx)
 }
 
 // checkLoaded verifies that the input can be evaluated: the customer exists, the catalog is at
 // least as recent as the codes, and no code occurs twice.
 func (ld *loader) checkLoaded(ctx context.Context) error {
 	if ld.Customer.Missing != nil {
-		return ld.rejectMissingCustomer(ctx)
+		return ld.rejectMissingCustomer()
 	}
-	if need := ld.catalogIndex(); ld.View.Index() < need {
-		if err := ld.Service.core.CatLog.WaitApplied(ctx, need); err != nil {
-			return core.Replication(ld.Call, err)
-		}
-		return errReload
-	}
-	if err := reloadIf(ld.raisePendingFences(ctx)); err != nil {
+	if err := ld.alignLogs(ctx); err != nil {
 		return err
 	}
-	if err := ld.loadMultiCapture(ctx); err != nil {
+	if err := ld.loadMultiCapture(); err != nil {
 		return err
 	}
 	if err := orderstate.CheckResolved(ld.Call, "order.items", ld.effectiveItems()); err != nil {
-		return cmp.Or(ld.confirm(ctx), err) // this node may have missed the order
+		return err
 	}
 	return ld.checkCount()
-}
-
-// confirm verifies that the loaded state includes every write acknowledged before the request
-// arrived. That holds if neither log has advanced once the read index has been applied.
-func (ld *loader) confirm(ctx context.Context) error {
-	if ld.Confirmed {
-		return nil
-	}
-	if err := ld.awaitReadIndex(ctx); err != nil {
-		return err
-	}
-	if err := reloadIf(ld.refreshCustomer()); err != nil {
-		return err
-	}
-	if ld.Service.core.Catalog.View().Index() != ld.View.Index() || ld.Group != nil && ld.Group.Log.Applied() != ld.applied {
-		return errReload
-	}
-	return nil
-}
-
-// confirmLeadership is confirm for a request that has not loaded its codes yet.
-func (ld *loader) confirmLeadership(ctx context.Context) error {
-	if err := ld.awaitReadIndex(ctx); err != nil {
-		return err
-	}
-
-	_, err := ld.refreshCustomer()
-
-	return err
-}
-
-// awaitReadIndex makes later reads at least as recent as the request.
-func (ld *loader) awaitReadIndex(ctx context.Context) error {
-	ld.Confirmed = true
-	if !ld.Service.core.IsStandalone() {
-		if err := ld.Service.core.AwaitReadIndex(ctx, ld.Call, ld.Service.core.CatLog); err != nil {
-			return err
-		}
-	}
-	if ld.Group == nil {
-		return nil
-	}
-	if _, err := ld.Group.Log.ReadIndex(ctx); err != nil {
-		return core.Replication(ld.Call, err)
-	}
-	return nil
-}
-
-// tick advances replicated time to the local clock. This makes an expiration final even if the
-// clock moves back (P9), and later declines need no log entry.
-func (ld *loader) tick(ctx context.Context) error {
-	if err := ld.Service.domain.Tick(ctx, ld.Call, ld.Group); err != nil {
-		return err
-	}
-	ld.Confirmed = true // an entry proposed after the request arrived was applied here
-	_, err := ld.refreshCustomer()
-	return err
 }
 
 // optimisticReadsMax bounds the optimistic reads before a load blocks the apply loop.
 const optimisticReadsMax = 8
 
 // loadConsistent reads codes, limits and sessions, and reports whether they come from a single state. It
-// retries only once leadership is confirmed, because no response relies on an earlier read.
+// retries only after the barrier, because no response relies on an earlier read.
 func (ld *loader) loadConsistent() (consistent bool) {
 	if ld.Group == nil {
 		ld.loadCodes()
@@ -280,7 +205,7 @@ func (ld *loader) loadCodes() {
 	ld.Now, ld.profile = ld.Service.core.Clock.UnixMilli(), nil
 	clock := cmp.Or(ld.SimulatedTime(), ld.Now)
 	if len(ld.Codes) == 0 && ld.Group != nil {
-		ld.Now = max(ld.Now, ld.Group.State.Now())
+		ld.Now = max(ld.Now, ld.verified().Now())
 	}
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
@@ -301,8 +226,25 @@ func (ld *loader) loadCodes() {
 	}
 	ld.loadReceipt()
 	if ld.session.reserves() && ld.Group != nil {
-		ld.openReservations = ld.Group.State.OpenReservations(ld.Customer.ID, ld.session.name)
+		ld.openReservations = ld.verified().OpenReservations(ld.Customer.ID, ld.session.name)
 	}
+}
+
+// alignLogs returns errReload once the catalog has caught up with the codes, or their fences with the
+// catalog. Both need a quorum, so a stale read uses each log as it is.
+func (ld *loader) alignLogs(ctx context.Context) error {
+	if ld.Call.Stale {
+		return nil
+	}
+
+	if need := ld.catalogIndex(); ld.View.Index() < need {
+		if err := ld.Service.core.CatLog.WaitApplied(ctx, need); err != nil {
+			return core.Replication(ld.Call, err)
+		}
+		return errReload
+	}
+
+	return reloadIf(ld.raisePendingFences(ctx))
 }
 
 // catalogIndex returns the catalog index that the loaded codes require.
@@ -325,6 +267,9 @@ func (ld *loader) raisePendingFences(ctx context.Context) (raised bool, err erro
 		v := &ld.Codes[i].Look.View
 		for _, about := range [...]catalog.Fence{{Scope: catalog.ProjectFence, Ordinal: ld.Project.Ordinal}, {Scope: catalog.CampaignFence, Ordinal: v.Campaign}} {
 			if f, ok := ld.View.FenceOwed(about.Scope, about.Ordinal); ok && f.Index > v.Fence {
+				if err := ld.requireBarrier(); err != nil {
+					return false, err
+				}
 				if err := ld.Service.core.RaiseShards(ctx, ld.Call, f); err != nil {
 					return false, core.Fail(ld.Call, wire.KeyUnavailable, "A shard has not confirmed a pending change yet")
 				}

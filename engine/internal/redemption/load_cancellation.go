@@ -37,6 +37,9 @@ func (ld *loader) loadCancellation(ctx context.Context) error {
 		if !maybe {
 			continue
 		}
+		if err := ld.requireBarrier(); err != nil {
+			return err
+		}
 		if err := ld.Service.domain.Views.WaitFor(ctx, i, seq); err != nil {
 			return domain.ViewError(ld.Call, err)
 		}

@@ -1,16 +1,13 @@
 package redemption
 
 import (
-	"slices"
+	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 )
-
-// A checkout identifies its customer before it waits for the leader, if it waits at all. A follower
-// may then have missed their creation, merge or erasure, so it identifies them again after catching up.
 
 func (ld *loader) resolveCustomer() error {
 	customer, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
@@ -18,48 +15,46 @@ func (ld *loader) resolveCustomer() error {
 		return err
 	}
 
-	ld.useCustomer(&customer)
-
-	return nil
-}
-
-func (ld *loader) useCustomer(customer *customers.CustomerRef) {
-	ld.Customer = *customer
+	ld.Customer = customer
 	ld.Customer.Spare = &ld.buf.customer
 
 	if ld.Group != nil {
 		ld.Customer.Colocate(ld.Service.customers, ld.Group)
 	}
+
+	if ld.isSpeculating() && customer.Requested != nil {
+		// saveCustomer will compare the profiles, so an evaluation before the barrier would be wasted.
+		exists := customer.ID != (coupon.ID{})
+		// The shard would not recognize the ID of a new customer in a source ID.
+		_, isID := ld.Service.core.Secret.ParseID(coupon.PrefixCustomer, customer.Requested.SourceID)
+
+		if exists || isID {
+			ld.endSpeculation()
+		}
+	}
+
+	return nil
 }
 
-// refreshCustomer identifies the customer again, and reports whether the result has changed.
-func (ld *loader) refreshCustomer() (changed bool, err error) {
-	previous := &ld.Customer
-	if ld.Service.core.IsStandalone() || previous.Source.IsZero() || previous.Anonymous {
-		return false, nil
+// saveCustomer creates the request's customer or updates their profile.
+func (ld *loader) saveCustomer(ctx context.Context) error {
+	var match domain.IdentityMatch
+	if done, err := ld.Service.customers.AttachNewCustomer(ld.Call, &ld.Customer, ld.Group, &match); done {
+		return err
 	}
 
-	current, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
-	if err != nil {
-		return false, err
+	if err := ld.requireBarrier(); err != nil {
+		return err
 	}
 
-	sameIDs := current.ID == previous.ID && slices.Equal(current.Guests, previous.Guests)
-	if sameIDs && (current.Missing == nil) == (previous.Missing == nil) {
-		return false, nil
-	}
-
-	ld.useCustomer(&current)
-
-	return true, nil
+	return ld.Service.customers.SaveCustomer(ctx, ld.Call, &ld.Customer, &match)
 }
 
-// customerFlag makes the shard verify that a customer who was found on unconfirmed state still exists.
+// customerFlag makes the shard verify that a customer whom a speculation found still exists.
 func (ld *loader) customerFlag() uint16 {
-	mayBeStale := !ld.Confirmed && !ld.Service.core.IsStandalone()
 	wasFound := ld.Customer.ID != (coupon.ID{}) && ld.Customer.Missing == nil
 
-	if mayBeStale && wasFound && ld.Group.Log.ActiveVersion() >= catalog.Format5 {
+	if ld.isSpeculating() && wasFound && ld.Group.Log.ActiveVersion() >= catalog.Format5 {
 		return shard.FlagCustomerGuard
 	}
 

@@ -55,6 +55,9 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
 		return nil
 	}
+	if err := ld.requireBarrier(); err != nil {
+		return err
+	}
 	if err := ld.Service.domain.Views.WaitFor(ctx, ld.Group.Index, ld.newestOf(ids)); err != nil {
 		return domain.ViewError(ld.Call, err)
 	}
@@ -93,6 +96,9 @@ func (ld *loader) resolveOrderName() (name []byte, first *orderstate.RedeemedOn,
 	if !ok {
 		return nil, nil, nil
 	}
+	if err := ld.requireBarrier(); err != nil {
+		return nil, nil, err
+	}
 	first = &orderstate.RedeemedOn{Group: ld.Service.core.ShardOf(id.Slot)}
 	ok, err = domain.Event(first.Group, id, &first.Rec)
 	switch {
@@ -115,14 +121,14 @@ func (ld *loader) customerIDs() (ids []coupon.ID) {
 		ids = append(ids, id)
 	}
 	if ld.Group != nil {
-		ids = append(ids, ld.Group.State.Apart(id, c.Guests)...)
+		ids = append(ids, ld.verified().Apart(id, c.Guests)...)
 	}
 	return ids
 }
 
 func (ld *loader) newestOf(ids []coupon.ID) (seq uint64) {
 	for _, id := range ids {
-		seq = max(seq, ld.Group.State.Newest(id))
+		seq = max(seq, ld.verified().Newest(id))
 	}
 	return seq
 }

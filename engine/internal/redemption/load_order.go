@@ -71,6 +71,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)
 	}
+	ld.endSpeculation()
 	if !ld.canSeeOrder(o) {
 		return ld.pinHiddenOrderCurrency(o)
 	}
@@ -118,6 +119,9 @@ func (ld *loader) loadOrderByName(ctx context.Context, name []byte, first *order
 		return order, err
 	}
 
+	if err := ld.requireBarrier(); err != nil {
+		return nil, err
+	}
 	ld.priorOrder.partial = true
 
 	return ld.Service.orderFromMemory(ld.Project, name, first)

@@ -83,6 +83,10 @@ func (ld *loader) readListedOrder(index orderIndex, name []byte, first *ordersta
 		first = new(orderstate.RedeemedOn)
 	}
 
+	if err := ld.requireBarrier(); err != nil {
+		return nil, err
+	}
+
 	order := &orderstate.ShopOrder{Name: name}
 
 	return order, ld.Service.orderState.ReadRecords(ld.Call, ld.Project, order, first)
@@ -147,6 +151,9 @@ func (ld *loader) checkUnindexedOrder() error {
 		return nil // the stored order is hidden from this caller
 	}
 
+	if err := ld.requireBarrier(); err != nil {
+		return err
+	}
 	missing, err := ld.missingOrderRecords()
 	if err != nil {
 		return core.AsWire(ld.Call, err)

@@ -32,6 +32,7 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	if redeemed == nil || err != nil || !co.canSeeOrder(redeemed) {
 		return false, err
 	}
+	co.endSpeculation()
 	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
 		for i := range co.Codes {
 			if v := &co.Codes[i].Look.View; active && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {

@@ -72,6 +72,7 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 	if o == nil || err != nil {
 		return err
 	}
+	ld.endSpeculation()
 	if !ld.canSeeOrder(o) { // a card still pays only once
 		return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, back int64, active bool) error {
 			return ld.addPriorRedemption(red, back, active && ld.codeFor(red) != nil)

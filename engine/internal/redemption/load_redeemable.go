@@ -1,8 +1,6 @@
 package redemption
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -188,6 +186,9 @@ func (ld *loader) resolveCodes() error {
 		ld.requested, ld.automatic.candidates = ld.automatic.withoutRedeemed(ld.expanded), 0
 		ld.Group = ld.Service.core.Shards[0]
 	}
+	if ld.isSpeculating() && !ld.namesVerifiableCodes() {
+		ld.endSpeculation()
+	}
 	ld.Codes = ld.buf.newCodes(len(ld.requested))
 	folded := ld.buf.folded
 	for i := range ld.Codes {
@@ -219,14 +220,8 @@ func (ld *loader) addCode(i int, ref domain.CodeRef) error {
 	return nil
 }
 
-// rejectMissingCustomer rejects a request whose customer ID does not exist, once it is certain that no
-// earlier attempt succeeded (P1, P3).
-func (ld *loader) rejectMissingCustomer(ctx context.Context) error {
-	if ld.Group != nil {
-		if err := ld.confirm(ctx); err != nil {
-			return err
-		}
-	}
+// rejectMissingCustomer rejects a request whose customer ID does not exist.
+func (ld *loader) rejectMissingCustomer() error {
 	if len(ld.Codes) > 0 {
 		ld.Codes[0].Look.View = shard.CodeView{} // do not attribute the error to the code
 	}

@@ -97,7 +97,7 @@ type offlineSale struct {
 func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *offlineSale, out *wire.RedeemResponse) (added bool, err error) {
 	out.BeyondLimit = nil
 	if !svc.core.IsStandalone() {
-		err = svc.core.AwaitReadIndex(ctx, c, svc.core.CatLog)
+		err = svc.core.Barrier(ctx, c)
 	}
 	p := domain.ProjectOf(c, svc.core.Catalog.View())
 	for i := 0; i < len(sale.redeemables) && err == nil; i++ {

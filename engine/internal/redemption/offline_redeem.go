@@ -74,9 +74,6 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	if err := r.Service.core.VersionFor(ctx, offlineFormat(r.req.Redeemables)); err != nil {
 		return reply, core.Replication(r.Call, err)
 	}
-	if err := r.confirmLeadership(ctx); err != nil { // makes the over-limit list current
-		return reply, err
-	}
 	reply, err = r.run(ctx, r)
 	if err == nil && reply.Outcome != coupon.OK {
 		if check, _ := r.Evaluation.offlineSaleDecline(); check == nil {

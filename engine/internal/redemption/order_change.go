@@ -90,9 +90,6 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 func (svc *Service) beginReplacement(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*replacement, error) {
 	v := svc.core.Catalog.View()
 	x := &replacement{req: req, project: domain.ProjectOf(c, v)}
-	if err := svc.core.SyncShards(ctx, c); err != nil {
-		return nil, err
-	}
 	seen := make([]uint64, len(svc.core.Shards))
 	for i, g := range svc.core.Shards {
 		seen[i] = g.State.LastSeq()

@@ -29,7 +29,7 @@ func (rep *replacement) newCheckout(e *Service, c *core.Call) (changeCheckout, e
 	}
 	ch := changeCheckout{e.NewCheckout(c, req)}
 	ch.replaces, ch.id, ch.readOnly = rep, rep.id, rep.req.Dry
-	ch.Confirmed, ch.priorOrder.cached = true, true // by beginReplacement
+	ch.Confirmed, ch.priorOrder.cached = true, true // by ChangeOrder
 	if err := ch.begin(); err != nil {
 		ch.Release()
 		return changeCheckout{}, err

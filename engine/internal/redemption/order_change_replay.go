@@ -16,6 +16,7 @@ func (ld *loader) loadReplacedReceipt() error {
 	if ld.receipt != nil || ld.priorOrder.order == nil || !isOncePerOrder(&ld.id) || ld.id.IsKeyed() || ld.req.Past {
 		return nil
 	}
+	ld.endSpeculation()
 	for i := range ld.priorOrder.order.Redemptions {
 		on := &ld.priorOrder.order.Redemptions[i]
 		several := on.Rec.Kind == shard.KindOrder

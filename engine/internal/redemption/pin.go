@@ -29,6 +29,9 @@ func (ld *loader) checkPINs(ctx context.Context) (changed bool, err error) {
 		if p.Look.View.PIN.IsZero() || !p.exists || !ld.needsPIN(p) {
 			continue
 		}
+		if err := ld.requireBarrier(); err != nil {
+			return false, err
+		}
 		outcome, known := ld.localPINResult(p)
 		if p.facts.PIN = outcome; known {
 			continue

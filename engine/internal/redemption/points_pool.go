@@ -20,6 +20,9 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		if p.pooled = nil; !v.InPoints() || !p.exists || p.previous != nil {
 			continue
 		}
+		if err := ld.requireBarrier(); err != nil {
+			return err
+		}
 		if err := ld.priceByTier(ctx, p); err != nil {
 			return err
 		}
@@ -50,6 +53,9 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 func (co *Checkout) transferPooledPoints(ctx context.Context) error {
 	for _, p := range co.Evaluation.chosen {
 		if p.pooled != nil {
+			if err := co.requireBarrier(); err != nil {
+				return err
+			}
 			if err := co.Service.domain.Transfer(ctx, co.Call, &p.Look.View, p.pooled); err != nil {
 				return err
 			}

@@ -117,8 +117,11 @@ func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error)
 			continue
 		}
 		d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
-		if !ok {
+		if !ok || ld.Call.Stale { // a stale read precedes the tier's creation
 			continue
+		}
+		if err := ld.requireBarrier(); err != nil {
+			return false, err
 		}
 		if err := ld.Service.MakeTierCode(ctx, ld.Call, ld.Project, d); err != nil {
 			return created, err

@@ -23,7 +23,7 @@ func (svc *Service) NewQualifier(ctx context.Context, c *core.Call, req *wire.Re
 	q := Qualifier{svc.NewCheckout(c, &own)}
 	assume.Simulation = assume.Simulation || q.assume.Simulation
 	q.assume, q.quote, q.readOnly = assume, true, true
-	if err := q.begin(ctx); err != nil {
+	if err := q.enter(ctx, q); err != nil {
 		q.Release()
 		return Qualifier{}, err
 	}
@@ -31,16 +31,9 @@ func (svc *Service) NewQualifier(ctx context.Context, c *core.Call, req *wire.Re
 }
 
 func (q Qualifier) begin(ctx context.Context) error {
-	if err := q.Service.core.MayEvaluate(ctx, q.Call, core.RoleViewer); err != nil {
+	if err := q.Service.core.MayEvaluate(q.Call, core.RoleViewer); err != nil {
 		return err
 	}
-	if err := q.Service.core.AwaitReadIndex(ctx, q.Call, q.Service.core.CatLog); err != nil {
-		return err
-	}
-	if err := q.Service.core.SyncShards(ctx, q.Call); err != nil {
-		return err
-	}
-	q.Confirmed = true
 	if err := q.loadCatalog(); err != nil {
 		return err
 	}

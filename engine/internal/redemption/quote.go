@@ -63,7 +63,7 @@ func (ld *loader) loadQuote() (err error) {
 		return nil
 	}
 
-	ld.session.quote, ld.session.exists = ld.Group.State.Quote(ld.session.name)
+	ld.session.quote, ld.session.exists = ld.verified().Quote(ld.session.name)
 
 	isCheckout := !ld.quote && !ld.req.Sold && ld.replaces == nil
 	if !isCheckout || len(ld.session.quote) == 0 {

@@ -4,7 +4,7 @@ package redemption
 // a retried request may have used up the code.
 func (ld *loader) readArchivedReceipt() error {
 	a := &ld.anchor
-	if a.err != nil || a.part == nil || !ld.Group.State.HasArchivedKeys() || ld.receipt != nil && ld.receipt.Key == ld.id.Key {
+	if a.err != nil || a.part == nil || !ld.verified().HasArchivedKeys() || ld.receipt != nil && ld.receipt.Key == ld.id.Key {
 		return a.err
 	}
 	if a.name != 0 {

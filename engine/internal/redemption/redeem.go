@@ -23,6 +23,7 @@ func (svc *Service) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemp
 	r := fromPool[Redemption](&svc.redemptions)
 	prefetch.Value(r)
 	r.init(svc, c, req)
+	r.Call.Stale = false
 	prefetch.Value(&r.buf.loadState)
 	prefetch.Value(&r.buf.initial)
 	r.began = time.Now()
@@ -55,16 +56,10 @@ func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReq
 }
 
 // Begin resolves the codes, the customer and the idempotency key.
-func (r *Redemption) Begin(ctx context.Context) error {
-	err := r.begin(ctx)
-	if err != nil && r.usedStaleCatalog(ctx) {
-		return r.begin(ctx)
-	}
-	return err
-}
+func (r *Redemption) Begin(ctx context.Context) error { return r.enter(ctx, r) }
 
-func (r *Redemption) begin(ctx context.Context) error {
-	if err := r.resolve(ctx, core.RoleUser); err != nil {
+func (r *Redemption) begin(context.Context) error {
+	if err := r.resolve(core.RoleUser); err != nil {
 		return err
 	}
 	return r.identify()
@@ -87,7 +82,10 @@ func (r *Redemption) identify() error {
 		return err
 	}
 	r.encodeOrder()
-	r.id = r.Service.identifyRedemption(r.Call, r.Project, r.req)
+	id := r.Service.identifyRedemption(r.Call, r.Project, r.req)
+	if keepsGeneratedKey := r.id.Flags&id.Flags&shard.FlagMinted != 0; !keepsGeneratedKey { // see restart
+		r.id = id
+	}
 	r.id.Fingerprint = r.identityFingerprint(r.Customer.Mark())
 	r.prepareQueries()
 	if err := r.checkSchemas(); err != nil {
@@ -96,8 +94,7 @@ func (r *Redemption) identify() error {
 	return r.checkStoredSize()
 }
 
-// Attempt loads and evaluates the request once. A stored result is replayed only from confirmed
-// state, because it may have been rolled back (P3).
+// Attempt loads and evaluates the request once.
 func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.load(ctx); err != nil {
 		return 0, err
@@ -106,7 +103,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	if r.hasReceipt() {
-		return actionReplay, r.confirm(ctx)
+		return actionReplay, nil
 	}
 	if r.req.Past {
 		return ActionCommit, r.attemptImport(ctx)
@@ -128,7 +125,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	}
 	r.receipt = r.Evaluation.duplicatePayment()
 	if r.hasReceipt() {
-		return r.concludeDuplicate(ctx)
+		return r.concludeDuplicate()
 	}
 	action, err := r.conclude(ctx)
 	if err != nil || action == actionDecline {
@@ -139,12 +136,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 
 // concludeDuplicate handles a card payment that the order does not need. It replays the earlier
 // payment, except for a capture, whose caller would take that for a new charge.
-func (r *Redemption) concludeDuplicate(ctx context.Context) (Action, error) {
+func (r *Redemption) concludeDuplicate() (Action, error) {
 	if r.Group.State.Paid(r.Project.Ordinal, r.orderSourceID()) > r.journalPos {
 		return 0, errReload // a concurrent retry may have stored this request's receipt
-	}
-	if err := r.confirm(ctx); err != nil {
-		return 0, err
 	}
 	if r.session.multiCapture {
 		return 0, core.Field(r.Call, wire.KeyInvalidAmount, "redeemables", "The capture exceeds what the card can still pay for this order: reduce gift.credits")

@@ -58,6 +58,9 @@ func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.Rede
 	} else if err == nil {
 		err = r.claimReplay(ctx, &reply)
 	}
+	if err == errReload {
+		reply, err = r.Run(ctx)
+	}
 	defer r.Release()
 	return false, r.finish(nil, &reply, err, out)
 }

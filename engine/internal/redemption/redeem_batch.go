@@ -23,7 +23,7 @@ func (svc *Service) RedeemBatch(ctx context.Context, c core.Call, req *wire.Batc
 		return err
 	}
 	if !svc.core.IsStandalone() {
-		if err := svc.core.AwaitReadIndex(ctx, &c, svc.core.CatLog); err != nil {
+		if err := svc.core.Barrier(ctx, &c); err != nil {
 			return err
 		}
 	}
@@ -57,8 +57,6 @@ type batch struct {
 	items     []batchItem
 	responses []wire.Redemption
 	buffer    render.Buffer // owned by the response
-
-	confirmed *core.ShardGroup // the shard that an item confirmed last, or nil
 }
 
 // batchItem is one redemption of a batch.
@@ -117,18 +115,13 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 		return
 	}
 
-	// The items arrived together, so one round trip to the leader serves them all.
-	it.r.productsConfirmed = true
-	it.r.Confirmed = b.confirmed != nil && b.confirmed == it.r.Group
+	it.r.Confirmed = !b.e.core.IsStandalone() // by RedeemBatch
 
 	if it.err = it.r.identify(); it.err != nil {
 		return
 	}
 	var known bool
 	it.reply, known, it.err = it.r.Decide(ctx)
-	if it.r.Confirmed && it.err == nil && !b.e.core.IsStandalone() {
-		b.confirmed = it.r.Group
-	}
 
 	it.ready = !known
 	if it.ready && it.r.Customer.Requested == nil {
@@ -138,17 +131,13 @@ func (b *batch) decide(ctx context.Context, it *batchItem) {
 
 // prepareRemaining encodes the commands of the items that create or update their customer.
 func (b *batch) prepareRemaining(ctx context.Context) {
-	profilesConfirmed := false // one round trip to the leader serves all items
-
 	for i := range b.items {
 		it := &b.items[i]
 		if !it.ready || it.cmd != nil || it.err != nil {
 			continue
 		}
 
-		it.r.profilesConfirmed = profilesConfirmed
 		it.cmd, it.err = it.r.Prepare(ctx)
-		profilesConfirmed = it.r.profilesConfirmed
 	}
 }
 

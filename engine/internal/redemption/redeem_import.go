@@ -1,7 +1,6 @@
 package redemption
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -37,7 +36,7 @@ func (ld *loader) checkImport() error {
 	return nil
 }
 
-// attemptImport evaluates a past redemption. Its errors are final only on confirmed state.
+// attemptImport evaluates a past redemption.
 func (r *Redemption) attemptImport(ctx context.Context) error {
 	if err := r.checkStoredOrder(); err != nil {
 		return err
@@ -46,10 +45,7 @@ func (r *Redemption) attemptImport(ctx context.Context) error {
 		return err
 	}
 	r.setEvaluation(NewEvaluation(&r.Input))
-	if err := r.Evaluation.evaluateImported(&r.Evaluation.Parts[0]); err != nil {
-		return cmp.Or(r.confirm(ctx), err)
-	}
-	return nil
+	return r.Evaluation.evaluateImported(&r.Evaluation.Parts[0])
 }
 
 func (ev *Evaluation) evaluateImported(p *Part) error {

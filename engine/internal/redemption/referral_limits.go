@@ -78,7 +78,11 @@ type ReferralContent struct {
 // same customer.
 func (ev *Evaluation) isSelfReferral(p *Part) bool {
 	v := &p.Look.View
-	if !v.Referral || v.Holder == (coupon.ID{}) {
+	if !v.Referral {
+		return false
+	}
+	ev.endSpeculation()
+	if v.Holder == (coupon.ID{}) {
 		return false
 	}
 	profile := ev.customerProfile()

@@ -52,11 +52,8 @@ func (ld *loader) requestedSession() session {
 }
 
 // reserve marks the session for creation, generating a key if necessary.
-func (ld *loader) reserve() error {
+func (ld *loader) reserve() {
 	s := &ld.session
-	if s.requested == nil {
-		return nil
-	}
 	if s.key == "" {
 		var random [16]byte
 		_, _ = rand.Read(random[:])
@@ -64,7 +61,6 @@ func (ld *loader) reserve() error {
 		s.name = ld.Service.SessionName(ld.Call.Caller.Project, s.key)
 	}
 	s.maxOpen = cmp.Or(ld.Project.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
-	return nil
 }
 
 // sessionTTL returns the session's duration in milliseconds: as requested, capped by each campaign's

@@ -1,8 +1,6 @@
 package redemption
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -23,18 +21,18 @@ const (
 
 // loadMultiCapture sets session.multiCapture. It protects an existing reservation from public keys,
 // and from replacement by a late validation of the cart.
-func (ld *loader) loadMultiCapture(ctx context.Context) error {
+func (ld *loader) loadMultiCapture() error {
 	s := &ld.session
 	if s.name.IsZero() || ld.Group == nil {
 		return nil
 	}
 	s.multiCapture = s.requested.MultiCapture
-	if s.multiCapture || ld.Group.State.MultiCaptureUntil(s.name) <= ld.Now {
+	if s.multiCapture || ld.verified().MultiCaptureUntil(s.name) <= ld.Now {
 		return nil
 	}
 	if s.reserves() || core.AsShopper(ld.Call) != nil {
-		return cmp.Or[error](ld.confirm(ctx), core.Field(ld.Call, wire.KeyInvalidPayload, "session.key",
-			"belongs to a multi-capture reservation: use another key, or set multi_capture with a server key"))
+		return core.Field(ld.Call, wire.KeyInvalidPayload, "session.key",
+			"belongs to a multi-capture reservation: use another key, or set multi_capture with a server key")
 	}
 	s.multiCapture = true
 	return nil

@@ -30,6 +30,7 @@ func (ld *loader) loadReservedPeriod(p *Redeemable, at int, subject string) {
 	if now.Period == "" || ld.session.name.IsZero() || ld.session.reserves() {
 		return
 	}
+	ld.endSpeculation()
 	v := &p.Look.View
 	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
 	zone := ld.Service.domain.ZoneOf(ld.Project, p.Campaign)

@@ -51,7 +51,7 @@ func (svc *Service) findReservedCode(ctx context.Context, c *core.Call, ref stri
 		return domain.CodeRef{}, nil, err
 	}
 	r, l := svc.domain.Resolve(domain.ProjectOf(c, v), ref, nil), new(shard.Look)
-	if err := svc.domain.LookupLinearizable(ctx, &r, l); err != nil {
+	if err := svc.domain.LookupNow(&r, l); err != nil {
 		return r, l, core.Replication(c, err)
 	}
 	if !l.View.Found || l.View.Project != c.Caller.Project {

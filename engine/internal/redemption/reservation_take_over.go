@@ -29,6 +29,9 @@ func (co *Checkout) takeOver(ctx context.Context) error {
 		if slices.Contains(co.session.tookOver, i) || !co.Evaluation.isBlockedByReservation(p) {
 			continue
 		}
+		if err := co.requireBarrier(); err != nil {
+			return err
+		}
 		v := &p.Look.View
 		q := shard.TakeOver{Project: v.Project, Ordinal: v.Ordinal, Session: co.session.name, Customer: co.Customer.ID}
 		if p.check.Refuses && p.failedLimit > 0 || p.units.blocked { // a campaign limit, shared with its other codes

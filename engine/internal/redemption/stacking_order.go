@@ -59,6 +59,7 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 	if o == nil || ld.reconciled() != nil || ld.quote && !ld.canSeeOrder(o) {
 		return nil
 	}
+	ld.endSpeculation()
 	counted := map[[2]uint32]bool{}
 	return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
 		own, code := ld.codeFor(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}

@@ -125,25 +125,14 @@ func (val validation) validate(ctx context.Context) error {
 // start prepares the first attempt.
 func (val validation) start(ctx context.Context) error {
 	val.readOnly = val.req.Session == nil || val.assume.Simulation
+	val.Call.Stale = val.Call.Stale && val.req.Session == nil
 	if val.req.Past {
 		return val.checkImport()
 	}
 	if err := val.checkOfflineSale(); err != nil {
 		return err
 	}
-	err := val.begin(ctx)
-	if err != nil && val.usedStaleCatalog(ctx) {
-		err = val.begin(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	if !val.readOnly {
-		val.reserve()
-	} else if err := val.confirmLeadership(ctx); err != nil {
-		return err
-	}
-	return nil
+	return val.enter(ctx, val)
 }
 
 // conclude records the result of the last attempt. It blocks only after a multi-capture reservation.
@@ -159,12 +148,12 @@ func (val validation) conclude(ctx context.Context, reply shard.Reply, err error
 }
 
 // begin resolves the codes and the customer. Reserving requires the right to redeem.
-func (val validation) begin(ctx context.Context) error {
+func (val validation) begin(context.Context) error {
 	role := core.RoleUser
 	if val.readOnly {
 		role = core.RoleViewer
 	}
-	if err := val.resolve(ctx, role); err != nil {
+	if err := val.resolve(role); err != nil {
 		return err
 	}
 	if err := val.resolveCustomer(); err != nil {
@@ -172,6 +161,9 @@ func (val validation) begin(ctx context.Context) error {
 	}
 	val.encodeOrder()
 	val.prepareQueries()
+	if !val.readOnly {
+		val.reserve()
+	}
 
 	// Clients that predate automatic promotions may send other metadata than they redeem with.
 	isPaying := val.req.Session != nil && val.req.Session.Paying

@@ -31,7 +31,10 @@ func (svc *Service) ReserveLater(ctx context.Context, c core.Call, req *wire.Red
 		return
 	}
 
-	if err := r.submit(); err != nil {
+	switch err := r.submit(); {
+	case err == errReload:
+		r.deliver(r.val.run(ctx, r.val))
+	case err != nil:
 		r.deliver(shard.Reply{}, err)
 	}
 }

@@ -84,10 +84,8 @@ func (svc *Service) Picture(id string) (image []byte, contentType string, err er
 		return nil, "", core.Missing(&c, "asset", id)
 	}
 	var l shard.Look
-	if ref := svc.domain.RefByID(new(catalog.Project), place); ref.Known {
-		ref.Group.State.Look(&ref.Query, &l) // in any project
-	}
-	if !l.View.Found || svc.domain.IsDeleted(&l.View) || !isQR && !codeimage.HasBarcode(string(l.View.Code)) {
+	found := svc.findPictured(place, &l) || svc.core.TryBarrier() && svc.findPictured(place, &l)
+	if !found || !isQR && !codeimage.HasBarcode(string(l.View.Code)) {
 		return nil, "", core.Missing(&c, "asset", id)
 	}
 	drawn, err := draw(string(l.View.Code))
@@ -99,4 +97,13 @@ func (svc *Service) Picture(id string) (image []byte, contentType string, err er
 	}
 	image, err = drawn.PNG()
 	return image, "image/png", err
+}
+
+// findPictured reads a code of any project, and reports whether it exists.
+func (svc *Service) findPictured(id coupon.ID, l *shard.Look) bool {
+	if ref := svc.domain.RefByID(new(catalog.Project), id); ref.Known {
+		ref.Group.State.Look(&ref.Query, l)
+	}
+
+	return l.View.Found && !svc.domain.IsDeleted(&l.View)
 }

@@ -76,9 +76,6 @@ func (svc *Service) CampaignSummary(ctx context.Context, c core.Call, ref string
 	if err != nil {
 		return nil, err
 	}
-	if err := svc.core.AwaitShards(ctx, &c); err != nil {
-		return nil, err
-	}
 	svc.redemption.ExpireReservations(ctx, &c)
 	n, asOf, err := svc.domain.Views.CampaignCounts(campaign.Project, campaign.Ordinal)
 	if err != nil {

@@ -110,7 +110,7 @@ func (svc *Service) AuditJobCards(ctx context.Context, f *catalog.JobFinish) err
 	if job == nil || f.Created == 0 || job.Kind != wire.AsyncGenerate && job.Kind != wire.AsyncVoucherImport && job.Kind != wire.AsyncCampaignImport {
 		return nil
 	}
-	if err := svc.core.SyncShards(ctx, new(core.Call)); err != nil {
+	if err := svc.core.Barrier(ctx, new(core.Call)); err != nil {
 		return err
 	}
 

@@ -69,15 +69,6 @@ func (svc *Service) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) boo
 	return l.View.Found && in.Has(l.View.Created) && r.Group.State.IsFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, domain.IsShared(m))
 }
 
-// CampaignForExport finds a campaign and waits until all acknowledged codes are visible.
-func (svc *Service) CampaignForExport(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
-	m, err := svc.domain.FindCampaign(ctx, c, ref, role)
-	for i := 0; err == nil && i < len(svc.core.Shards); i++ {
-		err = svc.core.AwaitReadIndex(ctx, c, svc.core.Shards[i].Log)
-	}
-	return m, err
-}
-
 // CheckReservable rejects a campaign with a shared code.
 func CheckReservable(c *core.Call, m *catalog.Campaign) error {
 	if domain.IsShared(m) {
@@ -178,7 +169,7 @@ func (svc *Service) editReservedExports(ctx context.Context, c *core.Call, m *ca
 // KeptCodes reports a campaign's available codes, their potential cost, and the codes reserved for
 // exports.
 func (svc *Service) KeptCodes(ctx context.Context, c core.Call, campaign string) (*wire.KeptCodes, error) {
-	m, err := svc.CampaignForExport(ctx, &c, campaign, core.RoleViewer)
+	m, err := svc.domain.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}

@@ -81,7 +81,7 @@ func (svc *Service) EachBucket(ctx context.Context, c core.Call, p lists.Page, c
 		}
 		var card shard.Look
 		r := svc.domain.Resolve(domain.ProjectOf(&c, v), l.Data[i].ID, nil)
-		if err := svc.domain.LookupLinearizable(ctx, &r, &card); err != nil {
+		if err := svc.domain.LookupNow(&r, &card); err != nil {
 			return "", core.Replication(&c, err)
 		}
 		buckets, err := svc.expiredBuckets(&c, v, &card.View)

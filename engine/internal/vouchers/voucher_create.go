@@ -188,15 +188,8 @@ func (vc *voucherCreation) prepare(ctx context.Context) (err error) {
 	return vc.resolveCustomers(ctx)
 }
 
-// resolveCustomers adds the code's earlier users and its holder, who may have just been created on
-// another node.
+// resolveCustomers adds the code's earlier users and its holder.
 func (vc *voucherCreation) resolveCustomers(ctx context.Context) (err error) {
-	if vc.req.HasHolder() || vc.req.Redemption.RedeemedBy != nil {
-		if err = vc.e.core.SyncShards(ctx, vc.c); err != nil {
-			return err
-		}
-	}
-
 	if err = vc.e.CompileOpening(ctx, vc.c, vc.p, vc.campaign, vc.req, &vc.spec); err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ func (vc *voucherCreation) issueGenerated(ctx context.Context) (*wire.Voucher, e
 		return out, nil
 	}
 	// A concurrent duplicate may have succeeded.
-	if vc.e.core.SyncShards(ctx, vc.c) != nil {
+	if vc.e.core.AwaitConcurrent(ctx) != nil {
 		return nil, rejection
 	}
 	if out, err := vc.replayGenerated(ctx); out != nil || err != nil {
@@ -109,7 +109,7 @@ func (vc *voucherCreation) generate(ctx context.Context) (out *wire.Voucher, err
 	}
 	found, err := vc.eachCandidate(vc.campaign, func(t *codeText) (bool, error) {
 		var l shard.Look
-		if err := vc.e.domain.LookupLinearizable(ctx, &t.ref, &l); err != nil {
+		if err := vc.e.domain.LookupNow(&t.ref, &l); err != nil {
 			return true, core.Replication(vc.c, err)
 		}
 		if l.HasReceipt {

@@ -3,6 +3,7 @@ package vouchers
 import (
 	"context"
 	"encoding/json"
+	"errors"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -168,7 +169,7 @@ func datesAfter(v *shard.CodeView, q *shard.Update) (from, until int64) {
 // replayUpdateOr returns the given error unless a concurrent duplicate has succeeded (P3).
 func (svc *Service) replayUpdateOr(ctx context.Context, c *core.Call, r *domain.CodeRef, rejection error, id core.Identity) (*wire.Voucher, error) {
 	var l shard.Look
-	if err := svc.domain.LookupLinearizable(ctx, r, &l); err != nil {
+	if err := errors.Join(svc.core.AwaitConcurrent(ctx), svc.domain.LookupNow(r, &l)); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	if !l.HasReceipt {

@@ -76,6 +76,9 @@ func (g *generator) forward(d decl) error {
 	if err != nil {
 		return err
 	}
+	if isMethod := d.target != d.pkg; isMethod && !d.local {
+		return g.forwardAfterBarrier(d, signature, args)
+	}
 	receiver, keyword := "", ""
 	if d.target != d.pkg {
 		receiver = "(e *Engine) "

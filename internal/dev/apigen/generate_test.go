@@ -18,6 +18,8 @@ func New() *Service
 // Find returns the matches.
 func (s *Service) Find(_ context.Context, q *Query, tags ...string) (int, error)
 
+func (s *Service) Count() int
+
 func (q *Query) Find()
 `
 
@@ -37,10 +39,19 @@ type Query = shop.Query
 
 // Find returns the matches.
 func (e *Engine) Find(ctx context.Context, q *Query, tags ...string) (int, error) {
-	return e.shop.Find(ctx, q, tags...)
+	ctx, failure := e.core.BeginRequest(ctx, new(Call))
+	if failure != nil {
+		return *new(int), failure
+	}
+	r0, failure := e.shop.Find(ctx, q, tags...)
+	return r0, e.core.EndRequest(ctx, new(Call), failure)
+}
+
+func (e *Engine) Count() int {
+	return e.shop.Count()
 }
 `
-	got, err := generate(shop("# comment\nshop Query\ne.shop Find\n"))
+	got, err := generate(shop("# comment\nshop Query\ne.shop Find\nlocal e.shop Count\n"))
 	if err != nil || !strings.HasSuffix(string(got), want) {
 		t.Fatalf("got %v:\n%s", err, got)
 	}
@@ -51,6 +62,7 @@ func TestGenerateRejectsInvalidList(t *testing.T) {
 	for list, want := range map[string]string{
 		"e.shop Find":    "shop.Query",
 		"\nshop Missing": "api.txt:2",
+		"e.shop Count":   "barrier",
 		"e.absent Find":  "absent",
 	} {
 		if _, err := generate(shop(list)); err == nil || !strings.Contains(err.Error(), want) {

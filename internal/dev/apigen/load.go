@@ -15,6 +15,7 @@ import (
 type decl struct {
 	name, pkg string
 	target    string // the package, or the Engine field that has the method
+	local     bool   // the method does not wait for the barrier
 	kind      token.Token
 	doc       *ast.CommentGroup
 	signature *ast.FuncType // nil unless kind is token.FUNC
@@ -30,6 +31,7 @@ func load(fsys fs.FS) ([]decl, error) {
 	var listed []decl
 	packages := map[string]map[string]decl{}
 	for i, line := range strings.Split(string(list), "\n") {
+		line, local := strings.CutPrefix(line, "local ")
 		words := strings.Fields(line)
 		if len(words) == 0 || words[0][0] == '#' {
 			continue
@@ -54,7 +56,7 @@ func load(fsys fs.FS) ([]decl, error) {
 			if !ok {
 				return nil, fmt.Errorf("api.txt:%d: package %s does not declare %s", i+1, pkg, prefix+name)
 			}
-			d.name, d.pkg, d.target = name, pkg, words[0]
+			d.name, d.pkg, d.target, d.local = name, pkg, words[0], local
 			listed = append(listed, d)
 		}
 	}

@@ -19,8 +19,7 @@ func StableLeader(cfg *bootstrap.Config) { cfg.HeartbeatTimeout = 20 * time.Seco
 func (w *World) RedeemWhileStale(req *wire.RedeemRequest, missed func()) *wire.RedeemResponse {
 	w.Helper()
 
-	w.OK(w.Core.AwaitReadIndex(w.Context(), &w.Call, w.Core.CatLog))
-	w.OK(w.Core.AwaitReadIndex(w.Context(), &w.Call, w.Core.Shards[0].Log))
+	w.OK(w.Core.Barrier(w.Context(), &w.Call))
 
 	call, response := w.Keyed(w.uniqueKey()), new(wire.RedeemResponse)
 

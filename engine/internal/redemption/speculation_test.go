@@ -143,8 +143,7 @@ func TestStaleFollowerReadsCurrentProductMetadata(t *testing.T) {
 	leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
 	code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
 
-	follower.OK(follower.Core.AwaitReadIndex(t.Context(), &follower.Call, follower.Core.CatLog))
-	follower.OK(follower.Core.SyncShards(t.Context(), &follower.Call))
+	follower.OK(follower.Core.Barrier(t.Context(), &follower.Call))
 
 	redemption := follower.Redemption.NewRedemption(&follower.Call, bootstraptest.Request(t, code, order))
 	defer redemption.Release()
