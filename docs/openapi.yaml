@@ -1141,6 +1141,7 @@ paths:
         - $ref: '#/components/parameters/TrackingId'
         - $ref: '#/components/parameters/Dry'
         - $ref: '#/components/parameters/Now'
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: false
         content:
@@ -1150,6 +1151,8 @@ paths:
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherValidation'}
@@ -1803,6 +1806,7 @@ paths:
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/Dry'
         - $ref: '#/components/parameters/Now'
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: true
         content:
@@ -1814,6 +1818,8 @@ paths:
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/ValidationResponse'}, {$ref: '#/components/schemas/ValidationResponseMinimal'}]}
@@ -4441,6 +4447,7 @@ paths:
       summary: Validate a promotion tier
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: true
         content:
@@ -4450,6 +4457,8 @@ paths:
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TierValidation'}
@@ -4464,6 +4473,8 @@ paths:
       tags: [Promotions]
       summary: Find applicable promotions
       description: Returns the tiers that currently apply without a code, best first. Each is evaluated independently against the original order, with the same limits, budgets, dates and rules as a redemption.
+      parameters:
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: true
         content:
@@ -4473,6 +4484,8 @@ paths:
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
@@ -7820,9 +7833,12 @@ paths:
         - {name: session_key, in: query, schema: {type: string}}
         - {name: session_ttl, in: query, schema: {type: string}}
         - {name: session_ttl_unit, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/ValidationConsistency'
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
@@ -7849,9 +7865,12 @@ paths:
         - {name: session_key, in: query, schema: {type: string}}
         - {name: session_ttl, in: query, schema: {type: string}}
         - {name: session_ttl_unit, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/ValidationConsistency'
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherValidation'}
@@ -7864,6 +7883,8 @@ paths:
       description: 'Same as `POST /v1/validations`, but an inapplicable voucher returns only `not_applicable` unless the caller is allowed to see it. `session` creates a reservation if the project allows it.'
       security:
         - {clientId: [], clientToken: []}
+      parameters:
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: true
         content:
@@ -7873,6 +7894,8 @@ paths:
       responses:
         '200':
           description: Success.
+          headers:
+            X-Data-Age: {$ref: '#/components/headers/DataAge'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationResponse'}
@@ -8175,6 +8198,8 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
+  headers:
+    DataAge: {schema: {type: integer, minimum: 0}, description: 'The maximum age of the data in milliseconds. Present only if `consistency=stale` took effect.'}
   parameters:
     CustomerToken: {name: X-Customer-Token, in: header, schema: {type: string}, description: 'Identifies the customer. Create a token with `POST /v1/customers/{customerId}/token`.'}
     ProductId: {name: productId, in: path, required: true, description: 'The ID or source ID of the product.', schema: {type: string}}
@@ -8218,6 +8243,7 @@ components:
         usage count and balance. The voucher's metadata, dates, category, additional information and owner, and the
         customer's profile, have their current values.
     Consistency: {name: consistency, in: query, schema: {type: string, enum: [strong, stale], default: strong}, description: 'With `stale`, a cluster node responds from its local state without contacting other nodes, even if there is no leader. The `X-Data-Age` header gives the maximum age of the data in milliseconds.'}
+    ValidationConsistency: {name: consistency, in: query, schema: {type: string, default: strong}, description: 'With `stale`, a validation without a `session` uses the local state of the node, even without a quorum, and `X-Data-Age` gives its maximum age in milliseconds. Checking a PIN still needs a quorum. The result is strongly consistent, and has no such header, with a `session`, with any other value, or if the node has not caught up since it started.'}
     Prefer: {name: Prefer, in: header, schema: {type: string}, description: '`return=minimal` limits the response to IDs, code, result, status, amounts and key.'}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 10}}
     Page: {name: page, in: query, schema: {type: integer, minimum: 1, default: 1}, description: 'The page number, with no depth limit. Pages past the end are empty.'}

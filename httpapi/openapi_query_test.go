@@ -113,6 +113,7 @@ func queryReads(sources map[string]*ast.FuncDecl, name string, seen, read map[st
 		if !ok {
 			return true
 		}
+		queryReads(sources, scheduledName(call), seen, read)
 		switch called := call.Fun.(type) {
 		case *ast.Ident:
 			queryReads(sources, called.Name, seen, read)
@@ -145,4 +146,18 @@ func isQueryArgs(e ast.Expr) bool {
 	}
 	s, ok := call.Fun.(*ast.SelectorExpr)
 	return ok && s.Sel.Name == "QueryArgs"
+}
+
+// scheduledName returns the name of the function that a call passes to exchange.schedule, or "".
+func scheduledName(call *ast.CallExpr) string {
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok || method.Sel.Name != "schedule" {
+		return ""
+	}
+
+	if rest, ok := call.Args[1].(*ast.Ident); ok {
+		return rest.Name
+	}
+
+	return ""
 }

@@ -44,6 +44,9 @@ func validatePromotions(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
+
+	x.validationConsistency(&req)
+
 	return x.respond(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
 }
 
@@ -63,5 +66,8 @@ func validateTier(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
+
+	x.validationConsistency(&req)
+
 	return x.respond(x.server.engine.ValidateTier(x.ctx, x.call, id, &req))
 }

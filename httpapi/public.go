@@ -67,6 +67,8 @@ func publicValidate(x *exchange) error {
 	}
 
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		x.validationConsistency(&req)
+
 		var out wire.ValidationResponse
 		if err := x.server.engine.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
 			return err
@@ -94,6 +96,8 @@ func publicValidateVoucher(x *exchange) error {
 	}
 
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		x.validationConsistency(&req)
+
 		out, err := x.server.engine.PublicValidateVoucher(x.ctx, x.call, x.shopper, code, &req)
 		if err != nil {
 			return err
@@ -117,6 +121,9 @@ func publicValidatePromotions(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
+
+	x.validationConsistency(&req)
+
 	return x.respond(x.server.engine.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
 }
 

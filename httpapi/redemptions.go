@@ -122,6 +122,8 @@ func runValidation(x *exchange) error {
 		return errPending
 	}
 
+	x.validationConsistency(&x.validation.req)
+
 	err := x.writeValidation(x.validation)
 	x.recycleValidation()
 
@@ -241,7 +243,7 @@ func queryTracking(x *exchange, trackingID *string, key string) error {
 
 // querySimulation reads dry and now from the query, so a body can be simulated unchanged.
 func querySimulation(x *exchange, req *wire.RedeemRequest) error {
-	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no query
+	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no such query
 		return nil
 	}
 	q := x.query()
@@ -252,7 +254,7 @@ func querySimulation(x *exchange, req *wire.RedeemRequest) error {
 
 // rejectSimulation rejects dry=true on endpoints without a dry run.
 func rejectSimulation(x *exchange) error {
-	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no query
+	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no such query
 		return nil
 	}
 	q := x.query()
@@ -286,6 +288,8 @@ func validateVoucher(x *exchange) error {
 	}
 
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
+		x.validationConsistency(&req)
+
 		out, err := x.server.engine.ValidateVoucher(x.ctx, x.call, code, &req)
 		if err != nil {
 			return err

@@ -35,9 +35,11 @@ type route struct {
 	// path ends in its only one. Its handler must not read the query or headers, and must return
 	// errPending instead of blocking.
 	fast bool
+	// fastStale extends the fast path to requests whose whole query is consistency=stale.
+	fastStale bool
 	// minimal enables Prefer: return=minimal.
 	minimal bool
-	// stale enables consistency=stale.
+	// stale enables consistency=stale on a read. Validations call validationConsistency instead.
 	stale bool
 	// linked accepts a link token instead of an API key.
 	linked bool
@@ -51,6 +53,8 @@ type route struct {
 	idName  string
 	managed bool // under /management/v1
 	metrics *routeMetrics
+	// staleQuery marks the copy of a fastStale route that matches consistency=stale.
+	staleQuery bool
 }
 
 // keyed reports whether r accepts an Idempotency-Key, as mutating POSTs do.
@@ -94,7 +98,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/redemptions/{redemptionId}/rollback", name: "redemptions.rollback", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackOne},
 		{method: post, path: "/v1/redemptions/{redemptionId}/rollbacks", name: "redemptions.rollbacks", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackAll},
 		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: returnItems},
-		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBySession, body: bodyJSON, handle: validate, minimal: true, fast: true},
+		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBySession, body: bodyJSON, handle: validate, minimal: true, fast: true, fastStale: true},
 		{method: del, path: "/v1/sessions/{sessionKey}", name: "sessions.end", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyNone, handle: deleteByID(Engine.EndSession)},
 		{method: post, path: "/v1/explain", name: "explain", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: explain},
 		{method: get, path: "/v1/prospects/{offerId}", name: "prospects.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityBrowse, body: bodyNone, handle: getProspect},
@@ -248,7 +252,7 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/validation-rules/{ruleId}/assignments", name: "validation_rules.assignments", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listAssignments},
 		{method: del, path: "/v1/validation-rules/{ruleId}/assignments/{assignmentId}", name: "validation_rules.unassign", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: deleteByChildID(assignmentID, Engine.UnassignValidationRule)},
 
-		{method: post, path: "/v1/promotions/validation", name: "promotions.validate", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: validatePromotions, fast: true},
+		{method: post, path: "/v1/promotions/validation", name: "promotions.validate", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: validatePromotions, fast: true, fastStale: true},
 		{method: post, path: "/v1/qualifications", name: "qualifications.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualify, fast: true},
 		{method: post, path: "/v1/vouchers/qualification", name: "qualifications.vouchers", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioWallet)},
 		{method: post, path: "/v1/campaigns/qualification", name: "qualifications.campaigns", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioCampaigns)},
