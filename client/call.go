@@ -33,7 +33,8 @@ type call struct {
 	minimal  bool
 	branch   string
 	transfer bool // limited by stall detection instead of a deadline
-	stale    *Stale
+	pricing  bool // a validation without a session
+	stale    *stalePolicy
 }
 
 // readCall builds a GET call. Path parts are escaped and joined under "/v1".

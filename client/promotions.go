@@ -63,6 +63,7 @@ func (c *Client) CampaignTiers(ctx context.Context, campaign string) (*wire.List
 // ValidatePromotions finds the tiers that apply to the order of the request, the best first.
 func (c *Client) ValidatePromotions(ctx context.Context, req *wire.ValidateRequest) (*wire.PromotionValidation, error) {
 	q := queryCall(nil, "promotions", "validation")
+	q.pricing = req.Session == nil
 	q.body = req.AppendJSON(nil)
 	return get[wire.PromotionValidation](ctx, c, q)
 }

@@ -81,6 +81,7 @@ func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts .
 		req.Session.Key = NewKey()
 	}
 	q := queryCall(opts, "validations")
+	q.pricing = req.Session == nil
 	q.body = req.AppendJSON(nil)
 	out := new(wire.ValidationResponse)
 	return result(out, c.do(ctx, q, out))
