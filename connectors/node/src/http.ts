@@ -78,7 +78,8 @@ function read(incoming: http.IncomingMessage, finish: (response: ApiResponse) =>
     const status = incoming.statusCode ?? 0
     const body = status === 204 ? {} : parsed(Buffer.concat(chunks).toString())
     const date = Date.parse(incoming.headers.date ?? '') || undefined
-    finish(body ? { status, body, date } : noResponse(`The response did not come from Scrip (HTTP ${status}).`))
+    const dataAgeMs = Number(incoming.headers['x-data-age'] ?? 0)
+    finish(body ? { status, body, date, dataAgeMs } : noResponse(`The response did not come from Scrip (HTTP ${status}).`))
   })
 }
 

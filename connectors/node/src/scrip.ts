@@ -11,6 +11,7 @@ import {
 } from './quote'
 import { refusal, tagOf } from './reasons'
 import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
+import { allowStale, withMaxAge } from './stale'
 import { type Reservation, UnconfirmedReservations } from './unconfirmed'
 import {
   type ApiResponse, customerOf, digest, endReservation, endSession, explain, folded, messageOf, refused, type Request, reservationEnd, session, succeeded,
@@ -22,6 +23,8 @@ export interface Options extends Address {
   timeoutMs?: number
   /** The circuit breaker's longest pause: 30,000. It starts at one second after three consecutive failures, and doubles. */
   pauseMs?: number
+  /** Lets a node price carts that reserve nothing from local data up to this old, even without a quorum. Default: off. */
+  staleMaxAgeMs?: number
   /** During an outage, these codes apply only while they are reserved. Others, and promotions, apply for up to 24 hours. Default: none. */
   requireReservation?: boolean | ((code: string) => boolean)
   /**
@@ -73,6 +76,7 @@ export class Scrip {
   private readonly breaker: CircuitBreaker
   /** For validations without a session. Scrip delays them under load, which must not pause checkouts. */
   private readonly browsing: CircuitBreaker
+  private readonly allowsStale: boolean
   private readonly unconfirmed?: UnconfirmedReservations
   private readonly connection: (shop: { currencies: string[] }) => Promise<Connection>
 
@@ -82,7 +86,8 @@ export class Scrip {
     this.send = options.transport ?? httpTransport(options)
     const settings = { timeoutMs: options.timeoutMs ?? 300, pauseMs: options.pauseMs ?? 30_000, now: this.now, log: this.log }
     this.breaker = new CircuitBreaker(this.send, settings)
-    this.browsing = new CircuitBreaker(this.send, settings)
+    this.browsing = new CircuitBreaker(withMaxAge(this.send, options.staleMaxAgeMs ?? 0), settings)
+    this.allowsStale = typeof options.staleMaxAgeMs === 'number'
     const { requireReservation = false, codesInUse } = options
     this.requiresReservation = typeof requireReservation === 'function' ? requireReservation : () => requireReservation
     this.unconfirmed = codesInUse && new UnconfirmedReservations(this.send, { ...settings, codesInUse })
@@ -167,6 +172,7 @@ export class Scrip {
 
       quote = readQuote(cart, codes, response.body, callOptions.language, this.now())
       quote.basis.reservedUntil = reservationEnd(response.body, sentAt)
+      if (response.dataAgeMs) quote.dataAgeMs = response.dataAgeMs
     }
     if (cart.placed) return this.asSold(cart, codes, quote, callOptions)
 
@@ -188,7 +194,12 @@ export class Scrip {
   private validate(cart: Cart, codes: string[], { language, last, scope }: Asking & { scope: object; last?: Quote | null }): Promise<ApiResponse> {
     const withSession = needsSession(cart, codes, last)
     const request = validation(cart, codes, language, withSession)
-    if (!withSession) return this.browsing.request(request, cart.id, scope)
+    if (!withSession) {
+      // The price of an order edit is final: no reservation verifies it.
+      const stale = this.allowsStale && !cart.placed
+
+      return this.browsing.request(stale ? allowStale(request) : request, cart.id, scope)
+    }
 
     const reservations = codes.map((code) => ({ cartId: cart.id, session: cart.id, code }))
 

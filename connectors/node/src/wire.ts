@@ -20,6 +20,8 @@ export interface ApiResponse {
   body: Body
   /** The server's time, in Unix milliseconds. */
   date?: number
+  /** The X-Data-Age header, or 0 if there is none. A custom transport must set it for stale validations to be accepted. */
+  dataAgeMs?: number
 }
 
 export interface Fault {

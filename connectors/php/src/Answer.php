@@ -7,8 +7,11 @@ namespace Scrip\Connector;
 /** A response. Status 0 means no response, with the cause in the body's "message". */
 final class Answer
 {
-    /** @param array<string, mixed> $body */
-    public function __construct(public readonly int $status, public readonly array $body)
+    /**
+     * @param array<string, mixed> $body
+     * @param ?int $dataAgeMs the X-Data-Age header, or 0 if there is none; with null, stale validations are not accepted
+     */
+    public function __construct(public readonly int $status, public readonly array $body, public readonly ?int $dataAgeMs = null)
     {
     }
 

@@ -16,20 +16,23 @@ final class CircuitBreaker
     private const FAILURES_BEFORE_PAUSE = 3;
     private const FIRST_PAUSE_MILLIS = 1000;
 
+    private readonly Transport $transport;
     private float $millisLeft;
     /** @var array<string, array{array<string, mixed>, Answer}> the latest request per subject */
     private array $newest = [];
 
     /** @param string $name of the value that holds the breaker's state */
     public function __construct(
-        private readonly Transport $transport,
+        Transport $transport,
         private readonly Values $values,
         private readonly string $name,
         int $timeoutMs,
         private readonly int $pauseMs,
         private readonly Closure $log,
         private readonly Closure $now,
+        ?int $staleMaxAgeMs = null,
     ) {
+        $this->transport = $staleMaxAgeMs === null ? $transport : new StaleTransport($transport, $staleMaxAgeMs);
         $this->millisLeft = $timeoutMs;
     }
 

@@ -31,6 +31,7 @@ final class Curl implements Transport
         if (!preg_match('~^https?://[!-\~]+$~iD', $this->url) || !preg_match('/^[!-~]+ [!-~]+$/D', "$this->appId $this->token")) {
             return Answer::silence('SCRIP_SERVER, SCRIP_APP_ID or SCRIP_APP_TOKEN is missing or invalid.', 'not_done');
         }
+        $header = '';
         $this->handle ??= curl_init();
         curl_reset($this->handle);
         curl_setopt_array($this->handle, ($body === '' ? [] : [CURLOPT_POSTFIELDS => $body]) + [
@@ -38,6 +39,12 @@ final class Curl implements Transport
             CURLOPT_CUSTOMREQUEST => $request['method'],
             CURLOPT_HTTPHEADER => $this->headers($request),
             CURLOPT_RETURNTRANSFER => true,
+            CURLOPT_HEADERFUNCTION => static function (CurlHandle|string ...$arguments) use (&$header): int {
+                [, $line] = $arguments;
+                $header .= $line;
+
+                return strlen($line);
+            },
             CURLOPT_TIMEOUT_MS => max(1, $timeoutMs),
             // With signals, some curl builds fail immediately on sub-second timeouts.
             CURLOPT_NOSIGNAL => true,
@@ -48,9 +55,20 @@ final class Curl implements Transport
                 && curl_getinfo($this->handle, CURLINFO_REQUEST_SIZE) === 0;
             return Answer::silence('No response: ' . curl_error($this->handle) . '.', $neverSent ? 'not_done' : 'unknown');
         }
-        $status = curl_getinfo($this->handle, CURLINFO_RESPONSE_CODE);
-        $response = $status === 204 ? [] : json_decode($text, true);
-        return is_array($response) ? new Answer($status, $response) : Answer::silence("The response did not come from Scrip (HTTP $status).");
+
+        return self::parse(curl_getinfo($this->handle, CURLINFO_RESPONSE_CODE), $header, $text);
+    }
+
+    private static function parse(int $status, string $header, string $text): Answer
+    {
+        $body = $status === 204 ? [] : json_decode($text, true);
+        if (!is_array($body)) {
+            return Answer::silence("The response did not come from Scrip (HTTP $status).");
+        }
+
+        preg_match('/^X-Data-Age:\h*(\d+)/mi', $header, $age);
+
+        return new Answer($status, $body, (int) ($age[1] ?? 0));
     }
 
     /** @return list<string> */

@@ -110,13 +110,16 @@ final class QuoteRequest
     }
 
     /** Scrip gives a validation with a session the priority of a checkout, so a cart sends one only to reserve or release. */
-    public function validation(?array $last): array
+    public function validation(?array $last, bool $allowStale): array
     {
         $reserves = $this->codes !== [] || $this->reservesPromotions();
         $releases = !empty($last['basis']['reserved']) || isset($last['basis']['paymentStarted']);
         $needsSession = !$this->placed() && ($reserves || $releases);
 
-        return $this->post('/v1/validations', [
+        // The price of an order edit is final: no reservation verifies it.
+        $query = $allowStale && !$needsSession && !$this->placed() ? StaleTransport::QUERY : '';
+
+        return $this->post("/v1/validations$query", [
             'options' => ['application_mode' => 'PARTIAL'] + $this->selection(),
             'redeemables' => array_map(Wire::voucher(...), $this->codes),
             'customer' => Wire::customer($this->cart),

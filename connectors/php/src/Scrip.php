@@ -29,6 +29,7 @@ final class Scrip
      * @param Values $values shares the circuit breaker between requests
      * @param int $pauseMs its longest pause, which starts at one second after three consecutive failures and doubles
      * @param bool|Closure(string): bool $requireReservation during an outage, these codes apply only while they are reserved
+     * @param ?int $staleMaxAgeMs lets a node price carts that reserve nothing from local data up to this old, even without a quorum
      */
     public function __construct(
         public readonly Transport $transport,
@@ -38,11 +39,12 @@ final class Scrip
         ?Closure $log = null,
         ?Closure $now = null,
         private readonly bool|Closure $requireReservation = false,
+        private readonly ?int $staleMaxAgeMs = null,
     ) {
         $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
         $this->now = $now ?? static fn (): int => (int) (microtime(true) * 1000);
         $this->breaker = new CircuitBreaker($transport, $values, 'failures', $timeoutMs, $pauseMs, $this->log, $this->now);
-        $this->browsing = new CircuitBreaker($transport, $values, 'browsing_failures', $timeoutMs, $pauseMs, $this->log, $this->now);
+        $this->browsing = new CircuitBreaker($transport, $values, 'browsing_failures', $timeoutMs, $pauseMs, $this->log, $this->now, $staleMaxAgeMs);
     }
 
     /** Calculates the discounts and reserves the codes. Store the quote and pass it back as $last. */
@@ -113,6 +115,10 @@ final class Scrip
 
         $quote = $query->read($body, ($this->now)());
         $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
+        if ($response->dataAgeMs > 0) {
+            $quote['dataAgeMs'] = $response->dataAgeMs;
+        }
+
         return $query->placed() ? $this->asSold($query, $quote, $last) : $this->released($query, $quote, $last['basis'] ?? []);
     }
 
@@ -136,7 +142,7 @@ final class Scrip
 
     private function validate(QuoteRequest $query, ?array $last): Answer
     {
-        $request = $query->validation($last);
+        $request = $query->validation($last, allowStale: $this->staleMaxAgeMs !== null);
         $breaker = isset($request['body']['session']) ? $this->breaker : $this->browsing;
 
         return $breaker->request($request, $query->cart['id']);
