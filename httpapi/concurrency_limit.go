@@ -58,11 +58,25 @@ func (x *exchange) admit() error {
 	if 2*serving >= limit {
 		x.slots, x.slotsLeft = limit, max(limit-serving, 0)
 	}
-	if !fits && !fitsUngated {
+	x.overLimit = !fits && !x.takeStaleSlot(s.concurrency.current.Load())
+	x.onlyGated = !fits && !fitsUngated
+	if x.overLimit && x.onlyGated {
 		return busyError()
 	}
-	x.overLimit = !fits
 	return nil
+}
+
+// takeStaleSlot admits a stale validation to a full server. Without a quorum, other requests keep their
+// slots until they time out.
+func (x *exchange) takeStaleSlot(limit int64) bool {
+	mayPrice := x.route.priority == priorityBySession || x.route.priority == priorityBrowse
+	if !mayPrice || !x.requestsStale() {
+		return false
+	}
+
+	x.hasStaleSlot = true
+
+	return x.server.scheduler.stale.Add(1) <= limit
 }
 
 func (x *exchange) releaseSlot() {
@@ -73,6 +87,9 @@ func (x *exchange) releaseSlot() {
 	x.server.serving.Add(-1)
 	if x.priorityCount != nil {
 		x.priorityCount.Add(-1)
+	}
+	if x.hasStaleSlot {
+		x.server.scheduler.stale.Add(-1)
 	}
 	if x.shared {
 		x.shared = false

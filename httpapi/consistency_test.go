@@ -156,3 +156,31 @@ func TestBrowsersCanReadDataAge(t *testing.T) {
 		t.Errorf("exposed headers = %q, want %s among them", exposed, headerDataAge)
 	}
 }
+
+func TestStaleValidationsPassAFullServer(t *testing.T) {
+	const limit = 2
+
+	n := start(t, Limits{Requests: limit})
+
+	// Writes that wait for a quorum.
+	n.server.serving.Add(limit)
+	defer n.server.serving.Add(-limit)
+
+	want := func(status int, path, body string) {
+		t.Helper()
+
+		if a := n.as("admin", http.MethodPost, path, body); a.status != status {
+			t.Errorf("%s %s: status = %d, want %d", path, body, a.status, status)
+		}
+	}
+
+	for range limit + 1 {
+		want(http.StatusOK, "/v1/validations?consistency=stale", redeemBody)
+		want(http.StatusTooManyRequests, "/v1/validations", redeemBody)
+		want(http.StatusTooManyRequests, "/v1/validations?consistency=stale", reserveBody)
+		want(http.StatusTooManyRequests, "/v1/redemptions?consistency=stale", redeemBody)
+	}
+
+	n.server.scheduler.stale.Add(limit)
+	want(http.StatusTooManyRequests, "/v1/validations?consistency=stale", redeemBody)
+}

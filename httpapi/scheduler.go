@@ -18,6 +18,7 @@ type scheduler struct {
 
 	checkouts atomic.Int64 // requests in flight with priorityCheckout
 	gated     atomic.Int64 // requests in flight at either gate
+	stale     atomic.Int64 // stale validations in flight above the concurrency limit
 }
 
 func newScheduler(waitMax time.Duration) *scheduler {
@@ -64,6 +65,9 @@ func (x *exchange) schedule(p priority, rest handler) error {
 	case priorityReport:
 		return x.runGated(s.reports, rest)
 	case priorityCheckout:
+		if x.onlyGated {
+			return busyError()
+		}
 		x.countIn(&s.checkouts)
 	}
 
