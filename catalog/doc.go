@@ -28,5 +28,6 @@
 //     of evicting early. Undoing a job releases its key.
 //   - C10 A change that redemptions must observe atomically adds a pending fence, which remains
 //     until FenceDone (P7). Disabling, revoking, deleting and finishing never fail on the state
-//     size limit, but may on the receipt limit (C9).
+//     size limit, but may on the receipt limit (C9). Other changes that redemptions read raise
+//     the project's soft fence; see View.SoftFence.
 package catalog
