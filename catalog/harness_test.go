@@ -13,14 +13,15 @@ const startMillis = 1_700_000_000_000
 
 // machine is a catalog with a log position and a clock of its own.
 type machine struct {
-	t     testing.TB
-	c     *Catalog
-	index uint64
-	now   int64
+	t       testing.TB
+	c       *Catalog
+	index   uint64
+	now     int64
+	version uint32 // active log version
 }
 
 func newMachine(t testing.TB) *machine {
-	return &machine{t: t, c: New(), index: 100, now: startMillis}
+	return &machine{t: t, c: New(), index: 100, now: startMillis, version: 1}
 }
 
 // newShop is a machine with a cluster, and project 1 in it.
@@ -59,7 +60,7 @@ func (m *machine) as(h Header, b Body) Reply {
 	}
 	m.index += 3
 	replies := make([]Reply, 1)
-	if err := m.c.Apply(m.index, m.now, 1, [][]byte{cmd}, replies); err != nil {
+	if err := m.c.Apply(m.index, m.now, m.version, [][]byte{cmd}, replies); err != nil {
 		m.t.Fatalf("apply %T: %v", b, err)
 	}
 	return replies[0]

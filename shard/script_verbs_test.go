@@ -20,6 +20,7 @@ func (sc *script) head(kind Kind, slot uint16, a args) []byte {
 	h := Header{Kind: kind, Slot: slot, Epoch: uint32(a.num("epoch", 1)), NotAfter: sc.now + a.num("not-after", 10_000),
 		CatalogIndex: uint64(a.num("at", 100)), ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil,
 		Key: sc.key(a.opts["key"]), FingerprintVersion: 1, Fingerprint: uint64(a.num("request", 1))}
+	h.AfterBarrier = a.has("after-barrier")
 	if a.has("valid-from") {
 		h.ValidFrom = sc.now + a.num("valid-from", 0)
 	}
@@ -141,6 +142,9 @@ func (sc *script) command(verb string, a args) string {
 		}
 		if q.Ordinal == 0 {
 			q.Scope, q.Ordinal = FenceProject, 1
+		}
+		if a.has("soft") {
+			q.Scope = FenceSoft
 		}
 		return sc.send(AppendFence(sc.head(KindFence, 0, a), &q), "")
 	case "customer", "change":

@@ -88,7 +88,7 @@ func TestAnotherNodeRaisesPendingFences(t *testing.T) {
 // P1. Without it: one node says that a campaign is off, and another one, which has not heard of that yet,
 // redeems its code a moment later.
 func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
-	c := newCluster(t, 3)
+	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = catalog.Format5 }) // without soft fences
 	a, b, late := c.lead(0), c.nodes[1], c.nodes[2]
 	camp := a.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
 	a.shop().Add(camp.ID, "OLD", `{}`)
@@ -268,13 +268,17 @@ func TestPartitionedNodeEvaluatesNothing(t *testing.T) {
 	c := newCluster(t, 3)
 	c.lead(0)
 	cut := c.nodes[2]
-	viewer := cut.c
+	begin := func(ctx context.Context) error {
+		r := cut.redemption.NewRedemption(&cut.c, bootstraptest.Request(t, "ANY", ""))
+		defer r.Release()
+		return r.Begin(ctx)
+	}
 	ask := func() error {
 		ctx, cancel := context.WithTimeout(c.ctx, 50*time.Millisecond)
 		defer cancel()
-		return cut.core.MayEvaluate(ctx, &viewer, RoleViewer)
+		return begin(ctx)
 	}
-	cut.ok(cut.core.MayEvaluate(c.ctx, &viewer, RoleViewer))
+	cut.ok(begin(c.ctx))
 	c.net.Isolate("c", "a", "b")
 	c.until("it refuses", func() bool { return bootstraptest.KeyOf(ask()) == wire.KeyUnavailable })
 	c.net.Heal()

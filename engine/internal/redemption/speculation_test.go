@@ -1,7 +1,6 @@
 package redemption_test
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -132,34 +131,4 @@ func TestStaleFollowerKeepsAProfileThatIsSetBack(t *testing.T) {
 	if got, _ := stored.Metadata.Field("newsletter"); string(got) != "false" {
 		t.Errorf("newsletter = %s, want false", got)
 	}
-}
-
-func TestStaleFollowerReadsCurrentProductMetadata(t *testing.T) {
-	const order = `,"order":{"items":[{"product_id":"shirt","price":1000,"quantity":1}]}`
-
-	cluster := bootstraptest.NewCluster(t, 3, bootstraptest.StableLeader)
-	leader, follower := storefront{&world{World: cluster.Nodes[0]}}, cluster.Nodes[2]
-
-	leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
-	code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
-
-	follower.OK(follower.Core.Barrier(t.Context(), &follower.Call))
-
-	redemption := follower.Redemption.NewRedemption(&follower.Call, bootstraptest.Request(t, code, order))
-	defer redemption.Release()
-
-	follower.OK(redemption.Begin(t.Context()))
-
-	cluster.Net.Cut("a", "c")
-	leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"no"}}`)
-
-	// Without the leader's messages, a follower that confirms its products can only time out.
-	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-	defer cancel()
-
-	if _, _, err := redemption.Decide(ctx); err == nil {
-		t.Error("the follower accepted the code on outdated metadata")
-	}
-
-	cluster.Net.Heal()
 }

@@ -1,0 +1,149 @@
+package redemption_test
+
+import (
+	"math"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const shirtOrder = `"order":{"items":[{"product_id":"shirt","price":1000,"quantity":1}]}`
+
+// leaderAndFollower returns two nodes. The follower speculates however slow the machine is.
+func leaderAndFollower(t *testing.T, change ...func(*bootstrap.Config)) (leader, follower storefront) {
+	cluster := bootstraptest.NewCluster(t, 2, append(change, bootstraptest.StableLeader)...)
+	leader, follower = storefront{&world{World: cluster.Nodes[0]}}, storefront{&world{World: cluster.Nodes[1]}}
+
+	follower.Core.Freshness.ConfirmedAt.Store(math.MaxInt64)
+
+	return leader, follower
+}
+
+// beginRedemption starts a redemption on state that has all earlier writes.
+func (s storefront) beginRedemption(fields ...string) *redemption.Redemption {
+	s.Helper()
+	s.OK(s.Core.Barrier(s.Context(), &s.Call))
+
+	r := s.Redemption.NewRedemption(&s.Call, s.request(fields...))
+	s.Cleanup(r.Release)
+	s.OK(r.Begin(s.Context()))
+
+	return r
+}
+
+// proposeAfter evaluates r, and proposes its command after a write that the evaluation has missed.
+func (s storefront) proposeAfter(r *redemption.Redemption, want coupon.Outcome, missed func()) {
+	s.Helper()
+
+	_, _, err := r.Decide(s.Context())
+	s.OK(err)
+
+	missed()
+
+	reply, err := r.Propose(s.Context())
+	s.OK(err)
+
+	if reply.Outcome != want {
+		s.Fatalf("outcome = %v, want %v", reply.Outcome, want)
+	}
+
+	_, err = r.Settle(s.Context(), &reply)
+	s.OK(err)
+}
+
+func (s storefront) requireChannel() {
+	const schema = `{"related_object":"redemption","properties":{"channel":{"type":"string","optional":false}}}`
+
+	_, err := s.Campaigns.PutMetadataSchema(s.Context(), s.Call, "", bootstraptest.Decode[wire.MetadataSchemaPut](s, schema))
+	s.OK(err)
+}
+
+func TestSpeculationMissesNoCatalogChange(t *testing.T) {
+	cases := map[string]struct {
+		change func(storefront)
+		want   string
+	}{
+		"edited product":  {func(s storefront) { s.putProduct(`{"source_id":"shirt","metadata":{"outlet":"no"}}`) }, coupon.OrderRules.Key()},
+		"deleted product": {func(s storefront) { s.OK(s.Campaigns.DeleteProduct(s.Context(), s.Call, "shirt")) }, coupon.OrderRules.Key()},
+		"schema":          {storefront.requireChannel, wire.KeyInvalidPayload},
+	}
+
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			leader, follower := leaderAndFollower(t)
+
+			leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
+			code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
+
+			r := follower.beginRedemption(withCodes(code), shirtOrder, `"metadata":{"note":1}`)
+			follower.proposeAfter(r, coupon.Stale, func() { c.change(leader) })
+
+			_, err := r.Run(t.Context())
+			follower.Wants(err, c.want)
+		})
+	}
+}
+
+func TestSpeculationReadsOneCatalogView(t *testing.T) {
+	leader, follower := leaderAndFollower(t)
+	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder, `"metadata":{"note":1}`)
+
+	leader.requireChannel()
+	follower.OK(follower.Core.Barrier(t.Context(), &follower.Call))
+
+	_, err := r.Run(t.Context())
+	follower.Wants(err, wire.KeyInvalidPayload)
+}
+
+func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
+	leader, follower := leaderAndFollower(t)
+	addProduct := func() { leader.putProduct(`{"source_id":"` + leader.newName() + `"}`) }
+
+	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder)
+
+	follower.proposeAfter(r, coupon.Stale, addProduct)
+	follower.proposeAfter(r, coupon.Stale, func() {
+		_, err := leader.Collection(`{"name":"shirts","type":"AUTO_UPDATE","filter":{"name":{"conditions":{"$is":["Shirt"]}}}}`)
+		leader.OK(err)
+	})
+	follower.proposeAfter(r, coupon.OK, addProduct)
+}
+
+func TestProductsNeedTheBarrierUntilFinalization(t *testing.T) {
+	leader, follower := leaderAndFollower(t, bootstraptest.Older(catalog.Format5))
+	code := leader.offer(percentOffOrder(10))
+
+	if follower.beginRedemption(withCodes(code), shirtOrder).Confirmed {
+		t.Error("a project without products waited for the barrier")
+	}
+
+	leader.wantNoFenceForAProduct()
+
+	if !follower.beginRedemption(withCodes(code), shirtOrder).Confirmed {
+		t.Error("a project with unfenced products skipped the barrier")
+	}
+
+	follower.sell(900, withCodes(code), shirtOrder)
+}
+
+func TestSingleServerDoesNotFenceProducts(t *testing.T) {
+	newStorefront(t).wantNoFenceForAProduct()
+}
+
+func (s storefront) wantNoFenceForAProduct() {
+	s.Helper()
+
+	state := s.Core.Shards[0].State
+	before := state.SoftFence(s.Call.Caller.Project)
+
+	s.putProduct(`{"source_id":"shirt"}`)
+
+	if after := state.SoftFence(s.Call.Caller.Project); after != before {
+		s.Errorf("fence = %d, want %d", after, before)
+	}
+}
