@@ -266,6 +266,10 @@ bench-calls: build bin/measure ## the cost of each call of a shop, into docs/con
 bench-archive: build bin/measure ## a checkout with up to 5 million archived orders, into docs/concepts/benchmarks.md (one minute; at first five, and 2 GB of disk)
 	bin/measure archive $(BENCH_FLAGS)
 
+.PHONY: bench-zones
+bench-zones: build bin/measure ## three nodes 1 ms and 10 ms apart, and their failover, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' adds another build (three minutes each)
+	bin/measure zones $(BENCH_FLAGS)
+
 .PHONY: bench-backtest
 bench-backtest: build bin/measure ## a backtest of a million orders and its effect on checkouts (one minute)
 	bin/measure backtest $(BENCH_FLAGS)

@@ -23,6 +23,7 @@ type system struct {
 // target is a running system.
 type target struct {
 	addr    string
+	spread  []string    // if set, visits connect to these addresses in turn, instead of addr
 	tls     *tls.Config // nil for plain HTTP
 	code    string      // replaces the hot code in visits
 	pids    []int
@@ -42,12 +43,14 @@ func (t *target) close() (err error) {
 // round is one measured run. CPU time and heap are per request.
 type round struct {
 	Rate      float64 `json:"requests_per_second"`
+	P50       float64 `json:"p50_ms,omitempty"`
 	P99       float64 `json:"p99_ms"`
 	CPU       float64 `json:"server_cpu_us"`
 	Heap      float64 `json:"heap_bytes,omitempty"`
 	Generator float64 `json:"generator_cpu_us,omitempty"`
 	Response  float64 `json:"response_bytes,omitempty"`
 	Shed      float64 `json:"shed_per_request,omitempty"`
+	Delay     float64 `json:"mean_delay_ms,omitempty"` // between nodes, one way
 }
 
 // series holds the rounds of one system on one workload.

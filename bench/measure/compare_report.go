@@ -88,9 +88,11 @@ func spreadText(s bench.Spread) string {
 	return fmt.Sprintf("%s (%s–%s)", short(s.Median), short(s.Min), short(s.Max))
 }
 
-func roundCPU(r round) float64  { return r.CPU }
-func roundP99(r round) float64  { return r.P99 }
-func roundRate(r round) float64 { return r.Rate }
+func roundCPU(r round) float64   { return r.CPU }
+func roundDelay(r round) float64 { return r.Delay }
+func roundP50(r round) float64   { return r.P50 }
+func roundP99(r round) float64   { return r.P99 }
+func roundRate(r round) float64  { return r.Rate }
 
 // figureText formats the median and range of a figure.
 func figureText(rounds []round, figure func(round) float64) string {

@@ -70,8 +70,16 @@ func TestUnexpectedResponsesFailARound(t *testing.T) {
 
 func fixedResults() []series {
 	return []series{
-		{"checkout", systemScrip, []round{{50_000, 4, 20, 900, 0, 0, 0}, {60_000, 5, 10, 1000, 0, 0, 0}, {39_000, 6, 30, 1100, 0, 0, 0}}},
-		{"checkout", systemService, []round{{25_000, 8, 40, 0, 0, 0, 0}, {30_000, 5, 40, 0, 0, 0, 0}, {26_000, 3, 40, 0, 0, 0, 0}}},
+		{"checkout", systemScrip, []round{
+			{Rate: 50_000, P99: 4, CPU: 20, Heap: 900},
+			{Rate: 60_000, P99: 5, CPU: 10, Heap: 1000},
+			{Rate: 39_000, P99: 6, CPU: 30, Heap: 1100},
+		}},
+		{"checkout", systemService, []round{
+			{Rate: 25_000, P99: 8, CPU: 40},
+			{Rate: 30_000, P99: 5, CPU: 40},
+			{Rate: 26_000, P99: 3, CPU: 40},
+		}},
 	}
 }
 

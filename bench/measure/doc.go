@@ -4,6 +4,7 @@
 //	make bench-features    variations of the checkout, optionally against a baseline binary
 //	make bench-calls       the cost of each call of a shop, and redemption latency during browsing
 //	make bench-archive     the calls of a checkout with millions of archived orders
+//	make bench-zones       pricing, checkouts and failover on three nodes with a delay between them
 //	make bench-peers       minimal redemptions on Scrip, PostgreSQL and a bare HTTP handler
 //	make bench-scale       Scrip with many codes
 //

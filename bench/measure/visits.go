@@ -51,9 +51,14 @@ func (t *target) connect(ctx context.Context, load visitLoad) (*visitors, error)
 		dial = (&tls.Dialer{Config: t.tls}).DialContext
 	}
 
+	addrs := t.spread
+	if len(addrs) == 0 {
+		addrs = []string{t.addr}
+	}
+
 	v := &visitors{visitLoad: load, target: t}
-	for range load.connections {
-		conn, err := dial(ctx, "tcp", t.addr)
+	for i := range load.connections {
+		conn, err := dial(ctx, "tcp", addrs[i%len(addrs)])
 		if err != nil {
 			return nil, errors.Join(err, v.close())
 		}
@@ -101,6 +106,7 @@ func (v *visitors) run(ctx context.Context) (round, error) {
 	n := float64(len(all))
 	return round{
 		Rate:     n / elapsed.Seconds(),
+		P50:      1000 * all[len(all)/2].Seconds(),
 		P99:      1000 * all[len(all)*99/100].Seconds(),
 		Response: float64(v.received.Load()) / n,
 		Shed:     float64(v.shed.Load()) / n,
