@@ -3,83 +3,50 @@
 package test
 
 import (
-	"context"
-	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"syscall"
 	"testing"
-
-	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/wire"
 )
 
-// upgrade is a cluster whose nodes get another program one by one, and a shop that goes on meanwhile.
+var upgradeNodes = []string{"n1", "n2", "n3"}
+
+// upgrade is a cluster whose nodes change their binary one by one, under load.
 type upgrade struct {
 	*shift
-	older, newer string // folders of the two programs
-
-	over  sync.WaitGroup
-	stop  chan struct{}
-	used  atomic.Int64 // acknowledged redemptions of UPGRADE
-	codes atomic.Int64 // codes that were made meanwhile
+	older, newer string // directories of the two binaries
+	shop         *upgradeShop
 }
 
-func (u *upgrade) shop() *client.Client {
-	var urls []string
-	for _, node := range []string{"n1", "n2", "n3"} {
-		urls = append(urls, "http://"+u.port("127.0.0.1:810"+node[1:]))
-	}
-	transport := &http.Transport{}
-	u.t.Cleanup(transport.CloseIdleConnections)
-	return clientOf(u.t, strings.Join(urls, ","), transport, client.Retry{Total: waitMax})
-}
-
-// trade redeems, and makes a code now and then, until the test says stop. No request may fail.
-func (u *upgrade) trade(who int) {
-	c := u.shop()
-	defer c.Close()
-	for n := 0; ; n++ {
-		select {
-		case <-u.stop:
-			return
-		default:
-		}
-		if _, err := c.RedeemCode(context.Background(), "UPGRADE", "", &wire.Order{Amount: wire.Some[int64](1000)}); err != nil {
-			u.t.Errorf("a redemption failed: %v", err)
-			return
-		}
-		u.used.Add(1)
-		if n%10 != 0 {
-			continue
-		}
-		code := fmt.Sprintf("NEW-%d-%d", who, n)
-		_, err := c.CreateVoucher(context.Background(), code, (&item{uses: 1}).create())
-		if err == nil {
-			_, err = c.RedeemCode(context.Background(), code, "", &wire.Order{Amount: wire.Some[int64](1000)})
-		}
-		if err != nil {
-			u.t.Errorf("%s: %v", code, err)
-			return
-		}
-		u.codes.Add(1)
-	}
-}
-
-// change stops a node as a supervisor does, and starts the program of a folder on its directory.
-func (u *upgrade) change(node, program string) {
+// step starts a product job and runs action. It then waits for the job and for checkouts on every
+// node, and compares the replicas.
+func (u *upgrade) step(name string, action func()) {
 	u.t.Helper()
-	u.end(node, syscall.SIGTERM)
+	u.t.Log(name)
+
+	job := u.shop.startProductJob()
+	action()
+	u.well(upgradeNodes...)
+
+	u.shop.awaitCheckouts()
+	u.shop.awaitProductJob(job)
+	u.same()
+}
+
+// restart ends a node with a signal, and starts the binary in program on its data.
+func (u *upgrade) restart(node string, signal syscall.Signal, program string) {
+	u.t.Helper()
+
+	u.end(node, signal)
 	u.program = program
 	u.run(u.starts[node])
-	u.well("n1", "n2", "n3")
-	before := u.used.Load()
-	eventually(u.t, "the shop to go on", func() bool { return u.used.Load() >= before+20 || u.t.Failed() })
-	u.same()
+}
+
+// lead makes a node the leader of every log.
+func (u *upgrade) lead(node string) {
+	u.t.Helper()
+	u.run("scrip cluster transfer " + node + " --ops " + u.ops(node))
 }
 
 // same compares what all nodes hold, whatever program they run.
@@ -94,49 +61,48 @@ func (u *upgrade) same() {
 	})
 }
 
-// Without it: a cluster has to stand still for a new version, loses requests meanwhile, or cannot go
-// back when the new version disappoints.
+// TestSystemUpgrade checks that a rolling upgrade from the previous release fails no request, loses
+// or repeats no write, and can be reverted until it is finalized.
 func TestSystemUpgrade(t *testing.T) {
 	t.Parallel()
+
 	older, olderVersion := previousRelease(t)
-	u := &upgrade{shift: newShift(t), older: older, newer: filepath.Dir(binary(t)), stop: make(chan struct{})}
+	u := &upgrade{shift: newShift(t), older: older, newer: filepath.Dir(binary(t))}
 	u.program = u.older
 	u.follow("cluster: start")
-	u.well("n1", "n2", "n3")
+	u.well(upgradeNodes...)
 	if out := u.run("scrip cluster status --ops " + u.ops("n2")); !strings.Contains(out, olderVersion) {
 		t.Fatalf("the cluster does not run the previous release, %s:\n%s", olderVersion, out)
 	}
-	if _, err := u.client("n1").CreateVoucher(t.Context(), "UPGRADE", (&item{}).create()); err != nil {
-		t.Fatal(err)
-	}
-	for who := range 3 {
-		u.over.Go(func() { u.trade(who) })
-	}
-	u.change("n1", u.newer)
-	u.change("n2", u.newer)
-	u.change("n2", u.older) // the way back
-	u.change("n2", u.newer)
-	u.change("n3", u.newer)
-	u.follow("runbook: finalize")
+
+	u.shop = startUpgradeShop(u.shift)
+	u.step("upgrade n1", func() { u.restart("n1", syscall.SIGTERM, u.newer) })
+	u.step("a new leader with two old followers", func() { u.lead("n1") })
+	u.step("upgrade n2", func() { u.restart("n2", syscall.SIGTERM, u.newer) })
+	u.step("an old leader with two new followers", func() { u.lead("n3") })
+	u.step("downgrade n2", func() { u.restart("n2", syscall.SIGTERM, u.older) })
+	u.step("upgrade n2 again", func() { u.restart("n2", syscall.SIGTERM, u.newer) })
+	u.step("upgrade n3", func() { u.restart("n3", syscall.SIGTERM, u.newer) })
+
+	u.step("finalize", func() { u.follow("runbook: finalize") })
 	if out := u.run("scrip cluster status --ops " + u.ops("n2")); strings.Contains(out, olderVersion) {
 		t.Errorf("after the upgrade:\n%s", out)
 	}
-	close(u.stop)
-	u.over.Wait()
-	v, err := u.client("n3").Voucher(t.Context(), "UPGRADE")
-	if err != nil || v.Redemption.RedeemedQuantity != u.used.Load() {
-		t.Errorf("%d redemptions were acknowledged: %+v, %v", u.used.Load(), v, err)
+
+	u.step("transfer leadership in the new format", func() { u.lead("n1") })
+	u.step("kill the leader, which replays both formats", func() { u.restart("n1", syscall.SIGKILL, u.newer) })
+
+	u.shop.stop()
+	for _, node := range upgradeNodes {
+		u.shop.audit(node)
 	}
 	u.same()
-	t.Logf("%d redemptions, %d codes", u.used.Load(), u.codes.Load())
 	u.refusesTheOlder("n3")
 }
 
 // refusesTheOlder starts the older program where the newer formats are in use.
 func (u *upgrade) refusesTheOlder(node string) {
-	u.program = u.older
-	u.end(node, syscall.SIGTERM)
-	u.run(u.starts[node])
+	u.restart(node, syscall.SIGTERM, u.older)
 	eventually(u.t, "the older program to refuse", func() bool {
 		text, err := os.ReadFile(u.log.Name())
 		return err == nil && strings.Contains(string(text), "written by a newer binary")
