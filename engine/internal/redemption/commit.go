@@ -97,6 +97,11 @@ func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 	case coupon.TooLate:
 		return true, core.Fail(co.Call, wire.KeyUnavailable, "The command waited too long in the queue")
 	}
+
+	if co.isSpeculating() {
+		return false, nil // current state may give another command, for example for a code created again
+	}
+
 	return co.settleDecline(reply)
 }
 

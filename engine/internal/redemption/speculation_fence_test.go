@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,8 +14,8 @@ import (
 const shirtOrder = `"order":{"items":[{"product_id":"shirt","price":1000,"quantity":1}]}`
 
 // leaderAndFollower returns two nodes. The follower speculates however slow the machine is.
-func leaderAndFollower(t *testing.T, change ...func(*bootstrap.Config)) (leader, follower storefront) {
-	cluster := bootstraptest.NewCluster(t, 2, append(change, bootstraptest.StableLeader)...)
+func leaderAndFollower(t *testing.T, format uint32) (leader, follower storefront) {
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.Older(format), bootstraptest.StableLeader)
 	leader, follower = storefront{&world{World: cluster.Nodes[0]}}, storefront{&world{World: cluster.Nodes[1]}}
 
 	follower.Core.Freshness.ConfirmedAt.Store(math.MaxInt64)
@@ -52,8 +51,9 @@ func (s storefront) proposeAfter(r *redemption.Redemption, want coupon.Outcome, 
 		s.Fatalf("outcome = %v, want %v", reply.Outcome, want)
 	}
 
-	_, err = r.Settle(s.Context(), &reply)
-	s.OK(err)
+	if done, err := r.Settle(s.Context(), &reply); err != nil || done != (want == coupon.OK) {
+		s.Fatalf("Settle = %v, %v after the outcome %v", done, err, want)
+	}
 }
 
 func (s storefront) requireChannel() {
@@ -75,7 +75,7 @@ func TestSpeculationMissesNoCatalogChange(t *testing.T) {
 
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			leader, follower := leaderAndFollower(t)
+			leader, follower := leaderAndFollower(t, catalog.Format6)
 
 			leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
 			code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
@@ -90,7 +90,7 @@ func TestSpeculationMissesNoCatalogChange(t *testing.T) {
 }
 
 func TestSpeculationReadsOneCatalogView(t *testing.T) {
-	leader, follower := leaderAndFollower(t)
+	leader, follower := leaderAndFollower(t, catalog.Format6)
 	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder, `"metadata":{"note":1}`)
 
 	leader.requireChannel()
@@ -100,8 +100,24 @@ func TestSpeculationReadsOneCatalogView(t *testing.T) {
 	follower.Wants(err, wire.KeyInvalidPayload)
 }
 
+func TestSpeculationIsNeverDeclined(t *testing.T) {
+	leader, follower := leaderAndFollower(t, catalog.Format6)
+	create := func() { leader.Create("AGAIN", `{"discount":`+percentOffOrder(10)+`}`) }
+
+	create()
+	r := follower.beginRedemption(withCodes("AGAIN"), shirtOrder)
+
+	follower.proposeAfter(r, coupon.NotFound, func() {
+		leader.OK(leader.Vouchers.DeleteVoucher(t.Context(), leader.Call, "AGAIN"))
+		create()
+	})
+
+	_, err := r.Run(t.Context())
+	follower.OK(err)
+}
+
 func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
-	leader, follower := leaderAndFollower(t)
+	leader, follower := leaderAndFollower(t, catalog.Format6)
 	addProduct := func() { leader.putProduct(`{"source_id":"` + leader.newName() + `"}`) }
 
 	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder)
@@ -115,7 +131,7 @@ func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
 }
 
 func TestProductsNeedTheBarrierUntilFinalization(t *testing.T) {
-	leader, follower := leaderAndFollower(t, bootstraptest.Older(catalog.Format5))
+	leader, follower := leaderAndFollower(t, catalog.Format5)
 	code := leader.offer(percentOffOrder(10))
 
 	if follower.beginRedemption(withCodes(code), shirtOrder).Confirmed {
