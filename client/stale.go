@@ -26,7 +26,7 @@ func (s *Stale) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, staleKey{}, s)
 }
 
-// Age returns the maximum staleness of the last response, or 0 if it was current.
+// Age returns the estimated staleness of the last response, or 0 if it was current.
 func (s *Stale) Age() time.Duration { return time.Duration(s.age.Load()) }
 
 // StaleValidations lets a node price carts from its local state, even without a quorum. The result
@@ -46,7 +46,7 @@ func (s *StaleValidations) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, staleValidationsKey{}, s)
 }
 
-// Age returns the maximum staleness of the last validation without a session, or 0 if it was
+// Age returns the estimated staleness of the last validation without a session, or 0 if it was
 // current. Concurrent calls need separate StaleValidations to read their own ages.
 func (s *StaleValidations) Age() time.Duration { return time.Duration(s.age.Load()) }
 

@@ -8199,7 +8199,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
   headers:
-    DataAge: {schema: {type: integer, minimum: 0}, description: 'The maximum age of the data in milliseconds. Present only if `consistency=stale` took effect.'}
+    DataAge: {schema: {type: integer, minimum: 0}, description: 'The estimated age of the data in milliseconds. Present only if `consistency=stale` took effect.'}
   parameters:
     CustomerToken: {name: X-Customer-Token, in: header, schema: {type: string}, description: 'Identifies the customer. Create a token with `POST /v1/customers/{customerId}/token`.'}
     ProductId: {name: productId, in: path, required: true, description: 'The ID or source ID of the product.', schema: {type: string}}
@@ -8242,8 +8242,8 @@ components:
         A replayed response has the original IDs, dates, result, order and amounts, and the voucher's original `active`,
         usage count and balance. The voucher's metadata, dates, category, additional information and owner, and the
         customer's profile, have their current values.
-    Consistency: {name: consistency, in: query, schema: {type: string, enum: [strong, stale], default: strong}, description: 'With `stale`, a cluster node responds from its local state without contacting other nodes, even if there is no leader. The `X-Data-Age` header gives the maximum age of the data in milliseconds.'}
-    ValidationConsistency: {name: consistency, in: query, schema: {type: string, default: strong}, description: 'With `stale`, a validation without a `session` uses the local state of the node, even without a quorum, and `X-Data-Age` gives its maximum age in milliseconds. Checking a PIN still needs a quorum. The result is strongly consistent, and has no such header, with a `session`, with any other value, or if the node has not caught up since it started.'}
+    Consistency: {name: consistency, in: query, schema: {type: string, enum: [strong, stale], default: strong}, description: 'With `stale`, a cluster node responds from its local state without contacting other nodes, even if there is no leader. The `X-Data-Age` header gives the estimated age of the data in milliseconds.'}
+    ValidationConsistency: {name: consistency, in: query, schema: {type: string, default: strong}, description: 'With `stale`, a validation without a `session` uses the local state of the node, even without a quorum, and `X-Data-Age` gives its estimated age in milliseconds. Checking a PIN still needs a quorum. The result is strongly consistent, and has no such header, with a `session`, with any other value, or if the node has not caught up since it started.'}
     Prefer: {name: Prefer, in: header, schema: {type: string}, description: '`return=minimal` limits the response to IDs, code, result, status, amounts and key.'}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 10}}
     Page: {name: page, in: query, schema: {type: integer, minimum: 1, default: 1}, description: 'The page number, with no depth limit. Pages past the end are empty.'}

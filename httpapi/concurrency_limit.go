@@ -59,18 +59,18 @@ func (x *exchange) admit() error {
 		x.slots, x.slotsLeft = limit, max(limit-serving, 0)
 	}
 	x.overLimit = !fits && !x.takeStaleSlot(s.concurrency.current.Load())
-	x.onlyGated = !fits && !fitsUngated
-	if x.overLimit && x.onlyGated {
+	x.staleOnly = !fits && !fitsUngated
+	if x.overLimit && x.staleOnly {
 		return busyError()
 	}
 	return nil
 }
 
-// takeStaleSlot admits a stale validation to a full server. Without a quorum, other requests keep their
+// takeStaleSlot admits a stale read or validation to a full server. Without a quorum, other requests keep their
 // slots until they time out.
 func (x *exchange) takeStaleSlot(limit int64) bool {
-	mayPrice := x.route.priority == priorityBySession || x.route.priority == priorityBrowse
-	if !mayPrice || !x.requestsStale() {
+	mayBeStale := x.route.stale || x.route.priority == priorityBySession || x.route.priority == priorityBrowse
+	if !mayBeStale || !x.requestsStale() {
 		return false
 	}
 

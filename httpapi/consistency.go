@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// headerDataAge reports the maximum age of a stale read, in milliseconds.
+// headerDataAge reports the estimated age of a stale read, in milliseconds.
 const headerDataAge = "X-Data-Age"
 
 // consistency parses the consistency parameter. By default, reads on any node reflect all

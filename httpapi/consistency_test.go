@@ -181,6 +181,10 @@ func TestStaleValidationsPassAFullServer(t *testing.T) {
 		want(http.StatusTooManyRequests, "/v1/redemptions?consistency=stale", redeemBody)
 	}
 
+	if a := n.as("viewer", http.MethodGet, "/v1/vouchers/CODE?consistency=stale", ""); a.status != http.StatusOK {
+		t.Errorf("status of a stale read = %d, want 200", a.status)
+	}
+
 	n.server.scheduler.stale.Add(limit)
 	want(http.StatusTooManyRequests, "/v1/validations?consistency=stale", redeemBody)
 }

@@ -253,7 +253,7 @@ type orderService interface {
 }
 
 type observer interface {
-	// DataAge returns the maximum age of a stale read, if known.
+	// DataAge returns the estimated age of a stale read, if known.
 	DataAge() (time.Duration, bool)
 	// Zone is the time zone of the caller's project.
 	Zone(c engine.Call) *time.Location

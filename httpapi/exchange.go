@@ -41,7 +41,7 @@ type exchange struct {
 
 	priorityCount *atomic.Int64   // the scheduler's counter that includes the request, or nil
 	overLimit     bool            // admitted on condition that it is not gated
-	onlyGated     bool            // admitted on condition that it is gated
+	staleOnly     bool            // admitted on condition that it does not reserve
 	hasStaleSlot  bool            // counted in scheduler.stale
 	ticket        *cpugate.Ticket // nil unless the request is gated
 	rest          handler         // continues a pending request

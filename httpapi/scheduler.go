@@ -18,7 +18,7 @@ type scheduler struct {
 
 	checkouts atomic.Int64 // requests in flight with priorityCheckout
 	gated     atomic.Int64 // requests in flight at either gate
-	stale     atomic.Int64 // stale validations in flight above the concurrency limit
+	stale     atomic.Int64 // stale requests in flight above the concurrency limit
 }
 
 func newScheduler(waitMax time.Duration) *scheduler {
@@ -65,7 +65,7 @@ func (x *exchange) schedule(p priority, rest handler) error {
 	case priorityReport:
 		return x.runGated(s.reports, rest)
 	case priorityCheckout:
-		if x.onlyGated {
+		if x.staleOnly {
 			return busyError()
 		}
 		x.countIn(&s.checkouts)

@@ -112,7 +112,7 @@ export interface Quote {
   source: 'scrip' | 'last'
   /** Scrip did not respond for a placed order. Postpone the edit, or added items get no discount. */
   unanswered?: true
-  /** The maximum age of Scrip's data, with `Options.staleMaxAgeMs`. Absent if the data was current, and in a fallback. */
+  /** The estimated age of Scrip's data, with `Options.staleMaxAgeMs`. Absent if the data was current, and in a fallback. */
   dataAgeMs?: number
   discounts: Discount[]
   gifts: Gift[]

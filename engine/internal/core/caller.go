@@ -107,7 +107,7 @@ type Call struct {
 	// SingleRedemption limits the response to the redemption of the request's only code, even if it
 	// replays one that was stacked with others.
 	SingleRedemption bool
-	// Stale allows reading local state without contacting other nodes. Engine.DataAge bounds its
+	// Stale allows reading local state without contacting other nodes. Engine.DataAge estimates its
 	// age. It applies to reads, and to validations without a session.
 	Stale bool
 	// Branch is the ID or source ID of the store. A register's store is implied.
