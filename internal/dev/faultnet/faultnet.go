@@ -31,6 +31,8 @@ type Net struct {
 	cut    map[[2]string]bool // from, to
 	faults Faults
 	kinds  map[uint8]bool // frame kinds that are always dropped
+	// held has the postponed deliveries of each current Hold.
+	held map[replica][]func()
 	// inFlight has a channel per pending delivery, closed on completion.
 	inFlight map[chan struct{}]bool
 }
@@ -39,7 +41,7 @@ type Net struct {
 func New(rng *rand.Rand) *Net {
 	return &Net{
 		rng: rng, nodes: map[string]*Node{}, cut: map[[2]string]bool{}, kinds: map[uint8]bool{},
-		inFlight: map[chan struct{}]bool{},
+		held: map[replica][]func(){}, inFlight: map[chan struct{}]bool{},
 	}
 }
 
@@ -184,14 +186,17 @@ func (d *Node) Send(node string, f network.Frame) error {
 		return network.ErrUnreachable
 	}
 	raw := network.AppendFrame(nil, f)
+	deliver := func() {
+		got, err := network.ReadFrame(bytes.NewReader(raw))
+		if err != nil {
+			panic(err) // our own bytes
+		}
+		target.receive(func(r network.Receiver) { r.Receive(d.self, got) })
+	}
 	for _, after := range copies {
-		d.net.later(after, func() {
-			got, err := network.ReadFrame(bytes.NewReader(raw))
-			if err != nil {
-				panic(err) // our own bytes
-			}
-			target.receive(func(r network.Receiver) { r.Receive(d.self, got) })
-		})
+		if !d.net.postpone(node, f, deliver) {
+			d.net.later(after, deliver)
+		}
 	}
 	return nil
 }
