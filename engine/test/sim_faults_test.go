@@ -16,6 +16,14 @@ type simFault struct {
 	inject func(s *simulation, victim *simNode, rng *rand.Rand) (heal func())
 }
 
+const (
+	simLowDisk      = "low disk"
+	simDeletedViews = "deleted views"
+)
+
+// pausesJobs reports whether the fault can fill a disk, which pauses the jobs of the whole cluster.
+func (f simFault) pausesJobs() bool { return f.name == simLowDisk || f.name == simDeletedViews }
+
 func simFaults() []simFault {
 	return []simFault{
 		{"kill", 14, (*simulation).kill},
@@ -25,9 +33,9 @@ func simFaults() []simFault {
 		{"slow network", 12, (*simulation).degradeNetwork},
 		{"join", 14, (*simulation).join},
 		{"wipe", 14, (*simulation).wipe},
-		{"low disk", 30, (*simulation).fillDisk},
+		{simLowDisk, 30, (*simulation).fillDisk},
 		{"stalled views", 14, (*simulation).stallViews},
-		{"deleted views", 20, (*simulation).deleteViews},
+		{simDeletedViews, 20, (*simulation).deleteViews},
 		{"damaged segment", 14, (*simulation).damageSegment},
 	}
 }

@@ -159,7 +159,7 @@ func (n *simNode) send(process *simProcess, request shopsim.Request) (shopsim.Re
 		return shopsim.Response{}, fmt.Errorf("%s: %w", n.id, errNodeDown)
 	}
 
-	process.lag.endAfter(simLagAfterRequest)
+	process.endLagAfter(simLagAfterRequest)
 	response, err := process.api.Send(n.t.Context(), request)
 
 	switch {

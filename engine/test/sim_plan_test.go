@@ -16,7 +16,6 @@ const (
 	// Conditions hold for a whole run.
 	simTinyMemory       = "tiny memory budget"
 	simContinuousBackup = "continuous backup"
-	simLaggingFollowers = "lagging followers"
 
 	simLostResponse = "lost response"
 )
@@ -34,6 +33,7 @@ type simStep struct {
 	op           shopsim.Operation
 	node         int         // index of the node that gets the first attempt
 	lostResponse bool        // the client discards the first response
+	lag          simLag      // the logs that followers miss during the step
 	chore        *simChore   // runs before the operation; may be nil
 	episode      *simEpisode // nil while the cluster is healthy
 }
@@ -76,7 +76,9 @@ func newSimPlan(seed uint64, steps int) simPlan {
 	}
 
 	if rng.IntN(2) == 0 {
-		plan.conditions = append(plan.conditions, simLaggingFollowers)
+		for i := range plan.steps {
+			plan.steps[i].lag = simLags[rng.IntN(len(simLags))]
+		}
 	}
 
 	return plan
@@ -100,6 +102,9 @@ func newSimStep(rng *rand.Rand, op shopsim.Operation, episode *simEpisode) simSt
 	if episode != nil && rng.IntN(3) == 0 {
 		step.node = episode.victim
 	}
+	if episode != nil && episode.fault.pausesJobs() {
+		step.op.Extras = slices.DeleteFunc(slices.Clone(op.Extras), func(extra shopsim.Operation) bool { return extra.Job != nil })
+	}
 	if rng.IntN(15) == 0 {
 		chores := simChores()
 		step.chore = &chores[rng.IntN(len(chores))]
@@ -115,6 +120,9 @@ func (s simStep) faults() []string {
 	var names []string
 	if s.episode != nil {
 		names = append(names, s.episode.fault.name)
+	}
+	if s.lag != "" {
+		names = append(names, string(s.lag))
 	}
 	if s.lostResponse {
 		names = append(names, simLostResponse)
@@ -141,7 +149,10 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simLaggingFollowers, simLostResponse, simRestored}
+	names := []string{simTinyMemory, simLostResponse, simRestored}
+	for _, lag := range simLags {
+		names = append(names, string(lag))
+	}
 	for _, fault := range simFaults() {
 		names = append(names, fault.name)
 	}

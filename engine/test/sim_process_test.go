@@ -17,7 +17,8 @@ type simProcess struct {
 	api    shopsim.Client
 	server *httpapi.Server
 	served chan error
-	lag    replicaLag
+
+	shardLag, catalogLag replicaLag
 }
 
 func openSimProcess(config Config) (*simProcess, error) {
@@ -61,7 +62,7 @@ func (p *simProcess) close(t *testing.T) {
 		return
 	}
 
-	p.lag.endAfter(0)
+	p.endLagAfter(0)
 	p.api.HTTP.CloseIdleConnections()
 	if err := errors.Join(p.server.Shutdown(context.Background()), <-p.served); err != nil {
 		t.Errorf("stop the API server: %v", err)

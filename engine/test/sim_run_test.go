@@ -99,7 +99,7 @@ func (s *simulation) runStep(step simStep) {
 	}
 
 	s.activity = step.String()
-	s.lagFollowers()
+	s.lagShards(step.lag)
 	s.advance(step.op.Delay, s.twin, s.cluster)
 
 	if step.chore != nil {
@@ -116,21 +116,30 @@ func (s *simulation) runStep(step simStep) {
 		s.sendAndForget(s.cluster.nodes[(step.node+1)%simClusterSize], step.op)
 	}
 
+	s.compareStep(step)
+}
+
+// compareStep runs a step's operation and extras. A request brings its node up to date, so each goes to
+// another node than the one before.
+func (s *simulation) compareStep(step simStep) {
 	faults := slices.Concat(step.faults(), s.plan.conditions)
-	s.compare(step.op, step.node, faults, s.cluster)
+	op, node := step.op, step.node
 
-	node := step.node
 	for _, extra := range step.op.Extras {
-		// The previous request has brought its node up to date.
-		if s.plan.has(simLaggingFollowers) {
-			node = (node + 1) % simClusterSize
-		}
+		next := (node + 1) % simClusterSize
+		s.lagCatalog(step.lag, s.cluster.nodes[next])
+		s.compare(op, node, faults, s.cluster)
 
-		s.activity = fmt.Sprintf("%s\nat: %s", step, extra)
-		s.lagFollowers()
-		s.advance(extra.Delay, s.twin, s.cluster)
-		s.compare(extra, node, faults, s.cluster)
+		op, node = extra, next
+		s.activity = fmt.Sprintf("%s\nat: %s", step, op)
+		s.lagShards(step.lag)
+		s.advance(op.Delay, s.twin, s.cluster)
 	}
+
+	if later := s.plan.steps[s.stepsStarted:]; len(later) > 0 && later[0].node != node {
+		s.lagCatalog(step.lag, s.cluster.nodes[later[0].node])
+	}
+	s.compare(op, node, faults, s.cluster)
 }
 
 // beginEpisode injects the step's fault while its request is in flight. Earlier faults have healed

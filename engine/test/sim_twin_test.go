@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // The twin oracle: a deployment under faults gives the same outcomes as a healthy single server.
@@ -37,6 +38,11 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 	s.coverage.Count(op, want, faults)
 
 	if want.Succeeded() {
+		s.awaitJob(s.twin, 0, op.Job)
+		for _, d := range deployments {
+			s.awaitJob(d, node, op.Job)
+		}
+
 		for _, barrier := range op.Barriers {
 			s.awaitBarrier(barrier, append([]*simDeployment{s.twin}, deployments...))
 		}
@@ -116,6 +122,25 @@ func (d *simDeployment) explain(difference error) error {
 	}
 
 	return fmt.Errorf("%s differs from the twin: %w", d.name, difference)
+}
+
+// awaitJob returns once the job with the given status request, which may be nil, is done. It polls the
+// node that started the job, so that the others keep lagging.
+func (s *simulation) awaitJob(d *simDeployment, node int, status *shopsim.Request) {
+	if status == nil {
+		return
+	}
+
+	s.eventually(func() error {
+		job := s.perform(d, d.failOver(node), shopsim.Operation{Request: *status})
+		if job.Fields["status"] == wire.AsyncDone {
+			return nil
+		}
+
+		s.unblockWorkers()
+
+		return fmt.Errorf("%s has not finished the job: %s", d.name, job.Body)
+	})
 }
 
 // awaitBarrier returns once a background worker of each deployment has caught up.

@@ -1,18 +1,15 @@
 package test
 
 import (
-	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"os"
 	"strconv"
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/clock"
-	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
@@ -23,29 +20,30 @@ type staleScenario struct {
 }
 
 // TestStaleFollower sends requests to a follower that has missed the writes which they depend on,
-// and compares the results with those of a single server (P1).
+// in either log or both, and compares the results with those of a single server (P1).
 //
 //test:norace
 func TestStaleFollower(t *testing.T) {
 	suite.Parallel(t)
 
-	s := &simulation{
-		t:       t,
-		plan:    simPlan{conditions: []string{simLaggingFollowers}},
-		clock:   clock.NewFakeMilli(shopsim.Epoch),
-		network: faultnet.New(rand.New(rand.NewPCG(1, 2))),
-	}
-	defer s.shutDown()
+	for _, lag := range simLags {
+		t.Run(string(lag), func(t *testing.T) {
+			t.Parallel()
 
-	s.startTwin()
-	s.startCluster()
+			s := newStaleCluster(t)
+			s.startTwin()
 
-	copies := 0
-	for _, scenario := range readStaleScenarios(t) {
-		for _, request := range scenario.requests {
-			copies++
-			scenario.run(s, request, copies)
-		}
+			var differences []error
+			for _, scenario := range readStaleScenarios(t) {
+				for _, request := range scenario.requests {
+					differences = append(differences, scenario.run(s, lag, request, len(differences)))
+				}
+			}
+
+			if err := errors.Join(differences...); err != nil {
+				t.Error(err)
+			}
+		})
 	}
 }
 
@@ -78,17 +76,14 @@ func readStaleScenarios(t *testing.T) (scenarios []staleScenario) {
 	return scenarios
 }
 
-// run sends one request of the scenario. After an election the nodes swap roles, which delays the
-// run and changes no result.
-func (sc staleScenario) run(s *simulation, request string, number int) {
-	const leader, follower = 0, 1
-
+// run sends one request of the scenario, and returns how the follower's response differs from the twin's.
+func (sc staleScenario) run(s *simulation, lag simLag, request string, number int) error {
 	write := func(lines []string) {
 		for _, line := range lines {
 			s.activity = line
 			_, op := parseStaleLine(line, number)
 
-			for _, response := range []shopsim.Response{s.expect(op), s.perform(s.cluster, leader, op)} {
+			for _, response := range []shopsim.Response{s.expect(op), s.perform(s.cluster, staleLeader, op)} {
 				if !response.Succeeded() {
 					s.must(fmt.Errorf("status = %s, want a success", response))
 				}
@@ -97,8 +92,7 @@ func (sc staleScenario) run(s *simulation, request string, number int) {
 	}
 
 	write(sc.given)
-	s.catchUp()
-	s.lagFollowers()
+	s.holdBack(lag)
 	write(sc.missed)
 
 	s.activity = request
@@ -109,40 +103,30 @@ func (sc staleScenario) run(s *simulation, request string, number int) {
 		s.must(fmt.Errorf("the twin returned %s", want))
 	}
 
-	s.must(s.perform(s.cluster, follower, op).Compare(want))
+	if err := s.perform(s.cluster, staleFollower, op).Compare(want); err != nil {
+		return fmt.Errorf("%s\n%s\n%w", strings.Join(sc.missed, "\n"), request, err)
+	}
 
 	for _, line := range sc.then {
 		_, read := parseStaleLine(line, number)
-		s.converge(s.cluster, leader, read)
+		s.converge(s.cluster, staleLeader, read)
 	}
+
+	return nil
 }
 
 func parseStaleLine(line string, number int) (role string, op shopsim.Operation) {
 	fields := append(strings.SplitN(strings.ReplaceAll(line, "#", strconv.Itoa(number)), " ", 4), "")
 
 	role, op.Binds, _ = strings.Cut(fields[0], "@")
-	op.Request = shopsim.Request{Method: fields[1], Path: "/v1" + fields[2], Body: fields[3]}
+	op.Request = shopsim.Request{Method: fields[1], Path: fields[2], Body: fields[3]}
 
+	if !strings.Contains(op.Path, "/v1/") {
+		op.Path = "/v1" + op.Path
+	}
 	if op.Method == http.MethodPost {
 		op.Key = fmt.Sprintf("key-%d-%x", number, sha256.Sum256([]byte(line)))
 	}
 
 	return role, op
-}
-
-// catchUp returns once every node has applied all writes.
-func (s *simulation) catchUp() {
-	s.endLag()
-
-	for _, n := range s.cluster.nodes {
-		s.eventually(func() error {
-			ctx, cancel := context.WithTimeout(s.t.Context(), simTimeout)
-			defer cancel()
-
-			p := s.processOf(n)
-			call := p.campaigns.Default()
-
-			return p.core.Barrier(ctx, &call)
-		})
-	}
 }

@@ -74,7 +74,7 @@ func (a *Accountant) Perform(op Operation) {
 // Record enters the server's response to an operation in the books.
 func (a *Accountant) Record(op Operation, status int, body []byte) {
 	op.Kind = cmp.Or(op.retries, op.Kind)
-	if op.Kind == kindRead {
+	if op.Kind == kindRead || op.isUnbooked {
 		return
 	}
 
@@ -87,7 +87,7 @@ func (a *Accountant) Record(op Operation, status int, body []byte) {
 		return
 	}
 	if x.succeeded() {
-		a.remember(x)
+		a.remember(x, body)
 	}
 
 	if op.order == "" {
@@ -120,13 +120,14 @@ func (a *Accountant) Close() {
 }
 
 // remember stores the keys and IDs of a successful operation.
-func (a *Accountant) remember(x *exchange) {
+func (a *Accountant) remember(x *exchange, response []byte) {
 	if x.Key != "" {
 		a.booked[x.Key] = x.resultID()
 	}
 	if x.Binds != "" {
 		a.ids.bind(x.Binds, cmp.Or(x.reply.Parent.ID, x.reply.ID), x.firstID())
 		a.ids[placeholder(x.Binds+orderTotal)] = strconv.Itoa(x.reply.Order.Total)
+		a.ids.bindOrder(x.Binds, response)
 	}
 
 	switch x.Kind {

@@ -13,7 +13,8 @@ var (
 		kindValidate, kindReserve, kindRelease, kindRecord, kindRedeem, kindRedeemMore, kindBatch, kindCapture,
 		kindPay, kindChange, kindReturn, kindRollBack, kindRollBackCode, kindCancel, kindRetry, kindResend,
 	}
-	staffKinds = []Kind{kindEdit, kindTopUp, kindErase}
+	staffKinds     = []Kind{kindEdit, kindTopUp, kindErase}
+	interludeKinds = []Kind{kindEditProduct, kindBulkEdit, kindEditCollection, kindEditProfile, kindEcho, kindReopen}
 )
 
 // pair holds two names of features, operation kinds or faults, in sorted order.
@@ -37,7 +38,7 @@ func NewCoverage(faults []string) *Coverage {
 	features := names(allFeatures())
 
 	c.expect(features, slices.Concat(features, names(orderKinds), faults))
-	c.expect(faults, names(slices.Concat(orderKinds, staffKinds)))
+	c.expect(faults, names(slices.Concat(orderKinds, staffKinds, interludeKinds)))
 
 	return c
 }

@@ -11,6 +11,7 @@ const (
 	variationStream  = 100
 	accountantStream = 101
 	stockStream      = 102
+	interludeStream  = 103
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }

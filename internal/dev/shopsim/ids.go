@@ -2,6 +2,7 @@ package shopsim
 
 import (
 	"cmp"
+	"encoding/json"
 	"regexp"
 )
 
@@ -14,9 +15,13 @@ const firstCode = ".first"
 // orderTotal extends the name of a validation to that of its total, which is a number.
 const orderTotal = ".total"
 
+// returnedOrder extends the name of a validation or redemption to the order in its response, which is
+// an object.
+const returnedOrder = ".order"
+
 var (
 	placeholderPattern = regexp.MustCompile(`@[\w.-]+`)
-	quotedTotalPattern = regexp.MustCompile(`"(@[\w-]+\.total)"`)
+	quotedValuePattern = regexp.MustCompile(`"(@[\w-]+\.(?:total|order))"`)
 )
 
 func placeholder(name string) string { return "@" + name }
@@ -33,7 +38,7 @@ func (ids IDs) Resolve(r Request) (Request, bool) {
 	}
 
 	r.Path = placeholderPattern.ReplaceAllStringFunc(r.Path, lookUp)
-	r.Body = quotedTotalPattern.ReplaceAllString(r.Body, "$1")
+	r.Body = quotedValuePattern.ReplaceAllString(r.Body, "$1")
 	r.Body = placeholderPattern.ReplaceAllStringFunc(r.Body, lookUp)
 
 	return r, complete
@@ -45,8 +50,17 @@ func (ids IDs) Bind(op Operation, r Response) {
 		return
 	}
 
-	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"]), r.Fields["redemptions.0.id"])
+	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"], r.Fields["async_action_id"]), r.Fields["redemptions.0.id"])
 	ids[placeholder(op.Binds+orderTotal)] = r.Fields["order.total_amount"]
+	ids.bindOrder(op.Binds, r.Body)
+}
+
+// bindOrder names the order in a response, if there is one.
+func (ids IDs) bindOrder(name string, response []byte) {
+	var body struct{ Order json.RawMessage }
+	if err := json.Unmarshal(response, &body); err == nil {
+		ids[placeholder(name+returnedOrder)] = string(body.Order)
+	}
 }
 
 // bind names an object or parent redemption, and the first code's redemption. Either may be empty.

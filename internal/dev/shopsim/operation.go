@@ -44,13 +44,16 @@ type Operation struct {
 	DiscountsOnly bool
 	// Completion is set if the operation may finish after its response. It reads the final result.
 	Completion *Request
+	// Job is set if the operation starts a job. It reads the status, which the driver must await.
+	Job *Request
 	// Barriers await the background work that a successful operation starts.
 	Barriers []Barrier
 	// Extras follow the operation within the same step (G4). A driver may omit them (G2).
 	Extras []Operation
 
-	order   string // source ID of the order concerned, if any
-	retries Kind   // of the operation that a retry repeats
+	order      string // source ID of the order concerned, if any
+	retries    Kind   // of the operation that a retry repeats
+	isUnbooked bool   // the accountant ignores it
 }
 
 // Barrier awaits a background worker through the API. Workers follow the journal in order, so once
@@ -90,6 +93,16 @@ const (
 	kindTopUp Kind = "top up"
 	kindErase Kind = "erase"
 	kindRead  Kind = "read"
+)
+
+// Operations that occur only in interludes.
+const (
+	kindEditProduct    Kind = "edit product"
+	kindBulkEdit       Kind = "bulk edit"
+	kindEditCollection Kind = "edit collection"
+	kindEditProfile    Kind = "edit profile"
+	kindEcho           Kind = "redeem echoed order"
+	kindReopen         Kind = "reopen referral"
 )
 
 // object is a JSON object under construction.

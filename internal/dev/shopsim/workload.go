@@ -46,16 +46,22 @@ type Workload struct {
 
 // Generate returns the workload of a seed, with the given number of operations in its traffic.
 func Generate(seed uint64, operations int) Workload {
-	return generate(seed, func(steps, _ int) bool { return steps < operations })
-}
-
-// GenerateOrders is Generate for a traffic that starts the given number of orders.
-func GenerateOrders(seed uint64, orders int) Workload {
-	return generate(seed, func(_, started int) bool { return started < orders })
-}
-
-func generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	g := generator{shop: newShop(seed)}
+	w := g.generate(seed, func(steps, _ int) bool { return steps < operations })
+	g.addInterludes(&w)
+
+	return w
+}
+
+// GenerateOrders is Generate for a traffic that starts the given number of orders. It has no
+// interludes, which need a cluster to be of use.
+func GenerateOrders(seed uint64, orders int) Workload {
+	g := generator{shop: newShop(seed)}
+
+	return g.generate(seed, func(_, started int) bool { return started < orders })
+}
+
+func (g *generator) generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), Barriers: g.shop.barriers(), seed: seed}
 
 	for _, op := range g.shop.setup {
