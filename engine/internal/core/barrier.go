@@ -12,6 +12,9 @@ import (
 // when it applies the command (docs/adr/0065). The generated methods of package engine enclose each
 // request in BeginRequest and EndRequest, so features need no code for this.
 
+// barrierWaitMax bounds the wait of a request without a deadline, such as an upload.
+const barrierWaitMax = 10 * time.Second
+
 // passedBarrier is the context key of a request that has passed the barrier of one node.
 type passedBarrier struct{ node *Core }
 
@@ -21,7 +24,15 @@ func (co *Core) BeginRequest(ctx context.Context, c *Call) (context.Context, err
 		return ctx, nil
 	}
 
-	if err := co.Barrier(ctx, c); err != nil {
+	wait := ctx
+	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
+		bounded, cancel := context.WithTimeout(ctx, barrierWaitMax)
+		defer cancel()
+
+		wait = bounded
+	}
+
+	if err := co.Barrier(wait, c); err != nil {
 		return ctx, err
 	}
 
