@@ -31,7 +31,7 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 			s.must(d.explain(s.perform(d, node, op).CompareStatus(want)))
 			s.converge(d, node, shopsim.Operation{Request: *op.Completion})
 		default:
-			s.must(s.withLedgers(d, op, d.explain(s.perform(d, node, op).Compare(want))))
+			s.must(s.withLedgers(d, op, d.explain(op.Compare(s.perform(d, node, op), want))))
 		}
 	}
 

@@ -167,3 +167,22 @@ func (r Response) Compare(want Response) error {
 
 	return fmt.Errorf("outcomes differ:\n\t%s", strings.Join(differences, "\n\t"))
 }
+
+// Compare is Response.Compare for an operation that runs once. The summary in an edited profile is
+// eventually consistent, so reads of the customer compare it instead.
+func (op Operation) Compare(got, want Response) error {
+	if op.Kind == kindEditProfile {
+		got, want = got.withoutSummary(), want.withoutSummary()
+	}
+
+	return got.Compare(want)
+}
+
+func (r Response) withoutSummary() Response {
+	r.outcome = maps.Clone(r.outcome)
+	maps.DeleteFunc(r.outcome, func(path, _ string) bool {
+		return strings.HasPrefix(path, "summary.") || strings.HasPrefix(path, "loyalty.")
+	})
+
+	return r
+}
