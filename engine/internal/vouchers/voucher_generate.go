@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"encoding/json"
+	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -109,7 +110,7 @@ func (vc *voucherCreation) generate(ctx context.Context) (out *wire.Voucher, err
 	}
 	found, err := vc.eachCandidate(vc.campaign, func(t *codeText) (bool, error) {
 		var l shard.Look
-		if err := vc.e.domain.LookupNow(&t.ref, &l); err != nil {
+		if err := errors.Join(vc.e.core.AwaitConcurrent(ctx), vc.e.domain.LookupNow(&t.ref, &l)); err != nil {
 			return true, core.Replication(vc.c, err)
 		}
 		if l.HasReceipt {
