@@ -157,17 +157,17 @@ func TestFollowerCompletesOnlyAMajorityOfItsTerm(t *testing.T) {
 		edit func(*scene)
 		want bool
 	}{
-		"three voters":          {func(*scene) {}, true},
-		"two voters":            {func(s *scene) { s.voters = s.voters[:1] }, true},
-		"four voters":           {func(s *scene) { s.voters = append(s.voters, "d") }, false},
-		"five voters":           {func(s *scene) { s.voters = append(s.voters, "d", "e") }, false},
-		"non-voter":             {func(s *scene) { s.voters[0] = "d" }, false},
-		"leader without a vote": {func(s *scene) { s.self = false }, false},
-		"follower is ahead":     {func(s *scene) { s.term, s.applied = 2, 2 }, false},
-		"follower is behind":    {func(s *scene) { s.term, s.applied = 4, 4 }, false},
-		"no entry of the term":  {func(s *scene) { s.applied = 2 }, false},
-		"not the leader":        {func(s *scene) { s.leads = false }, false},
-		"elected again":         {func(s *scene) { s.change = func(s *scene) { s.term = 5 } }, false},
+		"three voters":         {func(*scene) {}, true},
+		"two voters":           {func(s *scene) { s.voters = s.voters[:1] }, true},
+		"four voters":          {func(s *scene) { s.voters = append(s.voters, "d") }, false},
+		"five voters":          {func(s *scene) { s.voters = append(s.voters, "d", "e") }, false},
+		"non-voter":            {func(s *scene) { s.voters[0] = "d" }, false},
+		"non-voting leader":    {func(s *scene) { s.self = false }, false},
+		"follower is ahead":    {func(s *scene) { s.term, s.applied = 2, 2 }, false},
+		"follower is behind":   {func(s *scene) { s.term, s.applied = 4, 4 }, false},
+		"no entry of the term": {func(s *scene) { s.applied = 2 }, false},
+		"not the leader":       {func(s *scene) { s.leads = false }, false},
+		"elected again":        {func(s *scene) { s.change = func(s *scene) { s.term = 5 } }, false},
 	}
 
 	for name, c := range cases {

@@ -9,7 +9,7 @@ import (
 )
 
 // Admit starts every API method, also when background work calls it. It checks the caller's role and
-// store after the barrier. Only a read may be stale.
+// store after the barrier. Methods that need RoleUser write, and so ignore Call.Stale.
 func (co *Core) Admit(ctx context.Context, c *Call, role string) error {
 	if err := co.Allow(c, role); err != nil {
 		return err

@@ -4,7 +4,10 @@ package redemption
 // a retried request may have used up the code.
 func (ld *loader) readArchivedReceipt() error {
 	a := &ld.anchor
-	if a.err != nil || a.part == nil || !ld.verified().HasArchivedKeys() || ld.receipt != nil && ld.receipt.Key == ld.id.Key {
+	hasAnchor := a.err == nil && a.part != nil
+	isInMemory := ld.receipt != nil && ld.receipt.Key == ld.id.Key
+
+	if !hasAnchor || isInMemory || !ld.verified().HasArchivedKeys() {
 		return a.err
 	}
 	if a.name != 0 {

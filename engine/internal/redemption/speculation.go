@@ -15,13 +15,13 @@ import (
 
 // speculation is the state of a request that has skipped the barrier. It is zero for all others.
 type speculation struct {
-	request beginner
+	request restartable
 	view    catalog.View // the only one that it may read
 	ended   bool         // the attempt must be discarded
 }
 
-// beginner resolves a request's codes and customer. It has no side effects.
-type beginner interface {
+// restartable is a request whose begin resolves its codes and customer, without side effects.
+type restartable interface {
 	begin(context.Context) error
 }
 
@@ -39,11 +39,14 @@ func (in *Input) requireBarrier() error {
 }
 
 // enter begins a request, after the barrier unless it may speculate.
-func (co *Checkout) enter(ctx context.Context, request beginner) error {
+func (co *Checkout) enter(ctx context.Context, request restartable) error {
 	node := co.Service.core
 
+	commits := !co.readOnly && !co.assume.Simulation
+	reportsEarlierSale := co.req.Sold || co.req.Past
+
 	// No check in the shard notices a promotion that is missing.
-	isPlainWrite := !co.readOnly && !co.assume.Simulation && !co.req.Sold && !co.req.Past && !co.req.Options.AutomaticPromotions
+	isPlainWrite := commits && !reportsEarlierSale && !co.req.Options.AutomaticPromotions
 	if isPlainWrite && node.IsStandalone() {
 		return request.begin(ctx)
 	}
@@ -79,14 +82,14 @@ func (co *Checkout) canRelyOn(view catalog.View) bool {
 	return !co.Service.domain.HasProducts(view, project)
 }
 
-func (co *Checkout) beginAfterBarrier(ctx context.Context, request beginner) error {
+func (co *Checkout) beginAfterBarrier(ctx context.Context, request restartable) error {
 	if err := co.awaitBarrier(ctx); err != nil {
 		return err
 	}
 
 	err := request.begin(ctx)
 	if core.IsClientError(err) {
-		return cmp.Or(co.Service.core.AwaitFences(ctx, co.Call), err)
+		return cmp.Or(co.awaitFences(ctx), err)
 	}
 
 	return err
@@ -99,6 +102,17 @@ func (ld *loader) awaitBarrier(ctx context.Context) error {
 	}
 
 	return ld.Service.core.Barrier(ctx, ld.Call)
+}
+
+// awaitFences precedes a result, unless EndRequest will wait once for the whole request. While products
+// are being edited, each item of a batch and each offer of a qualification would find a new fence.
+func (ld *loader) awaitFences(ctx context.Context) error {
+	node := ld.Service.core
+	if node.IsStandalone() || node.HasPassedBarrier(ctx) {
+		return nil
+	}
+
+	return node.AwaitFences(ctx, ld.Call)
 }
 
 // restart discards all that a speculation has read, and begins the request again.
@@ -148,7 +162,7 @@ func (co *Checkout) attempt(ctx context.Context, op operation) (Action, error) {
 		return 0, err
 	}
 
-	return action, cmp.Or(co.Service.core.AwaitFences(ctx, co.Call), err)
+	return action, cmp.Or(co.awaitFences(ctx), err)
 }
 
 // confirm returns errReload unless the input is as recent as the barrier. A single server passes the

@@ -130,6 +130,34 @@ func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
 	follower.proposeAfter(r, coupon.OK, addProduct)
 }
 
+func TestBatchWaitsForFencesOnlyAtItsEnd(t *testing.T) {
+	leader, follower := leaderAndFollower(t, catalog.Format6)
+	project, state := leader.Call.Caller.Project, follower.Core.Shards[0].State
+	item := wire.BatchItem{RedeemRequest: *follower.request(withCodes(leader.offer(percentOffOrder(10))), shirtOrder)}
+
+	unfenced := &catalog.PutDocument{Project: project, Kind: catalog.DocumentProduct, Body: []byte("{}")}
+	_, err := leader.Core.Change(t.Context(), catalog.Header{NotAfter: leader.Core.NotAfter()}, unfenced)
+	leader.OK(err)
+
+	owed, _ := leader.Core.Catalog.View().SoftFence(project)
+
+	ctx, err := follower.Core.BeginRequest(t.Context(), &follower.Call)
+	follower.OK(err)
+
+	batch := &wire.BatchRequest{Redemptions: []wire.BatchItem{item}}
+	follower.OK(follower.Redemption.RedeemBatch(ctx, follower.Call, batch, new(wire.BatchResponse)))
+
+	if state.SoftFence(project) >= owed {
+		t.Error("an item waited for the fence")
+	}
+
+	follower.OK(follower.Core.EndRequest(ctx, &follower.Call, nil))
+
+	if got := state.SoftFence(project); got != owed {
+		t.Errorf("fence at the end = %d, want %d", got, owed)
+	}
+}
+
 func TestProductsNeedTheBarrierUntilFinalization(t *testing.T) {
 	leader, follower := leaderAndFollower(t, catalog.Format5)
 	code := leader.offer(percentOffOrder(10))
