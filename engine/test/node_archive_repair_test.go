@@ -137,7 +137,7 @@ func TestArchiveHealsAtStartup(t *testing.T) {
 
 func TestJoiningNodeCopiesArchiveFromAnotherPeer(t *testing.T) {
 	n, sale := newArchivedTrio(t)
-	n.shortenLogs()
+	n.shortenLogs(n.c)
 
 	// Whichever node leads has a damaged segment.
 	for i, w := range n.nodes {

@@ -44,11 +44,15 @@ func (n *trio) archive() {
 }
 
 // shortenLogs has the first two nodes, whoever leads, let go of what the third one needs.
-func (n *trio) shortenLogs() {
+// The nodes in serving catch up first, because a snapshot would make them exit.
+func (n *trio) shortenLogs(serving ...*world) {
 	n.t.Helper()
 	for range 2 { // the log goes back to the older of two snapshots
 		n.current(n.a)
 		n.current(n.b)
+		for _, w := range serving {
+			n.current(w)
+		}
 		for _, w := range []*world{n.a, n.b} {
 			_, err := w.core.Shards[0].Log.Snapshot(n.ctx)
 			w.ok(err)
