@@ -88,6 +88,9 @@ type Project struct {
 	// Compatibility is the release whose behaviour an administrator has chosen. Empty means the
 	// one that the engine determined from the data.
 	Compatibility string `json:"compatibility,omitempty" since:"4"`
+	// Repricing is the API name of the policy that new sales record for their changes and returns.
+	// Empty means "fresh".
+	Repricing string `json:"repricing,omitempty" since:"6"`
 	// Shipping and Fees identify order lines that are not merchandise.
 	Shipping []string `json:"shipping,omitempty" since:"3"`
 	Fees     []string `json:"fees,omitempty" since:"3"`

@@ -54,6 +54,7 @@ type UpdateProject struct {
 	Releases            Patch[Releases] `json:"releases,omitzero" since:"3"`
 	DisplayName         Patch[string]   `json:"display_name,omitzero" since:"3"`
 	Compatibility       Patch[string]   `json:"compatibility,omitzero" since:"4"`
+	Repricing           Patch[string]   `json:"repricing,omitzero" since:"6"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -108,6 +109,7 @@ func (b *UpdateProject) check() error {
 	c.wordOrNone("time_zone", b.TimeZone.value)
 	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.wordOrNone("defaults", b.Defaults.value)
+	c.wordOrNone("repricing", b.Repricing.value)
 	c.wordOrNone("compatibility", b.Compatibility.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
@@ -180,6 +182,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Evaluation.applyTo(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.applyTo(&p.Defaults, "defaults", &changed)
 	b.Compatibility.applyTo(&p.Compatibility, "compatibility", &changed)
+	b.Repricing.applyTo(&p.Repricing, "repricing", &changed)
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
 	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)

@@ -4876,7 +4876,7 @@ paths:
                 applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
                 redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
                 no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
-                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, not_goods: {shipping: [], fees: []},
+                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, repricing: fresh, not_goods: {shipping: [], fees: []},
                 public_keys: {origins: ['https://shop.example'], allow: [redeem, publish, track, update_customer]}, created_at: '2026-12-08T09:00:00.000Z',
                 object: project, sessions_take_over: true, releases: {campaigns: false, budget_above: null, card_above: null, codes_above: null}}
         default: {$ref: '#/components/responses/Error'}
@@ -12138,6 +12138,7 @@ components:
         display_name: {type: string, description: 'The shop name shown to customers and users.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
         evaluation: {type: integer, minimum: 1, description: 'The default `evaluation` of new discounts. From 3, offers that can never apply, and offers or returns with an unsupported limiting field, are rejected instead of accepted with a notice.'}
+        repricing: {type: string, enum: [fresh, as_sold], description: 'How order changes and `RECOMPUTE` returns price the goods that a customer keeps. `fresh`, the default, recalculates the order''s discounts. `as_sold` preserves what was settled, and selects among the offers of the sale.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         public_keys: {$ref: '#/components/schemas/PublicKeys'}
@@ -12178,6 +12179,7 @@ components:
         display_name: {type: [string, 'null'], maxLength: 255}
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}
+        repricing: {type: [string, 'null'], enum: [fresh, as_sold, null], description: 'Applies to later sales. An order keeps the value that it was sold with.'}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}

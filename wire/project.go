@@ -53,7 +53,18 @@ type Project struct {
 	Releases Releases `json:"releases"`
 	// DisplayName is the shop name shown to customers and the team.
 	DisplayName string `json:"display_name,omitempty"`
+	// Repricing selects how changes and returns price the goods of new sales: RepricingFresh or
+	// RepricingAsSold.
+	Repricing string `json:"repricing,omitempty"`
 }
+
+// Values of Project.Repricing.
+const (
+	// RepricingFresh recalculates an order's discounts in every change. It is the default.
+	RepricingFresh = "fresh"
+	// RepricingAsSold preserves what was settled, and selects among the offers of the sale.
+	RepricingAsSold = "as_sold"
+)
 
 // ProjectUpdate changes project settings. Absent fields are unchanged; null restores the default.
 type ProjectUpdate struct {
@@ -76,8 +87,9 @@ type ProjectUpdate struct {
 	DisplayName           Opt[string]              `json:"display_name,omitzero" null:"keep" max:"255"`
 	Compatibility         string                   `json:"compatibility,omitempty" enum:"v1.1.0,v1.2.0"`
 	// Currency and CaseSensitive are immutable but may be echoed back.
-	Currency      string    `json:"currency,omitempty"`
-	CaseSensitive Opt[bool] `json:"case_sensitive,omitzero"`
+	Currency      string      `json:"currency,omitempty"`
+	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`
+	Repricing     Opt[string] `json:"repricing,omitzero" null:"keep"`
 }
 
 // NotGoods identifies non-merchandise lines by product, SKU or source ID.

@@ -122,6 +122,9 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 		return err
 	}
 	p := *domain.ProjectOf(c, e.core.Catalog.View())
+	if body.Repricing, err = patchRepricing(c, &p, req.Repricing); err != nil {
+		return err
+	}
 	if req.Defaults == wire.DefaultsVoucherify && req.Defaults != p.Defaults && p.Stacking.Conflict != "" {
 		body.Stacking.Conflict = catalog.Clear[string]() // Voucherify has no such rule
 	}
@@ -167,6 +170,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
+	out.Repricing = repricingOf(p)
 	out.Compatibility = e.core.CompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
