@@ -1,6 +1,9 @@
 package promo
 
-import "github.com/scrip-engine/scrip/internal/units"
+import (
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/internal/units"
+)
 
 // OnLines returns an item step of an order with the lines from as a step of the same order with the
 // lines to, which may be split, merged, reordered or extended. It leaves out the units that the step
@@ -52,13 +55,13 @@ func (s *Step) SharesOnLines(from, to []Item) (Step, bool) {
 	moved := Step{Discount: s.Discount, ByUnit: true, Order: s.Order, Lines: make([]int64, len(to))}
 
 	for line, spans := range matchLayouts(from, to) {
-		share := portion{amount: at(s.Lines, line), of: from[line].Quantity}
+		share := owed.Portion{Amount: at(s.Lines, line), Of: from[line].Quantity}
 		for _, span := range spans {
-			moved.Lines[span.Line] += share.take(span.Count)
+			moved.Lines[span.Line] += share.Take(span.Count)
 		}
 	}
 
-	return moved, sum(moved.Lines) == sum(s.Lines)
+	return moved, owed.Sum(moved.Lines) == owed.Sum(s.Lines)
 }
 
 // layout lists, for each line of an order, the new positions of its units.

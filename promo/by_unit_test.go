@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
@@ -162,7 +163,7 @@ func TestByUnitKeepsTheAmountOfOneDiscount(t *testing.T) {
 		var byLine Result
 		d.Evaluate(&Order{Items: cart}, &byLine)
 
-		got, want := sum(stepAmounts(priceByUnit(cart, []*Discount{d}))), byLine.TotalAppliedDiscountAmount
+		got, want := owed.Sum(stepAmounts(priceByUnit(cart, []*Discount{d}))), byLine.TotalAppliedDiscountAmount
 		if max(got-want, want-got) > tolerance {
 			t.Errorf("discount = %d, want %d", got, want)
 		}

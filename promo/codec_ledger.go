@@ -1,5 +1,7 @@
 package promo
 
+import "github.com/scrip-engine/scrip/internal/owed"
+
 // Ledger encoding. A list is a count followed by that many numbers:
 //
 //	rest returned u8, list of returned units
@@ -7,22 +9,22 @@ package promo
 //
 // An entry is its line, count and paid amount, and the lists of step amounts and step units.
 
-func appendLedger(dst []byte, l *ledger) []byte {
-	dst = appendNumbers(append(dst, flagOf(l.restReturned)), l.returned)
-	dst = appendLedgerEntry(dst, &l.unitemized)
+func appendLedger(dst []byte, l *owed.Ledger) []byte {
+	dst = appendNumbers(append(dst, flagOf(l.Returned.Rest)), l.Returned.Units)
+	dst = appendLedgerEntry(dst, &l.Unitemized)
 
-	dst = appendNumber(dst, int64(len(l.entries)))
-	for i := range l.entries {
-		dst = appendLedgerEntry(dst, &l.entries[i])
+	dst = appendNumber(dst, int64(len(l.Entries)))
+	for i := range l.Entries {
+		dst = appendLedgerEntry(dst, &l.Entries[i])
 	}
 
 	return dst
 }
 
-func appendLedgerEntry(dst []byte, e *ledgerEntry) []byte {
-	dst = appendNumber(appendNumber(appendNumber(dst, int64(e.line)), e.count), e.paid)
+func appendLedgerEntry(dst []byte, e *owed.Entry) []byte {
+	dst = appendNumber(appendNumber(appendNumber(dst, int64(e.Line)), e.Count), e.Paid)
 
-	return appendNumbers(appendNumbers(dst, e.steps), e.units)
+	return appendNumbers(appendNumbers(dst, e.Steps), e.Units)
 }
 
 func appendNumbers(dst []byte, list []int64) []byte {
@@ -34,18 +36,18 @@ func appendNumbers(dst []byte, list []int64) []byte {
 	return dst
 }
 
-func (r *reader) ledger() *ledger {
-	l := &ledger{restReturned: r.flag(), returned: r.numbers(), unitemized: r.ledgerEntry()}
+func (r *reader) ledger() *owed.Ledger {
+	l := &owed.Ledger{Returned: owed.Returned{Rest: r.flag(), Units: r.numbers()}, Unitemized: r.ledgerEntry()}
 
 	for n := r.count(); n > 0 && r.Ok(); n-- {
-		l.entries = append(l.entries, r.ledgerEntry())
+		l.Entries = append(l.Entries, r.ledgerEntry())
 	}
 
 	return l
 }
 
-func (r *reader) ledgerEntry() ledgerEntry {
-	return ledgerEntry{line: int(r.number()), count: r.number(), paid: r.number(), steps: r.numbers(), units: r.numbers()}
+func (r *reader) ledgerEntry() owed.Entry {
+	return owed.Entry{Line: int(r.number()), Count: r.number(), Paid: r.number(), Steps: r.numbers(), Units: r.numbers()}
 }
 
 func (r *reader) numbers() (list []int64) {

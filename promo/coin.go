@@ -37,9 +37,6 @@ func (r *Result) allocationUnit(whole int64) int64 {
 	if r.coin <= 1 || whole%r.coin != 0 {
 		return 1
 	}
-	if r.rounds {
-		return r.coin
-	}
 	for i := range r.parts {
 		if r.parts[i].weight%r.coin != 0 {
 			return 1
@@ -59,44 +56,4 @@ func (s *Sale) coin() int64 {
 		}
 	}
 	return s.Order.Coin
-}
-
-// newAllocator returns a scratch Result that allocates whole coins regardless of the weights.
-func (s *Sale) newAllocator() Result { return Result{coin: s.coin(), rounds: true} }
-
-// roundRetained adjusts the retained amounts so that the customer and each card, if they paid whole
-// coins, are refunded whole coins. The retained total is preserved, so equal items get equal
-// refunds across returns.
-func (s *Sale) roundRetained(paid []int64, retained *retainedAmounts) {
-	coin := s.coin()
-	if coin <= 1 {
-		return
-	}
-	var left, keeps, all, cards int64
-	for i := range paid {
-		left += paid[i] - at(s.Refunded.Lines, i)
-		keeps += retained.lines[i]
-	}
-	all = keeps
-	for i := range s.Steps {
-		had := retained.steps[i]
-		retained.steps[i] = wholeCoins(coin, had, s.Steps[i].Taken()-at(s.Refunded.Steps, i))
-		if s.Steps[i].Discount == nil {
-			all += had
-			cards += retained.steps[i]
-		}
-	}
-	money := wholeCoins(coin, keeps, left)
-	if whole := (all + coin/2) / coin * coin; left%coin == 0 && cards%coin == 0 && keeps <= left {
-		money = min(max(whole-cards, 0), left)
-	}
-	s.spread(money, retained.lines)
-}
-
-// wholeCoins rounds the retained part of left, if left is in whole coins.
-func wholeCoins(coin, retained, left int64) int64 {
-	if left%coin != 0 || retained > left {
-		return retained
-	}
-	return (retained + coin/2) / coin * coin
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 )
 
 // A code that is redeemed after a return applies only to the units that the customer has kept. The
@@ -19,7 +20,7 @@ const lateLedgerCellsMax = 1 << 14
 // hasLateDiscount reports whether a discount has followed the latest return.
 func (s *Sale) hasLateDiscount() bool {
 	known := len(s.Refunded.Steps)
-	if len(s.Refunded.Units) == 0 || known >= len(s.Steps) {
+	if !s.byUnit() || len(s.Refunded.Units) == 0 || known >= len(s.Steps) {
 		return false
 	}
 
@@ -27,22 +28,21 @@ func (s *Sale) hasLateDiscount() bool {
 }
 
 // heldLedger returns the ledger as the latest return left it, without the steps that have followed.
-func (s *Sale) heldLedger(sold *Result) *ledger {
+func (s *Sale) heldLedger(sold *Result) *owed.Ledger {
 	earlier := *s
 	earlier.Steps = s.Steps[:min(len(s.Refunded.Steps), len(s.Steps))]
 
 	var then Result
 	Replay(s.Order, earlier.Steps, &then) // the caller has checked the steps
-	then.coin, then.rounds = s.coin(), true
 
-	return earlier.currentLedger(then.amountsDue()).after(s, sold, s.returnedBefore(sold))
+	return s.without(earlier.recordedLedger(&then, s.coin()), sold, s.returnedBefore(sold))
 }
 
 // ledgerWithLateDiscounts returns heldLedger with the discounts that have followed the latest return.
 // A discount reduces a unit's price whichever method paid it, so the ledger no longer separates them.
-func (s *Sale) ledgerWithLateDiscounts(sold *Result) *ledger {
+func (s *Sale) ledgerWithLateDiscounts(sold *Result) *owed.Ledger {
 	l := s.heldLedger(sold)
-	s.foldCards(l)
+	l.FoldCards(s.kinds())
 
 	for index := len(s.Refunded.Steps); index < len(s.Steps); index++ {
 		step := &s.Steps[index]
@@ -50,19 +50,19 @@ func (s *Sale) ledgerWithLateDiscounts(sold *Result) *ledger {
 			continue
 		}
 
-		unbooked := deduct([]*ledgerEntry{&l.unitemized}, index, step.Taken()-sum(step.Lines))
+		unbooked := owed.Deduct([]*owed.Entry{&l.Unitemized}, index, step.Taken()-owed.Sum(step.Lines))
 
 		// The sale lists a gift as free, so the step's lines lack its share once a return has charged it.
-		isChargedGift := func(entry *ledgerEntry) bool { return entry.paid > 0 && addedUnits(&sold.Lines[entry.line]) > 0 }
+		isChargedGift := func(entry *owed.Entry) bool { return entry.Paid > 0 && addedUnits(&sold.Lines[entry.Line]) > 0 }
 
-		if step.isOrderDiscount() && len(l.where(isChargedGift)) > 0 {
-			shared := l.where(func(entry *ledgerEntry) bool { return at(step.Lines, entry.line) > 0 || isChargedGift(entry) })
-			unbooked += deduct(shared, index, sum(step.Lines))
+		if step.isOrderDiscount() && len(l.Where(isChargedGift)) > 0 {
+			shared := l.Where(func(entry *owed.Entry) bool { return at(step.Lines, entry.Line) > 0 || isChargedGift(entry) })
+			unbooked += owed.Deduct(shared, index, owed.Sum(step.Lines))
 		} else {
 			unbooked += s.bookLateDiscount(l, index)
 		}
 
-		deduct(l.allEntries(), index, unbooked)
+		owed.Deduct(l.All(), index, unbooked)
 	}
 
 	return l
@@ -70,7 +70,7 @@ func (s *Sale) ledgerWithLateDiscounts(sold *Result) *ledger {
 
 // bookLateDiscount deducts the share of each line from the kept units of its article, and returns
 // the amount that they cannot take.
-func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
+func (s *Sale) bookLateDiscount(l *owed.Ledger, index int) (unbooked int64) {
 	step := &s.Steps[index]
 
 	amounts := slices.Clone(step.Lines)
@@ -78,7 +78,7 @@ func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
 
 	for _, free := range step.Units {
 		if free.Added > 0 {
-			l.addFreeUnits(index, free)
+			l.AddFreeUnits(index, free.Line, free.Added, free.Cost)
 			amounts[free.Line] -= free.Cost
 			added[free.Line] = free.Added
 		}
@@ -91,13 +91,13 @@ func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
 			continue
 		}
 
-		entries := l.where(func(entry *ledgerEntry) bool { return s.isSameArticle(line, entry.line) && !withheld[entry] })
-		unbooked += deduct(entries, index, amount)
+		entries := l.Where(func(entry *owed.Entry) bool { return s.isSameArticle(line, entry.Line) && !withheld[entry] })
+		unbooked += owed.Deduct(entries, index, amount)
 
 		discounted := step.DiscountedUnits(line) - added[line]
 		for _, entry := range slices.Backward(entries) {
-			count := min(discounted, entry.count-entry.units[index])
-			entry.units[index] += count
+			count := min(discounted, entry.Count-entry.Units[index])
+			entry.Units[index] += count
 			discounted -= count
 		}
 	}
@@ -106,34 +106,34 @@ func (s *Sale) bookLateDiscount(l *ledger, index int) (unbooked int64) {
 }
 
 // separateWithheld gives the units that a step's unit limit left out their own entries, and returns them.
-func (s *Sale) separateWithheld(l *ledger, step *Step) (withheld map[*ledgerEntry]bool) {
-	counts := make([]int64, len(l.entries))
+func (s *Sale) separateWithheld(l *owed.Ledger, step *Step) (withheld map[*owed.Entry]bool) {
+	counts := make([]int64, len(l.Entries))
 
 	// The step's positions include returned units, so any kept unit of the article takes their place.
 	for _, span := range step.allocation.withheld {
-		for k, entry := range slices.Backward(l.entries) {
-			if s.isSameArticle(span.Line, entry.line) {
-				count := min(span.Count, entry.count-counts[k])
+		for k, entry := range slices.Backward(l.Entries) {
+			if s.isSameArticle(span.Line, entry.Line) {
+				count := min(span.Count, entry.Count-counts[k])
 				counts[k] += count
 				span.Count -= count
 			}
 		}
 	}
 
-	withheld = map[*ledgerEntry]bool{}
-	entries := make([]ledgerEntry, 0, 2*len(l.entries)) // never reallocated, so the pointers stay valid
+	withheld = map[*owed.Entry]bool{}
+	entries := make([]owed.Entry, 0, 2*len(l.Entries)) // never reallocated, so the pointers stay valid
 
-	for k, entry := range l.entries {
+	for k, entry := range l.Entries {
 		if counts[k] > 0 {
-			entries = append(entries, entry.cut(s.Steps, counts[k]))
+			entries = append(entries, entry.Cut(s.kinds(), counts[k]))
 			withheld[&entries[len(entries)-1]] = true
 		}
-		if entry.count > 0 {
+		if entry.Count > 0 {
 			entries = append(entries, entry)
 		}
 	}
 
-	l.entries = entries
+	l.Entries = entries
 
 	return withheld
 }
@@ -148,47 +148,12 @@ func (s *Sale) isSameArticle(a, b int) bool {
 	return items[a].IsSame(&items[b]) && items[a].IsAtPriceOf(&items[b])
 }
 
-// addFreeUnits adds the units that a step gave away to the last entry of their line.
-func (l *ledger) addFreeUnits(step int, free StepUnits) {
-	end := 0
-	for end < len(l.entries) && l.entries[end].line <= free.Line {
-		end++
-	}
-
-	if end == 0 || l.entries[end-1].line != free.Line {
-		l.entries = slices.Insert(l.entries, end, newLedgerEntry(free.Line, len(l.unitemized.steps)))
-		end++
-	}
-
-	entry := &l.entries[end-1]
-	entry.count += free.Added
-	entry.units[step] += free.Added
-	entry.steps[step] += free.Cost
-}
-
-// deduct books an amount of a step on the entries, in proportion to what was paid for them. It
-// returns the part that exceeds their payments.
-func deduct(entries []*ledgerEntry, step int, amount int64) (excess int64) {
-	paid := make([]int64, len(entries))
-	for i, entry := range entries {
-		paid[i] = entry.paid
-	}
-
-	booked := min(amount, sum(paid))
-	for i, share := range divide(booked, paid) {
-		entries[i].paid -= share
-		entries[i].steps[step] += share
-	}
-
-	return amount - booked
-}
-
 // RetainedSteps returns the lines that the customer has kept and, by index, what remains on them of
 // each item discount that gave no free units. A further code is priced on these. It returns nothing
 // for a sale that was not priced by unit.
 func (s *Sale) RetainedSteps() (lines []Item, steps map[int]Step) {
 	var sold Result
-	if s.Order == nil || !s.Order.ByUnit || Replay(s.Order, s.Steps, &sold) != coupon.OK {
+	if !s.byUnit() || Replay(s.Order, s.Steps, &sold) != coupon.OK {
 		return nil, nil
 	}
 
@@ -201,8 +166,8 @@ func (s *Sale) RetainedSteps() (lines []Item, steps map[int]Step) {
 			continue
 		}
 
-		retained := Step{Discount: s.Steps[i].Discount, Lines: held.linesOf(i, len(kept.Items))}
-		retained.Items = sum(retained.Lines)
+		retained := Step{Discount: s.Steps[i].Discount, Lines: held.LinesOf(i, len(kept.Items))}
+		retained.Items = owed.Sum(retained.Lines)
 
 		// Repeating the step allocates its line amounts to the units.
 		var stack Stack

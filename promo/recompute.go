@@ -1,19 +1,29 @@
 package promo
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
+)
 
 // amountsDue returns the amount due per line, followed by the unitemized amount. The sum is TotalAmount
 // even if the order amount is below its lines.
-func (r *Result) amountsDue() []int64 {
-	named := int64(0)
-	r.parts = r.parts[:0]
+func (r *Result) amountsDue(coin int64) []int64 {
+	weights := make([]int64, 0, len(r.Lines)+1)
+	unitemized := r.Amount - r.UnitemisedDiscount
+
 	for i := range r.Lines {
-		named += r.Lines[i].Amount
-		r.parts = append(r.parts, part{weight: r.Lines[i].TotalAmount()})
+		weights = append(weights, r.Lines[i].TotalAmount())
+		unitemized -= r.Lines[i].Amount
 	}
-	r.parts = append(r.parts, part{weight: max(0, r.Amount-named-r.UnitemisedDiscount)})
-	r.allocate(r.TotalAmount)
-	return r.shares()
+
+	return owed.Divide(r.TotalAmount, append(weights, max(unitemized, 0)), coin)
+}
+
+// retainedAmounts is the price of the retained items after a Recompute return.
+type retainedAmounts struct {
+	owed.Amounts
+	units []int64 // that each step with a unit limit discounts
+	stack *Stack  // the recomputed order, with the steps in their Sequence; nil if nothing is retained
 }
 
 func (r *Result) shares() []int64 {
@@ -26,8 +36,9 @@ func (r *Result) shares() []int64 {
 
 // recomputed re-evaluates the codes on the retained items. No card pays more than it did. kept has
 // those items at their previous prices, and is nil unless the sale was priced by unit.
-func (s *Sale) recomputed(sold *Result, returned *Refund, kept *ledger) retainedAmounts {
-	retained := retainedAmounts{lines: make([]int64, len(sold.Lines)+1), steps: make([]int64, len(s.Steps)), units: make([]int64, len(s.Steps))}
+func (s *Sale) recomputed(sold *Result, returned *Refund, kept *owed.Ledger) retainedAmounts {
+	retained := retainedAmounts{units: make([]int64, len(s.Steps))}
+	retained.Cash, retained.Steps = make([]int64, len(sold.Lines)+1), make([]int64, len(s.Steps))
 	order, some := s.retainedOrder(sold, returned)
 	if !some {
 		return retained
@@ -61,16 +72,15 @@ func (s *Sale) recomputed(sold *Result, returned *Refund, kept *ledger) retained
 			outcome = recomputed.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}
 		if outcome == coupon.OK {
-			retained.steps[i] = max(recomputed.steps[len(recomputed.steps)-1].Taken()-unwanted, 0)
+			retained.Steps[i] = max(recomputed.steps[len(recomputed.steps)-1].Taken()-unwanted, 0)
 		} else {
 			recomputed.Nothing(step.Discount)
 		}
 	}
 	r := recomputed.Result()
-	r.coin, r.rounds = s.coin(), true
-	owed := r.amountsDue()
-	copy(retained.lines, owed[:len(order.Items)])
-	retained.lines[len(sold.Lines)] = owed[len(owed)-1]
+	due := r.amountsDue(s.coin())
+	copy(retained.Cash, due[:len(order.Items)])
+	retained.Cash[len(sold.Lines)] = due[len(due)-1]
 	gifts.chargeUnearned(r, &retained)
 	s.keepDiscountsOnGifts(kept, &retained)
 	return retained

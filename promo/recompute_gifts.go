@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 )
 
 // keptGifts tracks the units that codes added and the customer keeps, during a Recompute return.
@@ -61,12 +62,12 @@ func (g *keptGifts) claim(recomputed *Stack, index int) (unwanted int64) {
 
 // linesToFillFirst returns the allocation that a step keeps first if earlier returns cap its discount.
 // Added lines come before ordered ones, because no payment covers them.
-func (g *keptGifts) linesToFillFirst(index int, kept *ledger) []int64 {
+func (g *keptGifts) linesToFillFirst(index int, kept *owed.Ledger) []int64 {
 	step := &g.sale.Steps[index]
 
 	// The share of returned units has no claim to stay on their line.
 	if kept != nil && len(step.Units) == 0 {
-		return kept.linesOf(index, len(g.sale.Order.Items))
+		return kept.LinesOf(index, len(g.sale.Order.Items))
 	}
 
 	ordered := len(g.sold.Lines) - len(g.sold.Added)
@@ -105,7 +106,7 @@ func (g *keptGifts) chargeUnearned(recomputed *Result, retained *retainedAmounts
 
 	for i := range g.sold.Lines {
 		line := &g.sold.Lines[i]
-		retained.lines[i] += partOf(line.Amount, g.claimed[i]+g.unclaimed[i]-earned[i], line)
+		retained.Cash[i] += partOf(line.Amount, g.claimed[i]+g.unclaimed[i]-earned[i], line)
 
 		if substitutes := earned[i] - g.claimed[i]; substitutes > 0 {
 			g.keepDiscount(i, substitutes, retained)
@@ -131,14 +132,14 @@ func takeUnits(pool []Item, of *Item, n int64) (taken int64) {
 func (g *keptGifts) keepDiscount(line int, units int64, retained *retainedAmounts) {
 	for i := range g.sale.Steps {
 		step := &g.sale.Steps[i]
-		if step.Discount == nil || !step.Discount.OfGoods || g.isRefunded(i) || retained.steps[i] >= step.Taken() {
+		if step.Discount == nil || !step.Discount.OfGoods || g.isRefunded(i) || retained.Steps[i] >= step.Taken() {
 			continue
 		}
 
 		for _, u := range step.Units {
 			if u.Line == line {
 				kept := min(units, u.Added)
-				retained.steps[i] += partOf(u.Cost, kept, &Line{Quantity: u.Added})
+				retained.Steps[i] += partOf(u.Cost, kept, &Line{Quantity: u.Added})
 				units -= kept
 			}
 		}
@@ -148,22 +149,22 @@ func (g *keptGifts) keepDiscount(line int, units int64, retained *retainedAmount
 // keepDiscountsOnGifts retains what order discounts took off the gifts that an earlier return
 // charged, since the recomputed order lacks those lines. It reduces the gifts' entries in kept,
 // which may be nil, to the amounts that remain.
-func (s *Sale) keepDiscountsOnGifts(kept *ledger, retained *retainedAmounts) {
+func (s *Sale) keepDiscountsOnGifts(kept *owed.Ledger, retained *retainedAmounts) {
 	if kept == nil {
 		return
 	}
 
-	for _, gift := range kept.where(func(entry *ledgerEntry) bool { return entry.line >= len(s.Order.Items) }) {
+	for _, gift := range kept.Where(func(entry *owed.Entry) bool { return entry.Line >= len(s.Order.Items) }) {
 		for i := range s.Steps {
 			if !s.Steps[i].isOrderDiscount() {
 				continue
 			}
 
-			unused := max(s.Steps[i].Taken()-at(s.Refunded.Steps, i)-retained.steps[i], 0)
-			gift.steps[i] = min(gift.steps[i], unused, retained.lines[gift.line])
+			unused := max(s.Steps[i].Taken()-at(s.Refunded.Steps, i)-retained.Steps[i], 0)
+			gift.Steps[i] = min(gift.Steps[i], unused, retained.Cash[gift.Line])
 
-			retained.steps[i] += gift.steps[i]
-			retained.lines[gift.line] -= gift.steps[i]
+			retained.Steps[i] += gift.Steps[i]
+			retained.Cash[gift.Line] -= gift.Steps[i]
 		}
 	}
 }

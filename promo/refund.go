@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 )
 
 // Policy determines how discounts are treated in a partial return.
@@ -54,8 +55,8 @@ type Refund struct {
 	Steps []int64
 
 	// These are set only for a sale that was priced by unit.
-	ledger        *ledger // the current prices, or nil if they are those of the sale
-	retainedUnits []int64 // see Sale.RetainedUnits; not stored
+	ledger        *owed.Ledger // the current prices, or nil if they are those of the sale
+	retainedUnits []int64      // see Sale.RetainedUnits; not stored
 }
 
 // Total returns the amount refunded to the customer.
@@ -118,95 +119,11 @@ func addSlices(a, b []int64) []int64 {
 // any order and under any policies (M8). It returns InvalidRollback for excess units or a repeated
 // rest, and InvalidAmount if the steps do not match the order.
 func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.Outcome) {
-	var sold Result
-	if outcome := Replay(s.Order, s.Steps, &sold); outcome != coupon.OK {
-		return Refund{}, outcome
-	}
-	if len(units) > len(sold.Lines) || rest && s.Refunded.Rest {
-		return Refund{}, coupon.InvalidRollback
-	}
-	f := Refund{Units: addSlices(make([]int64, len(sold.Lines)), units), Rest: rest}
-	for i, n := range f.Units {
-		if n < 0 || n > s.Refunded.Left(&sold, i) {
-			return Refund{}, coupon.InvalidRollback
-		}
-	}
-	sold.coin, sold.rounds = s.coin(), true
-	paid := sold.amountsDue()
-	returned := Refund{Units: addSlices(s.Refunded.Units, f.Units), Rest: s.Refunded.Rest || rest}
-	if kept, all := s.retainedUnitemized(&sold, &returned); kept == 0 && all > 0 && !returned.Rest {
-		f.Rest, returned.Rest = true, true // it was all tax
-	}
-	if s.Order != nil && s.Order.ByUnit {
-		s.refundByUnit(&f, &sold, &returned, paid, policy)
-		return f, coupon.OK
-	}
-	var retained retainedAmounts
 	if policy == Recompute && s.Order != nil {
-		retained = s.recomputed(&sold, &returned, nil)
-	} else {
-		retained = s.prorateRetained(&sold, &returned)
-		if !returned.IsAll(&sold) {
-			before := s.prorateRetained(&sold, s.returnedBefore(&sold))
-			s.adjustForEarlierReturns(&before, paid, &retained)
-		}
+		return s.refund(units, rest, (*saleReturn).priceAgain)
 	}
-	s.roundRetained(paid, &retained)
-	s.computeRefund(&f, paid, &retained)
-	return f, coupon.OK
-}
 
-// retainedAmounts holds the amounts for retained items: the customer's payment per line, followed by the
-// unitemized amount, and each code's share.
-type retainedAmounts struct {
-	lines, steps []int64
-	units        []int64 // that each step with a unit limit discounts
-	stack        *Stack  // the recomputed order, with the steps in their Sequence; may be nil
-}
-
-// computeRefund refunds the amount paid, less earlier refunds and the retained amounts. A line whose
-// price rose reduces the others' refund.
-//
-// Earlier returns under another policy may have over-refunded. The excess is recovered from card
-// refunds, last first, and then from the customer's, so that retained items stay paid for.
-func (s *Sale) computeRefund(f *Refund, paid []int64, retained *retainedAmounts) {
-	r := s.newAllocator()
-	var total int64
-	for i := range paid {
-		off := paid[i] - at(s.Refunded.Lines, i) - retained.lines[i]
-		total += off
-		r.parts = append(r.parts, part{weight: max(0, off)})
-	}
-	owed := max(0, -total)
-	f.Steps = make([]int64, len(s.Steps))
-	for i := range s.Steps {
-		off := s.Steps[i].Taken() - at(s.Refunded.Steps, i) - retained.steps[i]
-		if f.Steps[i] = max(0, off); s.Steps[i].Discount == nil {
-			owed += max(0, -off)
-		}
-	}
-	for i := len(s.Steps) - 1; i >= 0; i-- {
-		if s.Steps[i].Discount == nil {
-			covered := min(owed, f.Steps[i])
-			f.Steps[i] -= covered
-			owed -= covered
-		}
-	}
-	r.allocate(max(0, total-owed))
-	f.Lines = r.shares()
-	s.absorbShortfall(f, max(0, owed-max(0, total)))
-}
-
-// absorbShortfall leaves an uncollected shortfall in the discounts, so that budgets are not credited
-// for value the shop still grants. v1.1.0 discounts lapse regardless.
-func (s *Sale) absorbShortfall(f *Refund, unpaid int64) {
-	for i := len(s.Steps) - 1; i >= 0; i-- {
-		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
-			stays := min(unpaid, f.Steps[i])
-			f.Steps[i] -= stays
-			unpaid -= stays
-		}
-	}
+	return s.refund(units, rest, (*saleReturn).priceAsPaid)
 }
 
 // retainedUnitemized returns the part of the unitemized amount that is not returned, and all of it.
@@ -232,84 +149,6 @@ func (s *Sale) retainedUnitemized(sold *Result, returned *Refund) (kept, all int
 // returnedBefore returns what earlier returns took back, with an entry for every line.
 func (s *Sale) returnedBefore(sold *Result) *Refund {
 	return &Refund{Units: addSlices(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest}
-}
-
-// adjustForEarlierReturns corrects the Keep amounts if earlier returns diverged from them through Recompute or
-// cash rounding. It prorates what the customer and cards have actually paid.
-func (s *Sale) adjustForEarlierReturns(before *retainedAmounts, owed []int64, retained *retainedAmounts) {
-	same, paid := true, part{} // by the customer; the cards follow
-	for i, one := range owed {
-		rest := one - at(s.Refunded.Lines, i)
-		same = same && rest == before.lines[i]
-		paid.weight += rest
-	}
-	r := s.newAllocator()
-	r.parts = append(r.parts, paid)
-	for i := range s.Steps {
-		rest := s.Steps[i].Taken() - at(s.Refunded.Steps, i)
-		same = same && rest == before.steps[i]
-		if s.Steps[i].Discount == nil {
-			r.parts = append(r.parts, part{weight: rest})
-		} else {
-			r.parts = append(r.parts, part{})
-		}
-	}
-	if same {
-		return
-	}
-	var left int64
-	for i := range r.parts {
-		left += r.parts[i].weight
-		r.parts[i].weight = max(r.parts[i].weight, 0) // a later code can cover more than the cash that was left
-	}
-	r.allocate(prorate(max(left, 0), s.paidOf(retained), s.paidOf(before)))
-	for i := range s.Steps {
-		if s.Steps[i].Discount == nil {
-			retained.steps[i] = r.parts[i+1].off
-		} else {
-			retained.steps[i] = prorate(s.Steps[i].Taken()-at(s.Refunded.Steps, i), retained.steps[i], before.steps[i])
-		}
-	}
-	s.spread(r.parts[0].off, retained.lines)
-}
-
-// paidOf returns the part of d paid by the customer and cards.
-func (s *Sale) paidOf(d *retainedAmounts) (paid int64) {
-	for _, n := range d.lines {
-		paid += n
-	}
-	for i, n := range d.steps {
-		if s.Steps[i].Discount == nil {
-			paid += n
-		}
-	}
-	return paid
-}
-
-// spread scales amounts to add up to whole. If all are zero, the last gets everything.
-func (s *Sale) spread(whole int64, amounts []int64) {
-	r := s.newAllocator()
-	for _, n := range amounts {
-		r.parts = append(r.parts, part{weight: n})
-	}
-	r.allocate(whole)
-	for i := range amounts {
-		amounts[i] = r.parts[i].off
-		whole -= amounts[i]
-	}
-	amounts[len(amounts)-1] += whole
-}
-
-// prorate returns amount × after / before, rounded half up.
-func prorate(amount, after, before int64) int64 {
-	if after == before {
-		return amount
-	}
-	share, ok := coupon.MulDivHalfUp(amount, after, before)
-	if !ok {
-		panic("M5: a part of a line exceeds the line")
-	}
-	return share
 }
 
 // partOf prorates a line amount to some of its units.

@@ -5,9 +5,10 @@ import (
 	"math"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 // sell applies codes to an order that is then paid.
@@ -149,7 +150,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 			return
 		}
 		s := Sale{Order: o, Steps: stack.Steps()}
-		paid := stack.Result().amountsDue()
+		paid := stack.Result().amountsDue(1)
 		lines := stack.Result().Lines
 		s.Tax = rapid.SliceOfN(rapid.Int64Range(0, 500), 0, len(lines)).Draw(t, "tax")
 		for done := false; !done; {

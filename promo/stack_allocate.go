@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
@@ -162,7 +163,7 @@ func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin 
 	}
 
 	// Added units have no run, but cost something if their discount was capped.
-	rest := amount - sum(shares)
+	rest := amount - owed.Sum(shares)
 	for line := 0; rest > 0 && line < len(r.Lines); line++ {
 		share := min(rest, r.Lines[line].TotalAmount())
 		r.Lines[line].OrderShare += share

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/internal/units"
 )
@@ -269,7 +270,7 @@ func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 
 		listed, _, _ := item.amount()
 		paid := item.Quantity - line.Count()
-		item.Amount, item.Quantity = prorate(listed, paid, item.Quantity), paid
+		item.Amount, item.Quantity = owed.Prorate(listed, paid, item.Quantity), paid
 
 		if item.IsGoods() {
 			g.Amount = max(g.Amount-listed+item.Amount, 0)

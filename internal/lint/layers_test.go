@@ -15,7 +15,7 @@ var layers = [][]string{
 	{"internal/importer/dialect", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/blobstore"},
 	{"coupon"},
-	{"internal/importer/csvrows", "internal/importer/extsort"},
+	{"internal/owed", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"wire", "internal/importer/spreadsheet"},
 	{"internal/importer/headers", "internal/eventtypes"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},

@@ -1,4 +1,4 @@
-package promo
+package owed
 
 import (
 	"math/rand/v2"
@@ -8,29 +8,29 @@ import (
 func TestSharesOfAReturnAddUpToItsPrice(t *testing.T) {
 	t.Parallel()
 
-	steps := []Step{{Discount: new(Discount)}, {Discount: new(Discount)}, {}, {}}
+	steps := []Kind{Discount, Discount, Card, Card}
 
 	for seed := range uint64(2000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		count, price := 1+random.Int64N(9), random.Int64N(50)
 
-		entry := ledgerEntry{paid: count * price}
+		entry := Entry{Paid: count * price}
 		for range steps {
-			amount := random.Int64N(entry.paid + 1)
-			entry.steps, entry.paid = append(entry.steps, amount), entry.paid-amount
+			amount := random.Int64N(entry.Paid + 1)
+			entry.Steps, entry.Paid = append(entry.Steps, amount), entry.Paid-amount
 		}
 
 		var before []int64
 
 		for gone := range count + 1 {
-			share := entry.share(steps, gone, count)
-			amounts := append(share.steps, share.paid)
+			share := entry.share(steps, Fraction{gone, count})
+			amounts := append(share.Steps, share.Paid)
 
-			if got := sum(amounts); got != gone*price {
+			if got := Sum(amounts); got != gone*price {
 				t.Fatalf("seed %d: shares of %d units = %d, want %d", seed, gone, got, gone*price)
 			}
 
-			if got, want := sum(amounts[2:]), prorate(entry.paid+sum(entry.steps[2:]), gone, count); got != want {
+			if got, want := Sum(amounts[2:]), Prorate(entry.Paid+Sum(entry.Steps[2:]), gone, count); got != want {
 				t.Fatalf("seed %d: refund of %d units = %d, want %d", seed, gone, got, want)
 			}
 

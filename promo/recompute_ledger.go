@@ -1,0 +1,88 @@
+package promo
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// repricedLedger returns the ledger of the recomputed order. kept has the same units at their
+// previous prices.
+func (s *Sale) repricedLedger(sold *Result, kept *owed.Ledger, retained *retainedAmounts) *owed.Ledger {
+	ordered := len(s.Order.Items)
+
+	l := retained.stack.ledger(ordered, retained.Cash)
+	l.Returned = kept.Returned
+
+	sequence := Sequence(s.Steps, s.CardsLast)
+	recomputed := asListed(retained.stack.steps, sequence)
+
+	for _, entry := range l.All() {
+		entry.Steps, entry.Units = asListed(entry.Steps, sequence), asListed(entry.Units, sequence)
+	}
+
+	// The recomputed order may add other free units than the customer has, so the last entry of
+	// each line takes the remaining count.
+	left := make([]int64, len(sold.Lines))
+	for _, entry := range kept.Entries {
+		left[entry.Line] += entry.Count
+	}
+
+	for i := range l.Entries {
+		entry := &l.Entries[i]
+		if i+1 == len(l.Entries) || l.Entries[i+1].Line != entry.Line {
+			entry.Count = left[entry.Line]
+		}
+
+		left[entry.Line] -= entry.Count
+	}
+
+	l.Entries = slices.DeleteFunc(l.Entries, func(entry owed.Entry) bool { return entry.Count <= 0 })
+
+	// An added line keeps the steps that still apply, and is charged for the others.
+	for _, added := range kept.Entries {
+		if added.Line < ordered {
+			continue
+		}
+
+		entry := owed.NewEntry(added.Line, len(s.Steps))
+		entry.Count, entry.Paid = added.Count, retained.Cash[added.Line]
+
+		for i := range s.Steps {
+			if len(recomputed[i].Units) > 0 || s.Steps[i].isOrderDiscount() {
+				entry.Steps[i] = min(added.Steps[i], retained.Steps[i])
+				entry.Units[i] = min(added.Units[i], retained.units[i])
+			}
+		}
+
+		l.Entries = append(l.Entries, entry)
+	}
+
+	return l
+}
+
+// discountForRecompute returns a step's discount. A competing promotion leaves later ones and
+// gifts the units that they won, so that a return does not reopen the competition.
+func (s *Sale) discountForRecompute(step int) *Discount {
+	d := s.Steps[step].Discount
+
+	use := d.Use()
+	if !use.Competes {
+		return d
+	}
+
+	var won []units.Span
+	for i := step + 1; i < len(s.Steps); i++ {
+		later := &s.Steps[i]
+		isGift := len(later.Units) > 0 && len(later.allocation.required) == 0
+
+		if isGift || later.Discount.Use().Competes {
+			won = append(won, later.Involved()...)
+		}
+	}
+
+	use.Excluded = units.Union(won)
+
+	return d.WithUse(use)
+}
