@@ -31,6 +31,7 @@ var layers = [][]string{
 	{"engine/internal/customers"},
 	{"engine/internal/orderstate"},
 	{"engine/internal/redemption"},
+	{"engine/internal/orderchange"},
 	{"engine/internal/orders", "engine/internal/qualification"},
 	{"engine/internal/vouchers"},
 	{"engine/internal/campaigns"},

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orderchange"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
@@ -62,6 +63,7 @@ type Base struct {
 	Customers  *customers.Service
 	OrderState *orderstate.Service
 	Redemption *redemption.Service
+	Changes    *orderchange.Service
 	Orders     *orders.Service
 	Vouchers   *vouchers.Service
 	Campaigns  *campaigns.Service
@@ -90,6 +92,7 @@ func New(cfg Config) *Base {
 	b.OrderState = orderstate.New(c, n, b.Domain, b.Render, b.Customers)
 	b.Redemption = redemption.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState)
 	b.Qualification = qualification.New(c, b.Domain, b.Render, b.Customers, b.Redemption)
+	b.Changes = orderchange.New(c, b.Domain, b.OrderState, b.Redemption)
 	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
 	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
 	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)

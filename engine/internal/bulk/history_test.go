@@ -183,7 +183,7 @@ func TestAnImportedOrderIsExchanged(t *testing.T) {
 	w.history("id,object,date,voucher_code,customer_source_id,order_amount,result\nr_1,redemption,2025-03-01T09:00:00.000Z,TEN,fay,1000,SUCCESS\n")
 	change := func(number, order string) (*wire.RedeemResponse, error) {
 		out := new(wire.RedeemResponse)
-		return out, w.Redemption.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":`+order+`}`), out)
+		return out, w.Changes.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":`+order+`}`), out)
 	}
 	f := func(number, order string, money, credits int64) {
 		t.Helper()

@@ -40,7 +40,7 @@ func TestCartWithoutOfferEarnsPoints(t *testing.T) {
 	w.OK(w.Redemption.Redeem(t.Context(), w.Call, &req, &sale))
 	wantPoints(100)
 
-	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](t, "{"+hats(4)+"}"), new(wire.RedeemResponse)))
+	w.OK(w.Changes.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](t, "{"+hats(4)+"}"), new(wire.RedeemResponse)))
 	wantPoints(200)
 
 	_, err = w.Orders.Return(t.Context(), w.Call, sale.Parent.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "hat"}}})

@@ -12,7 +12,7 @@ func (w *world) changeOrder(ref, body string) *wire.RedeemResponse {
 	w.Helper()
 	req, out := new(wire.OrderChange), new(wire.RedeemResponse)
 	w.OK(wire.Decode([]byte(body), req))
-	w.OK(w.Redemption.ChangeOrder(w.Context(), w.Call, ref, req, out))
+	w.OK(w.Changes.ChangeOrder(w.Context(), w.Call, ref, req, out))
 	return out
 }
 
@@ -100,7 +100,7 @@ func TestPointsFollowAChangeOfCodes(t *testing.T) {
 		want int64
 	}{{"P50", 50}, {"P10", 90}} {
 		change := bootstraptest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"`+step.code+`"}]}`)
-		w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
+		w.OK(w.Changes.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
 		w.points(step.want)
 	}
 }

@@ -110,7 +110,7 @@ func TestPointsRefundNeedsFormat4(t *testing.T) {
 	for _, dry := range []bool{true, false} {
 		_, err = w.Orders.Return(t.Context(), w.Call, sale.Redemptions[0].ID, &wire.ReturnRequest{Dry: dry, Items: []wire.ReturnItem{{ProductID: "coat"}}})
 		w.Wants(err, wire.KeyUnavailable)
-		w.Wants(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", &wire.OrderChange{Dry: dry}, new(wire.RedeemResponse)), wire.KeyUnavailable)
+		w.Wants(w.Changes.ChangeOrder(t.Context(), w.Call, "o", &wire.OrderChange{Dry: dry}, new(wire.RedeemResponse)), wire.KeyUnavailable)
 	}
 	w.Ledger(p.card, 0)
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -174,7 +174,7 @@ func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard
 
 // original returns the redemption that red continues after order changes, or red itself.
 func (ly *Loyalty) original(red *shard.Record) (*shard.Record, error) {
-	id, _, err := redemption.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
+	id, _, err := orderstate.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return nil, err
 	}

@@ -143,7 +143,7 @@ func (o *referredOrder) changeCodeTo(code string) error {
 func (o *referredOrder) change(body string) (*wire.RedeemResponse, error) {
 	changed := new(wire.RedeemResponse)
 
-	return changed, o.Redemption.ChangeOrder(o.Context(), o.Call, o.name, bootstraptest.Decode[wire.OrderChange](o, body), changed)
+	return changed, o.Changes.ChangeOrder(o.Context(), o.Call, o.name, bootstraptest.Decode[wire.OrderChange](o, body), changed)
 }
 
 func (o *referredOrder) earned() (r orderRewards) {

@@ -136,7 +136,7 @@ func TestPaidOrderKeepsItsDiscountIfAChangeFollows(t *testing.T) {
 
 	paid, err := w.payInterrupted("o", func() {
 		change := bootstraptest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"ITEMS"}]}`)
-		w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed("change"), "o", change, new(wire.RedeemResponse)))
+		w.OK(w.Changes.ChangeOrder(t.Context(), w.Keyed("change"), "o", change, new(wire.RedeemResponse)))
 	})
 	w.OK(err)
 

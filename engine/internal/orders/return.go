@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -51,7 +50,7 @@ func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wir
 		return nil, err
 	}
 	rid := svc.core.Identify(&c, core.OpReturn, svc.fingerprintOfReturn(req))
-	resolve := func() (coupon.ID, error) { return redemption.CurrentSale(g, named) }
+	resolve := func() (coupon.ID, error) { return orderstate.CurrentSale(g, named) }
 	return onCurrentRedemption(ctx, &c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
 		s, err := orderstate.SaleOf(g, current, c.Caller.Project)
 		switch {

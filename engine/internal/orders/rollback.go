@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -90,7 +89,7 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 	rid := svc.core.Identify(c, core.OpRollback, fingerprint)
 	g := svc.core.ShardOf(red.Slot)
 	var points []wire.Rollback
-	resolve := func() (coupon.ID, error) { return redemption.CurrentRedemption(g, red) }
+	resolve := func() (coupon.ID, error) { return orderstate.CurrentRedemption(g, red) }
 	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
 		switch receipt, err := receiptBeforeChange(g, red, rid.Key, false); {
 		case err != nil:

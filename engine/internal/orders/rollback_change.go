@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +17,7 @@ import (
 // receiptBeforeChange searches the chain of replaced redemptions from id for the receipt of a rollback
 // or return. It returns nil if there is none.
 func receiptBeforeChange(g *core.ShardGroup, id coupon.ID, key coupon.Hash, isReturn bool) (*shard.Record, error) {
-	for range redemption.ReplacementsMax {
+	for range orderstate.ReplacementsMax {
 		next, err := orderstate.NextReplacement(g, id, isReturn)
 		if err != nil || next == (coupon.ID{}) {
 			return nil, err
@@ -101,7 +100,7 @@ func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.Shar
 		if red.Currency != coupon.Points.Numeric() || red.Flags&shard.RecordChild == 0 {
 			return nil
 		}
-		now, err := redemption.CurrentRedemption(g, red.Ref)
+		now, err := orderstate.CurrentRedemption(g, red.Ref)
 		if now == change.ID {
 			spent = append(spent, red.ID)
 		}

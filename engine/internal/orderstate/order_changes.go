@@ -115,3 +115,41 @@ func ParentID(red *shard.Record) coupon.ID {
 func (o *ShopOrder) WasChanged() bool {
 	return slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Replaced || IsChange(&on.Rec) })
 }
+
+// ReplacementsMax bounds the chain of changes that is followed.
+const ReplacementsMax = 1 << 12
+
+// CurrentRedemption returns the redemption that currently replaces id. The chain ends where its code left the
+// order.
+func CurrentRedemption(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
+	return followReplacements(g, id, false)
+}
+
+// CurrentSale is like CurrentRedemption, but follows the order even after the code left it.
+func CurrentSale(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
+	return followReplacements(g, id, true)
+}
+
+func followReplacements(g *core.ShardGroup, id coupon.ID, followOrder bool) (coupon.ID, error) {
+	for range ReplacementsMax {
+		next, err := NextReplacement(g, id, followOrder)
+		if err != nil || next == (coupon.ID{}) {
+			return id, err
+		}
+		id = next
+	}
+	return id, nil
+}
+
+// OriginalRedemption returns the original redemption that red descends from, and its time.
+func OriginalRedemption(g *core.ShardGroup, red *shard.Record) (id coupon.ID, since int64, err error) {
+	id, since = red.ID, red.Stamp
+	for from := red.GoesOnFrom(); from != (coupon.ID{}); {
+		var rec shard.Record
+		if ok, err := domain.Event(g, from, &rec); !ok {
+			return id, since, errors.Join(node.ErrHistory, err)
+		}
+		id, since, from = rec.ID, rec.Stamp, rec.GoesOnFrom()
+	}
+	return id, since, nil
+}

@@ -111,12 +111,12 @@ func withoutGifts(d *promo.Discount, unitTypes []string) *promo.Discount {
 }
 
 // unitsGivenBy returns the free units of a promotion before the change. previous may be nil.
-func (rep *replacement) unitsGivenBy(previous *activeRedemption) (count int64) {
+func (rep *Replacement) unitsGivenBy(previous *activeRedemption) (count int64) {
 	if previous == nil {
 		return 0
 	}
 
-	for _, sale := range rep.sales {
+	for _, sale := range rep.Requests {
 		if step := sale.IndexOf(previous.rec.ID); step >= 0 {
 			for _, freed := range sale.Steps[step].Units {
 				count += freed.Free

@@ -28,7 +28,7 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 			continue
 		}
 
-		current, err := CurrentSale(ld.Group, rec.ID)
+		current, err := orderstate.CurrentSale(ld.Group, rec.ID)
 		if err != nil {
 			return domain.HistoryError(ld.Call, err)
 		}

@@ -1,5 +1,5 @@
-// Package redemption implements the operations that price an order: validation, reservation,
-// redemption and order changes. Its Qualifier evaluates single offers for other packages.
+// Package redemption implements the operations that price an order: validation, reservation and
+// redemption. For other packages, a Qualifier evaluates single offers and a Replacement a changed order.
 //
 //   - O1 A redemption is evaluated here and decided in its shard's log. If the state changed in
 //     between, it is evaluated again (P1, P7).

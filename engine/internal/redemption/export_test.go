@@ -3,7 +3,6 @@ package redemption
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -12,17 +11,6 @@ func (r *Redemption) InCollection(collection string, line int) (in, known bool) 
 }
 func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSegment(segment) }
 func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.Evaluation.productOf(line) }
-
-// BeginChange reads the order as ChangeOrder does, and finds no answer for the request. finish does the rest.
-func (svc *Service) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {
-	x, err := svc.beginReplacement(ctx, &c, ref, req)
-	return func(out *wire.RedeemResponse) error {
-		if done, err := x.runFresh(ctx, svc, &c, out); done || err != nil {
-			return err
-		}
-		return svc.ChangeOrder(ctx, c, ref, req, out)
-	}, err
-}
 
 // ReloadsAfter reports whether a write between loading and confirming makes the loaded state stale.
 func (r *Redemption) ReloadsAfter(ctx context.Context, write func()) (bool, error) {

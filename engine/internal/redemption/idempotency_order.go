@@ -200,7 +200,7 @@ func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.H
 // hasLeftOrder reports whether a redemption was fully rolled back or its code was removed by a change.
 // The shard's index of orders drops a redemption in both cases, and the archive must agree with it.
 func hasLeftOrder(g *core.ShardGroup, id coupon.ID) (bool, error) {
-	current, err := CurrentRedemption(g, id)
+	current, err := orderstate.CurrentRedemption(g, id)
 	if err != nil {
 		return false, err
 	}

@@ -20,7 +20,7 @@ func TestRemovedCodeRedeemsAgainWhereverItsRecordIs(t *testing.T) {
 			}
 
 			change := bootstraptest.Decode[wire.OrderChange](t, "{"+naming("HALF")+"}")
-			w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed("change"), "a", change, new(wire.RedeemResponse)))
+			w.OK(w.Changes.ChangeOrder(t.Context(), w.Keyed("change"), "a", change, new(wire.RedeemResponse)))
 
 			again := w.Redeem("SIXTY", order)
 			if again.Replayed || again.Order.TotalAmount != 2000 {

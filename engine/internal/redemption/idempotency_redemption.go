@@ -126,7 +126,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 func countRolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err error) {
 	var red shard.Record
 	for _, id := range redemptions {
-		id, err := CurrentRedemption(g, id)
+		id, err := orderstate.CurrentRedemption(g, id)
 		if err != nil {
 			return 0, err
 		}

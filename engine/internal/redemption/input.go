@@ -39,7 +39,7 @@ type Input struct {
 	priorOrder storedOrderState // the stored order
 	paid       priorPayments    // earlier redemptions on the order
 	cancelled  bool             // the stored order is cancelled
-	replaces   *replacement     // the redemptions that an order change replaces, or nil
+	replaces   *Replacement     // the redemptions that an order change replaces, or nil
 
 	speculation speculation
 	carts       cartState

@@ -53,7 +53,7 @@ func (s limitedSale) change(r *wire.Redemption, discount int64, pairs ...int64) 
 	s.t.Helper()
 	var out wire.RedeemResponse
 	req := bootstraptest.Decode[wire.OrderChange](s.t, `{"order":{`+saleItems(pairs...)+`}}`)
-	s.OK(s.Redemption.ChangeOrder(s.t.Context(), s.Keyed(fmt.Sprint("change-", s.Keys.Add(1))), r.Order.ID, req, &out))
+	s.OK(s.Changes.ChangeOrder(s.t.Context(), s.Keyed(fmt.Sprint("change-", s.Keys.Add(1))), r.Order.ID, req, &out))
 	if out.Order.TotalDiscountAmount != discount {
 		s.t.Fatalf("change to %v: discount %d, want %d", pairs, out.Order.TotalDiscountAmount, discount)
 	}

@@ -83,8 +83,8 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	return reply, r.declineError(&reply, err)
 }
 
-// checkOfflineChange authorizes an offline order change. It must precede replay.
-func (svc *Service) checkOfflineChange(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
+// CheckOfflineChange authorizes an offline order change. It must precede replay.
+func (svc *Service) CheckOfflineChange(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
 	switch {
 	case !req.Sold && len(req.Redeemables.Value) > wire.RedeemablesMax:
 		return core.Field(c, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d elements", wire.RedeemablesMax))

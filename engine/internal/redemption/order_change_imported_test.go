@@ -32,7 +32,7 @@ func (w *world) exchange(number, body string, money, credits int64) {
 	for _, dry := range [...]bool{true, false, false} {
 		req, out := bootstraptest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)
 		req.Dry = dry
-		if w.OK(w.Redemption.ChangeOrder(w.Context(), c, number, req, out)); out.DifferenceDue.Value != money || out.CreditsDue.Value != credits {
+		if w.OK(w.Changes.ChangeOrder(w.Context(), c, number, req, out)); out.DifferenceDue.Value != money || out.CreditsDue.Value != credits {
 			w.Errorf("%s, dry %v: %d and %d are due, want %d and %d", body, dry, out.DifferenceDue.Value, out.CreditsDue.Value, money, credits)
 		}
 	}

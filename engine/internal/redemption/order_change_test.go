@@ -52,41 +52,6 @@ func TestOrderChangeReportsInsufficientCardBalance(t *testing.T) {
 	w.Ledger("OTHER", 0)
 }
 
-// Without this a change is refused for what its own first attempt, or another request for its order, has taken between the
-// look at the order and that at the codes. The shop is told that nothing was done (P3, P5).
-func TestStaleOrderChangeRetries(t *testing.T) {
-	w := newWorld(t, 1)
-	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
-	const card, once = `{"type":"GIFT_VOUCHER","gift":{"amount":2000}}`, `{"discount":{"type":"AMOUNT","amount_off":2000},"redemption":{"quantity":1}}`
-	n := 0
-	f := func(voucher, firstKey, key, more, want string, replayed bool) {
-		t.Helper()
-		n++
-		number, code := fmt.Sprint("order-", n), fmt.Sprint("NEW", n)
-		w.Create(code, voucher)
-		w.mustRedeem(naming("TEN"), cartOf(number, 10000))
-		req := bootstraptest.Decode[wire.OrderChange](t, "{"+naming("TEN", code)+more+"}")
-		finish, err := w.Redemption.BeginChange(t.Context(), w.Keyed(key), number, req)
-		w.OK(err)
-		first, out := *req, new(wire.RedeemResponse)
-		if first.Dry = false; firstKey == "redeems" {
-			w.mustRedeem(naming(code), cartOf(number, 10000))
-		} else {
-			w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed(firstKey), number, &first, new(wire.RedeemResponse)))
-		}
-		if got := dueOf(out, finish(out)); got != want || out.Replayed() != replayed || w.order(number).TotalAmount != 7000 {
-			t.Errorf("%s, want %s: %s", got, want, jsonOf(t, out))
-		}
-	}
-	f(card, "a", "a", ``, "-2000 2000", true)
-	f(once, "b", "b", ``, "-2000 0", true)
-	f(card, "c", "c", `,"difference_due":-2000`, "-2000 2000", true)
-	f(card, "", "", ``, "-2000 2000", true)
-	f(once, "d", "another", ``, "0 0", false)
-	f(once, "e", "", `,"dry":true`, "0 0", false)
-	f(once, "redeems", "f", ``, "0 0", false)
-}
-
 // wearing is an order with lines such as "jeans-M 2 10000". What follows is the metadata of the line.
 func wearing(number string, lines ...string) string {
 	var items []string

@@ -71,7 +71,7 @@ func (o *paidOrder) changeTo(due int64, prices ...int64) {
 	o.Helper()
 
 	req := bootstraptest.Decode[wire.OrderChange](o, fmt.Sprintf(`{"difference_due":%d,%s}`, due, cartOf("o", prices...)))
-	o.OK(o.Redemption.ChangeOrder(o.Context(), o.Call, "o", req, new(wire.RedeemResponse)))
+	o.OK(o.Changes.ChangeOrder(o.Context(), o.Call, "o", req, new(wire.RedeemResponse)))
 }
 
 func TestOnlyPaidCashIsRefunded(t *testing.T) {

@@ -51,7 +51,7 @@ func (w *world) validateAll(fields ...string) *wire.ValidationResponse {
 func (w *world) changeOrder(number string, fields ...string) (*wire.RedeemResponse, error) {
 	w.Helper()
 	out := new(wire.RedeemResponse)
-	return out, w.Redemption.ChangeOrder(w.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, "{"+strings.Join(fields, ",")+"}"), out)
+	return out, w.Changes.ChangeOrder(w.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, "{"+strings.Join(fields, ",")+"}"), out)
 }
 
 func (w *world) order(number string) *wire.OrderCalculated {

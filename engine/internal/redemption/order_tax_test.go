@@ -61,7 +61,7 @@ func TestTaxFollowsAnOrderChange(t *testing.T) {
 		`{"returned_quantity":1,` + taxedLamps[1:]:                    0,
 	} {
 		var out wire.RedeemResponse
-		w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](w, `{"dry":true,"order":{"items":[`+items+`]}}`), &out))
+		w.OK(w.Changes.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](w, `{"dry":true,"order":{"items":[`+items+`]}}`), &out))
 		if out.DifferenceDue.Value != want {
 			t.Errorf("[%s]: %d is due, want %d", items, out.DifferenceDue.Value, want)
 		}

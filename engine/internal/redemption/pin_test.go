@@ -193,7 +193,7 @@ func TestPINIsNotRequiredAgainAfterPayment(t *testing.T) {
 	change := func(card, key string, balance int64) {
 		t.Helper()
 		body := `{"order":{"amount":2000},"redeemables":[{"object":"voucher","id":"CARD"` + card + `}]}`
-		w.Wants(w.Redemption.ChangeOrder(t.Context(), w.Keyed(card+"."), "17", bootstraptest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)), key)
+		w.Wants(w.Changes.ChangeOrder(t.Context(), w.Keyed(card+"."), "17", bootstraptest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)), key)
 		w.Ledger("CARD", balance)
 	}
 	change("", "", 4000)

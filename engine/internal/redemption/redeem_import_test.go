@@ -298,7 +298,7 @@ func TestChangedOrderStaysImported(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	change := func(number string) error {
-		return w.Redemption.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":{"amount":3000}}`), new(wire.RedeemResponse))
+		return w.Changes.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":{"amount":3000}}`), new(wire.RedeemResponse))
 	}
 	w.PutOrder(`{"source_id":"old","amount":2000,"past":true,"created_at":"2025-01-05T10:00:00Z"}`)
 	w.Redeem("TEN", `,"order":{"source_id":"old","amount":2000}`) // a courtesy of support, today

@@ -38,7 +38,7 @@ func TestMultiCaptureLifecycle(t *testing.T) {
 	_, err := w.Try("too much", "CARD", parcelKey+paidBy(6001))
 	w.Wants(err, wire.KeyInvalidAmount)
 	w.reserves("CARD", inCart("ann", "phone", "")+paidBy(2001), wire.KeyLockedBySession)
-	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](w, `{"session":{"key":"o"}}`), new(wire.RedeemResponse)))
+	w.OK(w.Changes.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](w, `{"session":{"key":"o"}}`), new(wire.RedeemResponse)))
 	w.wantReserved(8000, 6000)
 
 	_, err = w.Core.Shards[0].Log.Snapshot(t.Context())
@@ -173,7 +173,7 @@ func TestUncapturedAmountIsNotRefunded(t *testing.T) {
 			change := func(due int64, lines ...int64) {
 				t.Helper()
 				req := bootstraptest.Decode[wire.OrderChange](t, fmt.Sprintf(`{"difference_due":%d,%s}`, due, cartOf("o", lines...)))
-				w.OK(w.Redemption.ChangeOrder(t.Context(), w.Keyed(fmt.Sprint("change-", w.Keys.Add(1))), "o", req, new(wire.RedeemResponse)))
+				w.OK(w.Changes.ChangeOrder(t.Context(), w.Keyed(fmt.Sprint("change-", w.Keys.Add(1))), "o", req, new(wire.RedeemResponse)))
 			}
 			first := &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}}
 			_, err := w.Orders.Return(t.Context(), w.Call, id, first)

@@ -65,7 +65,7 @@ func TestRuleScopeSelectsItems(t *testing.T) {
 		t.Errorf("for one cheese: %+v", back)
 	}
 	var changed wire.RedeemResponse
-	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-2", bootstraptest.Decode[wire.OrderChange](t,
+	w.OK(w.Changes.ChangeOrder(t.Context(), w.Call, "o-2", bootstraptest.Decode[wire.OrderChange](t,
 		`{"order":{"items":[{"product_id":"wine","price":6000},{"product_id":"cheese","price":2000}]}}`), &changed))
 	if changed.Order.TotalDiscountAmount != 200 {
 		t.Errorf("after the change: %+v", changed.Order)

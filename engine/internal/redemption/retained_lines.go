@@ -19,7 +19,7 @@ func (ev *Evaluation) followExchanges(p *Part) {
 		it := &ev.Cart.Order.Items[i]
 		if slices.ContainsFunc(p.previous.lines, func(had lineDiscount) bool {
 			return had.of.SKUID != it.SKUID && isVariantOf(it, had.of) && had.of.IsAtPriceOf(it) && unitsOf(had.of, ev.Cart.Order.Items) < had.of.Quantity
-		}) && !slices.ContainsFunc(ev.replaces.sales, func(s *orderstate.OrderRequest) bool { return s.IsActive() && unitsOf(it, s.Order.Items) > 0 }) {
+		}) && !slices.ContainsFunc(ev.replaces.Requests, func(s *orderstate.OrderRequest) bool { return s.IsActive() && unitsOf(it, s.Order.Items) > 0 }) {
 			p.discount = p.discount.AlsoFor(it)
 		}
 	}
@@ -87,7 +87,7 @@ type removedUnits struct {
 }
 
 // removedUnits returns the removed units of each discounted line.
-func (rep *replacement) removedUnits(lines []lineDiscount, now []promo.Item) []removedUnits {
+func (rep *Replacement) removedUnits(lines []lineDiscount, now []promo.Item) []removedUnits {
 	gone := make([]removedUnits, len(lines))
 	for k, line := range lines {
 		units := rep.unitsBefore(line.of) - unitsOf(line.of, now)
@@ -104,7 +104,7 @@ func (rep *replacement) removedUnits(lines []lineDiscount, now []promo.Item) []r
 	return gone
 }
 
-func (rep *replacement) addedUnits(now []promo.Item) []int64 {
+func (rep *Replacement) addedUnits(now []promo.Item) []int64 {
 	came := make([]int64, len(now))
 	for i := range now {
 		came[i] = max(min(unitsOf(&now[i], now[:i+1])-rep.unitsBefore(&now[i]), now[i].Quantity), 0)
@@ -113,13 +113,13 @@ func (rep *replacement) addedUnits(now []promo.Item) []int64 {
 }
 
 // unitsBefore counts an item's units before the change, net of returns.
-func (rep *replacement) unitsBefore(thing *promo.Item) (units int64) {
-	for _, s := range rep.sales {
+func (rep *Replacement) unitsBefore(thing *promo.Item) (units int64) {
+	for _, s := range rep.Requests {
 		if s.IsActive() {
 			units = max(units, unitsOf(thing, s.Order.Items))
 		}
 	}
-	for _, back := range rep.returned {
+	for _, back := range rep.Returned {
 		if back.Of.IsSame(thing) {
 			units -= back.Purchased()
 		}

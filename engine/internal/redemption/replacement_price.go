@@ -7,18 +7,60 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // changeCheckout redeems the codes of a changed order in place of its current redemptions.
 type changeCheckout struct{ *Checkout }
 
+// Repricing is a changed order with its new price.
+type Repricing struct{ checkout changeCheckout }
+
+// Price evaluates the order after the change. A decline is an error. The caller must release the result.
+func (rep *Replacement) Price(ctx context.Context, order *wire.Order) (*Repricing, error) {
+	ch, err := rep.newCheckout(order)
+	if err != nil {
+		return nil, err
+	}
+
+	if err := ch.evaluateOrder(ctx); err != nil {
+		ch.Release()
+
+		return nil, err
+	}
+
+	return &Repricing{ch}, nil
+}
+
+// Release invalidates r.
+func (r *Repricing) Release() { r.checkout.Release() }
+
+// Result returns the amounts of the order after all discounts and cards.
+func (r *Repricing) Result() *promo.Result { return r.checkout.Evaluation.Stack.Result() }
+
+// CreditsDue returns how much more the gift cards pay than before.
+func (r *Repricing) CreditsDue() int64 {
+	due := -r.checkout.replaces.cardsPaid
+
+	for _, p := range r.checkout.Evaluation.chosen {
+		if !p.paysWithPoints() {
+			due += p.use.Gift
+		}
+	}
+
+	return due
+}
+
+// DropsAllCodes reports whether the order has no redemption left, for example because every code of an
+// offline sale is over its limit.
+func (r *Repricing) DropsAllCodes() bool { return len(r.checkout.Evaluation.chosen) == 0 }
+
 // newCheckout builds the redemption request for the changed order. The caller must release it.
-func (rep *replacement) newCheckout(e *Service, c *core.Call) (changeCheckout, error) {
-	req := &wire.RedeemRequest{Order: rep.target, Redeemables: rep.redeemables(e), Session: rep.req.Session, TrackingID: rep.req.TrackingID, Metadata: rep.req.Metadata, Sold: rep.req.Sold}
+func (rep *Replacement) newCheckout(order *wire.Order) (changeCheckout, error) {
+	e, c := rep.service, rep.call
+
+	req := &wire.RedeemRequest{Order: order, Redeemables: rep.Redeemables(), Session: rep.Request.Session, TrackingID: rep.Request.TrackingID, Metadata: rep.Request.Metadata, Sold: rep.Request.Sold}
 	if customerID := rep.customer(e); customerID != (coupon.ID{}) {
 		req.Customer = &wire.Customer{ID: e.domain.CustomerID(customerID)}
 	}
@@ -28,7 +70,7 @@ func (rep *replacement) newCheckout(e *Service, c *core.Call) (changeCheckout, e
 		}
 	}
 	ch := changeCheckout{e.NewCheckout(c, req)}
-	ch.replaces, ch.id, ch.readOnly = rep, rep.id, rep.req.Dry
+	ch.replaces, ch.id, ch.readOnly = rep, rep.id, rep.Request.Dry
 	ch.Confirmed, ch.priorOrder.cached = true, true // by ChangeOrder
 	if err := ch.begin(); err != nil {
 		ch.Release()
@@ -48,10 +90,10 @@ func (ch changeCheckout) begin() error {
 	if err := ch.resolveCodes(); err != nil {
 		return err
 	}
-	if ch.Group != nil && ch.Group != ch.replaces.group {
+	if ch.Group != nil && ch.Group != ch.replaces.Group {
 		return core.Field(ch.Call, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
 	}
-	ch.Group = ch.replaces.group
+	ch.Group = ch.replaces.Group
 	if err := ch.resolveCustomer(); err != nil {
 		return err
 	}
@@ -70,10 +112,7 @@ func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
 		}
 		return nil
 	}
-	reply, done, err := ch.decide(ctx, ch)
-	if !done && len(ch.Evaluation.chosen) == 0 && ch.replaces.sale == nil { // every code of an offline sale is over its limit
-		return ch.replaces.composeSale(ch.Service, ch.Call)
-	}
+	reply, _, err := ch.decide(ctx, ch)
 	return ch.declineError(&reply, err)
 }
 
@@ -93,44 +132,4 @@ func (ch changeCheckout) Attempt(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	return ch.conclude(ctx)
-}
-
-// Command encodes the rollback of the old redemptions and the new ones as a single command.
-func (ch changeCheckout) Command() ([]byte, error) {
-	x := ch.replaces
-	q, err := ch.commandBody()
-	if err != nil {
-		return nil, err
-	}
-	h := ch.commandHeader(q)
-	h.Kind, h.Seen = shard.KindReplace, x.journalPos
-	h.Flags |= x.guard
-	if x.order.HasSourceID() {
-		h.Flags |= shard.FlagOrder // indexes the result by order
-	}
-	body, err := x.command(ch.Call, q)
-	if err != nil {
-		return nil, err
-	}
-	return ch.setCommand(shard.AppendReplace(shard.AppendHeader(ch.buf.command[:0], &h), body))
-}
-
-func (rep *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
-	out := &shard.Replace{Order: *q, BackUntil: rep.until, Sale: rep.sale, SaleSlot: rep.slot}
-	for i := range rep.previous {
-		rollback := shard.Rollback{Redemption: rep.previous[i].rec.ID, Project: rep.project.Ordinal, Amount: shard.RollbackAll,
-			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if err := orderstate.AttachArchived(rep.group, &rollback); err != nil {
-			return nil, domain.HistoryError(c, err)
-		}
-		out.Was = append(out.Was, rollback)
-	}
-	for _, s := range rep.empty {
-		named, err := orderstate.NameEmptySelection(rep.group, s.Parent)
-		if err != nil {
-			return nil, domain.HistoryError(c, err)
-		}
-		out.Empty = append(out.Empty, named)
-	}
-	return out, nil
 }

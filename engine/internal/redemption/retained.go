@@ -137,7 +137,7 @@ func (p *Part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step
 
 // reapplyGiftCard repeats a card's payment, or recomputes it if the request names the card.
 func (ev *Evaluation) reapplyGiftCard(p *Part) {
-	if ev.replaces.req.Redeemables.Set || ev.forbidsCardPayment() {
+	if ev.replaces.Request.Redeemables.Set || ev.forbidsCardPayment() {
 		p.facts.Evaluated = ev.applyGiftCard(p)
 		return
 	}
@@ -149,22 +149,6 @@ func (ev *Evaluation) payAtMost(p *Part, maximum int64) {
 		p.use.Gift = ev.lastStep().Taken()
 	}
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
-}
-
-// meetsOriginalRules checks the order against the rules in effect at the original redemption.
-func (ev *Evaluation) meetsOriginalRules(p *Part) bool {
-	for i := range p.Rules {
-		rules := p.ruleAsOf(ev.Service, &p.Rules[i], p.previous.since)
-		if rules == nil {
-			continue
-		}
-		q := ev.RuleRequest(p, &p.Rules[i])
-		q.Now, q.OrderAlone, q.Room = p.previous.since, true, nil
-		if decline, _ := rules.Check(&q); decline != coupon.OK {
-			return false
-		}
-	}
-	return true
 }
 
 // checkRetainedUsage preserves a code's usage if it deducts no more than before, and otherwise runs the

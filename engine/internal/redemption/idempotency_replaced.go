@@ -1,8 +1,6 @@
 package redemption
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -23,7 +21,7 @@ func (ld *loader) loadReplacedReceipt() error {
 		if on.Group != ld.Group || several != ld.isStacked() || !several && ld.codeFor(&on.Rec) == nil || orderstate.IsChange(&on.Rec) || !ld.sameRequest(&on.Rec) {
 			continue
 		}
-		now, err := CurrentSale(on.Group, on.Rec.ID)
+		now, err := orderstate.CurrentSale(on.Group, on.Rec.ID)
 		if err != nil {
 			return err
 		}
@@ -51,27 +49,4 @@ func allActive(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
 		}
 	}
 	return true, nil
-}
-
-// isStale reports whether the order gained a redemption or rollback since it was read. That
-// covers other changes, which roll back everything.
-func (rep *replacement) isStale(ctx context.Context, e *Service, c *core.Call) (bool, error) {
-	if _, err := rep.group.Log.ReadIndex(ctx); err != nil { // wait for a partly applied entry
-		return false, core.Replication(c, err)
-	}
-	if rep.group.State.LastSeq() == rep.journalPos {
-		return false, nil
-	}
-	for _, s := range rep.sales {
-		for _, member := range s.Members() {
-			var back shard.Record
-			if found, err := domain.NewestRollback(rep.group, &member, &back); err != nil {
-				return false, domain.HistoryError(c, err)
-			} else if found && back.Seq > rep.journalPos {
-				return true, nil
-			}
-		}
-	}
-	now, err := e.orderState.FindOrder(ctx, c, rep.project, e.core.Secret.FormatID(coupon.PrefixOrder, rep.order.ID))
-	return err == nil && len(now.Redemptions) > len(rep.order.Redemptions), err
 }

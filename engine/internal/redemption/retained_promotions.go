@@ -18,11 +18,11 @@ import (
 // adoptPromotion decides whether a redemption is one of the order's automatic promotions. In a change
 // with the option, so is every tier of an automatic campaign, however it got onto the order. A deleted
 // campaign keeps that flag.
-func (rep *replacement) adoptPromotion(w *activeRedemption, v catalog.View) {
+func (rep *Replacement) adoptPromotion(w *activeRedemption, v catalog.View) {
 	use := w.discount.Use()
 	campaign := v.Campaign(w.rec.Campaign)
 
-	isAdopted := rep.req.Options.AutomaticPromotions && campaign != nil && campaign.Automatic
+	isAdopted := rep.Request.Options.AutomaticPromotions && campaign != nil && campaign.Automatic
 	w.automatic = use.Automatic || isAdopted
 
 	if isAdopted && w.discount != nil {
@@ -32,10 +32,10 @@ func (rep *replacement) adoptPromotion(w *activeRedemption, v catalog.View) {
 }
 
 // automaticTiers returns the IDs of the order's automatic promotions. rep may be nil.
-func (rep *replacement) automaticTiers(svc *Service) (ids []string) {
+func (rep *Replacement) automaticTiers(svc *Service) (ids []string) {
 	for i := 0; rep != nil && i < len(rep.previous); i++ {
 		if previous := &rep.previous[i]; previous.automatic {
-			ids = append(ids, svc.domain.TierID(rep.group, &previous.rec))
+			ids = append(ids, svc.domain.TierID(rep.Group, &previous.rec))
 		}
 	}
 
@@ -47,23 +47,23 @@ func (rep *replacement) automaticTiers(svc *Service) (ids []string) {
 func (ch changeCheckout) enableAutomatic() error {
 	rep := ch.replaces
 
-	selection, err := rep.order.Selection()
+	selection, err := rep.Order.Selection()
 	if err != nil {
 		return domain.HistoryError(ch.Call, err)
 	}
 
 	hasPromotions := slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.automatic })
-	requested := rep.req.Options.AutomaticPromotions
+	requested := rep.Request.Options.AutomaticPromotions
 
 	rep.wasAutomatic = hasPromotions || selection != nil
 	ch.req.Options.AutomaticPromotions = requested || rep.wasAutomatic
-	if !ch.req.Options.AutomaticPromotions || rep.req.Sold {
+	if !ch.req.Options.AutomaticPromotions || rep.Request.Sold {
 		return nil
 	}
 
 	ch.automatic = automaticMode{enabled: true, selects: requested}
 
-	if gifts := rep.req.Options.UnavailableGifts; gifts != nil {
+	if gifts := rep.Request.Options.UnavailableGifts; gifts != nil {
 		ch.req.Options.UnavailableGifts = *gifts
 	}
 
@@ -72,7 +72,7 @@ func (ch changeCheckout) enableAutomatic() error {
 
 // cartChange describes an order change to screening. It is nil for other requests.
 type cartChange struct {
-	*replacement
+	*Replacement
 
 	items []promo.Item
 	added []int64 // units per line; they are the last of their line
@@ -85,7 +85,7 @@ func (ev *Evaluation) newCartChange() *cartChange {
 
 	items := ev.Cart.Order.Items
 
-	return &cartChange{replacement: ev.replaces, items: items, added: ev.replaces.addedUnits(items)}
+	return &cartChange{Replacement: ev.replaces, items: items, added: ev.replaces.addedUnits(items)}
 }
 
 // allButLast returns the cart's units except the last counts[line] of each line.
@@ -127,14 +127,14 @@ func (c *cartChange) admit(p, sibling *Part) {
 	case sibling != nil && c.mayReplace(p, sibling):
 		offer.Role = selection.Retained // so that the larger saving decides
 
-		if c.wasPaid && !isItemOffer {
+		if c.WasPaid && !isItemOffer {
 			offer.Budget = min(offer.Budget, sibling.previous.remaining)
 		}
 	case isItemOffer:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
 		offer.Discount = offer.Discount.WithUse(use)
-	case c.wasPaid:
+	case c.WasPaid:
 		offer.Discount = nil
 	}
 }
@@ -150,7 +150,7 @@ func (c *cartChange) mayReplace(p, sibling *Part) bool {
 	predatesSale := max(p.tier.Created, p.tier.Updated) <= sibling.previous.since
 	hasLapsed := sibling.selection.offer.Discount == nil
 
-	if c.wasPaid {
+	if c.WasPaid {
 		return predatesSale && hasLapsed
 	}
 
@@ -174,7 +174,7 @@ func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
 
 // addHeld adds to counts the units of each line that took part in a redemption.
 func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
-	for _, sale := range c.sales {
+	for _, sale := range c.Requests {
 		step := sale.IndexOf(redemption)
 		if step < 0 {
 			continue

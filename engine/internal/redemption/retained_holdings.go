@@ -166,7 +166,7 @@ func (h holding) place(old, front, back []int64) units.Set {
 func (c *cartChange) joinedLate(p *Part) bool {
 	isOfCampaign := func(rec shard.Record) bool { return rec.Campaign == p.previous.rec.Campaign }
 
-	return !slices.ContainsFunc(c.sales, func(sale *orderstate.OrderRequest) bool {
+	return !slices.ContainsFunc(c.Requests, func(sale *orderstate.OrderRequest) bool {
 		return !orderstate.IsChange(sale.Parent) && slices.ContainsFunc(sale.Children, isOfCampaign)
 	})
 }

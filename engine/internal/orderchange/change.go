@@ -1,0 +1,268 @@
+package orderchange
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const opChangeOrder core.Operation = 26
+
+// change holds the state of one attempt at an order change.
+type change struct {
+	*Service
+	*redemption.Replacement
+
+	call       *core.Call
+	id         core.Identity
+	journalPos uint64 // before the order was read
+	proposed   bool   // the shard decides the result
+
+	target *wire.Order // the order after the change
+	write  *orderWrite // nil if the order has no record of its own, and needs none
+	paid   payment     // before the change
+}
+
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
+func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
+		return err
+	}
+
+	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {
+		return err
+	}
+
+	if err := svc.redemption.CheckOfflineChange(ctx, &c, req); err != nil {
+		return err
+	}
+
+	for range domain.AttemptsMax {
+		ch, err := svc.begin(ctx, &c, ref, req)
+		if err != nil {
+			return err
+		}
+
+		done, err := ch.run(ctx, out)
+		if done && err == nil && req.Sold {
+			err = ch.RecordOverLimit(ctx, out)
+		}
+
+		if done || err != nil {
+			return err
+		}
+	}
+
+	return core.Fail(&c, wire.KeyUnavailable, "The order was modified concurrently; try again")
+}
+
+// begin loads the order and derives the idempotency identity.
+func (svc *Service) begin(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*change, error) {
+	project := domain.ProjectOf(c, svc.core.Catalog.View())
+
+	seen := make([]uint64, len(svc.core.Shards))
+	for i, g := range svc.core.Shards {
+		seen[i] = g.State.LastSeq()
+	}
+
+	order, err := svc.orderState.FindOrder(ctx, c, project, ref)
+	if err != nil {
+		return nil, err
+	}
+
+	if order.ID == (coupon.ID{}) {
+		return nil, core.Missing(c, "order", ref)
+	}
+
+	replaced, err := svc.redemption.LoadReplacement(c, project, order, req)
+	if err != nil {
+		return nil, err
+	}
+
+	ch := &change{Service: svc, Replacement: replaced, call: c, journalPos: seen[replaced.Group.Index]}
+
+	return ch, ch.identify()
+}
+
+// run makes one attempt. If done is false, the order must be reloaded.
+func (ch *change) run(ctx context.Context, out *wire.RedeemResponse) (done bool, err error) {
+	switch receipt, err := ch.findReceipt(); {
+	case err != nil:
+		return true, domain.WireError(ch.call, err)
+	case receipt != nil:
+		return true, ch.render(ctx, receipt, true, out)
+	}
+
+	return ch.runFresh(ctx, out)
+}
+
+// runFresh handles a change without a receipt. The order is read before its codes, so a result
+// that bypasses the log is valid only if the order has not changed in between. Otherwise a
+// concurrent first attempt could cause its own retry to be declined (P3).
+func (ch *change) runFresh(ctx context.Context, out *wire.RedeemResponse) (done bool, err error) {
+	if done, err = ch.attempt(ctx, out); ch.proposed {
+		return done, err
+	}
+	switch stale, failed := ch.isStale(ctx); {
+	case failed != nil:
+		return true, failed
+	case stale:
+		*out = wire.RedeemResponse{}
+		return false, nil
+	}
+	return done, err
+}
+
+// attempt prices the new order and commits the change, unless it is declined or a dry run.
+func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done bool, err error) {
+	until, err := ch.changeableUntil()
+	if err != nil {
+		return true, err
+	}
+
+	if err := ch.compose(); err != nil {
+		return true, err
+	}
+
+	priced, err := ch.Price(ctx, ch.target)
+	if err != nil {
+		return true, err
+	}
+	defer priced.Release()
+
+	due, err := ch.accept(ctx, priced)
+	if err != nil {
+		return true, err
+	}
+
+	record := redemption.ChangeRecord{Details: ch.details(priced, due), Seen: ch.journalPos, Until: until}
+	if ch.write != nil {
+		record.Sale, record.SaleSlot = ch.write.sale, ch.write.slot
+	}
+
+	if !ch.Request.Dry {
+		return ch.commit(ctx, priced, record, out)
+	}
+
+	if err := priced.Preview(record, out); err != nil {
+		return true, err
+	}
+
+	due.Fill(out)
+
+	return true, nil
+}
+
+// accept checks the priced order against the request's difference_due and the caller's limits.
+func (ch *change) accept(ctx context.Context, priced *redemption.Repricing) (due orderstate.AmountsDue, err error) {
+	if ch.write == nil && priced.DropsAllCodes() {
+		if err := ch.composeWrite(); err != nil {
+			return due, err
+		}
+	}
+
+	due = ch.due(priced)
+	if want, ok := ch.Request.DifferenceDue.Get(); ok && due.Difference != want {
+		return due, core.Field(ch.call, wire.KeyOutdatedCopy, "difference_due", fmt.Sprintf("is now %d: nothing was changed", due.Difference))
+	}
+
+	if ch.write == nil {
+		return due, nil
+	}
+
+	return due, ch.orderState.ChargeSalesLimit(ctx, ch.call, ch.Project, ch.write.request, ch.Order, ch.Request.Dry)
+}
+
+func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, record redemption.ChangeRecord, out *wire.RedeemResponse) (done bool, err error) {
+	if record.Guard, err = ch.orderState.OrderGuard(ctx, ch.call); err != nil {
+		return true, err
+	}
+
+	if ch.paid.isRecorded || len(ch.Originals()) > shard.ReplacedMaxOfFormat4 {
+		if err := ch.core.VersionFor(ctx, catalog.Format5); err != nil {
+			return true, core.Replication(ch.call, err)
+		}
+	}
+
+	ch.proposed = true
+
+	reply, done, err := priced.Commit(ctx, record)
+	if !done || err != nil {
+		return done, err
+	}
+
+	var rec shard.Record
+	if ok, err := domain.Record(ch.Group, reply.Seq, &rec); !ok {
+		return true, domain.HistoryError(ch.call, err)
+	}
+
+	if err := ch.render(ctx, &rec, reply.Replayed, out); err != nil {
+		return true, err
+	}
+
+	return true, ch.cancelCards(ctx, out)
+}
+
+// changeableUntil returns the end of the rollback window. It rejects an order that is past it, is
+// cancelled or has no active redemptions.
+func (ch *change) changeableUntil() (until int64, err error) {
+	if ch.Order.Sale != nil && ch.Order.Sale.IsCancelled() {
+		return 0, core.Declined(ch.call, coupon.OrderRules, "The order was cancelled. If it has since been paid, update its status first")
+	}
+
+	if err := ch.CheckReplaceable(); err != nil {
+		return 0, err
+	}
+
+	until = shard.AlwaysUntil
+
+	for _, id := range ch.Originals() {
+		end, err := ch.orderState.RollbackUntil(ch.call, ch.Group, id)
+		if err != nil {
+			return 0, domain.HistoryError(ch.call, err)
+		}
+
+		until = min(until, end)
+	}
+
+	if now := max(ch.core.Clock.UnixMilli(), ch.Group.State.Now()); now >= until {
+		return 0, core.Declined(ch.call, coupon.InvalidRollback, "The project's rollback window (rollback_window_seconds) has passed")
+	}
+
+	return until, nil
+}
+
+// render renders a change from its records.
+func (ch *change) render(ctx context.Context, rec *shard.Record, replayed bool, out *wire.RedeemResponse) (err error) {
+	due, ok := orderstate.DuesOf(rec)
+	if !ok {
+		return domain.HistoryError(ch.call, nil)
+	}
+
+	if err := ch.RenderRedemptions(rec, replayed, out); err != nil {
+		return err
+	}
+
+	due.Fill(out)
+
+	if out.Order == nil {
+		return nil
+	}
+
+	out.Order.Debts = ch.domain.DebtsAfter(ctx, ch.Group, rec.Project, rec.Seq)
+
+	if out.Order.Notice, err = ch.orderState.ChangeNotice(ch.Group, rec); err != nil {
+		return domain.HistoryError(ch.call, err)
+	}
+
+	return nil
+}
