@@ -26,7 +26,7 @@ var layers = [][]string{
 	{"engine/internal/core", "engine/internal/selection", "engine/internal/postings", "engine/internal/viewcache", "web"},
 	{"engine/internal/node", "engine/internal/productindex"},
 	{"engine/internal/domain"},
-	{"engine/internal/render", "engine/internal/offerindex"},
+	{"engine/internal/ledger", "engine/internal/render", "engine/internal/offerindex"},
 	{"engine/internal/lists"},
 	{"engine/internal/customers"},
 	{"engine/internal/orderstate"},

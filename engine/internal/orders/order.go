@@ -183,7 +183,7 @@ func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalo
 
 // renderWrite makes rec the latest write of o, and renders the response to it.
 func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.ShardGroup, o *orderstate.ShopOrder, rec *shard.Record) (*wire.OrderCalculated, error) {
-	o.Name, o.ID, o.Sale, o.Newer = rec.OrderName(), rec.OrderID(), rec, nil
+	o.Name, o.ID, o.Sale = rec.OrderName(), rec.OrderID(), rec
 
 	out, err := svc.orderState.RenderOrder(o)
 	if err != nil {

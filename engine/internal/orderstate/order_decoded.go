@@ -2,7 +2,6 @@ package orderstate
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -175,24 +174,4 @@ func (o *ShopOrder) linesOfSale() ([]wire.OrderItem, error) {
 	o.saleLines = lines
 
 	return lines.Items, nil
-}
-
-// purchasedLines is s.PurchasedLines without a copy of lines that stay the same.
-func purchasedLines(s *render.StoredOrder) []wire.OrderItem {
-	storesLinesAsOrdered := s.Parent.Kind == shard.KindOrder && !s.IsJoined
-	if hasFreeUnits(s) && !storesLinesAsOrdered {
-		return s.PurchasedLines()
-	}
-
-	return slices.Clip(render.WithoutDiscounts(s.Items))
-}
-
-func hasFreeUnits(s *render.StoredOrder) bool {
-	for i := range s.Steps {
-		if len(s.Steps[i].Units) > 0 {
-			return true
-		}
-	}
-
-	return false
 }

@@ -27,42 +27,37 @@ func (o *ShopOrder) StoredLines() (lines []wire.OrderItem, amount int64, err err
 
 // sharedLines is StoredLines for callers that do not modify the lines.
 func (o *ShopOrder) sharedLines() (lines []wire.OrderItem, amount int64, err error) {
-	if o.Newer != nil {
-		return o.Newer.Items, o.Newer.Amount.Value, nil
+	if o.Sale != o.draft {
+		lines, err = o.linesOfSale()
+		return lines, o.Sale.Order, err
 	}
-	lines, err = o.linesOfSale()
-	return lines, o.Sale.Order, err
+
+	l, err := o.Ledger()
+	if err != nil {
+		return nil, 0, err
+	}
+
+	return l.Items, l.Amount, nil
 }
 
-// readNewerCart adopts the lines of a later redemption if they differ. Orders that sell gift cards
+// markDraft lets a later redemption replace the lines of an unpaid write. Orders that sell gift cards
 // are exempt, because a shop may omit those when it redeems.
-func (svc *Service) readNewerCart(p *catalog.Project, o *ShopOrder) error {
-	if domain.EvaluationOf(p) < wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
+func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
+	isUnpaid := o.Sale != nil && !o.Sale.Counted().Settled
+	if !isUnpaid || !o.isRedeemedSinceWrite() || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
 		return nil
 	}
-	b, err := o.sharedPurchase()
-	if err != nil || b.GrossAmount == 0 || !domain.MomentOf(o.Sale).IsBefore(&b.on.Rec) {
-		return err
+
+	lines, err := o.linesOfSale()
+	if err == nil && svc.CostOfCards(p, lines) == 0 {
+		o.draft = o.Sale
 	}
-	s, err := b.on.sale()
-	if err != nil {
-		return err
-	}
-	was, err := o.linesOfSale()
-	now := purchasedLines(s)
-	isSame := slices.EqualFunc(was, now, func(a, b wire.OrderItem) bool {
-		itemA, itemB := domain.ToItem(&a), domain.ToItem(&b)
-		return itemA.Quantity == itemB.Quantity && (LacksPrice([]wire.OrderItem{a, b}) || CostOf(&itemA) == CostOf(&itemB))
-	})
-	if err != nil || len(was) == 0 || len(now) == 0 || isSame || svc.CostOfCards(p, was) > 0 {
-		return err
-	}
-	amount := b.GrossAmount
-	if amount == OrderAmount(&wire.Order{Items: now}) { // preserve charges outside the lines
-		amount += max(o.Sale.Order-OrderAmount(&wire.Order{Items: was}), 0)
-	}
-	o.Newer = &wire.Order{Items: now, Amount: wire.Some(amount)}
-	return nil
+
+	return err
+}
+
+func (o *ShopOrder) isRedeemedSinceWrite() bool {
+	return len(o.Redemptions) > 0 && domain.MomentOf(o.Sale).IsBefore(&o.Redemptions[len(o.Redemptions)-1].Rec)
 }
 
 func (svc *Service) CostOfCards(p *catalog.Project, lines []wire.OrderItem) (cost int64) {

@@ -58,7 +58,7 @@ func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
 		}
 		taken, discounts = taken+off, discounts+off-ofCards
 		b.Deductions = append(b.Deductions, taken)
-		b.HasFreeUnits = b.HasFreeUnits || hasFreeUnits(s)
+		b.HasFreeUnits = b.HasFreeUnits || hasFreeUnits(s.Steps)
 
 		supersedes, err := o.supersedes(s, sale)
 		if err != nil {

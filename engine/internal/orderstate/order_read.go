@@ -27,9 +27,10 @@ type ShopOrder struct {
 	Sale        *shard.Record // the latest write, or nil
 	Redemptions []RedeemedOn
 	Sales       []*shard.Record // cached by salesOf
-	Newer       *wire.Order     // see readNewerCart
 
 	saleLines *render.Lines // see linesOfSale
+	draft     *shard.Record // see markDraft
+	until     cutoff
 }
 
 // RedeemedOn is a single or stacked redemption on an order. RedeemedOnOrder fills in its status.
@@ -136,7 +137,7 @@ func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
 		o.ID = o.Redemptions[0].Rec.ID
 	}
-	return domain.WireError(c, errors.Join(o.SettleCurrency(p), svc.readNewerCart(p, o)))
+	return domain.WireError(c, errors.Join(o.SettleCurrency(p), svc.markDraft(p, o)))
 }
 
 // nameIfWritten returns the order's name, or nil if there are no writes to look up under it.

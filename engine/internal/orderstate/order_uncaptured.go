@@ -47,8 +47,7 @@ func (svc *Service) ComposeReservation(c *core.Call, p *catalog.Project, o *Shop
 	reserved := svc.Reserved(p.Ordinal, o.Name)
 	noted, _ := uncapturedOf(o.Sale)
 
-	redeemedSince := len(o.Redemptions) > 0 && domain.MomentOf(o.Sale).IsBefore(&o.Redemptions[len(o.Redemptions)-1].Rec)
-	if isRenewal := reserved <= noted && !redeemedSince; isRenewal {
+	if isRenewal := reserved <= noted && !o.isRedeemedSinceWrite(); isRenewal {
 		return nil, nil
 	}
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -88,6 +89,40 @@ func (p *Payment) FollowOrder(o *ShopOrder, requests []*OrderRequest) error {
 	return nil
 }
 
+// Follow brings the cash up to date for an order change, and returns the amount rolled back since
+// payment, without returns and gifts. A rollback charges nothing, so the change must.
+//
+// A recorded payment follows the amount that the shop has stored, since a shop that alters it without
+// a change settles the difference itself. An inferred one is the order's balance, less an amount that
+// is known to be unpaid.
+func (p *Payment) Follow(l *ledger.Ledger, requests []*OrderRequest, unpaid int64) (rolledBack int64, err error) {
+	amounts, err := rolledBackSince(p.Uses, requests, p.Returned)
+	if err != nil {
+		return 0, err
+	}
+
+	var listedGifts int64
+
+	for i, use := range p.Uses {
+		if l.Redemption(use.ID) == nil {
+			continue
+		}
+
+		rolledBack += max(amounts[i]-l.GiftCost(use.ID, ledger.Omitted, ledger.Listed, ledger.Shown), 0)
+		unpaid += max(amounts[i]-l.GiftCost(use.ID, ledger.Omitted), 0)
+		listedGifts += l.GiftCost(use.ID, ledger.Listed)
+	}
+
+	switch {
+	case p.Inferred:
+		p.inferCash(l.Totals(), unpaid)
+	case l.Write != nil:
+		p.setAmount(l.Amount - listedGifts)
+	}
+
+	return rolledBack, nil
+}
+
 func (p *Payment) setAmount(amount int64) {
 	p.cash += amount - p.amount
 	p.amount = amount
@@ -95,7 +130,7 @@ func (p *Payment) setAmount(amount int64) {
 
 // listedFreeItems returns the cost of the items that the payment's codes added and lines include.
 func (p *Payment) listedFreeItems(lines []wire.OrderItem, requests []*OrderRequest) (cost int64) {
-	if !slices.ContainsFunc(requests, func(s *OrderRequest) bool { return hasFreeUnits(s.StoredOrder) }) {
+	if !slices.ContainsFunc(requests, func(s *OrderRequest) bool { return hasFreeUnits(s.Steps) }) {
 		return 0
 	}
 

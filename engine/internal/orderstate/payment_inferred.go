@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -55,6 +56,15 @@ func (p *Payment) InferCash(requests []*OrderRequest, shown *wire.OrderCalculate
 	p.cash = balance - p.Uncaptured
 
 	return nil
+}
+
+// inferCash takes the order's balance as paid, except for an amount.
+func (p *Payment) inferCash(order ledger.Totals, unpaid int64) {
+	balance := max(order.Net()-order.Returned-unpaid, 0)
+
+	p.amount = order.Gross
+	p.Uncaptured = min(p.Uncaptured, balance)
+	p.cash = balance - p.Uncaptured
 }
 
 // inferPaymentTime returns the last time that the customer was charged.

@@ -128,6 +128,12 @@ func SaleOfReturn(g *core.ShardGroup, rec *shard.Record) (*render.StoredOrder, e
 	if err != nil || s == nil {
 		return nil, err
 	}
+
+	return joinAsReturned(g, s, rec)
+}
+
+// joinAsReturned is SaleOfReturn for a return whose parent is already read.
+func joinAsReturned(g *core.ShardGroup, s *render.StoredOrder, rec *shard.Record) (*render.StoredOrder, error) {
 	with, err := returnedWith(rec)
 	if err != nil || with == nil {
 		return s, err

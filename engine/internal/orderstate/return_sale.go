@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // A refund is computed only from stored records, never from amounts in the request.
@@ -37,44 +36,6 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*render.StoredOrd
 		return s, err
 	}
 	return nil, nil
-}
-
-// ReadSingleSteps is ReadSteps for a single-code redemption.
-func ReadSingleSteps(rec *shard.Record) (s render.OrderSteps, err error) {
-	items, err := render.StoredItems(rec)
-	if err != nil {
-		return s, err
-	}
-
-	return singleSteps(rec, items)
-}
-
-func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps, err error) {
-	s.Items = items
-	s.Head, s.HasOrder = render.OrderHead(nil, rec)
-	s.Before, s.Pays = render.PriorDeduction(rec), render.PaymentsOf([]shard.Record{*rec})
-	step := promo.Step{Order: rec.Money()} // zero for points
-	if s.HasOrder {
-		var res promo.Result
-		if rec.IsDiscount() {
-			render.DiscountLines(rec, s.Items, &res)
-		} else {
-			render.GiftLines(rec, s.Items, &res)
-		}
-		step = s.ReconstructStep(&res)
-	}
-	if raw := shard.DetailOf(rec.Details, shard.TagDiscount); raw != nil {
-		d, _, err := promo.DecodeDiscount(raw)
-		if err != nil {
-			return s, err
-		}
-		step.Discount = &d
-	}
-	if err := step.DecodeAllocation(shard.DetailOf(rec.Details, shard.TagAllocation)); err != nil {
-		return s, err
-	}
-	s.Steps, s.Order.ByUnit = []promo.Step{step}, step.ByUnit
-	return s, nil
 }
 
 // ReturnTotals is the content of TagReturn: the policy, the previous return's sequence number or 0, and

@@ -14,7 +14,7 @@ func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem 
 	}
 	items := append([]wire.OrderItem(nil), requested...)
 	for i := range r.Added {
-		items = append(items, addedItem(&r.Added[i]))
+		items = append(items, AddedItem(&r.Added[i]))
 	}
 	for i := range items {
 		storeLine(&items[i], &r.Lines[i])
@@ -38,7 +38,7 @@ func (b *Buffer) renderLines(requested []wire.OrderItem, r *promo.Result) []wire
 	}
 
 	for i := range r.Added {
-		item, line := addedItem(&r.Added[i]), len(requested)+i
+		item, line := AddedItem(&r.Added[i]), len(requested)+i
 		FillItem(&lines[line], &item, &r.Lines[line])
 	}
 
@@ -75,7 +75,8 @@ func storeLine(it *wire.OrderItem, l *promo.Line) {
 	}
 }
 
-func addedItem(a *promo.Item) wire.OrderItem {
+// AddedItem returns the line of an item that a code added.
+func AddedItem(a *promo.Item) wire.OrderItem {
 	it := wire.OrderItem{ProductID: a.ProductID, SKUID: a.SKUID, SourceID: a.SourceID}
 	if a.SKUID != "" { // clients read the source ID from either field
 		it.SKU = wire.ItemProduct{ID: a.SKUID, SourceID: a.SourceID}

@@ -110,38 +110,6 @@ func orderAfterChild(b *Buffer, g *core.ShardGroup, parent *shard.Record, child 
 	return order, parent.Details, err
 }
 
-// ReconstructStep reconstructs the original order and the step of its only code.
-func (s *OrderSteps) ReconstructStep(res *promo.Result) promo.Step {
-	step := promo.Step{Base: res.InitialAmount, Order: res.AppliedDiscountAmount, Items: res.ItemsAppliedDiscountAmount}
-	s.Order = promo.Order{Amount: res.InitialAmount, HasAmount: true}
-	ordered := len(s.Items)
-	for ordered > 0 && isAdded(&res.Lines[ordered-1]) {
-		ordered--
-	}
-	step.Lines, s.Order.Items = slices.Grow(step.Lines, len(s.Items)), slices.Grow(s.Order.Items, ordered)
-	for i := range s.Items {
-		l, it := &res.Lines[i], domain.ToItem(&s.Items[i])
-		step.Lines = append(step.Lines, l.TotalDiscountAmount())
-		if l.DiscountQuantity != 0 {
-			u := promo.StepUnits{Line: i, Free: l.DiscountQuantity, Added: l.Quantity - l.InitialQuantity, Cost: l.Amount - l.InitialAmount}
-			it.Quantity, it.Amount, it.HasAmount = l.InitialQuantity, l.InitialAmount, i < ordered
-			if i >= ordered {
-				u.New = it
-			}
-			step.Units = append(step.Units, u)
-		}
-		if i < ordered {
-			s.Order.Items = append(s.Order.Items, it)
-		}
-	}
-	s.Items = s.Items[:ordered]
-	return step
-}
-
-func isAdded(l *promo.Line) bool {
-	return l.DiscountQuantity != 0 && l.InitialQuantity == 0 && l.InitialAmount == 0
-}
-
 // LacksDiscount reports whether a code's discount is unknown. Older single-code records stored it only
 // if it fit.
 func (s *StoredOrder) LacksDiscount() bool {
