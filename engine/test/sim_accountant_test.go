@@ -1,6 +1,7 @@
 package test
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -26,7 +27,10 @@ const (
 	violationsShown = 20
 )
 
-var simLifecycles = flag.Int("sim.lifecycles", 3*ordersPerShop, "orders that TestAccountant checks")
+var (
+	simLifecycles = flag.Int("sim.lifecycles", 2*ordersPerShop, "orders that TestAccountant checks")
+	simRepricing  = flag.String("sim.repricing", "", "fresh or as_sold; by default, TestAccountant's shops alternate")
+)
 
 // TestAccountant runs the simulation's shops without faults. See `make accountant`.
 //
@@ -64,7 +68,8 @@ func TestAccountant(t *testing.T) {
 // auditShop runs one shop on a new server. It skips the barriers, since no invariant depends on
 // when points are earned.
 func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
-	workload := shopsim.GenerateOrders(seed, ordersPerShop)
+	repricing := cmp.Or(shopsim.Repricing(*simRepricing), shopsim.RepricingOf(seed))
+	workload := shopsim.GenerateOrders(seed, ordersPerShop, repricing)
 	s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
 	defer s.stopMachines()
 
@@ -80,7 +85,7 @@ func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
 
 	findings := s.accountant.Findings()
 	for _, violation := range findings.Violations[:min(len(findings.Violations), violationsShown)] {
-		t.Errorf("%s\nrepeat it with: make accountant SEED=%d LIFECYCLES=%d", violation, seed, ordersPerShop)
+		t.Errorf("%s\nrepeat it with: make accountant SEED=%d LIFECYCLES=%d REPRICING=%s", violation, seed, ordersPerShop, repricing)
 	}
 
 	return findings

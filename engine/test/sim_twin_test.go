@@ -20,6 +20,7 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 		return
 	}
 
+	check := s.accountant.Watch(op)
 	want := s.expect(op)
 	s.book(op, want)
 
@@ -47,6 +48,9 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 			s.awaitBarrier(barrier, append([]*simDeployment{s.twin}, deployments...))
 		}
 	}
+
+	check()
+	s.checkBooks()
 }
 
 // expect runs an operation on the twin, whose views never lag.

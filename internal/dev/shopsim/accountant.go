@@ -31,6 +31,11 @@ type Accountant struct {
 	opened   time.Time
 	findings *Findings
 
+	repricing Repricing
+	catalog   *catalogBook
+	exchanges int // so far
+
+	books    []*orderBook          // oldest first
 	orders   map[string]*orderBook // by source ID
 	terms    map[string]*exchange  // the request that last set each campaign's discount
 	funds    map[string]int        // issued and added to each gift card
@@ -43,17 +48,22 @@ func NewAccountant(w Workload, server Server) *Accountant {
 	s := newShop(w.seed)
 	s.dice = newDice(w.seed, accountantStream)
 
+	findings := NewFindings()
+	findings.hasAsSold = w.repricing == AsSold
+
 	return &Accountant{
-		server:   server,
-		shop:     s,
-		ids:      IDs{},
-		opened:   server.Now(),
-		findings: NewFindings(),
-		orders:   map[string]*orderBook{},
-		terms:    map[string]*exchange{},
-		funds:    map[string]int{},
-		sessions: map[string]bool{},
-		booked:   map[string]string{},
+		server:    server,
+		shop:      s,
+		ids:       IDs{},
+		opened:    server.Now(),
+		findings:  findings,
+		repricing: w.repricing,
+		catalog:   newCatalogBook(),
+		orders:    map[string]*orderBook{},
+		terms:     map[string]*exchange{},
+		funds:     map[string]int{},
+		sessions:  map[string]bool{},
+		booked:    map[string]string{},
 	}
 }
 
@@ -67,8 +77,40 @@ func (a *Accountant) Perform(op Operation) {
 		return
 	}
 
+	check := a.Watch(op)
+
 	status, body := a.server.Send(request)
 	a.Record(op, status, body)
+
+	if op.Job != nil && status < http.StatusMultipleChoices {
+		a.awaitJob(*op.Job)
+	}
+
+	check()
+}
+
+func (a *Accountant) awaitJob(status Request) {
+	resolved, _ := a.ids.Resolve(status) // the job has started, so it is bound
+
+	a.server.Await(func() bool {
+		var job struct{ Status string }
+		a.fetch(resolved, &job)
+
+		return job.Status == "DONE"
+	})
+}
+
+// Watch prepares the checks that compare the states before and after an operation. Call check once
+// the operation is recorded and its job is done, before the clock advances.
+func (a *Accountant) Watch(op Operation) (check func()) {
+	switch {
+	case op.editsTerms() && !op.isUnbooked:
+		return a.watchEdit(op)
+	case op.Kind == kindChange && a.canUndoChange(a.orders[op.order]):
+		return a.watchChange(a.orders[op.order])
+	default:
+		return func() {}
+	}
 }
 
 // Record enters the server's response to an operation in the books.
@@ -95,19 +137,30 @@ func (a *Accountant) Record(op Operation, status int, body []byte) {
 		return
 	}
 
-	book := a.bookOf(op.order)
+	a.recordOrderOperation(x)
+}
+
+func (a *Accountant) recordOrderOperation(x *exchange) {
+	book := a.bookOf(x.order)
 	uses := len(book.uses)
 	book.record(x, a.server.Now())
 
+	isNew := len(book.uses) > uses
+	if isNew {
+		a.recordDiscounts(book, x)
+	}
+
 	if book.quote != nil {
-		a.checkEchoedQuote(book, body)
+		a.checkEchoedQuote(book, x.body)
 	}
-	if len(book.uses) > uses && slices.Contains(redemptionKinds, op.Kind) && x.sent.Options.Automatic {
-		a.checkResends(book, x, body)
+	if isNew && slices.Contains(redemptionKinds, x.Kind) && x.sent.Options.Automatic {
+		a.checkResends(book, x, x.body)
 	}
-	if op.Kind == kindRedeem {
+	if x.Kind == kindRedeem {
 		a.checkPricing()
 	}
+
+	a.maybeProbe(book, x)
 }
 
 // Close checks the reports, reverses every order, and checks that nothing remains.
@@ -125,7 +178,7 @@ func (a *Accountant) remember(x *exchange, response []byte) {
 		a.booked[x.Key] = x.resultID()
 	}
 	if x.Binds != "" {
-		a.ids.bind(x.Binds, cmp.Or(x.reply.Parent.ID, x.reply.ID), x.firstID())
+		a.ids.bind(x.Binds, cmp.Or(x.reply.Parent.ID, x.reply.ID, x.reply.Job), x.firstID())
 		a.ids[placeholder(x.Binds+orderTotal)] = strconv.Itoa(x.reply.Order.Total)
 		a.ids.bindOrder(x.Binds, response)
 	}
@@ -139,14 +192,21 @@ func (a *Accountant) remember(x *exchange, response []byte) {
 }
 
 func (a *Accountant) recordStaffAction(x *exchange) {
+	if !x.succeeded() {
+		mayFail := slices.Contains(staffKinds, x.Kind)
+		a.newTrail(x).require(validResponses, mayFail, "the request failed")
+
+		return
+	}
+
+	a.catalog.record(x)
+
 	switch {
-	case !x.succeeded():
-		a.newTrail(x).require(validResponses, x.Kind != kindSetUp, "the setup failed")
 	case x.Kind == kindTopUp:
 		a.funds[path.Base(path.Dir(x.Path))] += x.sent.Amount
-	case x.Kind == kindErase:
+	case x.Kind == kindErase || x.Kind == kindWithdraw:
 		for _, book := range a.orders {
-			book.quote = nil // it may be bound to that customer
+			book.quote = nil // it may be bound to that customer or offer
 		}
 	case x.Kind == kindEdit && len(x.sent.Limits) > 0:
 		a.noteEditedLimit(path.Base(x.Path))
@@ -158,11 +218,24 @@ func (a *Accountant) recordStaffAction(x *exchange) {
 }
 
 func (a *Accountant) bookOf(order string) *orderBook {
-	if a.orders[order] == nil {
-		a.orders[order] = &orderBook{trail: a.newTrail(), till: newTill(), cancelRollsBack: a.shop.has(featureAutoCancel), lostPoints: a.lostPoints}
+	if book := a.orders[order]; book != nil {
+		return book
 	}
 
-	return a.orders[order]
+	book := &orderBook{
+		id:              order,
+		till:            newTill(),
+		cancelRollsBack: a.shop.has(featureAutoCancel),
+		lostPoints:      a.lostPoints,
+		probed:          map[invariant]*trail{},
+		given:           map[string]int{},
+	}
+	book.trail = a.newTrail(history{a.catalog, book})
+
+	a.orders[order] = book
+	a.books = append(a.books, book)
+
+	return book
 }
 
 func (a *Accountant) newTrail(entries ...fmt.Stringer) *trail {
@@ -170,12 +243,18 @@ func (a *Accountant) newTrail(entries ...fmt.Stringer) *trail {
 }
 
 func (a *Accountant) decode(op Operation, status int, body []byte) *exchange {
-	x := &exchange{Operation: op, status: status}
+	a.exchanges++
+	x := &exchange{Operation: op, status: status, body: body, sequence: a.exchanges, at: a.server.Now()}
 
 	resolved, _ := a.ids.Resolve(op.Request) // it was sent, so it is bound
 	err := errors.Join(x.decodeRequest(resolved.Body), x.decodeResponse(body))
 	if len(x.reply.Results) > 0 {
 		a.unwrapBatch(x)
+	}
+
+	// A deleted tier has only its ID.
+	for i, m := range x.reply.Redemptions {
+		x.reply.Redemptions[i].Tier.Name = cmp.Or(m.Tier.Name, a.catalog.tiers[m.OfferID])
 	}
 
 	evidence := a.newTrail(x)

@@ -43,6 +43,9 @@ func newTill() till {
 
 func (t *till) isSettled() bool { return t.paid || t.hasReturns }
 
+// isCollected reports whether the cash is known, and nothing is left to a reservation.
+func (t *till) isCollected() bool { return !t.isCeiling && t.uncaptured == 0 && len(t.holds) == 0 }
+
 func (t *till) expireHolds(now time.Time) {
 	maps.DeleteFunc(t.holds, func(_ string, h hold) bool { return h.amount <= 0 || !now.Before(h.until) })
 }

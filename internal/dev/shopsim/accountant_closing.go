@@ -53,16 +53,25 @@ func (a *Accountant) summaryOf(campaign string) (summary campaignSummary) {
 	return summary
 }
 
+func (a *Accountant) discountCampaigns() []string {
+	names := slices.Clone(a.catalog.seasonal)
+	for _, c := range slices.Concat(a.shop.campaigns, a.shop.automatic) {
+		names = append(names, c.name)
+	}
+
+	return names
+}
+
 // checkReports compares the server's counters, balances and reports with the books.
 func (a *Accountant) checkReports(rule invariant) {
 	totals, evidence := a.usageByCode(), a.newTrail()
 
-	for _, c := range slices.Concat(a.shop.campaigns, a.shop.automatic) {
-		got, want := a.summaryOf(c.name).Redemptions, totals[c.name]
+	for _, name := range a.discountCampaigns() {
+		got, want := a.summaryOf(name).Redemptions, totals[name]
 
-		evidence.equal(rule, "redemptions of "+c.name, got.Succeeded-got.RolledBack, want.count)
-		evidence.equal(rule, "discounts of "+c.name, got.Discount, want.value)
-		evidence.equal(rule, "reported cost of "+c.name, a.reportedCost(c.name), want.value)
+		evidence.equal(rule, "redemptions of "+name, got.Succeeded-got.RolledBack, want.count)
+		evidence.equal(rule, "discounts of "+name, got.Discount, want.value)
+		evidence.equal(rule, "reported cost of "+name, a.reportedCost(name), want.value)
 	}
 
 	for _, card := range a.shop.cards {
@@ -103,10 +112,7 @@ func (a *Accountant) reportedCost(campaign string) int {
 
 // checkNothingHeld requires that no limit or budget counts anything.
 func (a *Accountant) checkNothingHeld() {
-	var campaigns []string
-	for _, c := range slices.Concat(a.shop.campaigns, a.shop.automatic) {
-		campaigns = append(campaigns, c.name)
-	}
+	campaigns := a.discountCampaigns()
 	for _, card := range a.shop.cards {
 		campaigns = append(campaigns, card.id)
 	}

@@ -14,9 +14,10 @@ type use struct {
 	request string // ID of the request's parent or only redemption
 	active  bool
 
-	value      int // deducted from the order
-	added      int // the part of the original value that paid for added free items
-	credits    int // taken from a card, in money or points
+	value      int  // deducted from the order
+	added      int  // the part of the original value that paid for added free items
+	credits    int  // taken from a card, in money or points
+	isCard     bool // a gift or loyalty card
 	isGiftCard bool
 	isForeign  bool // reports exclude other currencies
 }
@@ -24,6 +25,7 @@ type use struct {
 // orderBook is the account of one order.
 type orderBook struct {
 	*trail
+	id              string
 	cancelRollsBack bool
 	lostPoints      func(*quote) bool
 
@@ -33,11 +35,37 @@ type orderBook struct {
 	till    till
 	quote   *quote
 	amended bool // by a change, return or cancellation
+
+	exchanges []*exchange
+	probed    map[invariant]*trail // see probe.evidence
+	given     map[string]int       // the largest discount so far, by campaign and by tier
+
+	lines         []pricedLine // as sold or last changed
+	isRearranged  bool         // the shop has since written them in another layout
+	isOverwritten bool         // a delayed request has sent the checkout's lines after an amendment
+}
+
+// isOpen reports whether the order can be returned and changed, and the books know its goods.
+func (b *orderBook) isOpen() bool {
+	isKnown := !b.till.bypassed && !b.isOverwritten
+
+	return isKnown && !b.till.cancelled && slices.ContainsFunc(b.uses, func(u *use) bool { return u.active })
+}
+
+// isErasedBy reports whether a staff request erased the order's customer during its lifecycle.
+func (b *orderBook) isErasedBy(staff *exchange) bool {
+	return staff.Kind == kindErase && slices.ContainsFunc(b.exchanges, func(x *exchange) bool {
+		return x.sequence < staff.sequence && x.sent.Customer.ID == path.Base(path.Dir(staff.Path))
+	})
+}
+
+func (b *orderBook) isAutomatic() bool {
+	return slices.ContainsFunc(b.exchanges, func(x *exchange) bool { return x.sent.Options.Automatic })
 }
 
 func (b *orderBook) record(x *exchange, now time.Time) {
 	x.reply.listEmptyParent()
-	b.note(x)
+	b.exchanges = append(b.exchanges, x)
 	b.till.expireHolds(now)
 	b.checkQuote(x, now)
 
@@ -52,11 +80,12 @@ func (b *orderBook) record(x *exchange, now time.Time) {
 		b.recordReservation(x, now)
 	case kindRelease:
 		delete(b.till.holds, path.Base(x.Path))
-	case kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend:
+	case kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend, kindEcho:
 		b.recordRedemption(x)
 	case kindRecord:
-		b.recordAmount(x.sent.Amount)
+		b.recordWrite(x)
 	case kindPay:
+		b.recordWrite(x)
 		b.till.markPaid(b.balance())
 	case kindChange:
 		b.recordChange(x)
@@ -109,6 +138,31 @@ func (b *orderBook) paidByGiftCards() int {
 	return paid
 }
 
+func (b *orderBook) paidByCards() int {
+	paid := 0
+	for _, u := range b.activeUses() {
+		if u.isCard {
+			paid += u.value
+		}
+	}
+
+	return paid
+}
+
+// paid returns what the kept goods have cost, in cash and cards.
+func (b *orderBook) paid() int { return b.till.cash + b.paidByCards() }
+
+// recordWrite books the lines of an order that the shop stores, if it sends any.
+func (b *orderBook) recordWrite(x *exchange) {
+	if len(x.sent.Items) == 0 {
+		return
+	}
+
+	b.recordAmount(x.sent.Amount)
+	b.isRearranged = x.Kind == kindPay
+	b.isOverwritten = b.amended
+}
+
 // recordAmount notes the amount that a request states. If it differs from the known one, the shop has
 // altered the order without an order change, and no response shows what it charged.
 func (b *orderBook) recordAmount(amount int) {
@@ -120,7 +174,9 @@ func (b *orderBook) recordAmount(amount int) {
 }
 
 func (b *orderBook) recordLines(order pricedOrder) {
+	b.lines = order.Items
 	b.units = nil
+
 	for _, item := range order.Items {
 		b.units = append(b.units, item.Quantity)
 	}
@@ -136,6 +192,7 @@ func (b *orderBook) addUses(x *exchange) {
 			value:      m.Order.Deducted,
 			added:      addedBy(m, x),
 			credits:    m.credits(),
+			isCard:     m.credits() > 0,
 			isGiftCard: m.Gift.Amount > 0,
 			isForeign:  m.Order.Currency != homeCurrency,
 		})
@@ -203,6 +260,10 @@ func (b *orderBook) recordRedemption(x *exchange) {
 		b.recordAmount(order.Initial)
 	}
 
+	if b.amended && len(x.sent.Order.Items) > 0 {
+		b.isOverwritten = true
+	}
+
 	b.addUses(x)
 	b.till.charge(x, isFirst)
 
@@ -218,6 +279,10 @@ func (b *orderBook) recordChange(x *exchange) {
 	b.addUses(x)
 	b.recordLines(x.reply.Order)
 	b.amount = x.reply.Order.Initial
+
+	if len(x.sent.Order.Items) > 0 {
+		b.isRearranged, b.isOverwritten = false, false
+	}
 
 	b.equal(changesSettle, "credits_due", x.reply.CreditsDue, b.paidByGiftCards()-paidBefore)
 	b.till.settleChange(b.trail, &x.reply)

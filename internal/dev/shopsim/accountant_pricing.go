@@ -31,23 +31,11 @@ func (a *Accountant) validate(o *order, offers ...redeemable) *exchange {
 
 func (a *Accountant) checkLayout(o *order) {
 	s := a.shop
-	evidence := a.newTrail()
-
-	var offers []redeemable
-	for _, i := range s.Perm(len(s.offers))[:s.between(2, 5)] {
-		offers = append(offers, s.offers[i])
-		evidence.note(a.terms[s.campaigns[i].name].Request)
-	}
-
+	offers := sample(s.dice, s.between(2, 5), s.offers)
 	o.maybeSelectAutomatically()
 
-	for _, c := range s.automatic {
-		evidence.note(a.terms[c.name].Request)
-	}
-
 	original, rearranged := a.validate(o, offers...), a.validate(o.rearranged(), offers...)
-	evidence.note(original)
-	evidence.note(rearranged)
+	evidence := a.newTrail(history{a.catalog, &orderBook{exchanges: []*exchange{original, rearranged}}})
 
 	// The shop rounds tax per line, so the savings are compared instead of the totals.
 	saving := func(x *exchange) int { return x.reply.Order.Initial - x.reply.Order.Total }
@@ -87,9 +75,10 @@ func (o *order) rearranged() *order {
 	var lines []line
 	for _, l := range o.lines {
 		for l.quantity > 0 {
-			part := o.shop.between(1, l.quantity)
-			lines = append(lines, line{l.product, part})
-			l.quantity -= part
+			part := l
+			part.quantity = o.shop.between(1, l.quantity)
+			lines = append(lines, part)
+			l.quantity -= part.quantity
 		}
 	}
 
@@ -104,7 +93,7 @@ func (a *Accountant) checkPreview(o *order) {
 	name := a.shop.campaigns[i].name
 
 	o.customer = newcomer
-	if len(a.shop.automatic) > 0 { // a preview selects them
+	if len(a.shop.automatic) > 0 || a.shop.season.hasPromotions { // a preview selects them
 		o.features = append(o.features, featureAutomatic)
 	}
 
@@ -122,7 +111,7 @@ func (a *Accountant) checkPreview(o *order) {
 	}
 	a.fetch(post("/v1/campaigns/"+name+"/preflight", object{"orders": []object{o.cart()}, "first_order": true}), &preview)
 
-	evidence := a.newTrail(a.terms[name].Request, checkout)
+	evidence := a.newTrail(history{a.catalog, &orderBook{exchanges: []*exchange{checkout}}})
 	own := checkout.deducted()
 
 	for _, offer := range checkout.reply.Order.Offers {

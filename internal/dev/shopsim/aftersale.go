@@ -13,6 +13,8 @@ func (o *order) followUp() {
 	if o.pending[len(o.pending)-1].Kind == kindReturn {
 		o.vary(20, o.discountLate)
 	}
+
+	o.varyWith(o.shop.layout, 12, o.amend)
 }
 
 func (o *order) salePath() string { return "/v1/redemptions/" + placeholder(o.id) }

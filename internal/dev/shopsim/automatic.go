@@ -35,9 +35,12 @@ func (s *shop) addAutomaticPromotions() {
 
 // maybeSelectAutomatically lets the server choose the promotions of some orders.
 func (o *order) maybeSelectAutomatically() {
-	if len(o.shop.automatic) > 0 && o.shop.variations.chance(60) {
+	switch s := o.shop; {
+	case len(s.automatic) > 0 && s.variations.chance(60):
 		o.features = append(o.features, featureAutomatic)
 		o.varyStock()
+	case len(s.automatic) == 0 && s.season.hasPromotions && s.season.chance(60):
+		o.features = append(o.features, featureAutomatic)
 	}
 }
 

@@ -2,7 +2,6 @@ package shopsim
 
 import (
 	"maps"
-	"net/http"
 	"slices"
 )
 
@@ -10,6 +9,7 @@ import (
 func (o *order) checkOut() {
 	s := o.shop
 	requests := o.split(o.chooseRedeemables())
+	requests[0] = s.season.maybeAddCode(requests[0])
 	o.maybeSelectAutomatically()
 
 	if s.chance(12) {
@@ -32,7 +32,7 @@ func (o *order) checkOut() {
 	}
 	if s.chance(55) {
 		status := pick(s.dice, "PAID", "PAID", "FULFILLED")
-		o.addWrite(Operation{Kind: kindPay, Request: put(o.path(), object{"status": status})})
+		o.addWrite(Operation{Kind: kindPay, Request: put(o.path(), o.paymentBody(status))})
 	}
 
 	o.vary(20, o.payLate)
@@ -110,7 +110,7 @@ func (o *order) release(session string) {
 }
 
 func endSession(key string) Request {
-	return Request{Method: http.MethodDelete, Path: "/v1/sessions/" + key}
+	return remove("/v1/sessions/" + key)
 }
 
 // redeem generates one redemption request, which a validation or reservation may precede.

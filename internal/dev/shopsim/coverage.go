@@ -14,7 +14,8 @@ var (
 		kindPay, kindChange, kindReturn, kindRollBack, kindRollBackCode, kindCancel, kindRetry, kindResend,
 	}
 	staffKinds     = []Kind{kindEdit, kindTopUp, kindErase}
-	interludeKinds = []Kind{kindEditProduct, kindBulkEdit, kindEditCollection, kindEditProfile, kindEcho, kindReopen}
+	catalogKinds   = []Kind{kindStartOffer, kindWithdraw, kindEditTier, kindEditRule, kindEditProduct, kindBulkEdit, kindEditCollection}
+	interludeKinds = []Kind{kindEditProfile, kindEcho, kindReopen}
 )
 
 // pair holds two names of features, operation kinds or faults, in sorted order.
@@ -38,7 +39,7 @@ func NewCoverage(faults []string) *Coverage {
 	features := names(allFeatures())
 
 	c.expect(features, slices.Concat(features, names(orderKinds), faults))
-	c.expect(faults, names(slices.Concat(orderKinds, staffKinds, interludeKinds)))
+	c.expect(faults, names(slices.Concat(orderKinds, staffKinds, catalogKinds, interludeKinds)))
 
 	return c
 }

@@ -12,6 +12,8 @@ const (
 	accountantStream = 101
 	stockStream      = 102
 	interludeStream  = 103
+	layoutStream     = 104
+	seasonStream     = 105
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }

@@ -7,12 +7,14 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 )
 
 // statusOnlyKinds are the operations whose responses have nothing to book.
-var statusOnlyKinds = []Kind{kindSetUp, kindEdit, kindTopUp, kindErase, kindRecord, kindPay, kindCancel, kindRelease}
+var statusOnlyKinds = slices.Concat(staffKinds, catalogKinds,
+	[]Kind{kindSetUp, kindPrepare, kindEditProfile, kindRecord, kindPay, kindCancel, kindRelease})
 
-var redemptionKinds = []Kind{kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend}
+var redemptionKinds = []Kind{kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend, kindEcho}
 
 // exchange is a request and its response, reduced to the fields that the accountant reads. The types
 // are independent of package wire, as a shop's would be.
@@ -20,20 +22,30 @@ type exchange struct {
 	Operation
 	sent   requestBody
 	status int
+	body   []byte // of the response
 	reply  reply
+
+	sequence int
+	at       time.Time
 }
 
 type requestBody struct {
 	ExpectedTotal *int `json:"expected_total"`
-	Redeemables   []struct{ ID string }
-	Options       struct {
+	Customer      struct {
+		ID string `json:"source_id"`
+	}
+	Redeemables []struct{ ID string }
+	Options     struct {
 		Automatic bool `json:"automatic_promotions"`
 	}
-	Name    string
-	Amount  int
-	Limits  []struct{}
-	Action  struct{ Discount discountTerms }
-	Voucher struct {
+	Name      string
+	Amount    int
+	Automatic bool // of a campaign
+	Items     []struct{}
+	Order     struct{ Items []struct{} }
+	Limits    []struct{}
+	Action    struct{ Discount discountTerms }
+	Voucher   struct {
 		Discount discountTerms
 		Gift     struct{ Amount int }
 	}
@@ -53,6 +65,7 @@ type reply struct {
 	ID      string
 	Key     string // of an error
 	Details string
+	Job     string `json:"async_action_id"`
 	Valid   *bool
 	Order   pricedOrder
 
@@ -72,6 +85,7 @@ type reply struct {
 	// An order change.
 	DifferenceDue int `json:"difference_due"`
 	CreditsDue    int `json:"credits_due"`
+	RolledBackDue int `json:"rolled_back_due"`
 
 	// A batch.
 	Results []batchResult
@@ -99,14 +113,44 @@ type pricedOrder struct {
 }
 
 type pricedLine struct {
-	Product  struct{ Name string } // the same as its source ID
-	Quantity int
+	Product   struct{ Name string } // the same as its source ID
+	ProductID string                `json:"product_id"`
+	SKU       string                `json:"sku_id"`
+	Price     int
+	Metadata  struct{ Motif int }
+
+	Line            *int
+	Quantity        int
+	InitialQuantity *int `json:"initial_quantity"`
+	Returned        int  `json:"returned_quantity"`
+}
+
+func (l pricedLine) String() string {
+	name := cmp.Or(l.Product.Name, l.ProductID)
+	if strings.HasPrefix(l.SKU, name) {
+		name = l.SKU
+	}
+
+	text := fmt.Sprintf("%d×%s@%d", l.Quantity, name, l.Price)
+	if l.Line != nil {
+		text = fmt.Sprintf("%d:%s", *l.Line, text)
+	}
+	if l.addedUnits() > 0 {
+		text += fmt.Sprintf("(%d added)", l.addedUnits())
+	}
+	if l.Returned > 0 {
+		text += fmt.Sprintf("(%d returned)", l.Returned)
+	}
+
+	return text
 }
 
 // movement is one code's part in a redemption, return or rollback.
 type movement struct {
 	ID         string
 	Redemption string // the one that is refunded
+	OfferID    string `json:"related_object_id"`
+	Code       string // in a return
 	Order      pricedOrder
 	Voucher    struct{ Code string }
 	Tier       struct{ Name string } `json:"promotion_tier"`
@@ -115,7 +159,17 @@ type movement struct {
 	Loyalty    struct{ Points int } `json:"loyalty_card"`
 }
 
-func (m movement) code() string { return cmp.Or(m.Voucher.Code, m.Tier.Name) }
+// offer returns the code or the tier's name.
+func (m movement) offer() string { return cmp.Or(m.Voucher.Code, m.Tier.Name, m.Code) }
+
+// code returns the code or the name of the tier's campaign.
+func (m movement) code() string { return campaignOf(m.offer()) }
+
+func campaignOf(offer string) string {
+	campaign, _, _ := strings.Cut(offer, ".")
+
+	return campaign
+}
 
 // credits returns the change of a card's balance, in money or points.
 func (m movement) credits() int { return m.Gift.Amount + m.Loyalty.Points }
@@ -167,6 +221,35 @@ func (x *exchange) deducted() int {
 	return x.reply.Order.Deducted
 }
 
+// discounts returns what a redemption or change deducted, by campaign and by tier.
+func (x *exchange) discounts() map[string]int {
+	amounts := map[string]int{}
+
+	for _, m := range x.reply.Redemptions {
+		amounts[m.code()] += m.Order.Deducted
+		if m.offer() != m.code() {
+			amounts[m.offer()] += m.Order.Deducted
+		}
+	}
+
+	return amounts
+}
+
+// paidByCards returns the value that gift cards and points pay after a change.
+func (x *exchange) paidByCards() int {
+	paid := 0
+	for _, m := range x.reply.Redemptions {
+		if m.credits() > 0 {
+			paid += m.Order.Deducted
+		}
+	}
+
+	return paid
+}
+
+// total returns what an order costs after a change, in cash and cards.
+func (x *exchange) total() int { return x.reply.Order.Total + x.paidByCards() }
+
 // listEmptyParent books an automatic cart without offers like a code that deducts nothing.
 func (r *reply) listEmptyParent() {
 	if r.Parent.ID != "" && len(r.Redemptions) == 0 {
@@ -205,16 +288,19 @@ func (x *exchange) String() string {
 	case x.Kind == kindReturn:
 		text += fmt.Sprintf(" refund %d, refundable %d", r.Amount, r.Refundable)
 	case x.Kind == kindChange:
-		text += fmt.Sprintf(" total %d, due %d", r.Order.Total, r.DifferenceDue)
+		text += fmt.Sprintf(" total %d, due %d, credits due %d", r.Order.Total, r.DifferenceDue, r.CreditsDue)
 	case r.Order.Amount > 0:
 		text += fmt.Sprintf(" total %d of %d", r.Order.Total, r.Order.Amount)
 	}
 
 	for _, m := range slices.Concat(r.Redemptions, r.Rollbacks) {
-		text += fmt.Sprintf(", %s %d", m.code(), cmp.Or(m.Gift.Amount, m.Discount, m.Order.Deducted))
+		text += fmt.Sprintf(", %s %d", m.offer(), cmp.Or(m.Gift.Amount, m.Discount, m.Order.Deducted))
 	}
 	for _, o := range slices.Concat(r.Inapplicable, r.Skipped) {
 		text += fmt.Sprintf(", %s %s", o.ID, o.key())
+	}
+	if len(r.Order.Items) > 0 {
+		text += fmt.Sprint(" ", r.Order.Items)
 	}
 
 	return text

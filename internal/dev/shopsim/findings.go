@@ -2,6 +2,7 @@ package shopsim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -22,20 +23,37 @@ const (
 	backtestsMatch invariant = "backtests equal checkout"
 	reportsAddUp   invariant = "reports equal the sum of responses"
 	validResponses invariant = "responses are well-formed and no server errors"
+
+	returnsAddUp      invariant = "returned quantities add up on their lines"
+	resendIsEmpty     invariant = "resending an order equals an empty change"
+	editsAlterNothing invariant = "catalog edits alter no refund"
+
+	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
+	sizeIsFree        invariant = "as sold, another size moves nothing"
+	undoRestores      invariant = "as sold, undoing a change restores the total"
+	recomputeIsChange invariant = "as sold, RECOMPUTE equals the change"
+	recomputeIsRefund invariant = "as sold, RECOMPUTE never charges"
+	endedIsCapped     invariant = "as sold, an ended offer gives no more than before"
 )
 
-var invariants = []invariant{
+var asSoldInvariants = []invariant{
+	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
+}
+
+var invariants = append([]invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
-}
+	returnsAddUp, resendIsEmpty, editsAlterNothing,
+}, asSoldInvariants...)
 
 // Findings holds the results of one or more accountants.
 type Findings struct {
 	// Violations describes each broken invariant, with the requests that led to it.
 	Violations []string
 
-	checked map[invariant]int
-	broken  map[invariant]int
+	checked   map[invariant]int
+	broken    map[invariant]int
+	hasAsSold bool // a shop had that setting
 }
 
 // NewFindings returns empty findings.
@@ -46,6 +64,7 @@ func NewFindings() *Findings {
 // Add adds the findings of another shop.
 func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
+	f.hasAsSold = f.hasAsSold || other.hasAsSold
 
 	for _, rule := range invariants {
 		f.checked[rule] += other.checked[rule]
@@ -57,7 +76,8 @@ func (f *Findings) Add(other *Findings) {
 func (f *Findings) Unchecked() []string {
 	var unchecked []string
 	for _, rule := range invariants {
-		if f.checked[rule] == 0 {
+		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
+		if applies && f.checked[rule] == 0 {
 			unchecked = append(unchecked, string(rule))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"regexp"
+	"strings"
 )
 
 // IDs maps names in a workload to the IDs that one server assigned.
@@ -29,6 +30,10 @@ func placeholder(name string) string { return "@" + name }
 // Resolve replaces the placeholders in r. It reports false if one is unbound, because the request
 // that would have bound it was declined or removed.
 func (ids IDs) Resolve(r Request) (Request, bool) {
+	if !strings.Contains(r.Path, "@") && !strings.Contains(r.Body, "@") {
+		return r, true
+	}
+
 	complete := true
 	lookUp := func(placeholder string) string {
 		id := ids[placeholder]

@@ -11,7 +11,7 @@ import (
 func (g *generator) addInterludes(w *Workload) {
 	d := newDice(w.seed, interludeStream)
 	o := &outlet{dice: d, isOnSale: true, filterOnSale: true, isSubscribed: true}
-	w.Setup = append(w.Setup, g.scheduleUnbooked(o.setup())...)
+	w.Setup = append(w.Setup, g.scheduleAll(o.setup())...)
 
 	// One is enough, because it waits for the referral worker three times.
 	needsReferral := g.shop.has(featureReferrals) && !g.shop.has(featureAutoCancel)
@@ -23,7 +23,7 @@ func (g *generator) addInterludes(w *Workload) {
 		case step.Kind == kindRedeem && d.chance(15):
 			step.Extras = slices.Insert(step.Extras, 0, g.schedule(echo(*step)))
 		case d.chance(9):
-			step.Extras = append(step.Extras, g.scheduleUnbooked(o.editAndCheckOut())...)
+			step.Extras = append(step.Extras, g.scheduleAll(o.editAndCheckOut())...)
 		case needsReferral && d.chance(2):
 			step.Extras = append(step.Extras, g.scheduleUnbooked(deferredReferral())...)
 			needsReferral = false
@@ -32,12 +32,11 @@ func (g *generator) addInterludes(w *Workload) {
 }
 
 func (g *generator) scheduleUnbooked(operations []Operation) []Operation {
-	for i, op := range operations {
-		op.isUnbooked = true
-		operations[i] = g.schedule(op)
+	for i := range operations {
+		operations[i].isUnbooked = true
 	}
 
-	return operations
+	return g.scheduleAll(operations)
 }
 
 // echo resends a sale under a new key, with the order that its response returned.

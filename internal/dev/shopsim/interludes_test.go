@@ -18,7 +18,7 @@ func TestFixedSeedsHaveEveryInterlude(t *testing.T) {
 		}
 	}
 
-	for _, kind := range append([]Kind{kindResend}, interludeKinds...) {
+	for _, kind := range slices.Concat([]Kind{kindResend}, catalogKinds, interludeKinds) {
 		if !slices.Contains(kinds, kind) {
 			t.Errorf("no interlude has the operation %q", kind)
 		}

@@ -53,6 +53,8 @@ type Operation struct {
 
 	order      string // source ID of the order concerned, if any
 	retries    Kind   // of the operation that a retry repeats
+	ends       string // the campaign or tier that it ends, pauses or deletes
+	resumes    string // the campaign that it enables
 	isUnbooked bool   // the accountant ignores it
 }
 
@@ -95,20 +97,31 @@ const (
 	kindRead  Kind = "read"
 )
 
+// Operations on the catalog.
+const (
+	kindPrepare        Kind = "prepare offer"
+	kindStartOffer     Kind = "start offer"
+	kindWithdraw       Kind = "withdraw offer"
+	kindEditTier       Kind = "edit tier"
+	kindEditRule       Kind = "edit rule"
+	kindEditProduct    Kind = "edit product"
+	kindEditCollection Kind = "edit collection"
+)
+
 // Operations that occur only in interludes.
 const (
-	kindEditProduct    Kind = "edit product"
-	kindBulkEdit       Kind = "bulk edit"
-	kindEditCollection Kind = "edit collection"
-	kindEditProfile    Kind = "edit profile"
-	kindEcho           Kind = "redeem echoed order"
-	kindReopen         Kind = "reopen referral"
+	kindBulkEdit    Kind = "bulk edit"
+	kindEditProfile Kind = "edit profile"
+	kindEcho        Kind = "redeem echoed order"
+	kindReopen      Kind = "reopen referral"
 )
 
 // object is a JSON object under construction.
 type object = map[string]any
 
 func get(path string) Request { return Request{Method: http.MethodGet, Path: path} }
+
+func remove(path string) Request { return Request{Method: http.MethodDelete, Path: path} }
 
 func post(path string, body any) Request {
 	return Request{Method: http.MethodPost, Path: path, Body: encode(body)}

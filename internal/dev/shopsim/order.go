@@ -2,13 +2,6 @@ package shopsim
 
 import "slices"
 
-const taxPercent = 19
-
-type line struct {
-	product
-	quantity int
-}
-
 // order generates the lifecycle of one order. It assumes that each step succeeds (G1); the steps
 // that follow a decline exercise the server's rejections.
 type order struct {
@@ -38,7 +31,7 @@ func newOrder(s *shop, id string) *order {
 		o.addLine()
 	}
 	if o.uses(featureShipping) {
-		o.lines = append(o.lines, line{shipping, 1})
+		o.lines = append(o.lines, line{product: shipping, quantity: 1})
 	}
 
 	return o
@@ -52,11 +45,6 @@ func (o *order) maybeUse(f Feature, percent int) {
 	}
 }
 
-// addLine may repeat a product, as shops do for sizes and gift wrapping.
-func (o *order) addLine() {
-	o.lines = append(o.lines, line{pick(o.shop.dice, products...), o.shop.between(1, 3)})
-}
-
 func (o *order) path() string { return "/v1/orders/" + o.id }
 
 // cart returns the order as requests send it.
@@ -65,17 +53,12 @@ func (o *order) cart() object {
 	total := 0
 
 	for _, l := range o.lines {
-		item := object{"product_id": l.id, "price": l.price, "quantity": l.quantity}
-		amount := l.price * l.quantity
+		items = append(items, o.item(l))
+		total += l.price * l.quantity
 
 		if o.uses(featureTax) {
-			tax := amount * taxPercent / 100
-			item["exclusive_tax_amount"] = tax
-			amount += tax
+			total += l.tax()
 		}
-
-		items = append(items, item)
-		total += amount
 	}
 
 	cart := object{"source_id": o.id, "items": items, "amount": total}
@@ -84,6 +67,15 @@ func (o *order) cart() object {
 	}
 
 	return cart
+}
+
+func (o *order) item(l line) object {
+	item := l.item()
+	if o.uses(featureTax) {
+		item["exclusive_tax_amount"] = l.tax()
+	}
+
+	return item
 }
 
 // name returns the request entries for redeemables, and adds their features to the order.

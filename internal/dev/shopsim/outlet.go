@@ -18,7 +18,6 @@ const (
 
 // outlet is the part of a shop whose product, collection and customer are edited. Each edit changes
 // the result of the checkout that follows it, so a node that misses the edit differs from the twin.
-// Its orders are never refunded, and the accountant does not book them.
 type outlet struct {
 	dice
 	orders int
@@ -67,9 +66,15 @@ func (o *outlet) collection() object {
 	return object{"name": outletCollection, "type": "AUTO_UPDATE", "filter": object{"metadata.sale": condition}}
 }
 
-// editAndCheckOut returns an edit, followed by a checkout that depends on it.
+// editAndCheckOut returns an edit, followed by a checkout that depends on it and by a return on
+// the previous order, which must not.
 func (o *outlet) editAndCheckOut() []Operation {
-	return pick(o.dice, o.editPrice, o.editMetadata, o.editMetadata, o.editFilter, o.editProfile, o.revertProfile)()
+	previous := o.orderID()
+	operations := pick(o.dice, o.editPrice, o.editMetadata, o.editMetadata, o.editFilter, o.editProfile, o.revertProfile)()
+
+	refund := post("/v1/redemptions/"+placeholder(previous)+"/returns", object{"items": []object{{"line": 0}}, "policy": "RECOMPUTE"})
+
+	return append(operations, Operation{Kind: kindReturn, Request: refund, order: previous})
 }
 
 func (o *outlet) editPrice() []Operation {
@@ -147,7 +152,7 @@ func (o *outlet) checkoutBody(code string, line object) object {
 // checkOutAfter redeems directly after an edit, or first prices the cart and redeems the returned order.
 func (o *outlet) checkOutAfter(edit Operation, body object) []Operation {
 	if o.chance(60) {
-		return []Operation{edit, {Kind: kindRedeem, Request: post("/v1/redemptions", body)}}
+		return []Operation{edit, {Kind: kindRedeem, Request: post("/v1/redemptions", body), Binds: o.orderID(), order: o.orderID()}}
 	}
 
 	kind := pick(o.dice, kindValidate, kindReserve, kindReserve)
@@ -155,8 +160,8 @@ func (o *outlet) checkOutAfter(edit Operation, body object) []Operation {
 		body["session"] = object{"type": "LOCK", "key": o.orderID(), "paying": o.chance(50)}
 	}
 
-	pricing := Operation{Kind: kind, Request: post("/v1/validations", body), Binds: o.orderID()}
+	pricing := Operation{Kind: kind, Request: post("/v1/validations", body), Binds: o.orderID() + "-price", order: o.orderID()}
 	body["order"] = placeholder(pricing.Binds + returnedOrder)
 
-	return []Operation{edit, pricing, {Kind: kindEcho, Request: post("/v1/redemptions", body)}}
+	return []Operation{edit, pricing, {Kind: kindEcho, Request: post("/v1/redemptions", body), Binds: o.orderID(), order: o.orderID()}}
 }

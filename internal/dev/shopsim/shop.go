@@ -52,6 +52,8 @@ type shop struct {
 	dice
 	variations dice // the second stream (G4)
 	stock      dice // see varyStock
+	layout     dice // varies lines, and selects the accountant's probes
+	season     *season
 	enabled    []Feature
 
 	campaigns []campaign
@@ -70,6 +72,7 @@ type shop struct {
 func newShop(seed uint64) *shop {
 	d := newDice(seed, mainStream)
 	s := &shop{dice: d, variations: newDice(seed, variationStream), stock: newDice(seed, stockStream), points: map[string]redeemable{}}
+	s.layout = newDice(seed, layoutStream)
 	s.enabled = sample(d, d.between(4, len(optionalFeatures)), optionalFeatures)
 
 	s.configureProject()
@@ -90,6 +93,7 @@ func newShop(seed uint64) *shop {
 		s.addReferralProgram()
 	}
 	s.addAutomaticPromotions()
+	s.addSeason(newDice(seed, seasonStream))
 
 	return s
 }

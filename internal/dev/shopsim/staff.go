@@ -31,8 +31,8 @@ func (s *shop) editCampaign(c campaign) []Operation {
 		return []Operation{s.editDiscount(c)}
 	default:
 		return []Operation{
-			{Kind: kindEdit, Request: post(path+"/disable", object{})},
-			{Kind: kindEdit, Request: post(path+"/enable", object{})},
+			{Kind: kindEdit, Request: post(path+"/disable", object{}), ends: c.name},
+			{Kind: kindEdit, Request: post(path+"/enable", object{}), resumes: c.name},
 		}
 	}
 }

@@ -7,14 +7,16 @@ import (
 
 // vary sometimes calls generate with the second random stream, and attaches the resulting operations
 // to the order's latest one (G4).
-func (o *order) vary(percent int, generate func()) {
+func (o *order) vary(percent int, generate func()) { o.varyWith(o.shop.variations, percent, generate) }
+
+func (o *order) varyWith(stream dice, percent int, generate func()) {
 	s := o.shop
-	if !s.variations.chance(percent) {
+	if !stream.chance(percent) {
 		return
 	}
 
 	main, before := s.dice, *o
-	s.dice = s.variations
+	s.dice = stream
 	o.pending, o.lines = nil, slices.Clone(o.lines)
 
 	generate()

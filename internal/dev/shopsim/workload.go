@@ -27,6 +27,24 @@ const (
 // Epoch is the time at which a workload starts, in Unix milliseconds.
 const Epoch = 1_800_000_000_000
 
+// Repricing is a value of the project setting "repricing".
+type Repricing string
+
+// The values of Repricing.
+const (
+	Fresh  Repricing = "fresh"
+	AsSold Repricing = "as_sold"
+)
+
+// RepricingOf alternates between the settings.
+func RepricingOf(seed uint64) Repricing {
+	if seed%2 == 0 {
+		return Fresh
+	}
+
+	return AsSold
+}
+
 // Workload is the life of one shop. Its parts run in the order of the fields.
 type Workload struct {
 	// Setup creates the shop. Each operation must succeed.
@@ -41,12 +59,13 @@ type Workload struct {
 	// Barriers await all background workers that the shop uses.
 	Barriers []Barrier
 
-	seed uint64
+	seed      uint64
+	repricing Repricing
 }
 
 // Generate returns the workload of a seed, with the given number of operations in its traffic.
 func Generate(seed uint64, operations int) Workload {
-	g := generator{shop: newShop(seed)}
+	g := generator{shop: newShop(seed), repricing: RepricingOf(seed)}
 	w := g.generate(seed, func(steps, _ int) bool { return steps < operations })
 	g.addInterludes(&w)
 
@@ -55,8 +74,8 @@ func Generate(seed uint64, operations int) Workload {
 
 // GenerateOrders is Generate for a traffic that starts the given number of orders. It has no
 // interludes, which need a cluster to be of use.
-func GenerateOrders(seed uint64, orders int) Workload {
-	g := generator{shop: newShop(seed)}
+func GenerateOrders(seed uint64, orders int, repricing Repricing) Workload {
+	g := generator{shop: newShop(seed), repricing: repricing}
 
 	return g.generate(seed, func(_, started int) bool { return started < orders })
 }
@@ -64,12 +83,19 @@ func GenerateOrders(seed uint64, orders int) Workload {
 func (g *generator) generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), Barriers: g.shop.barriers(), seed: seed}
 
-	for _, op := range g.shop.setup {
-		w.Setup = append(w.Setup, g.schedule(op))
+	w.repricing = g.repricing
+	if g.repricing != Fresh { // the default
+		g.shop.setUp(put("/v1/project", object{"repricing": g.repricing}))
 	}
+
+	w.Setup = g.scheduleAll(g.shop.setup)
+
 	for continues(len(w.Traffic), g.orders) {
-		w.Traffic = append(w.Traffic, g.next())
+		step := g.next()
+		step.Extras = append(step.Extras, g.scheduleAll(g.shop.season.maybeEdit())...)
+		w.Traffic = append(w.Traffic, step)
 	}
+
 	w.Closing = g.closing()
 
 	return w
@@ -78,6 +104,7 @@ func (g *generator) generate(seed uint64, continues func(steps, orders int) bool
 // generator interleaves a shop's activities into one sequence.
 type generator struct {
 	shop       *shop
+	repricing  Repricing
 	activities [concurrentActivities][]Operation // the remaining operations of each
 
 	orders    int
@@ -139,16 +166,24 @@ func (g *generator) schedule(op Operation) Operation {
 	op.Delay = stepDelay
 
 	takesKey := op.Method == http.MethodPost && !slices.Contains([]Kind{kindValidate, kindReserve, kindBatch}, op.Kind)
-	if takesKey {
+	deletesFromCatalog := op.Method == http.MethodDelete && op.editsTerms()
+
+	if takesKey || deletesFromCatalog {
 		g.keys++
 		op.Key = fmt.Sprint("key-", g.keys)
 	}
 
-	for i, extra := range op.Extras {
-		op.Extras[i] = g.schedule(extra)
-	}
+	op.Extras = g.scheduleAll(op.Extras)
 
 	return op
+}
+
+func (g *generator) scheduleAll(operations []Operation) []Operation {
+	for i, op := range operations {
+		operations[i] = g.schedule(op)
+	}
+
+	return operations
 }
 
 func (g *generator) allowRetry(op Operation) {

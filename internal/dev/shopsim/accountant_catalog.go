@@ -1,0 +1,141 @@
+package shopsim
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// ordersPerEdit is the number of orders whose refunds are compared around a catalog edit.
+const ordersPerEdit = 2
+
+// catalogBook records what the staff did to the shop's offers.
+type catalogBook struct {
+	requests     []*exchange          // the successful ones
+	seasonal     []string             // the season's campaigns, unless deleted
+	tiers        map[string]string    // names by ID
+	ended        map[string]*exchange // the request that ended, paused or deleted each campaign or tier
+	editedLimits map[string]bool      // by campaign
+}
+
+func newCatalogBook() *catalogBook {
+	return &catalogBook{tiers: map[string]string{}, ended: map[string]*exchange{}, editedLimits: map[string]bool{}}
+}
+
+func (c *catalogBook) record(x *exchange) {
+	c.requests = append(c.requests, x)
+	delete(c.ended, x.resumes)
+
+	if x.ends != "" {
+		c.ended[x.ends] = x
+	}
+
+	switch {
+	case x.Method == http.MethodDelete:
+		c.seasonal = slices.DeleteFunc(c.seasonal, func(name string) bool { return name == x.ends })
+	case x.Path == "/v1/campaigns" && strings.HasPrefix(x.sent.Name, "SALE"):
+		c.seasonal = append(c.seasonal, x.sent.Name)
+	case strings.HasSuffix(x.Path, "/tiers") && x.Binds != "":
+		c.tiers[x.reply.ID] = x.sent.Name
+	case x.Kind == kindEdit && len(x.sent.Limits) > 0:
+		c.editedLimits[x.campaign()] = true
+	}
+}
+
+// editsTerms reports whether an operation edits the catalog. Limits are not terms: they are shared
+// with other orders, so a change always observes the current ones.
+func (op Operation) editsTerms() bool {
+	if op.Kind == kindEdit {
+		return !strings.Contains(op.Body, `"limits"`)
+	}
+
+	return slices.Contains(catalogKinds, op.Kind)
+}
+
+// watchEdit previews refunds before a catalog edit. The returned function previews them again.
+func (a *Accountant) watchEdit(edit Operation) (check func()) {
+	type preview struct {
+		order  *probe
+		before *exchange
+	}
+
+	var previews []preview
+
+	for _, book := range a.ordersAffectedBy(edit) {
+		p := a.newProbe(book)
+
+		if r, found := p.chooseRemoval(); found {
+			for _, x := range []*exchange{p.dryReturn(r, "KEEP"), p.dryReturn(r, "RECOMPUTE"), p.dryChange(r.items)} {
+				previews = append(previews, preview{p, x})
+			}
+		}
+	}
+
+	return func() {
+		for _, p := range previews {
+			p.order.checkSameRefund(edit, p.before, a.try(p.before.Kind, p.before.Request))
+		}
+	}
+}
+
+// ordersAffectedBy returns the latest open order with the edited campaign, and other recent ones, on
+// which it may have lost or which may qualify for it now.
+func (a *Accountant) ordersAffectedBy(edit Operation) []*orderBook {
+	open := slices.DeleteFunc(slices.Clone(a.books), func(b *orderBook) bool { return !b.isOpen() })
+	campaign := edit.campaign()
+
+	var chosen []*orderBook
+
+	for i, book := range slices.Backward(open) {
+		if book.given[campaign] > 0 {
+			chosen = append(chosen, book)
+			open = slices.Delete(open, i, i+1)
+
+			break
+		}
+	}
+
+	// The campaigns outside the season compete only where an order names them.
+	if edit.Kind == kindEdit {
+		return chosen
+	}
+
+	recent := open[max(len(open)-3*ordersPerEdit, 0):]
+
+	return append(chosen, sample(a.shop.layout, ordersPerEdit-len(chosen), recent)...)
+}
+
+func (p *probe) checkSameRefund(edit Operation, before, after *exchange) {
+	evidence := p.evidence(editsAlterNothing, before, edit.Request, after)
+	if before.refund() != after.refund() && p.isCappedByEnd(edit, before, after) {
+		return
+	}
+
+	evidence.require(editsAlterNothing, before.refund() == after.refund(), "%s, was %s", after.refund(), before.refund())
+}
+
+// isCappedByEnd reports the exception of fresh repricing: a change raises an offer's discount while
+// the offer runs, and does not once it has ended.
+func (p *probe) isCappedByEnd(edit Operation, before, after *exchange) bool {
+	offer := cmp.Or(edit.ends, edit.resumes)
+	if p.repricing != Fresh || before.Kind != kindChange || offer == "" || !before.succeeded() || !after.succeeded() {
+		return false
+	}
+
+	campaign := campaignOf(offer)
+
+	running, ended := before.discounts()[campaign], after.discounts()[campaign]
+	if edit.resumes != "" {
+		running, ended = ended, running
+	}
+
+	held := 0
+	for _, u := range p.book.activeUses() {
+		if u.code == campaign {
+			held += u.value
+		}
+	}
+
+	return running > held && ended < running && ended <= p.book.given[campaign]
+}
