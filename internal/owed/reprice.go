@@ -1,0 +1,211 @@
+package owed
+
+// Offer is one of the offers of a sale, in a return or change of its order.
+type Offer struct {
+	Booked        Grant // what the order has of it
+	Before, After Grant // what its terms give the goods before and after
+
+	Peak         int64 // the most that it has ever taken off the order's lines
+	IsOrderLevel bool  // it applies to the whole order, not to certain items
+}
+
+// Change is the input of Reprice. The last line of its goods is the unitemized amount, with one unit.
+type Change struct {
+	Goods
+	Offers []Offer
+	Coin   int64
+
+	// Scope is what changes, including the codes and the order's own fields.
+	Scope Scope
+}
+
+// Scope classifies a change.
+type Scope uint8
+
+const (
+	Unchanged Scope = iota // at most sizes and the arrangement of lines
+	Reduced                // goods are only removed
+	Extended               // anything else
+)
+
+// Reprice returns what each offer gives the changed goods, for an order that is repriced as sold.
+//
+// That is what its terms give them, corrected for what earlier returns have settled: the difference
+// between the books and the terms stays with the kept goods. It moves their discount toward the booked
+// one, and never past it.
+//
+// For example, 20% off from 100.00 gave 24.00 on four items at 30.00. After a KEEP return of one, the
+// books have 18.00 and the terms give nothing:
+//
+//	items  terms  settled  discount
+//	2       0.00   +12.00     12.00
+//	3       0.00   +18.00     18.00
+//	4      24.00   +18.00     24.00
+func Reprice(c Change) []Grant {
+	grants := make([]Grant, len(c.Offers))
+
+	if c.Scope == Unchanged {
+		for i, offer := range c.Offers {
+			grants[i] = Grant{Lines: c.Carry(offer.Booked.Lines), Gifts: offer.Booked.Gifts}
+		}
+
+		return grants
+	}
+
+	var onItems, onOrder []repricedOffer
+
+	for i, offer := range c.Offers {
+		offer = c.withinPeak(offer)
+		grants[i] = Grant{Lines: plus(offer.After.Lines, nil), Gifts: c.gifts(offer)}
+
+		if offer.IsOrderLevel {
+			onOrder = append(onOrder, repricedOffer{offer, grants[i].Lines})
+		} else {
+			onItems = append(onItems, repricedOffer{offer, grants[i].Lines})
+		}
+	}
+
+	c.settleItems(onItems)
+	c.settleOrder(onOrder)
+
+	if c.Scope == Reduced {
+		c.limitToBooks(grants)
+	}
+
+	return grants
+}
+
+// repricedOffer is an offer with the lines of its result.
+type repricedOffer struct {
+	Offer
+	lines []int64
+}
+
+// withinPeak caps an offer that has never given the goods what its terms would, for example because it
+// had ended when some of them were added. Only newly added units can get more.
+func (c *Change) withinPeak(offer Offer) Offer {
+	if offer.Peak == 0 || Sum(offer.Before.Lines) <= offer.Peak {
+		return offer
+	}
+
+	onAdded := c.onAdded(offer.After.Lines)
+	offer.Before.Lines = c.lower(offer.Before.Lines, offer.Booked.Lines, offer.Peak)
+	offer.After.Lines = c.lower(offer.After.Lines, plus(c.Carry(offer.Booked.Lines), onAdded), offer.Peak+Sum(onAdded))
+
+	return offer
+}
+
+// lower reduces amounts until they add up to limit, but none of them below its floor.
+func (c *Change) lower(amounts, floors []int64, limit int64) []int64 {
+	return difference(amounts, atMost(excess(amounts, floors), max(Sum(amounts)-limit, 0), c.Coin))
+}
+
+// approach moves the sum of amounts by up to settled, toward that of booked.
+func (c *Change) approach(amounts, booked []int64, settled int64) []int64 {
+	gap := Sum(booked) - Sum(amounts)
+
+	step := min(max(settled, min(gap, 0)), max(gap, 0))
+	if c.Coin > 1 {
+		step -= step % c.Coin
+	}
+
+	if step < 0 {
+		return c.lower(amounts, booked, Sum(amounts)+step)
+	}
+
+	return plus(amounts, atMost(excess(booked, amounts), step, c.Coin))
+}
+
+// settleItems corrects item discounts line by line. The offers of a line count together, because one
+// can be booked in place of another; see Fund.
+func (c *Change) settleItems(offers []repricedOffer) {
+	settled := make([]int64, len(c.After))
+	booked := make([][]int64, len(offers))
+
+	for i, offer := range offers {
+		// Only the totals count. The books and the terms may choose different units at the same price.
+		gained, lost := excess(offer.Booked.Lines, offer.Before.Lines), excess(offer.Before.Lines, offer.Booked.Lines)
+		net := Sum(gained) - Sum(lost)
+
+		settled = plus(settled, c.Carry(atMost(gained, max(net, 0), c.Coin)))
+		settled = difference(settled, c.Carry(atMost(lost, max(-net, 0), c.Coin)))
+		booked[i] = plus(c.Carry(offer.Booked.Lines), c.onAdded(offer.lines))
+	}
+
+	byTerms, byBooks := make([]int64, len(offers)), make([]int64, len(offers))
+
+	for line := range c.After {
+		for i, offer := range offers {
+			byTerms[i], byBooks[i] = offer.lines[line], booked[i][line]
+		}
+
+		for i, amount := range c.approach(byTerms, byBooks, settled[line]) {
+			offers[i].lines[line] = amount
+		}
+	}
+}
+
+// settleOrder corrects the discounts on the whole order. What the customer has gained shrinks with the
+// order's value. What they have lost, such as the returned share of a fixed amount, stays lost.
+func (c *Change) settleOrder(offers []repricedOffer) {
+	value := Sum(values(c.Before))
+	kept := min(Sum(values(c.After)), value)
+
+	var settled int64
+
+	byTerms, byBooks := make([]int64, len(offers)), make([]int64, len(offers))
+
+	for i, offer := range offers {
+		settled += Sum(offer.Booked.Lines) - Sum(offer.Before.Lines)
+		byTerms[i], byBooks[i] = Sum(offer.lines), Prorate(Sum(offer.Booked.Lines), kept, value)
+	}
+
+	if settled > 0 {
+		settled = Prorate(settled, kept, value)
+	}
+
+	for i, amount := range c.approach(byTerms, byBooks, settled) {
+		switch lines := offers[i].lines; byTerms[i] {
+		case amount:
+		case 0:
+			copy(lines, Divide(amount, values(c.After), c.Coin))
+		default:
+			copy(lines, Divide(amount, lines, c.Coin))
+		}
+	}
+}
+
+// gifts corrects the number of added units. A returned gift is not added again, and one that a return
+// has left free stays free.
+func (c *Change) gifts(offer Offer) []Gift {
+	booked, after := offer.Booked.GiftCount(), offer.After.GiftCount()
+	settled := booked - offer.Before.GiftCount()
+
+	if settled == 0 || Sum(values(c.After)) == 0 {
+		return offer.After.Gifts
+	}
+
+	count := min(max(after+settled, min(after, booked)), max(after, booked))
+	if count <= booked {
+		return offer.Booked.firstGifts(count)
+	}
+
+	return offer.After.firstGifts(count)
+}
+
+// limitToBooks keeps the total discount from rising, at the expense of the offers that have grown.
+// Otherwise, removing the free item of "three for two" would make a more expensive one free.
+func (c *Change) limitToBooks(grants []Grant) {
+	granted, booked := make([]int64, len(grants)), make([]int64, len(grants))
+
+	var lapsedGifts int64
+
+	for i, offer := range c.Offers {
+		granted[i], booked[i] = Sum(grants[i].Lines), Sum(offer.Booked.Lines)
+		lapsedGifts += max(Grant{Gifts: offer.Booked.Gifts}.Total()-Grant{Gifts: grants[i].Gifts}.Total(), 0)
+	}
+
+	for i, limit := range c.lower(granted, booked, Sum(booked)+lapsedGifts) {
+		grants[i].Lines = c.lower(grants[i].Lines, c.Carry(c.Offers[i].Booked.Lines), limit)
+	}
+}
