@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -17,54 +18,54 @@ import (
 
 // compose computes the new order and the amount paid for the old one.
 func (ch *change) compose() error {
-	shown, err := ch.orderState.RenderOrder(ch.Order)
-	if err != nil {
-		return core.AsWire(ch.call, err)
-	}
-	_, gifts, err := ch.Order.UnlistedReturns(shown.Items)
+	stored, err := ch.Order.Ledger()
 	if err != nil {
 		return domain.HistoryError(ch.call, err)
 	}
-	if ch.Returned, _, err = orderstate.ReturnedLines(ch.Order); err != nil {
-		return domain.HistoryError(ch.call, err)
-	}
-	recorded, unrecorded, err := ch.importedOrder()
+
+	imported, unrecorded, err := ch.importedOrder()
 	if err != nil {
 		return err
 	}
-	if err := ch.loadPayment(shown, unrecorded); err != nil {
+
+	if err := ch.loadPayment(stored, unrecorded); err != nil {
 		return domain.HistoryError(ch.call, err)
 	}
-	was, err := ch.base(recorded, shown.ReturnedAmount.Or(0)+orderstate.OrderAmount(&wire.Order{Items: gifts}))
-	if err != nil {
-		return domain.HistoryError(ch.call, err)
+
+	current := stored
+	if imported != nil {
+		current = stored.WithLines(imported.PurchasedLines(), imported.Order.Amount)
 	}
-	ch.Before = redemption.OrderTotals{Amount: was.Amount.Value, Lines: orderstate.OrderAmount(&wire.Order{Items: was.Items})}
-	if !ch.Order.HasSourceID() { // so that responses still identify the order
-		was.ID = ch.core.Secret.FormatID(coupon.PrefixOrder, ch.Order.ID)
-	}
-	ch.target = was
-	purchased := was.Items
-	ch.WasPaid = was.Status == wire.OrderPaid || was.Status == wire.OrderFulfilled
+
+	ch.Held = redemption.NewHeld(ch.head(stored), current)
+
+	target := ch.Held.Head
+	target.Items, target.Amount = slices.Clone(ch.Held.Items), wire.Some(ch.Held.Amount)
+	ch.target = &target
+
 	if requested := ch.Request.Order; requested != nil {
-		if err := ch.edit(withoutEchoedAmount(requested, shown)); err != nil {
+		if err := ch.edit(withoutEchoedAmount(requested, stored)); err != nil {
 			return err
 		}
 	}
-	if err := ch.addChargedGifts(shown, purchased); err != nil {
-		return domain.HistoryError(ch.call, err)
+
+	if len(ch.Held.ChargedGifts) > 0 {
+		ch.target = orderstate.AsOrdered(ch.target) // an echoed order still shows them as free
+		ch.Held.Complete(ch.target)
 	}
+
 	if ch.Order.Sale == nil && len(ch.Redeemables()) > 0 {
 		return nil
 	}
+
 	return ch.composeWrite()
 }
 
 // withoutEchoedAmount drops an amount that was merely echoed from a response, because it includes returned
 // items.
-func withoutEchoedAmount(requested *wire.Order, shown *wire.OrderCalculated) *wire.Order {
+func withoutEchoedAmount(requested *wire.Order, stored *ledger.Ledger) *wire.Order {
 	isCopy := requested.ID != "" || slices.ContainsFunc(requested.Items, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
-	if !isCopy || !shown.ReturnedAmount.Set || requested.Amount.Value != shown.Amount {
+	if !isCopy || stored.ReturnedCost() == 0 || requested.Amount.Value != stored.Totals().Gross {
 		return requested
 	}
 	own := *requested
@@ -72,87 +73,108 @@ func withoutEchoedAmount(requested *wire.Order, shown *wire.OrderCalculated) *wi
 	return &own
 }
 
-// base returns the current order in request form, net of returns. A non-nil first argument
-// overrides its lines and amount.
-func (ch *change) base(recorded *render.StoredOrder, returned int64) (*wire.Order, error) {
-	purchase, err := ch.Order.Purchase()
-	if err != nil {
-		return nil, err
+// head returns the order's own fields in request form, without its lines and amount.
+func (ch *change) head(stored *ledger.Ledger) wire.Order {
+	head := wire.Order{Status: orderstate.OrderCreated}
+	if stored.IsPriced {
+		head = *ch.Requests[stored.Basis].AsRequest()
+		head.Items = nil
 	}
 
-	out := &wire.Order{SourceID: string(ch.Order.Name), Status: orderstate.OrderCreated}
-	if !ch.Order.HasSourceID() {
-		out.SourceID = ""
+	if ch.Order.Sale != nil {
+		written, _ := render.OrderHead(nil, ch.Order.Sale)
+		head.Status, head.Currency, head.Metadata = written.Status, written.Currency, written.Metadata
 	}
-	if sold := purchase.Sale; sold != nil {
-		out = sold.AsRequest()
-		out.Items, out.Amount = sold.PurchasedLines(), wire.Some(sold.Order.Amount)
+
+	switch {
+	case !ch.Order.HasSourceID(): // so that responses still identify the order
+		head.ID = ch.core.Secret.FormatID(coupon.PrefixOrder, ch.Order.ID)
+	case !stored.IsPriced:
+		head.SourceID = string(ch.Order.Name)
 	}
-	if sale := ch.Order.Sale; sale != nil {
-		head, _ := render.OrderHead(nil, sale)
-		items, amount, err := ch.Order.StoredLines()
-		if err != nil {
-			return nil, err
-		}
-		out.Status, out.Currency, out.Metadata, out.Items, out.Amount = head.Status, head.Currency, head.Metadata, items, wire.Some(amount)
-	}
-	if recorded != nil {
-		out.Items, out.Amount = recorded.PurchasedLines(), wire.Some(recorded.Order.Amount)
-	}
-	return out, ch.Order.SubtractReturned(out, returned)
+
+	return head
 }
 
-// edit applies the request to the order. Charges outside the lines are preserved unless the request
-// sets the amount.
+// edit applies the request to the order.
 func (ch *change) edit(requested *wire.Order) error {
-	o := ch.target
-	switch {
-	case requested.SourceID != "" && requested.SourceID != o.SourceID:
-		return core.Field(ch.call, wire.KeyInvalidOrder, "order.source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
-	case requested.Currency != "" && requested.Currency != o.Currency && (o.Currency != "" || requested.Currency != ch.Project.Currency):
-		return core.Declined(ch.call, coupon.CurrencyMismatch, "The order is in "+o.Currency)
+	if err := ch.checkEdit(requested); err != nil {
+		return err
 	}
-	for i := range requested.Items {
-		it := &requested.Items[i]
-		if back, maximum := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); back < 0 || back > maximum {
-			return core.Field(ch.call, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i), fmt.Sprintf("must be from 0 to %d, the quantity of the line", maximum))
-		}
-	}
-	if requested.Status != "" {
-		o.Status = requested.Status
-	}
-	o.Metadata = o.Metadata.Patch(requested.Metadata)
+
+	order := ch.target
+	order.Status = cmp.Or(requested.Status, order.Status)
+	order.Metadata = order.Metadata.Patch(requested.Metadata)
+
 	if len(requested.Items) > 0 {
-		before := orderstate.OrderAmount(&wire.Order{Items: o.Items})
-		beside := o.Amount.Value - before
-		if len(o.Items) == 0 {
-			beside = 0
-		}
-		items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, orderstate.WithoutReturned(requested.Items))
-		if err != nil {
+		if err := ch.replaceLines(requested.Items); err != nil {
 			return err
 		}
-		if orderstate.HasTax(requested.Items) {
-			beside = orderstate.Retaxed(beside, o.Items, items)
-		}
-		o.Items = ch.domain.AtPricesOf(ch.Project, items, o.Items, true)
-		priced := ch.domain.PricedItems(ch.Project, render.WithoutDiscounts(o.Items), cmp.Or(o.Currency, ch.Project.Currency))
-		now := orderstate.OrderAmount(&wire.Order{Items: priced})
-		if beside < 0 && now < before { // prorate the shop's own discount
-			off, _ := coupon.MulDivHalfUp(-beside, now, before)
-			beside = -off
-		}
-		o.Amount = wire.Some(now + beside)
-		if slices.ContainsFunc(priced, func(it wire.OrderItem) bool {
-			i := domain.ToItem(&it)
-			return !i.HasAmount && !i.HasPrice && i.Quantity > 0
-		}) {
-			o.Amount = wire.Opt[int64]{} // declined unless the request sets the amount
-		}
 	}
+
 	if requested.Amount.Set {
-		o.Amount = requested.Amount
+		order.Amount = requested.Amount
 	}
+
+	return nil
+}
+
+func (ch *change) checkEdit(requested *wire.Order) error {
+	order := ch.target
+
+	if requested.SourceID != "" && requested.SourceID != order.SourceID {
+		return core.Field(ch.call, wire.KeyInvalidOrder, "order.source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
+	}
+
+	if requested.Currency != "" && requested.Currency != cmp.Or(order.Currency, ch.Project.Currency) {
+		return core.Declined(ch.call, coupon.CurrencyMismatch, "The order is in "+order.Currency)
+	}
+
+	for i := range requested.Items {
+		it := &requested.Items[i]
+		if returned, maximum := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); returned < 0 || returned > maximum {
+			return core.Field(ch.call, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i),
+				fmt.Sprintf("must be from 0 to %d, the quantity of the line", maximum))
+		}
+	}
+
+	return nil
+}
+
+// replaceLines sets the order's lines and amount, and preserves the charges outside the lines.
+func (ch *change) replaceLines(requested []wire.OrderItem) error {
+	order := ch.target
+
+	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, orderstate.WithoutReturned(requested))
+	if err != nil {
+		return err
+	}
+
+	var unitemized int64
+
+	before := orderstate.OrderAmount(&wire.Order{Items: order.Items})
+	if len(order.Items) > 0 {
+		unitemized = order.Amount.Value - before
+	}
+
+	if orderstate.HasTax(requested) {
+		unitemized = orderstate.Retaxed(unitemized, order.Items, items)
+	}
+
+	order.Items = ch.domain.AtPricesOf(ch.Project, items, order.Items, true)
+	priced := ch.domain.PricedItems(ch.Project, render.WithoutDiscounts(order.Items), cmp.Or(order.Currency, ch.Project.Currency))
+	after := orderstate.OrderAmount(&wire.Order{Items: priced})
+
+	if unitemized < 0 && after < before { // prorate the shop's own discount
+		off, _ := coupon.MulDivHalfUp(-unitemized, after, before)
+		unitemized = -off
+	}
+
+	order.Amount = wire.Some(after + unitemized)
+	if orderstate.LacksPrice(priced) {
+		order.Amount = wire.Opt[int64]{} // declined unless the request sets the amount
+	}
+
 	return nil
 }
 
@@ -180,73 +202,4 @@ func (ch *change) importedOrder() (recorded *render.StoredOrder, shortfall int64
 		return nil, 0, core.Declined(ch.call, coupon.OrderRules, "The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it")
 	}
 	return recorded, sale.Order - recorded.Order.Amount, nil
-}
-
-// addChargedGifts adds the formerly free units that a return has charged for, unless the change lists
-// them. purchased are the order's lines before the change.
-//
-// For example, a customer bought two mugs and has paid for a free third. A change that lists two mugs
-// or three leaves them with three.
-func (ch *change) addChargedGifts(shown *wire.OrderCalculated, purchased []wire.OrderItem) error {
-	_, gifts, err := ch.Order.UnlistedReturns(orderstate.LinesAsOrdered(shown.Items))
-	if len(gifts) == 0 || err != nil {
-		return err
-	}
-
-	o := ch.target
-	*o = *orderstate.AsOrdered(o) // an echoed order still shows the gifts as free
-	requested := slices.Clone(o.Items)
-
-	for _, gift := range gifts {
-		if isListed := unitsLike(&gift, requested) > unitsLike(&gift, purchased); isListed {
-			continue
-		}
-
-		o.Amount.Value += gift.Amount.Value
-		if len(requested) > 0 {
-			o.Items = withGift(o.Items, gift)
-		}
-	}
-
-	return nil
-}
-
-// withGift adds a gift to a line of its product and price, or else as a new line.
-func withGift(lines []wire.OrderItem, gift wire.OrderItem) []wire.OrderItem {
-	added := domain.ToItem(&gift)
-
-	for i := range lines {
-		it := domain.ToItem(&lines[i])
-		if !it.IsSame(&added) || it.Quantity == 0 {
-			continue
-		}
-
-		cost, remainder, ok := coupon.MulDiv(orderstate.CostOf(&it), added.Quantity, it.Quantity)
-		if samePrice := ok && remainder == 0 && cost == added.Amount; !samePrice {
-			continue
-		}
-
-		lines[i].Quantity = wire.Some(it.Quantity + added.Quantity)
-		lines[i].InitialQuantity, lines[i].InitialAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
-		if it.HasAmount {
-			lines[i].Amount = wire.Some(it.Amount + cost)
-		}
-
-		return lines
-	}
-
-	return append(lines, gift)
-}
-
-// unitsLike counts the units of a line's product among lines.
-func unitsLike(line *wire.OrderItem, lines []wire.OrderItem) (units int64) {
-	product := domain.ToItem(line)
-
-	for i := range lines {
-		if it := domain.ToItem(&lines[i]); it.IsSame(&product) {
-			units += it.Quantity
-		}
-	}
-
-	return units
 }

@@ -3,10 +3,10 @@ package orderchange
 import (
 	"encoding/binary"
 
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // payment is what the customer has paid for an order, other than by card.
@@ -19,7 +19,7 @@ type payment struct {
 }
 
 // loadPayment determines what the customer has paid. unrecorded is the shortfall of an imported order.
-func (ch *change) loadPayment(shown *wire.OrderCalculated, unrecorded int64) error {
+func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) error {
 	ch.paid.isRecorded = ch.orderState.RecordsPayments()
 	ch.paid.reserved = ch.orderState.Reserved(ch.Project.Ordinal, ch.Order.Name)
 
@@ -28,17 +28,7 @@ func (ch *change) loadPayment(shown *wire.OrderCalculated, unrecorded int64) err
 		return err
 	}
 
-	if ch.paid.rolledBack, err = stored.RolledBack(ch.Requests, nil); err != nil {
-		return err
-	}
-
-	if stored.Inferred {
-		err = stored.InferCash(ch.Requests, shown, unrecorded)
-	} else {
-		err = stored.FollowOrder(ch.Order, ch.Requests)
-	}
-
-	if err != nil {
+	if ch.paid.rolledBack, err = stored.Follow(order, ch.Requests, unrecorded); err != nil {
 		return err
 	}
 

@@ -24,10 +24,8 @@ type Replacement struct {
 	Group    *core.ShardGroup
 	Requests []*orderstate.OrderRequest // all on the order, oldest first
 
-	// The order before the change. The caller sets these before Price.
-	Returned []orderstate.ReturnedUnits
-	Before   OrderTotals
-	WasPaid  bool
+	// Held is the order before the change. The caller sets it before Price.
+	Held *Held
 
 	service *Service
 	call    *core.Call

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Imported redemptions have amounts but no terms. When their order changes:
@@ -15,14 +16,14 @@ import (
 //   - A card that should pay more is redeemed for the full amount. If that fails, it pays the same
 //     as before.
 
-// OrderTotals are the amount of an order and the sum of its lines.
-type OrderTotals struct{ Amount, Lines int64 }
-
 // reapplyImportedDiscount applies the prorated remainder of an imported discount.
 func (ev *Evaluation) reapplyImportedDiscount(p *Part) {
-	before, now := ev.replaces.Before.Amount, ev.Cart.Order.Amount
-	if lines := ev.Cart.Order.Items; ev.replaces.Before.Lines > 0 && len(lines) > 0 {
-		before, now = ev.replaces.Before.Lines, 0
+	held := ev.replaces.Held
+	itemized := orderstate.OrderAmount(&wire.Order{Items: held.Items})
+
+	before, now := held.Amount, ev.Cart.Order.Amount
+	if lines := ev.Cart.Order.Items; itemized > 0 && len(lines) > 0 {
+		before, now = itemized, 0
 		for i := range lines {
 			now += orderstate.CostOf(&lines[i])
 		}

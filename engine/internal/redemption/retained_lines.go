@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -49,30 +50,54 @@ func (ev *Evaluation) excludeAddedLines(p *Part) {
 
 // previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
 func (ev *Evaluation) previousLineDiscounts(p *Part) []int64 {
-	o := ev.Cart.OrNil()
-	if o == nil {
+	if !ev.Cart.HasOrder {
 		return nil
 	}
-	had := make([]int64, len(o.Items))
-	taken := make([]bool, len(o.Items)) // already matched
-	gone := ev.replaces.removedUnits(p.previous.lines, o.Items)
-	for k, line := range p.previous.lines {
-		i, ok := orderstate.ClosestLine(line.of, len(o.Items), func(i int) promo.Item {
-			if taken[i] {
-				return promo.Item{}
-			}
-			return o.Items[i]
-		})
-		if ok {
-			had[i], taken[i], gone[k].line = line.off, true, i
-		}
+
+	items, discounted := ev.Cart.Order.Items, p.previous.lines
+	goods := pairDiscounted(discounted, items)
+	gone := ev.replaces.removedUnits(discounted, items)
+
+	// The units that remain of a line have all of its discount, until others replace the rest.
+	shares := make([]owed.Portion, len(discounted))
+	for k, removed := range goods.Removed() {
+		shares[k] = owed.Portion{Amount: discounted[k].off, Of: goods.Before[k].Count - removed}
 	}
+
+	had := make([]int64, len(items))
+	for _, move := range goods.Moves {
+		had[move.To] += shares[move.From].Take(move.Count)
+		gone[move.From].line = move.To
+	}
+
 	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
-		came := ev.replaces.addedUnits(o.Items)
-		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&o.Items[i], of) })
-		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return o.Items[i].IsGoods() })
+		came := ev.replaces.addedUnits(items)
+		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&items[i], of) })
+		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return items[i].IsGoods() })
 	}
+
 	return had
+}
+
+// pairDiscounted finds the units of discounted lines among the items of the changed order.
+func pairDiscounted(discounted []lineDiscount, items []promo.Item) owed.Goods {
+	goods := owed.Goods{After: linesOf(items)}
+	for _, line := range discounted {
+		goods.Before = append(goods.Before, owed.Line{Count: max(line.of.Quantity, 1)})
+	}
+
+	for i := range goods.After {
+		goods.After[i].Count = max(goods.After[i].Count, 1) // an empty line holds an echoed gift
+	}
+
+	sameProduct := func(from, to int) bool { return discounted[from].of.IsSame(&items[to]) }
+	samePrice := func(from, to int) bool { return sameProduct(from, to) && discounted[from].of.IsAtPriceOf(&items[to]) }
+
+	goods.Pair(func(from, to int) bool { return discounted[from].at == to && samePrice(from, to) })
+	goods.Pair(samePrice)
+	goods.Pair(sameProduct)
+
+	return goods
 }
 
 func isVariantOf(it, of *promo.Item) bool {
@@ -90,7 +115,7 @@ type removedUnits struct {
 func (rep *Replacement) removedUnits(lines []lineDiscount, now []promo.Item) []removedUnits {
 	gone := make([]removedUnits, len(lines))
 	for k, line := range lines {
-		units := rep.unitsBefore(line.of) - unitsOf(line.of, now)
+		units := rep.Held.redeemedUnits(line.of) - unitsOf(line.of, now)
 		for _, other := range gone[:k] {
 			if other.of.IsSame(line.of) {
 				units -= other.units
@@ -107,24 +132,9 @@ func (rep *Replacement) removedUnits(lines []lineDiscount, now []promo.Item) []r
 func (rep *Replacement) addedUnits(now []promo.Item) []int64 {
 	came := make([]int64, len(now))
 	for i := range now {
-		came[i] = max(min(unitsOf(&now[i], now[:i+1])-rep.unitsBefore(&now[i]), now[i].Quantity), 0)
+		came[i] = max(min(unitsOf(&now[i], now[:i+1])-rep.Held.redeemedUnits(&now[i]), now[i].Quantity), 0)
 	}
 	return came
-}
-
-// unitsBefore counts an item's units before the change, net of returns.
-func (rep *Replacement) unitsBefore(thing *promo.Item) (units int64) {
-	for _, s := range rep.Requests {
-		if s.IsActive() {
-			units = max(units, unitsOf(thing, s.Order.Items))
-		}
-	}
-	for _, back := range rep.Returned {
-		if back.Of.IsSame(thing) {
-			units -= back.Purchased()
-		}
-	}
-	return max(units, 0)
 }
 
 // transferDiscount moves the discount of removed units to matching added units, one for one.
@@ -139,7 +149,7 @@ func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *prom
 			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // cannot overflow
 			g.units, g.off, came[i], had[i] = g.units-units, g.off-off, came[i]-units, had[i]+off
 			if g.line >= 0 {
-				had[g.line] -= off
+				had[g.line] -= min(off, had[g.line])
 			}
 		}
 	}

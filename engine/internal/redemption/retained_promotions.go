@@ -127,14 +127,14 @@ func (c *cartChange) admit(p, sibling *Part) {
 	case sibling != nil && c.mayReplace(p, sibling):
 		offer.Role = selection.Retained // so that the larger saving decides
 
-		if c.WasPaid && !isItemOffer {
+		if c.Held.isPaid() && !isItemOffer {
 			offer.Budget = min(offer.Budget, sibling.previous.remaining)
 		}
 	case isItemOffer:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
 		offer.Discount = offer.Discount.WithUse(use)
-	case c.WasPaid:
+	case c.Held.isPaid():
 		offer.Discount = nil
 	}
 }
@@ -150,7 +150,7 @@ func (c *cartChange) mayReplace(p, sibling *Part) bool {
 	predatesSale := max(p.tier.Created, p.tier.Updated) <= sibling.previous.since
 	hasLapsed := sibling.selection.offer.Discount == nil
 
-	if c.WasPaid {
+	if c.Held.isPaid() {
 		return predatesSale && hasLapsed
 	}
 
