@@ -2,7 +2,7 @@ package catalog
 
 import "encoding/json"
 
-// OneLogVersion is the active version after joining logs. Older binaries would miss keys and names
+// OneLogVersion is the lowest active version after joining logs. Older binaries would miss keys and names
 // in the former logs' slots.
 const OneLogVersion = 3
 

@@ -38,6 +38,8 @@ type restoredGroup struct {
 	logPosition
 	first uint64 // first index after the snapshot
 	ended bool   // the next entry is later than the cut
+	// replayedVersion is the active version that Replay reached, or 0.
+	replayedVersion uint32
 	// dependencies records the position before each entry that depends on a new highest root index.
 	dependencies []rootDependency
 }

@@ -46,6 +46,7 @@ func Replay[R any](r *Restoring, group uint32, m Machine[R], supported uint32) e
 			return fmt.Errorf("group %d: entry %d: %w", group, index, err)
 		}
 	}
+	g.replayedVersion = f.prog.version.Load()
 	return nil
 }
 
@@ -59,12 +60,13 @@ func (r *Restoring) get(group uint32, index uint64, l *raft.Log) error {
 }
 
 // Replace replaces a group's state, replicated time and active version at its restored index.
+// The version never falls below the one that Replay reached, because the state may depend on it.
 func (r *Restoring) Replace(group uint32, state io.WriterTo, stamp int64, version uint32) error {
 	g := r.groups[group]
 	if err := r.empty(group); err != nil {
 		return err
 	}
-	g.Stamp = stamp
+	g.Stamp, version = stamp, max(version, g.replayedVersion)
 	g.header.Index, g.header.Term, g.header.Stamp, g.header.Version, g.first = g.Index, g.Term, stamp, version, g.Index+1
 	return r.writeSnapshot(&g.header, state)
 }
