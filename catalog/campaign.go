@@ -238,6 +238,7 @@ func (b *DeleteCampaign) apply(x *txn) Reply {
 	m.Deleted, m.Updated, m.Version = x.next.now, x.next.now, x.next.index
 	x.next.putCampaign(old, &m)
 	for _, d := range childrenOf(x.next.documentChildren, m.Ordinal|campaignBit) {
+		x.retainTier(d, nil)
 		x.next.dropDocument(d)
 	}
 	x.raiseFence(CampaignFence, m.Ordinal)

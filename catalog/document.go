@@ -213,6 +213,7 @@ func (b *PutDocument) apply(x *txn) Reply {
 	if outcome != coupon.OK {
 		return reject(outcome)
 	}
+	x.retainTier(old, d)
 	x.next.putDocument(old, d)
 	x.raiseForDocument(b.Fence, d)
 	change := ".updated"
@@ -276,6 +277,7 @@ func (b *DeleteDocument) apply(x *txn) Reply {
 	if d == nil {
 		return reject(coupon.ResourceNotFound)
 	}
+	x.retainTier(d, nil)
 	x.next.dropDocument(d)
 	x.raiseForDocument(b.Fence, d)
 	x.recordDocument(d, ".deleted")

@@ -74,6 +74,7 @@ func (b *PutDocuments) apply(x *txn) Reply {
 			created++
 			d.ID = x.mintDocument(d)
 		}
+		x.retainTier(old, d)
 		x.next.putDocument(old, d)
 		x.raiseForDocument(b.Fence, d)
 		put[i] = d

@@ -190,6 +190,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Stacking.applyTo(&p.Stacking, &changed)
 	b.PublicKeys.applyTo(&p.PublicKeys, &changed)
 	p.Updated, p.Version = x.next.now, x.next.index
+	x.retainProject(old, &p)
 	x.next.putProject(old, &p)
 	x.raiseFence(ProjectFence, p.Ordinal)
 	x.record("project.updated", p.Ordinal, p.ID, summary{Name: p.Name, Changed: changed})

@@ -19,7 +19,7 @@ type ValidationRule struct {
 	Updated    int64           `json:"updated"`
 	Deleted    int64           `json:"deleted,omitempty"`
 	Version    uint64          `json:"version"`
-	// Earlier holds previous versions, newest first. Returns use the version at the time of sale.
+	// Earlier holds previous versions, newest first, for quotes and for sales without recorded terms.
 	Earlier []*ValidationRule `json:"earlier,omitempty"`
 }
 
@@ -178,6 +178,7 @@ func (b *UpdateRule) apply(x *txn) Reply {
 		prev.Earlier = nil
 		r.Earlier = append([]*ValidationRule{&prev}, old.Earlier[:min(len(old.Earlier), RuleVersionsMax-1)]...)
 	}
+	x.retainRule(old, &r)
 	x.next.putRule(old, &r)
 	x.raiseForRule(&r)
 	x.record("validation_rule.updated", r.Project, r.ID, summary{Name: r.Name})
@@ -232,6 +233,7 @@ func (b *DeleteRule) apply(x *txn) Reply {
 	}
 	r := *old
 	r.Definition, r.Earlier, r.Deleted, r.Updated, r.Version = nil, nil, x.next.now, x.next.now, x.next.index
+	x.retainRule(old, &r)
 	x.next.putRule(old, &r)
 	x.record("validation_rule.deleted", r.Project, r.ID, summary{Name: r.Name})
 	return x.done(r.ID, r.Ordinal)

@@ -33,6 +33,7 @@ const (
 	frameRule      = 10
 	frameDocument  = 11
 	frameSoftFence = 12
+	frameRetained  = 13
 	frameEnd       = 255
 )
 
@@ -79,6 +80,7 @@ func (f *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	writeTable(out, frameRule, r.rules)
 	writeTable(out, frameDocument, r.documents)
 	writeTable(out, frameSoftFence, r.softFences)
+	writeTable(out, frameRetained, r.retained)
 	out.frame(frameEnd, snapshotEnd{Frames: out.frames})
 	if out.err == nil {
 		out.err = out.w.Flush()
@@ -231,6 +233,8 @@ func (r *root) readObject(kind byte, payload []byte) error {
 		return readInto(payload, func(f *Fence) { r.fences = r.fences.put(f.target(), f) })
 	case frameSoftFence:
 		return readInto(payload, r.putSoftFence)
+	case frameRetained:
+		return r.readRetainedPage(payload)
 	case frameReceipt:
 		return readInto(payload, r.putReceipt)
 	case frameRecord:

@@ -20,6 +20,9 @@ type root struct {
 	rules     tree[ValidationRule] // with tombstones
 	documents tree[Document]
 
+	retained      tree[retainedPage] // superseded versions, by kind, bucket and number
+	retainedBytes int64              // their size, which is not part of bytes
+
 	fences     tree[Fence]     // pending raises, by scope and ordinal
 	softFences tree[softFence] // by project
 	journal    tree[Record]    // by seq
@@ -74,7 +77,7 @@ type anyTree interface {
 // trees must list every tree; an omitted one is never initialized.
 func (r *root) trees() []anyTree {
 	return []anyTree{
-		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal,
+		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal, &r.retained,
 		&r.receipts, &r.expiries, &r.mintedExpiries,
 		&r.projectNames, &r.projectIDs, &r.appIDs, &r.keyIDs, &r.projectKeys,
 		&r.campaignNames, &r.campaignIDs, &r.liveCampaigns, &r.campaignCount,

@@ -24,6 +24,7 @@ type collector struct {
 	bloomKeys, filterFill, filterRate             *prometheus.Desc
 	lag, queue                                    *prometheus.Desc
 	diskFree, diskMark, fences, jobs, catalog     *prometheus.Desc
+	retained                                      *prometheus.Desc
 	clock, timeAhead, timeLeapt                   *prometheus.Desc
 	history                                       historyDescs
 	health                                        healthDescs
@@ -59,10 +60,11 @@ func newCollector(e *Engine) *collector {
 			"Seconds by which replicated time, which governs expiration and reservations, is ahead of this node's clock."),
 		timeLeapt: desc("engine", "replicated_time_leapt_seconds",
 			"Seconds by which replicated time advanced at startup."),
-		catalog: desc("catalog", "state_bytes", "Bytes of catalog state (approximate)."),
-		history: describeHistory(desc),
-		health:  describeHealth(desc),
-		cluster: describeCluster(desc),
+		catalog:  desc("catalog", "state_bytes", "Bytes of catalog state (approximate)."),
+		retained: desc("catalog", "retained_bytes", "Bytes of superseded rules, tiers and settings that are kept for refunds."),
+		history:  describeHistory(desc),
+		health:   describeHealth(desc),
+		cluster:  describeCluster(desc),
 	}
 }
 
@@ -82,7 +84,7 @@ func (c *collector) close() {
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{c.codes, c.records, c.logical, c.live, c.budget, c.tables, c.bloomKeys,
-		c.filterFill, c.filterRate, c.lag, c.queue, c.diskFree, c.diskMark, c.fences, c.jobs, c.catalog, c.clock, c.timeAhead, c.timeLeapt} {
+		c.filterFill, c.filterRate, c.lag, c.queue, c.diskFree, c.diskMark, c.fences, c.jobs, c.catalog, c.retained, c.clock, c.timeAhead, c.timeLeapt} {
 		ch <- d
 	}
 	c.history.describe(ch)
@@ -125,6 +127,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	gauge(c.fences, float64(len(v.PendingFences())))
 	gauge(c.jobs, float64(len(v.ActiveJobs())))
 	gauge(c.catalog, float64(v.Bytes()))
+	gauge(c.retained, float64(v.RetainedBytes()))
 	c.health.collect(ch, gauge, c.e, v, &host)
 }
 
