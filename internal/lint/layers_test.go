@@ -27,7 +27,7 @@ var layers = [][]string{
 	{"engine/internal/node", "engine/internal/productindex"},
 	{"engine/internal/domain"},
 	{"engine/internal/ledger", "engine/internal/render", "engine/internal/offerindex"},
-	{"engine/internal/lists"},
+	{"engine/internal/lists", "engine/internal/saleterms"},
 	{"engine/internal/customers"},
 	{"engine/internal/orderstate"},
 	{"engine/internal/redemption"},

@@ -228,7 +228,11 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
+	meets, err := r.rules()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: meets}
 	sale.CardsLast = orderstate.PaysCardsLast(s)
 	back, decline := sale.Refund(units, r.Req.Rest, policy)
 	switch decline {

@@ -3,66 +3,109 @@ package orders
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/shard"
 )
 
 // A RECOMPUTE return checks the codes' validation rules against the remaining items, so a discount
-// is lost if the order falls below its minimum. Only conditions on the order are checked again.
-// Rules apply as they were at the sale; later changes and assignments are ignored.
+// is lost if the order falls below its minimum. Only conditions on the order are checked again, with
+// the rules, products and collections of the sale.
+
+// returnTerms are the terms of the sale that a return belongs to.
+type returnTerms struct {
+	*saleterms.Terms
+
+	cart   *saleterms.Cart
+	offers []*saleterms.Offer // by step; nil if its rules are not checked again
+}
 
 // rules returns that check, or nil if no eligible discount has rules.
-func (r *ItemReturn) rules() func(step int, remaining *promo.Goods) bool {
-	s := r.Sold
-	if policyOf(r.Req) != promo.Recompute || !slices.ContainsFunc(s.Steps, func(st promo.Step) bool { return st.Discount != nil && st.Discount.OfGoods }) {
-		return nil
+func (r *ItemReturn) rules() (func(step int, remaining *promo.Goods) bool, error) {
+	if policyOf(r.Req) != promo.Recompute || !r.Sold.HasOrder {
+		return nil, nil
 	}
-	q := r.originalCheckout()
-	defer q.Release()
-	parts := make([]*redemption.Part, len(s.Children))
-	some := false
-	for i := range s.Children {
-		if d := s.Steps[i].Discount; d != nil && d.OfGoods && !s.Children[i].PaysWithPoints() {
-			parts[i] = &redemption.Part{Redeemable: *q.LoadCodeAsOf(&s.Children[i])}
-			some = some || len(parts[i].Rules) > 0
-		}
+
+	terms, err := r.loadTerms()
+	if err != nil {
+		return nil, err
 	}
-	if !some {
-		return nil
+
+	if !slices.ContainsFunc(terms.offers, func(o *saleterms.Offer) bool { return o != nil && len(o.Rules) > 0 }) {
+		return nil, nil
 	}
-	return func(step int, remaining *promo.Goods) bool {
-		return parts[step] == nil || r.meets(parts[step], remaining)
-	}
+
+	return terms.meets, nil
 }
 
-// originalCheckout returns the request of the sale, as of the time of the sale.
-func (r *ItemReturn) originalCheckout() *redemption.Checkout {
-	co := r.Service.redemption.NewCheckout(r.Call, &wire.RedeemRequest{Order: r.Sold.AsRequest()})
-	co.UseView(r.Service.core.Catalog.View())
-	co.Group, co.Now = r.Group, r.Sold.Parent.Stamp
-	return co
+func (t *returnTerms) meets(step int, remaining *promo.Goods) bool {
+	return t.offers[step] == nil || t.cart.Meets(t.offers[step], remaining)
 }
 
-// meets checks a code's rules against the remaining items.
-func (r *ItemReturn) meets(p *redemption.Part, remaining *promo.Goods) bool {
-	co := r.originalCheckout()
-	defer co.Release()
-	q := redemption.NewEvaluation(&co.Input)
-	defer q.Release()
-	q.PurchasedOnly = true
-	q.AttachProducts()
-	for i := range remaining.Items {
-		remaining.Items[i].Known = q.Cart.Order.Items[i].Known
+// loadTerms reads the terms of r.Sold, which must have an order.
+func (r *ItemReturn) loadTerms() (*returnTerms, error) {
+	sale, view := r.Sold, r.Service.core.Catalog.View()
+	source := saleterms.Catalog{Domain: r.Service.domain, View: view, Project: view.Project(sale.Parent.Project)}
+
+	terms, err := saleterms.Read(source, r.soldRequests(), nil)
+	if err != nil {
+		return nil, err
 	}
-	for i := range p.Rules {
-		req := promo.RuleRequest{Order: q.Order, Items: remaining.Items, Amount: remaining.Amount, InitialAmount: remaining.Amount, TotalAmount: remaining.Left,
-			Now: q.Now, Zone: q.ZoneOf(p.Campaign), UTCBounds: r.Service.core.IsLegacy(q.Project), Context: &redemption.RuleContext{Ev: q, P: p}, OfGoods: true, OrderAlone: true,
-			Currency: q.Cart.Currency}
-		if decline, _ := p.Rules[i].Rules.Check(&req); decline != coupon.OK {
-			return false
+
+	offers := make([]*saleterms.Offer, len(sale.Children))
+
+	for i := range sale.Children {
+		rec, discount := &sale.Children[i], sale.Steps[i].Discount
+		if discount == nil || !discount.OfGoods || rec.PaysWithPoints() {
+			continue
+		}
+
+		if offers[i], err = r.offerOf(source, terms, rec); err != nil {
+			return nil, err
 		}
 	}
-	return true
+
+	return &returnTerms{terms, terms.Cart(sale.AsRequest(), sale.Parent.Stamp), offers}, nil
+}
+
+// soldRequests returns the requests that r.Sold consists of, oldest first.
+func (r *ItemReturn) soldRequests() (requests []*render.StoredOrder) {
+	if !r.Sold.IsJoined {
+		return []*render.StoredOrder{r.Sold}
+	}
+
+	isCovered := func(rec shard.Record) bool { return r.Sold.IndexOf(rec.ID) >= 0 }
+
+	for _, request := range r.joined {
+		if request.IsActiveEmptySelection() || slices.ContainsFunc(request.Children, isCovered) {
+			requests = append(requests, request.StoredOrder)
+		}
+	}
+
+	return requests
+}
+
+// offerOf returns the recorded terms of a redemption, or else infers them.
+func (r *ItemReturn) offerOf(source saleterms.Catalog, terms *saleterms.Terms, rec *shard.Record) (*saleterms.Offer, error) {
+	if offer := terms.Of(rec); offer != nil {
+		return offer, nil
+	}
+
+	_, since, err := orderstate.OriginalRedemption(r.Group, rec)
+	if err != nil {
+		return nil, err
+	}
+
+	var code shard.Look
+	r.Group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &code)
+
+	var own *domain.CompiledTerms
+	if d := r.Service.render.TermsOf(source.View, source.Project, code.View.Code); d != nil {
+		own, _ = r.Service.domain.Terms.Of(d) // nil if a newer version wrote them
+	}
+
+	return terms.Infer(source.View.Campaign(code.View.Campaign), own, since), nil
 }

@@ -29,6 +29,7 @@ type tierSelection struct {
 
 	missingAmount int64 // see measureNearMisses
 	unreserved    bool  // the request's session does not hold it
+	lacksGifts    bool  // all of its gifts are unavailable
 
 	unheld units.Set // the old units of a changed order that it did not discount; see holding
 }

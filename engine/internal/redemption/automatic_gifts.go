@@ -81,7 +81,7 @@ func (ev *Evaluation) withholdGifts(p *Part) {
 	case len(withoutGifts(p.discount, missing).Units) > 0:
 		p.discount, offer.Discount = withoutGifts(p.discount, missing), withoutGifts(offer.Discount, missing)
 	default:
-		offer.Discount, p.selection.lost = nil, wire.LostNoEffect
+		offer.Discount, p.selection.lost, p.selection.lacksGifts = nil, wire.LostNoEffect, true
 	}
 }
 

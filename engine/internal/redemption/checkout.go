@@ -150,6 +150,9 @@ func (co *Checkout) evaluateInput(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := co.recordTerms(ctx); err != nil {
+		return err
+	}
 	return co.checkHistory()
 }
 

@@ -125,6 +125,7 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 			ev.buf.details = ev.withAllocation(p.use.Details, ev.lastStep())
 			p.use.Details = ev.buf.details
 		}
+		p.use.Details = ev.withTerms(p.use.Details)
 	} else if err := ev.recordSteps(q); err != nil {
 		return nil, err
 	}
@@ -145,7 +146,7 @@ func (ev *Evaluation) recordSteps(q *shard.Order) error {
 		return core.Declined(ev.Call, decline, "")
 	}
 	q.Details = ev.withChange(ev.withResponseOrder(ev.withPriorDeduction(ev.appendOmitted(ev.encodeDetails(&ev.Cart.Undiscounted)))))
-	q.Details = ev.withSelection(q.Details)
+	q.Details = ev.withTerms(ev.withSelection(q.Details))
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
 		if p.isUnreserved() {

@@ -99,5 +99,5 @@ func (svc *Service) IsMerchandise(project uint32, item *wire.OrderItem) bool {
 	v := svc.core.Catalog.View()
 	product := svc.domain.LineProduct(v, project, item)
 
-	return isMerchandise(v.Project(project), &product, item)
+	return domain.IsMerchandise(v.Project(project), &product, item)
 }

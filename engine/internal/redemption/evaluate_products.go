@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/internal/idfilter"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +16,8 @@ import (
 // resolvedLine is an order line as one evaluation sees it.
 type resolvedLine struct {
 	*productindex.Line
-	ev *Evaluation
+	ev   *Evaluation
+	sold *saleterms.Line // overrides the catalog; nil unless a change keeps the line
 }
 
 var _ promo.Known = (*resolvedLine)(nil)
@@ -26,7 +28,7 @@ func (svc *Service) ItemAt(project uint32, item *wire.OrderItem, at int64) promo
 	ev.Now = at
 
 	it := domain.ToItem(item)
-	it.Known = &resolvedLine{&ev.resolved.Lines[0], ev}
+	it.Known = &resolvedLine{Line: &ev.resolved.Lines[0], ev: ev}
 
 	return it
 }
@@ -34,16 +36,28 @@ func (svc *Service) ItemAt(project uint32, item *wire.OrderItem, at int64) promo
 // resolveLines looks up the order's products and fills in missing names, prices, metadata and IDs.
 func (ev *Evaluation) resolveLines() {
 	ev.Order, ev.lines, ev.freeUnits = ev.effectiveOrder(), ev.lines[:0], ev.freeUnits[:0]
-	if ev.Order == nil || len(ev.Order.Items) == 0 || !ev.hasCatalog() {
+	if ev.Order == nil {
+		return
+	}
+
+	if ev.replaces != nil {
+		ev.soldCart = ev.replaces.Terms.Cart(ev.Order, ev.Now)
+	}
+
+	hadCatalog := ev.soldCart != nil && ev.soldCart.HadCatalog()
+	if len(ev.Order.Items) == 0 || !hadCatalog && !ev.hasCatalog() {
 		return
 	}
 
 	ev.resolved = ev.resolveCart(ev.Order.Items)
 	for i := range ev.resolved.Lines {
-		ev.lines = append(ev.lines, resolvedLine{&ev.resolved.Lines[i], ev})
+		ev.lines = append(ev.lines, resolvedLine{&ev.resolved.Lines[i], ev, ev.soldLine(i)})
 	}
 
 	ev.Order = ev.completeOrder(ev.Order, ev.resolved)
+	if hadCatalog {
+		ev.Order = ev.soldCart.Restore(ev.Order)
+	}
 }
 
 // AttachProducts exposes the resolved products to rules and discounts. Gift cards do not count as
@@ -51,20 +65,36 @@ func (ev *Evaluation) resolveLines() {
 func (ev *Evaluation) AttachProducts() {
 	for i := range ev.lines {
 		it := &ev.Cart.Order.Items[i]
-		it.Known, it.Role = &ev.lines[i], roleOf(ev.Project, &ev.lines[i].Item, it.Role)
+		it.Known, it.Role = &ev.lines[i], domain.RoleOfProduct(ev.Project, &ev.lines[i].Item, it.Role)
+	}
+
+	if ev.soldCart != nil {
+		ev.restoreRoles()
 	}
 }
 
 // In satisfies promo.Known.
 func (k *resolvedLine) In(collection string) promo.Answer {
-	ev := k.ev
-	ev.resolved.SetTime(ev.Now)
+	return k.inCollection(collection, k.ev.PurchasedOnly)
+}
 
-	return k.Line.In(collection, ev.PurchasedOnly)
+func (k *resolvedLine) inCollection(name string, asPurchased bool) promo.Answer {
+	if k.sold != nil {
+		return k.sold.InCollection(name, asPurchased)
+	}
+
+	k.ev.resolved.SetTime(k.ev.Now)
+
+	return k.Line.In(name, asPurchased)
 }
 
 // AddNames lets package promo rule out most lines without calling In or Is.
 func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
+	if k.sold != nil {
+		*to = idfilter.Full()
+		return
+	}
+
 	k.ev.resolved.SetTime(k.ev.Now)
 	k.Line.AddNames(to, collections)
 }
@@ -78,7 +108,7 @@ func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *producti
 
 // Is satisfies promo.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
-	return k.Line.Is(sku, id)
+	return k.Line.Is(sku, id) || k.sold != nil && k.sold.Is(sku, id)
 }
 
 // inCollection tests a line against a collection, named by ID or name. known is false if that does
@@ -91,16 +121,6 @@ func (ev *Evaluation) inCollection(collection string, line int) (in, known bool)
 	}
 	a := it.Known.In(collection)
 	return a == promo.Yes, a != promo.Unknown
-}
-
-// isCollection reports whether text names a current or former collection. Products and SKUs take
-// precedence.
-func (in *Input) isCollection(text string) bool {
-	is := func(kind catalog.DocumentKind) bool {
-		_, ok := in.View.DocumentByRef(in.Project.Ordinal, kind, text)
-		return ok
-	}
-	return in.View.HasDocuments() && (is(catalog.DocumentCollection) || is(catalog.DocumentFormer)) && !is(catalog.DocumentProduct) && !is(catalog.DocumentSKU)
 }
 
 func (ev *Evaluation) productOf(line int) (metadata wire.Raw, price int64, priced bool) {

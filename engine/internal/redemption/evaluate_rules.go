@@ -85,7 +85,10 @@ func (ev *Evaluation) CaptureOrder(p *Part) {
 	readsOrder := func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.ReadsOrder() }
 	isPreliminary := ev.screening || p.quoted != nil // explanations read the last capture of the others
 
-	if len(p.Rules) == 0 || isPreliminary && !slices.ContainsFunc(p.Rules, readsOrder) {
+	hasRules := len(p.Rules) > 0 && (!isPreliminary || slices.ContainsFunc(p.Rules, readsOrder))
+	hadRules := p.sold() != nil && len(p.sold().Rules) > 0
+
+	if !hasRules && !hadRules {
 		return
 	}
 	result := ev.Stack.Result()
@@ -138,9 +141,17 @@ func (ev *Evaluation) evaluateRules(p *Part) {
 }
 
 func (ev *Evaluation) RuleRequest(p *Part, rule *PartRule) promo.RuleRequest {
+	q := ev.orderRequest(p)
+	q.Room = ev.ruleCapacity(p, rule)
+
+	return q
+}
+
+// orderRequest is RuleRequest without the limits of a rule.
+func (ev *Evaluation) orderRequest(p *Part) promo.RuleRequest {
 	q := promo.RuleRequest{Order: ev.Order, Items: ev.Cart.Order.Items, Metadata: ev.req.Metadata, Unpriced: ev.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
-		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.ZoneOf(p.Campaign), Context: &RuleContext{ev, p}, Room: ev.ruleCapacity(p, rule), AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
+		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.ZoneOf(p.Campaign), Context: &RuleContext{ev, p}, AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
 		UTCBounds: ev.Service.core.IsLegacy(ev.Project), AnySale: ev.assume.AnyChannel, FirstOrder: ev.assume.FirstOrder, HideCustomer: core.AsShopper(ev.Call) != nil || !ev.Call.Caller.May(staff.Customers, staff.Read)}
 	if ev.priced == coupon.OK {
 		q.Currency = ev.Cart.Currency
@@ -199,7 +210,9 @@ func (k *RuleContext) InCollection(collection string, line int) (in, known bool)
 }
 
 // IsCollection reports whether a text names a collection, and no product or SKU.
-func (k *RuleContext) IsCollection(text string) bool { return k.Ev.isCollection(text) }
+func (k *RuleContext) IsCollection(text string) bool {
+	return domain.IsCollection(k.Ev.View, k.Ev.Project.Ordinal, text)
+}
 
 // Product returns the catalog data of a line's product.
 func (k *RuleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,6 +30,10 @@ type evaluationState struct {
 	sessionLimit  *shard.Check     // set if the customer has too many reservations
 	brokenQuote   *Part            // a code of the session's quote that is now declined
 
+	soldCart     *saleterms.Cart // in an order change: the lines as the terms of the sale see them
+	saleTerms    []byte          // the encoded saleterms.Record of this request, if it has one
+	followsQuote bool            // the result and its terms are those of the session's quote
+
 	screening         bool // codes are checked without being applied
 	omittedPromotions int  // see selection.Result.Omitted
 }
@@ -48,6 +53,7 @@ type evaluationBuffers struct {
 	pendingUsage map[coupon.Hash]int64 // usage of each limit by the codes applied so far
 
 	selection selectionBuffers
+	termsBuf  termsBuffers
 
 	body shard.Order // of the command
 	buf  struct {
@@ -104,7 +110,7 @@ func (p *Part) copyFrom(code *Redeemable) {
 
 // Release returns ev to its pool.
 func (ev *Evaluation) Release() {
-	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details)+cap(ev.buf.quote) > pooledBytesMax {
+	if len(ev.Parts) > pooledCodesMax || cap(ev.buf.items)+cap(ev.buf.details)+cap(ev.buf.quote)+cap(ev.termsBuf.encoded) > pooledBytesMax {
 		return
 	}
 	for i := range ev.Parts {

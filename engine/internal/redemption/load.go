@@ -34,7 +34,8 @@ type loader struct {
 	consistent bool   // no entry was applied while the codes were read
 	Confirmed  bool   // the request has passed the barrier, or allows stale reads
 
-	viewsTimedOut bool // the request has waited for the views in vain
+	retainsVersions bool // the catalog keeps the versions of View once they are superseded
+	viewsTimedOut   bool // the request has waited for the views in vain
 }
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
@@ -84,6 +85,7 @@ func (ld *loader) resolve(role string) error {
 // loadCatalog moves to the current catalog version, in which the caller's rights, the project's
 // settings or a promotion stack may have changed.
 func (ld *loader) loadCatalog() error {
+	ld.retainsVersions = ld.Service.core.CatLog.ActiveVersion() >= catalog.Format6 // before the view
 	v := ld.Service.core.Catalog.View()
 	if v != ld.speculation.view { // the command's catalog index must also cover what begin has read
 		ld.endSpeculation()
@@ -209,25 +211,33 @@ func (ld *loader) loadCodes() {
 	}
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		p.Ref.Query.Clock = clock // for point expiration
-		// The customer may have been created or resolved since the last read.
-		p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
-		p.Ref.Lookup(p.Look)
+		ld.lookUpCode(p, clock)
 		ld.Now = max(ld.Now, p.Look.Now)
 	}
 	ld.Now = cmp.Or(ld.SimulatedTime(), ld.Now)
 	for i := range ld.Codes {
-		p := &ld.Codes[i]
-		p.exists = p.loadFacts(ld)
-		ld.loadRules(p)
-		ld.loadDiscount(p)
-		ld.loadLimits(p)
-		ld.loadSubscription(p)
+		ld.loadOffer(&ld.Codes[i])
 	}
 	ld.loadReceipt()
 	if ld.session.reserves() && ld.Group != nil {
 		ld.openReservations = ld.verified().OpenReservations(ld.Customer.ID, ld.session.name)
 	}
+}
+
+func (ld *loader) lookUpCode(p *Redeemable, clock int64) {
+	p.Ref.Query.Clock = clock // for point expiration
+	// The customer may have been created or resolved since the last read.
+	p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
+	p.Ref.Lookup(p.Look)
+}
+
+// loadOffer reads the terms and counters of a code that has been looked up.
+func (ld *loader) loadOffer(p *Redeemable) {
+	p.exists = p.loadFacts(ld)
+	ld.loadRules(p)
+	ld.loadDiscount(p)
+	ld.loadLimits(p)
+	ld.loadSubscription(p)
 }
 
 // alignLogs returns errReload once the catalog has caught up with the codes, or their fences with the

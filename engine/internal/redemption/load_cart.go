@@ -3,12 +3,10 @@ package redemption
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -79,7 +77,7 @@ func (in *Input) resolveCart(items []wire.OrderItem) *resolvedCart {
 	if index.HasCollections() {
 		for i := range cart.Lines {
 			line := &cart.Lines[i]
-			line.IsMerchandise = isMerchandise(in.Project, &line.Item, line.Requested)
+			line.IsMerchandise = domain.IsMerchandise(in.Project, &line.Item, line.Requested)
 		}
 	}
 
@@ -127,35 +125,4 @@ func (in *Input) completeOrder(order *wire.Order, cart *resolvedCart) *wire.Orde
 	}
 
 	return completed
-}
-
-// isMerchandise excludes shipping, fees and gift cards.
-func isMerchandise(p *catalog.Project, product *productindex.Item, line *wire.OrderItem) bool {
-	it := promo.Item{SourceID: line.SourceID}
-	it.ProductID, it.SKUID = productindex.IDsOf(line)
-	it.Role = roleOf(p, product, domain.RoleOf(p, &it))
-
-	return it.IsGoods()
-}
-
-// roleOf refines a line's role by its product, since a register may send Scrip's ID where the project
-// lists the source ID.
-func roleOf(p *catalog.Project, product *productindex.Item, requested promo.Role) promo.Role {
-	switch {
-	case product.IsCard():
-		return promo.RoleFee
-	case requested != promo.RoleGoods:
-		return requested
-	}
-
-	var known promo.Item
-	if product.Product != nil {
-		known.ProductID = product.Product.Key
-	}
-
-	if product.Sku != nil {
-		known.SKUID = product.Sku.Key
-	}
-
-	return domain.RoleOf(p, &known)
 }

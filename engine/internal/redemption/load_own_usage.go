@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -135,7 +136,7 @@ func (co *Checkout) quoteInput(ctx context.Context) (Action, error) {
 	own, err := co.excludeOwnUsage(ctx)
 	if own && err == nil {
 		co.setEvaluation(evaluate(&co.Input))
-		err = co.checkHistory()
+		err = cmp.Or(co.recordTerms(ctx), co.checkHistory())
 	}
 	if err != nil {
 		return 0, err

@@ -165,6 +165,9 @@ var unassignedOwner = coupon.ID{Slot: coupon.Slots, Seq: 1}
 
 // category returns the tier's or code's category, or else the campaign's.
 func (p *Redeemable) category() string {
+	if p.sold() != nil {
+		return p.sold().Class.Category
+	}
 	if p.promotion != nil && p.promotion.Category != "" {
 		return p.promotion.Category
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -22,6 +23,7 @@ type priceQuote struct {
 	lines   int         // in the cart, before offers added any
 	inputs  []ruleInput // the values that rules read
 	codes   []quotedCode
+	terms   []byte // for the redemption to store; see Evaluation.saleTerms
 
 	omittedPromotions int
 }
@@ -83,18 +85,23 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 		return
 	}
 
-	// A request that repeats a code of its order is replayed or changes the order, and uses no quote.
-	repeatsCode := slices.ContainsFunc(ev.chosen, func(p *Part) bool { return p.own.active })
-
-	if ev.session.paying && !ev.session.multiCapture && ev.Cart.Order.ByUnit && !repeatsCode {
+	if ev.storesQuote() {
 		ev.buf.quote = ev.newQuote().append(ev.buf.quote[:0])
 		q.Quote = ev.buf.quote
 	}
 }
 
+// storesQuote reports whether the request is a reservation that fixes its price.
+func (ev *Evaluation) storesQuote() bool {
+	isPaying := ev.reservesPromotions() && !ev.session.multiCapture
+
+	// A request that repeats a code of its order is replayed or changes the order, and uses no quote.
+	return isPaying && ev.Cart.Order.ByUnit && !slices.ContainsFunc(ev.chosen, func(p *Part) bool { return p.own.active })
+}
+
 func (ev *Evaluation) newQuote() *priceQuote {
 	quote := &priceQuote{at: ev.Now, lines: len(ev.Cart.Order.Items), inputs: ev.ruleInputs(), omittedPromotions: ev.omittedPromotions}
-	quote.binding = ev.binding(quote.inputs)
+	quote.binding, quote.terms = ev.binding(quote.inputs), ev.saleTerms
 	quote.codes = make([]quotedCode, 0, len(ev.sorted))
 
 	for _, p := range ev.sorted {
@@ -134,6 +141,7 @@ func evaluateQuoted(in *Input) *Evaluation {
 	}
 
 	ev.Cart.Order.ByUnit, ev.omittedPromotions = true, quote.omittedPromotions
+	ev.followsQuote, ev.saleTerms = true, quote.terms
 
 	for i := range quote.codes {
 		p := ev.quotedPart(&quote.codes[i])
@@ -206,7 +214,7 @@ func (ev *Evaluation) historyRules(p *Part) (rules []PartRule) {
 	}
 
 	for _, rule := range p.Rules {
-		quoted := p.ruleAsOf(ev.Service, &rule, ev.fixedPrice.at)
+		quoted, _ := ev.Service.Rules.Of(saleterms.RuleAsOf(rule.ValidationRule, p.Campaign, p.terms, ev.fixedPrice.at))
 		if quoted == nil || !quoted.ReadsHistory() {
 			continue
 		}

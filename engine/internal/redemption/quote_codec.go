@@ -15,6 +15,7 @@ import (
 //	version u8 = 1, time, binding, lines, omitted promotions
 //	inputs: count, then object, key
 //	codes:  count, then index, response index, tier, skip key, outcome, units, points, step, allocation
+//	terms:  only if there are any, which needs format 6
 //
 // The step and its allocation are empty for a code without a discount.
 const quoteVersion = 1
@@ -44,6 +45,10 @@ func (q *priceQuote) append(dst []byte) []byte {
 		dst = appendText(appendText(dst, code.tier), code.skip)
 		dst = appendNumbers(dst, uint64(code.decline), uint64(code.units), uint64(code.points))
 		dst = appendText(appendText(dst, step), allocation)
+	}
+
+	if len(q.terms) > 0 {
+		dst = appendText(dst, q.terms)
 	}
 
 	return dst
@@ -87,6 +92,10 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 		}
 
 		q.codes = append(q.codes, code)
+	}
+
+	if r.Len() > 0 {
+		q.terms = text()
 	}
 
 	if !r.Ok() {

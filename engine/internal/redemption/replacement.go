@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -23,6 +24,7 @@ type Replacement struct {
 	Order    *orderstate.ShopOrder
 	Group    *core.ShardGroup
 	Requests []*orderstate.OrderRequest // all on the order, oldest first
+	Terms    *saleterms.Terms
 
 	// Held is the order before the change. The caller sets it before Price.
 	Held *Held
@@ -43,7 +45,21 @@ type Replacement struct {
 func (svc *Service) LoadReplacement(c *core.Call, p *catalog.Project, order *orderstate.ShopOrder, req *wire.OrderChange) (*Replacement, error) {
 	rep := &Replacement{Request: req, Project: p, Order: order, service: svc, call: c}
 
-	return rep, rep.loadActive(svc, c)
+	if err := rep.loadActive(svc, c); err != nil {
+		return rep, err
+	}
+
+	terms, err := svc.readTerms(p.Ordinal, rep.Requests)
+	if err != nil {
+		return rep, domain.HistoryError(c, err)
+	}
+
+	rep.Terms = terms
+	for i := range rep.previous {
+		rep.previous[i].terms = terms.Of(&rep.previous[i].rec)
+	}
+
+	return rep, nil
 }
 
 // SetIdentity anchors the idempotency key to the order instead of its codes.
@@ -85,12 +101,13 @@ func (rep *Replacement) Originals() (ids []coupon.ID) {
 
 type activeRedemption struct {
 	rec         shard.Record
-	first       coupon.ID       // the code's original redemption on this order
-	since       int64           // time of first
-	discount    *promo.Discount // original terms; nil for cards or if not stored
-	remaining   int64           // credits or discount not rolled back
-	points      int64           // still spent for remaining, in a payment with points
-	units       int64           // see HeldUnits
+	first       coupon.ID        // the code's original redemption on this order
+	since       int64            // time of first
+	terms       *saleterms.Offer // nil unless they were recorded
+	discount    *promo.Discount  // original terms; nil for cards or if not stored
+	remaining   int64            // credits or discount not rolled back
+	points      int64            // still spent for remaining, in a payment with points
+	units       int64            // see HeldUnits
 	lines       []lineDiscount
 	countsOrder bool // a limit counts the order amount, so budgets are checked again
 	capped      bool // the original terms are unknown, so the amount cannot grow

@@ -33,7 +33,13 @@ type stackedCode struct {
 
 func (p *Redeemable) stackedCode() stackedCode {
 	discount := p.paymentRank() == 0
-	return stackedCode{p.category(), discount, discount && p.Campaign != nil && p.Campaign.Exclusive, p.automatic || p.reported}
+
+	exclusive := p.Campaign != nil && p.Campaign.Exclusive
+	if p.sold() != nil {
+		exclusive = p.sold().Class.Exclusive
+	}
+
+	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported}
 }
 
 // loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.

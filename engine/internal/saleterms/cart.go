@@ -1,0 +1,233 @@
+package saleterms
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Cart is a list of order lines as the terms of a sale see them. A line that was sold has the
+// collections and product data of that time, as far as the terms mention them. Everything else comes
+// from today's catalog. It is not safe for concurrent use.
+type Cart struct {
+	Lines []Line
+
+	terms  *Terms
+	order  *wire.Order // as requested
+	asSold wire.Order  // without the catalog's metadata on sold lines
+	priced domain.Cart
+	today  productindex.Cart
+}
+
+// Line is a line of a Cart.
+type Line struct {
+	cart  *Cart
+	today *productindex.Line
+	sold  []soldLine // empty for a new line
+	facts LineFacts  // see Facts
+}
+
+// Cart matches the lines of an order with those that were sold. now is the time at which today's
+// collections are evaluated, in Unix milliseconds.
+func (t *Terms) Cart(order *wire.Order, now int64) *Cart {
+	svc, project := t.catalog.Domain, t.catalog.Project
+
+	c := &Cart{Lines: make([]Line, len(order.Items)), terms: t, order: order, asSold: *order}
+	c.asSold.Items = slices.Clone(order.Items)
+	c.priced.Fill(project, order)
+
+	items := slices.Clone(order.Items)
+	c.today.Resolve(svc.ProductIndexes.At(t.catalog.View, project.Ordinal), items, svc.CalendarOf(project))
+	c.today.SetTime(now)
+
+	for i := range c.Lines {
+		today := &c.today.Lines[i]
+		today.IsMerchandise = domain.IsMerchandise(project, &today.Item, &items[i])
+		today.FillPrice(project, &items[i], c.priced.Currency.String())
+
+		c.Lines[i] = Line{cart: c, today: today, sold: t.match(today, i)}
+	}
+
+	for i := range c.Lines {
+		c.Lines[i].inheritFacts()
+		c.Lines[i].dropCopiedMetadata(&c.asSold.Items[i])
+	}
+
+	return c
+}
+
+// Attach exposes the cart's products to discounts and rules. items are parallel to its lines.
+func (c *Cart) Attach(items []promo.Item) {
+	for i := range min(len(items), len(c.Lines)) {
+		items[i].Known = &c.Lines[i]
+	}
+}
+
+// HadCatalog reports whether any line is known by more than its own IDs.
+func (c *Cart) HadCatalog() bool {
+	hadProduct := func(l Line) bool { return l.facts.Product.ID != "" || l.facts.Exchanged != Identity{} }
+
+	return len(c.terms.mentions.Collections) > 0 || slices.ContainsFunc(c.Lines, hadProduct)
+}
+
+// Restore returns a copy of the cart's order, as completed from today's catalog, in which the sold lines
+// have the IDs that they got from the catalog of the sale. Stored discounts refer to those.
+func (c *Cart) Restore(completed *wire.Order) *wire.Order {
+	order := *completed
+	order.Items = slices.Clone(order.Items)
+
+	for i := range order.Items {
+		line, item := &c.Lines[i], &order.Items[i]
+
+		facts, _ := line.Facts()
+		productID, skuID := productindex.IDsOf(line.today.Requested)
+
+		if facts.Product.ID != "" && facts.Product.ID != IdentityOf(line.today.Product).ID {
+			item.ProductID = cmp.Or(productID, facts.Product.ID)
+		}
+
+		if facts.SKU.ID != "" && facts.SKU.ID != IdentityOf(line.today.Sku).ID {
+			item.SKUID = cmp.Or(skuID, facts.SKU.ID)
+		}
+	}
+
+	return &order
+}
+
+// WasSold reports whether the line continues one with recorded facts.
+func (l *Line) WasSold() bool { return len(l.sold) > 0 }
+
+// Facts returns what the catalog contributed to the line when it was sold. ok is false for a new line.
+// The result has no Metadata and Price; see Product.
+func (l *Line) Facts() (facts LineFacts, ok bool) { return l.facts, l.WasSold() }
+
+// inheritFacts sets l.facts, once all lines are matched.
+func (l *Line) inheritFacts() {
+	if !l.WasSold() {
+		return
+	}
+
+	sold := l.sold[0]
+	before := sold.facts()
+
+	l.facts = *before
+	l.facts.Metadata, l.facts.Price = nil, wire.Opt[int64]{}
+
+	if sold.likeness != variant {
+		return
+	}
+
+	l.facts.SKU, l.facts.OwnsSKUMetadata = IdentityOf(l.today.Sku), len(l.today.Requested.SKU.Metadata) > 0
+	l.facts.Exchanged = Identity{}
+
+	// A size that is bought besides the sold one gets no offer that names that one.
+	if item := domain.ToItem(&sold.items[sold.position]); l.cart.keptUnits(sold) < item.Quantity {
+		l.facts.Exchanged = cmp.Or(before.Exchanged, before.SKU, Identity{item.SKUID, item.SourceID})
+	}
+}
+
+// keptUnits returns the cart's units of the same goods as a sold line.
+func (c *Cart) keptUnits(sold soldLine) (units int64) {
+	continues := func(s soldLine) bool {
+		return s.request == sold.request && s.position == sold.position && s.likeness > variant
+	}
+
+	for i := range c.Lines {
+		if slices.ContainsFunc(c.Lines[i].sold, continues) {
+			units += c.order.Items[i].Quantity.Or(1)
+		}
+	}
+
+	return units
+}
+
+func (l *Line) dropCopiedMetadata(item *wire.OrderItem) {
+	facts, wasSold := l.Facts()
+
+	if wasSold && !facts.OwnsProductMetadata {
+		item.Product.Metadata = nil
+	}
+
+	if wasSold && !facts.OwnsSKUMetadata {
+		item.SKU.Metadata = nil
+	}
+}
+
+// Is satisfies promo.Known.
+func (l *Line) Is(sku bool, id string) bool {
+	facts, wasSold := l.Facts()
+
+	switch {
+	case !wasSold:
+		return l.today.Is(sku, id)
+	case sku:
+		return facts.SKU.is(id) || facts.Exchanged.is(id)
+	}
+
+	// A target that is not marked as a SKU also matches a line's source ID.
+	return facts.Product.is(id) || id != "" && id == facts.Exchanged.SourceID
+}
+
+// In satisfies promo.Known, for discounts on purchased goods.
+func (l *Line) In(collection string) promo.Answer { return l.InCollection(collection, true) }
+
+// InCollection is productindex.Line.In as of the sale.
+func (l *Line) InCollection(name string, asPurchased bool) promo.Answer {
+	return l.inCollection(name, asPurchased, nil)
+}
+
+// inCollection prefers the answer of one request, since the catalog can change between two.
+func (l *Line) inCollection(name string, asPurchased bool, preferred *request) promo.Answer {
+	var answer promo.Answer
+
+	isRecorded := false
+
+	for _, sold := range l.sold {
+		m := sold.membership(name, asPurchased)
+		if m != nil && (!isRecorded || sold.request == preferred) {
+			answer, isRecorded = m.Lines[sold.position], true
+		}
+	}
+
+	if !isRecorded {
+		return l.today.In(name, asPurchased)
+	}
+
+	return answer
+}
+
+// membership returns a collection that r mentions, preferably with the same evaluation, or nil.
+func (r *Record) membership(name string, asPurchased bool) (found *Membership) {
+	for i := range r.Collections {
+		if m := &r.Collections[i]; m.Name == name && (found == nil || m.AsPurchased == asPurchased) {
+			found = m
+		}
+	}
+
+	return found
+}
+
+// Product returns some fields of the metadata of the line's product, and its unit price.
+func (l *Line) Product(fields []string) (metadata wire.Raw, price int64, priced bool) {
+	metadata = objectOf(fields, func(key string) wire.Raw {
+		for _, sold := range l.sold {
+			if slices.Contains(sold.Fields, key) {
+				return sold.facts().Metadata
+			}
+		}
+
+		return l.today.Metadata()
+	})
+
+	if len(l.sold) > 0 && l.sold[0].facts().Price.Set {
+		return metadata, l.sold[0].facts().Price.Value, true
+	}
+
+	price, priced = l.today.Price(l.cart.terms.catalog.Project, l.cart.priced.Currency.String())
+
+	return metadata, price, priced
+}

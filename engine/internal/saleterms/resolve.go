@@ -1,0 +1,110 @@
+package saleterms
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func (c Catalog) projectAt(index uint64) (*catalog.Project, error) {
+	if c.View.Index() < index {
+		return nil, fmt.Errorf("the catalog is at entry %d, before entry %d", c.View.Index(), index)
+	}
+
+	return c.View.ProjectAt(c.Project, index)
+}
+
+// resolve completes an offer from the versions that it refers to.
+func (c Catalog) resolve(o *Offer, currency string) error {
+	project, err := c.projectAt(o.Index)
+	if err != nil {
+		return err
+	}
+
+	o.Zone = c.Domain.ZoneOf(project, &catalog.Campaign{TimeZone: o.ZoneName})
+
+	for _, ref := range o.RuleRefs {
+		rules, err := compile(c.View.RuleAt(ref.Ordinal, o.Index))
+		if err != nil {
+			return fmt.Errorf("rule %d: %w", ref.Ordinal, err)
+		}
+
+		o.Rules = append(o.Rules, rules.Given(ref.Circumstances))
+	}
+
+	if !o.IsAlternative {
+		return nil
+	}
+
+	if err := c.resolveTier(o, project, currency); err != nil {
+		return fmt.Errorf("tier %d: %w", o.Tier, err)
+	}
+
+	return nil
+}
+
+func compile(definition []byte) (*promo.Rules, error) {
+	var rule domain.RuleDefinition
+	if err := json.Unmarshal(definition, &rule); err != nil {
+		return nil, err
+	}
+
+	return rule.Compile()
+}
+
+// resolveTier sets the fields of an alternative. It gets no discount if it has none in the currency.
+func (c Catalog) resolveTier(o *Offer, project *catalog.Project, currency string) error {
+	id, body := c.View.TierAt(o.Tier, o.Index)
+
+	var tier domain.TierBody
+	if err := json.Unmarshal(body, &tier); err != nil {
+		return err
+	}
+
+	o.TierID, o.Name = id, tier.Name
+
+	if len(o.Gifts) > 0 {
+		tier.Discount = o.Gifts
+	}
+
+	declared, _, err := promo.DecodeDiscount(tier.Discount)
+	if err != nil {
+		return err
+	}
+
+	for _, rules := range o.Rules {
+		if scope := rules.Scope(); scope != nil && declared.Kind != promo.Unit {
+			declared.Scopes = append(declared.Scopes, *scope)
+		}
+	}
+
+	discount, ok := inCurrency(&declared, project, currency)
+	if !ok {
+		return nil
+	}
+
+	once := domain.StackingRules(project).ProductsMode == wire.ProductsOnce
+	o.Discount = discount.WithUse(promo.Use{Benefit: declared.BenefitIn(o.Campaign), Once: once})
+
+	if o.Units != 0 {
+		o.Discount = o.Discount.AtMostUnits(o.Units)
+	}
+
+	return nil
+}
+
+func inCurrency(d *promo.Discount, project *catalog.Project, currency string) (*promo.Discount, bool) {
+	var cart domain.Cart
+	cart.Fill(project, &wire.Order{Currency: currency})
+
+	if !cart.IsForeign() && d.Currency == coupon.NoCurrency {
+		return d, true
+	}
+
+	return d.In(cart.Currency, cart.Home)
+}

@@ -1,0 +1,100 @@
+package saleterms
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Meets reports whether purchased goods meet an offer's conditions on the order. Their items are
+// parallel to the cart's lines.
+func (c *Cart) Meets(offer *Offer, goods *promo.Goods) bool {
+	return c.MeetsRequest(offer, promo.RuleRequest{
+		Items:         goods.Items,
+		Amount:        goods.Amount,
+		InitialAmount: goods.Amount,
+		TotalAmount:   goods.Left,
+		Currency:      c.priced.Currency,
+		OfGoods:       true,
+	})
+}
+
+// MeetsRequest is Meets for the items and amounts of q. The rest of q comes from the terms.
+func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
+	if len(offer.Rules) == 0 {
+		return true
+	}
+
+	source := c.terms.catalog
+	context := &ruleContext{cart: c, asPurchased: q.OfGoods}
+	q.Order = c.order
+
+	if offer.request != nil && len(offer.request.Lines) > 0 {
+		context.request, q.Order = offer.request, &c.asSold
+	}
+
+	q.Items = slices.Clone(q.Items)
+	c.Attach(q.Items)
+
+	q.Context, q.OrderAlone, q.Room = context, true, nil
+	q.Now, q.Zone, q.UTCBounds = offer.At, offer.Zone, source.Domain.CalendarOf(source.Project).UTCBounds
+
+	for _, rules := range offer.Rules {
+		if decline, _ := rules.Check(&q); decline != coupon.OK {
+			return false
+		}
+	}
+
+	return true
+}
+
+// ruleContext is a promo.RuleContext for conditions on the order. The customer is unknown to it.
+type ruleContext struct {
+	cart        *Cart
+	request     *request // of the offer; nil if that has no facts of lines
+	asPurchased bool
+}
+
+func (*ruleContext) Customer() (*wire.Customer, int64) { return nil, 0 }
+func (*ruleContext) Past() promo.Past                  { return promo.Past{} }
+func (*ruleContext) InSegment(string) (in, known bool) { return false, false }
+func (*ruleContext) IsHolder() bool                    { return false }
+
+func (k *ruleContext) InCollection(collection string, line int) (in, known bool) {
+	answer := k.cart.Lines[line].inCollection(collection, k.asPurchased, k.request)
+	if answer != promo.Unknown || k.request == nil {
+		return answer == promo.Yes, answer != promo.Unknown
+	}
+
+	// A line that was added after the collection was deleted is not in it. Leaving that unknown would
+	// void the rule for the lines that were sold.
+	m := k.request.membership(collection, k.asPurchased)
+	existed := m != nil && slices.ContainsFunc(m.Lines, func(a promo.Answer) bool { return a != promo.Unknown })
+
+	return false, existed
+}
+
+func (k *ruleContext) IsCollection(text string) bool {
+	if k.request == nil {
+		source := k.cart.terms.catalog
+		return domain.IsCollection(source.View, source.Project.Ordinal, text)
+	}
+
+	m := k.request.membership(text, k.asPurchased)
+
+	return m != nil && m.IsText
+}
+
+func (k *ruleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {
+	l := &k.cart.Lines[line]
+	if k.request != nil {
+		return l.Product(k.request.Fields)
+	}
+
+	_, price, priced = l.Product(nil)
+
+	return l.today.Metadata(), price, priced
+}
