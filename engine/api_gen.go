@@ -3097,6 +3097,17 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 	return node.RepairArchive(ctx, cfg)
 }
 
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
+func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.orderchange.ChangeOrder(ctx, c, ref, req, out)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
 // Order reads an order by its id or source id.
 func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalculated, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
@@ -3297,17 +3308,6 @@ func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*
 	}
 	r0, failure := e.redemption.BeyondLimit(ctx, c, q)
 	return r0, e.core.EndRequest(ctx, &c, failure)
-}
-
-// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
-// other orders in between. ref is an ID or source ID. It fills out on success.
-func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
-	ctx, failure := e.core.BeginRequest(ctx, &c)
-	if failure != nil {
-		return failure
-	}
-	failure = e.redemption.ChangeOrder(ctx, c, ref, req, out)
-	return e.core.EndRequest(ctx, &c, failure)
 }
 
 // EndSession releases all of a session's reservations. It succeeds even if there are none.

@@ -44,7 +44,7 @@ type Engine struct {
 	orderState    *orderstate.Service
 	redemption    *redemption.Service
 	qualification *qualification.Service
-	changes       *orderchange.Service
+	orderchange   *orderchange.Service
 	orders        *orders.Service
 	vouchers      *vouchers.Service
 	campaigns     *campaigns.Service
@@ -152,7 +152,7 @@ func newEngine(cfg Config) *Engine {
 	h := publications.New(b)
 	e.core, e.node, e.publications = b.Core, b.Node, h
 	e.domain, e.render, e.customers = b.Domain, b.Render, b.Customers
-	e.orderState, e.redemption, e.changes, e.orders = b.OrderState, b.Redemption, b.Changes, b.Orders
+	e.orderState, e.redemption, e.orderchange, e.orders = b.OrderState, b.Redemption, b.Changes, b.Orders
 	e.qualification = b.Qualification
 	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
 	e.loyalty = loyalty.New(b, h)
