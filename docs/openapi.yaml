@@ -8806,6 +8806,7 @@ components:
         object: {type: string, const: order_item, description: 'The type of this object.'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
         adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line, or an empty list. *Scrip extension.*'}
+        line: {type: integer, minimum: 0, description: 'In a stored order: the `line` by which a return names this item. It can differ from the position in `items`, and is absent if the item was not redeemed. Ignored if you send the order back. *Scrip extension.*'}
     Rollback:
       description: A full or partial reversal of a redemption. Also appears in redemption lists.
       type: object

@@ -1939,6 +1939,9 @@ func (v *OrderItemCalculated) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
+	if v.Line.Set {
+		b = appendOptInt(append(b, `,"line":`...), v.Line)
+	}
 	w.buf = closeObject(b, start)
 }
 

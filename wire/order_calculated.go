@@ -74,6 +74,9 @@ type OrderItemCalculated struct {
 	// Adjustments lists the item discounts of OrderCalculated.Offers. With
 	// Options.AutomaticPromotions every line has the list, even if it is empty. Scrip extension.
 	Adjustments []Adjustment `json:"adjustments,omitzero" none:"absent"`
+	// Line is the position by which a return names the item; see ReturnItem. Only a stored order has
+	// it, and requests ignore it. Scrip extension.
+	Line Opt[int64] `json:"line,omitzero"`
 }
 
 func (o *OrderCalculated) appendMinimal(w *writer) {

@@ -17,6 +17,12 @@ type Moment struct {
 
 func MomentOf(rec *shard.Record) Moment { return Moment{rec.Stamp, rec.Seq} }
 
+// Previous returns the last moment before the record.
+func (m Moment) Previous() Moment { return Moment{m.stamp, m.seq - 1} }
+
+// UnixMilli returns the time of the record.
+func (m Moment) UnixMilli() int64 { return m.stamp }
+
 func (m Moment) Compare(o Moment) int {
 	return cmp.Or(cmp.Compare(m.stamp, o.stamp), cmp.Compare(m.seq, o.seq))
 }

@@ -46,14 +46,23 @@ func (r *Records) ReturnOf(request *Request) *Return {
 
 // Redemption returns the redemption with an ID, or nil.
 func (r *Records) Redemption(id coupon.ID) *Redemption {
+	request, step := r.RequestOf(id)
+	if request == nil {
+		return nil
+	}
+
+	return &request.Redemptions[step]
+}
+
+// RequestOf returns the request of a redemption and its index there, or nil.
+func (r *Records) RequestOf(id coupon.ID) (*Request, int) {
 	for i := range r.Requests {
-		all := r.Requests[i].Redemptions
-		if k := slices.IndexFunc(all, func(one Redemption) bool { return one.ID == id }); k >= 0 {
-			return &all[k]
+		if step := slices.IndexFunc(r.Requests[i].Redemptions, func(one Redemption) bool { return one.ID == id }); step >= 0 {
+			return &r.Requests[i], step
 		}
 	}
 
-	return nil
+	return nil, None
 }
 
 // currentReturns leaves out the returns of requests that were rolled back before the order was placed
@@ -93,18 +102,24 @@ func (l *Ledger) chooseBasis() (basis int, isPriced bool) {
 		}
 	}
 
-	if basis == None {
-		return len(l.Requests) - 1, false
-	}
+	isPriced = basis != None
 
 	// Returns keep referring to a rolled-back request, and later requests have only the kept items.
 	for i := range l.Requests {
 		request := &l.Requests[i]
 
 		hasReturns := request.Order != nil && slices.Contains(l.Returns, request.Return)
-		if hasReturns && request.IsRolledBack() && !l.supersedes(&l.Requests[basis], request) {
-			return i, true
+		if !hasReturns || !request.IsRolledBack() {
+			continue
 		}
+
+		if !isPriced || !l.supersedes(&l.Requests[basis], request) {
+			return i, isPriced
+		}
+	}
+
+	if !isPriced {
+		return len(l.Requests) - 1, false
 	}
 
 	return basis, true

@@ -16,10 +16,8 @@ const None = -1
 type Ledger struct {
 	Records
 
-	// Basis is the index of the request that describes the order, or None without requests. Unless
-	// IsPriced is set, no redemption is active, and it is the newest request.
-	Basis    int
-	IsPriced bool
+	Basis    int  // the index of the request that describes the order, or None without requests
+	IsPriced bool // a redemption is active
 
 	// Items and Amount are the purchase before returns: as the shop wrote it, or else as redeemed.
 	Items  []wire.OrderItem
@@ -88,6 +86,14 @@ func (l *Ledger) WithLines(items []wire.OrderItem, amount int64) *Ledger {
 	return Fold(records)
 }
 
+// WithPaidSale returns the ledger with Records.PaidSale set.
+func (l *Ledger) WithPaidSale(sale *Sale) *Ledger {
+	records := l.Records
+	records.PaidSale = sale
+
+	return Fold(records)
+}
+
 // choosePurchase returns the order's lines and amount.
 func (l *Ledger) choosePurchase() ([]wire.OrderItem, int64) {
 	basis := new(Request)
@@ -130,6 +136,14 @@ func (w *Write) yieldsTo(request *Request) bool {
 // Kept returns the purchased units that were not returned. A line without a quantity is returned as
 // one unit.
 func (line *Line) Kept() int64 { return max(line.Purchased, 1) - line.Returned }
+
+// AsOrdered returns the line in request form, with an explicit quantity and amount.
+func (line *Line) AsOrdered() wire.OrderItem {
+	item := *line.Item
+	item.Quantity, item.Amount = wire.Some(line.Purchased), wire.Some(line.Cost)
+
+	return item
+}
 
 // WithGifts returns the line's units, their cost and its returned units, including the shown gifts.
 func (line *Line) WithGifts() (units, cost, returned int64) {

@@ -59,13 +59,13 @@ func (ly *Loyalty) requestedOrder(ctx context.Context, c *core.Call, req *wire.P
 	}
 	o = &earningOrder{requestCustomer: cmp.Or(req.Customer, new(wire.Customer))}
 	if ref := cmp.Or(input.ID, input.SourceID); ref != "" && !input.Amount.Set && len(input.Items) == 0 {
-		if o.shown, err = ly.orders.Order(ctx, *c, ref); err != nil {
+		if err := ly.readStoredGoods(ctx, c, o, ref); err != nil {
 			return nil, err
 		}
-		if req.Customer == nil {
-			o.requestCustomer.ID = string(o.shown.CustomerID)
+		if customer := o.Customer(); req.Customer == nil && customer != (coupon.ID{}) {
+			o.requestCustomer.ID = ly.domain.CustomerID(ly.domain.CanonicalCustomerID(customer))
 		}
-	} else if o.shown, err = ly.redemption.PriceOrder(ctx, *c, input); err != nil {
+	} else if err := ly.priceGoods(ctx, c, o, input); err != nil {
 		return nil, err
 	}
 	customer, err := ly.customers.IdentifyCustomer(c, domain.ProjectOf(c, ly.core.Catalog.View()), o.requestCustomer)
@@ -77,6 +77,28 @@ func (ly *Loyalty) requestedOrder(ctx context.Context, c *core.Call, req *wire.P
 	case customer.ID != coupon.ID{}:
 		o.customer = ly.domain.CanonicalCustomerID(customer.ID)
 	}
-	o.amount = o.shown.InitialAmount.Or(o.shown.Amount)
 	return o, nil
+}
+
+// readStoredGoods fills o from the order with an ID or source ID.
+func (ly *Loyalty) readStoredGoods(ctx context.Context, c *core.Call, o *earningOrder, ref string) (err error) {
+	if o.ShopOrder, err = ly.orders.ReadOrder(ctx, c, ref); err != nil {
+		return err
+	}
+
+	return domain.WireError(c, o.readGoods(o.ShopOrder))
+}
+
+// priceGoods fills o from a cart.
+func (ly *Loyalty) priceGoods(ctx context.Context, c *core.Call, o *earningOrder, cart *wire.Order) (err error) {
+	if o.goods.Order, o.goods.total, err = ly.redemption.PriceOrder(ctx, *c, cart); err != nil {
+		return err
+	}
+
+	o.amount = o.goods.Amount.Value
+	for i := range o.goods.Items {
+		o.goods.subtotals = append(o.goods.subtotals, o.goods.Items[i].Amount.Value)
+	}
+
+	return nil
 }

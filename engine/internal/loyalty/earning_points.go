@@ -174,7 +174,9 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.Ea
 			ly.redemption.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		req := reports.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(ly.domain.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
+		order := o.goods.Order
+		order.Items = slices.Clone(order.Items)
+		req := wire.RedeemRequest{Order: &order, Customer: &wire.Customer{ID: ly.domain.CustomerID(o.customer)}, Now: wire.Time(rec.Stamp)}
 		if o.requestCustomer != nil {
 			req.Customer = o.requestCustomer
 		}
@@ -200,7 +202,7 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.Ea
 // rateBase returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
 func (ly *Loyalty) rateBase(r *domain.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
 	kind := r.Loyalty.CalculationType
-	if home := ly.core.Catalog.View().Project(rec.Project).Currency; o.shown.Currency != "" && o.shown.Currency != home &&
+	if home := ly.core.Catalog.View().Project(rec.Project).Currency; o.goods.Currency != "" && o.goods.Currency != home &&
 		kind != wire.EarnByOrderMetadata && kind != wire.EarnByItemsQuantity {
 		return 0
 	}
@@ -208,22 +210,22 @@ func (ly *Loyalty) rateBase(r *domain.EarningContent, rate *wire.EarningRate, o 
 	case wire.EarnByOrderAmount:
 		return o.amount
 	case wire.EarnByOrderTotal:
-		return o.shown.TotalAmount
+		return o.goods.total
 	case wire.EarnByOrderMetadata:
-		return metadataInt(o.shown.Metadata, rate.Property)
+		return metadataInt(o.goods.Metadata, rate.Property)
 	}
-	for i := range o.shown.Items {
-		it := &o.shown.Items[i]
-		if !ly.rateCoversItem(rate, &it.OrderItem, rec) {
+	for i := range o.goods.Items {
+		it := &o.goods.Items[i]
+		if !ly.rateCoversItem(rate, it, rec) {
 			continue
 		}
 		switch kind {
 		case wire.EarnByItemsQuantity:
-			n += it.InitialQuantity.Or(it.Quantity.Or(1))
+			n += it.Quantity.Value
 		case wire.EarnByItemsAmount:
-			n += it.InitialAmount.Or(it.Amount.Value)
+			n += it.Amount.Value
 		default:
-			n += it.SubtotalAmount.Or(it.Amount.Value)
+			n += o.goods.subtotals[i]
 		}
 	}
 	return n

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -23,10 +24,10 @@ import (
 // earningOrder is an order with the state that its points depend on.
 type earningOrder struct {
 	*orderstate.ShopOrder
-	shown           *wire.OrderCalculated
+	state           *ledger.Ledger // nil for the estimate of a cart
+	goods           earningGoods
 	customer        coupon.ID
 	requestCustomer *wire.Customer // for estimates; may not exist yet
-	until           domain.Moment  // as-of time; zero means now
 	counts          bool           // counts toward the customer's orders
 	amount          int64          // before discounts
 	returned        int64          // value of returned items
@@ -155,43 +156,37 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 }
 
 // summarizeOrder derives an order's customer, status and returned amount.
-func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
-	if o.shown, err = ly.orderState.RenderOrder(o.AsRedeemed()); err != nil {
+func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) error {
+	if err := o.readGoods(o.AsRedeemed()); err != nil {
 		return err
 	}
-	o.amount = o.shown.InitialAmount.Or(o.shown.Amount)
-	for i := range o.Redemptions {
-		r := &o.Redemptions[i]
-		o.counts = o.counts || r.EndedAt == domain.Moment{}
-		if o.customer == (coupon.ID{}) {
-			o.customer = r.Rec.Customer
-		}
-		if r.Replaced { // its replacements count instead
+
+	for i := range o.state.Requests {
+		request := &o.state.Requests[i]
+
+		last := o.state.ReturnOf(request)
+		if last == nil {
 			continue
 		}
-		if before, err := ly.isEarlierPlacement(c, o.ShopOrder, r); before || err != nil {
-			if err != nil {
-				return err
-			}
-			continue // from an earlier placement
-		}
-		returned, err := o.returnedValue(r)
+
+		isEarlier, err := ly.isEarlierPlacement(c, o.ShopOrder, request.Redemptions.EndedAt())
 		if err != nil {
 			return err
 		}
-		o.returned = max(o.returned, returned)
-	}
-	if o.Sale != nil {
-		if o.Sale.Customer != (coupon.ID{}) {
-			o.customer = o.Sale.Customer
-		}
-		if o.Sale.Counted().Settled {
-			o.counts = o.Sale.Uses > 0
+		if !isEarlier {
+			o.returned = max(o.returned, last.Value())
 		}
 	}
-	if o.customer != (coupon.ID{}) {
-		o.customer = ly.domain.CanonicalCustomerID(o.customer)
+
+	o.counts = o.state.IsActive()
+	if o.Sale != nil && o.Sale.Counted().Settled {
+		o.counts = o.Sale.Uses > 0
 	}
+
+	if customer := o.Customer(); customer != (coupon.ID{}) {
+		o.customer = ly.domain.CanonicalCustomerID(customer)
+	}
+
 	return nil
 }
 

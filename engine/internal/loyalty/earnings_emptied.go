@@ -5,9 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // isEmptied reports whether all goods of an order were returned.
@@ -15,13 +14,11 @@ import (
 // A shop may record the return of 20.00 of 40.00, and then lower the order to 15.00. The customer still
 // has goods, so the returns must also cover the order as it was before them.
 func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
-	returnsCover := func(order *wire.OrderCalculated) bool {
-		amount := order.InitialAmount.Or(order.Amount)
-
-		return amount > 0 && o.returned >= amount || ly.allGoodsReturned(c.Caller.Project, order.Items)
+	returnsCover := func(order *ledger.Ledger) bool {
+		return order.Amount > 0 && o.returned >= order.Amount || ly.allGoodsReturned(c.Caller.Project, order.Lines)
 	}
 
-	if o.returned == 0 || !returnsCover(o.shown) {
+	if o.returned == 0 || !returnsCover(o.state) {
 		return false, nil
 	}
 
@@ -31,19 +28,21 @@ func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
 	}
 
 	before := *o.ShopOrder
-	if first := slices.IndexFunc(returns, func(r *shard.Record) bool { return !o.IsChangedSince(r) }); first >= 0 {
-		if before.Sale, err = ly.saleAsOf(c, o.ShopOrder, domain.MomentOf(returns[first])); err != nil {
+	if first := slices.IndexFunc(returns, func(r *shard.Record) bool { return !o.state.IsChangedSince(domain.MomentOf(r)) }); first >= 0 {
+		if before.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, domain.MomentOf(returns[first])); err != nil {
 			return false, err
 		}
 	}
 
-	shown, err := ly.orderState.RenderOrder(before.AsRedeemed())
+	state, err := before.AsRedeemed().Ledger()
 
-	return err == nil && returnsCover(shown), err
+	return err == nil && returnsCover(state), err
 }
 
 // allGoodsReturned reports whether an order had goods and only shipping or fees remain.
-func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
-	isGoods := func(line wire.OrderItemCalculated) bool { return ly.redemption.IsMerchandise(project, &line.OrderItem) }
-	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(orderstate.UnreturnedLines(lines, nil), isGoods)
+func (ly *Loyalty) allGoodsReturned(project uint32, lines []ledger.Line) bool {
+	isGoods := func(line ledger.Line) bool { return ly.redemption.IsMerchandise(project, line.Item) }
+	keepsGoods := func(line ledger.Line) bool { return line.Purchased > line.Returned && isGoods(line) }
+
+	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(lines, keepsGoods)
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +15,7 @@ import (
 // a return removes points in proportion to its amount.
 func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
 	project := domain.ProjectOf(c, ly.core.Catalog.View())
-	hasReturns := o.returned > 0 || o.shown.ReturnedAmount.Set // a free unit has no value, but may be refunded
+	hasReturns := o.returned > 0 || o.state.ReturnedCost() > 0 // a free unit has no value, but may be refunded
 
 	return hasReturns && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
 }
@@ -52,7 +51,7 @@ func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earn
 	}
 
 	records := *o.ShopOrder
-	if records.Sale, err = ly.saleAsOf(c, o.ShopOrder, domain.MomentOf(basis)); err != nil {
+	if records.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, domain.MomentOf(basis)); err != nil {
 		return 0, false, err
 	}
 
@@ -114,59 +113,12 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 	earning := *o.AsRedeemed()
 	later := slices.IndexFunc(earning.Redemptions, func(r orderstate.RedeemedOn) bool { return at.IsBefore(&r.Rec) })
 	if later < 0 {
-		return o.shown.TotalAmount, nil
+		return o.goods.total, nil
 	}
 	earning.Redemptions = earning.Redemptions[:later]
-	shown, err := ly.orderState.RenderOrder(&earning)
+	state, err := earning.Ledger()
 	if err != nil {
 		return 0, err
 	}
-	return shown.TotalAmount, nil
-}
-
-// withoutReturns returns the order without its returns. sold is the order at the time of purchase, and total
-// is the result of earningTotal.
-func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningOrder {
-	retained, shown := *o, *o.shown
-	retained.amount, retained.shown = o.amount-o.returned, &shown
-	shown.Amount, shown.InitialAmount = retained.amount, wire.Some(retained.amount)
-	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
-	shown.Items = orderstate.UnreturnedLines(shown.Items, sold.shown.Items)
-	for i := range shown.Items {
-		shown.Items[i].ExclusiveTaxAmount = wire.Opt[int64]{} // that of the whole line would exceed the amount
-	}
-	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
-	return &retained
-}
-
-// undiscountedValue returns the part of a sale's amount, before discounts, that was returned. As in a
-// refund, exclusive tax follows its line: one of two units for 100.00 plus 20.00 of tax is worth
-// 60.00, and returning the shipping leaves the tax on the order.
-func undiscountedValue(sold *promo.Result, taxes []int64, returned *promo.Refund) (value int64) {
-	unitemized := sold.Amount
-
-	for i := range sold.Lines {
-		line := &sold.Lines[i]
-		units := new(promo.Refund).Left(sold, i)
-		returnedUnits := units - returned.Left(sold, i)
-
-		cost, added := line.Amount, line.Quantity-line.InitialQuantity
-		if added > 0 { // free units earned nothing and are returned first
-			cost = line.InitialAmount
-		}
-
-		value += shareOf(cost, returnedUnits-added, units-added)
-		unitemized -= line.Amount
-
-		if i < len(taxes) { // a line that a code added has no tax
-			value += shareOf(taxes[i], returnedUnits, units)
-			unitemized -= taxes[i]
-		}
-	}
-
-	if returned.Rest {
-		value += max(unitemized, 0)
-	}
-
-	return value
+	return state.Totals().Net(), nil
 }

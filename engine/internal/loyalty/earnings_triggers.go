@@ -29,7 +29,7 @@ type earnTrigger struct {
 // triggersOf returns the triggers since the order was last placed. They depend only on its records,
 // which include rec.
 func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) (triggers []earnTrigger, err error) {
-	sales, err := ly.salesOf(c, o.ShopOrder)
+	sales, err := ly.orderState.Writes(c, o.ShopOrder)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 		if settled >= 0 && domain.MomentOf(sales[settled]).IsBefore(rec) {
 			break
 		}
-		placed := o.IsPlacedAgain(rec)
+		placed := o.state.IsPlacedAgain(domain.MomentOf(rec))
 		if placed {
 			triggers = triggers[:0]
 		}
@@ -59,7 +59,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	}
 	for i, s := range sales {
 		if before := s.Before(); s.Uses > 0 && (before.Orders == 0 || before.Customer == coupon.ID{} || s.IsChanged()) {
-			wasUndone := i > settled || o.IsPlacedAgain(s)
+			wasUndone := i > settled || o.state.IsPlacedAgain(domain.MomentOf(s))
 			add(earnTrigger{rec: s, reopens: wasUndone && !s.IsChanged()})
 		}
 	}
@@ -113,8 +113,7 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 		return true, nil
 	}
 
-	hasRollbacks := slices.ContainsFunc(then.Redemptions, func(r orderstate.RedeemedOn) bool { return r.Reversed })
-	if !t.reopens && !hasRollbacks {
+	if !t.reopens && !then.state.HasRollbacks() {
 		return false, nil
 	}
 
@@ -128,87 +127,44 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 		return false, err
 	}
 
-	rise := then.shown.TotalAmount - earnedFor.shown.TotalAmount
+	rise := then.goods.total - earnedFor.goods.total
 
 	return rise > 0 || t.reopens && rise < 0, nil
 }
 
-// isEarlierPlacement reports whether r was rolled back before the order was placed again. That excludes
+// isEarlierPlacement reports whether a request ended before the order was placed again. That excludes
 // orders already paid, whose items do not depend on the code.
-func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, r *orderstate.RedeemedOn) (bool, error) {
+func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, endedAt domain.Moment) (bool, error) {
 	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
-	if r.EndedAt == (domain.Moment{}) || domain.MomentOf(newest).Compare(r.EndedAt) < 0 {
+	if endedAt == (domain.Moment{}) || domain.MomentOf(newest).Compare(endedAt) < 0 {
 		return false, nil
 	}
-	sale, err := ly.saleAsOf(c, o, r.EndedAt)
+	sale, err := ly.orderState.WriteAsOf(c, o, endedAt)
 	return sale == nil || sale.Uses == 0, err
-}
-
-// salesOf returns an order's sale records, oldest first.
-func (ly *Loyalty) salesOf(c *core.Call, o *orderstate.ShopOrder) ([]*shard.Record, error) {
-	if o.Sale == nil || len(o.Sales) > 0 {
-		return o.Sales, nil
-	}
-	refs, _, err := ly.domain.Views.OrderChanges(o.Sale.Project, o.Name)
-	if err != nil {
-		return nil, domain.ViewError(c, err)
-	}
-	for _, ref := range refs {
-		rec := new(shard.Record)
-		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, rec); !ok {
-			return nil, domain.HistoryError(c, err)
-		}
-		if !domain.MomentOf(o.Sale).IsBefore(rec) { // skip records newer than the loaded order
-			o.Sales = append(o.Sales, rec)
-		}
-	}
-	if n := len(o.Sales); n == 0 || o.Sales[n-1].ID != o.Sale.ID { // beyond the read limit
-		o.Sales = append(o.Sales, o.Sale)
-	}
-	return o.Sales, nil
-}
-
-// saleAsOf returns the latest sale record at the given moment, or nil.
-func (ly *Loyalty) saleAsOf(c *core.Call, o *orderstate.ShopOrder, at domain.Moment) (found *shard.Record, err error) {
-	if o.Sale == nil || !at.IsBefore(o.Sale) {
-		return o.Sale, nil
-	}
-	sales, err := ly.salesOf(c, o)
-	for _, rec := range sales {
-		if at.IsBefore(rec) {
-			break
-		}
-		found = rec
-	}
-	return found, err
 }
 
 // orderAsOf returns the order as of rec, with the total that was paid before any returns.
 func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
 	at := domain.MomentOf(rec)
-	sale, err := ly.saleAsOf(c, o.ShopOrder, at)
+	sale, err := ly.orderState.WriteAsOf(c, o.ShopOrder, at)
 	if err != nil {
 		return nil, err
 	}
-	previous, same := &orderstate.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
-	for _, r := range o.Redemptions {
-		if same = same && !r.Reversed && !at.IsBefore(&r.Rec); !at.IsBefore(&r.Rec) {
-			previous.Redemptions = append(previous.Redemptions, orderstate.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
-		}
-	}
-	if same {
+
+	then := &earningOrder{ShopOrder: ly.orderState.OrderAsOf(o.ShopOrder, sale, at)}
+
+	hasSameRecords := sale == o.Sale && len(then.Redemptions) == len(o.Redemptions)
+	if hasSameRecords && o.returned == 0 && !o.state.HasRollbacks() {
 		return o, nil
 	}
-	then := &earningOrder{ShopOrder: previous, until: at}
+
 	if err := ly.summarizeOrder(c, then); err != nil {
 		return nil, err
 	}
 	then.customer = o.customer
+	then.goods.total = max(then.goods.total-then.reversedByReturns(), 0)
 
-	reversed, err := then.reversedByReturns()
-	then.shown.TotalAmount = max(then.shown.TotalAmount-reversed, 0)
-
-	return then, err
+	return then, nil
 }
 
 // purchaseAsOf returns the order for which the last trigger earns. A payment that lowers the amount

@@ -137,7 +137,7 @@ func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *shard.R
 		}
 	}
 
-	sales, err := ly.salesOf(c, o.ShopOrder)
+	sales, err := ly.orderState.Writes(c, o.ShopOrder)
 	if err != nil {
 		return nil, err
 	}
@@ -168,12 +168,17 @@ func (ly *Loyalty) refereeCreditDue(c *core.Call, o *earningOrder, by *ruleEarni
 
 // restoreReferrals restores the rewards of an active order if a trigger may have reopened it.
 func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earningOrder, trigger *shard.Record) error {
-	reopened, err := o.mayBeReopenedBy(trigger)
+	writes, err := ly.orderState.Writes(c, o.ShopOrder)
 	if err != nil {
 		return err
 	}
 
-	// Any payment counts here, because o.Sales omits some records of an order with very many.
+	reopened, err := o.mayBeReopenedBy(trigger, writes)
+	if err != nil {
+		return err
+	}
+
+	// Any payment counts here, because writes omits some records of an order with very many.
 	if reopened || trigger.Kind == shard.KindSale {
 		err = ly.settleReferrers(ctx, c, o)
 	}
@@ -186,7 +191,7 @@ func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earnin
 
 // mayBeReopenedBy reports whether a trigger is a write or change that follows a cancellation, a return
 // or an amount of zero.
-func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record) (bool, error) {
+func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record, writes []*shard.Record) (bool, error) {
 	if trigger.Kind != shard.KindSale && !orderstate.IsChange(trigger) {
 		return false, nil
 	}
@@ -196,7 +201,7 @@ func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record) (bool, error) {
 		return false, err
 	}
 
-	for _, sale := range o.Sales {
+	for _, sale := range writes {
 		if isCanceled := sale.Counted().Settled && sale.Uses == 0; isCanceled || sale.Order == 0 {
 			reversals = append(reversals, sale)
 		}

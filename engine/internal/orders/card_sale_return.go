@@ -21,12 +21,12 @@ func (r *ItemReturn) returnedCards(units []int64) (back shard.CardsBack, err err
 	if n == nil {
 		return back, err
 	}
-	was := slices.Clone(n.Cards)
+	was, sold := slices.Clone(n.Cards), orderstate.SaleForLedger(r.Sold)
 	for i := range min(len(units), len(r.Sold.Items)) {
 		if units[i] == 0 {
 			continue
 		}
-		for _, k := range n.CancelReturned(&orderstate.ReturnedUnits{Of: &r.Sold.Order.Items[i], Units: units[i], Line: i, Sold: r.Sold}) {
+		for _, k := range n.CancelReturned(&sold, i, units[i]) {
 			if !was[k].Ended {
 				back.Count, back.Amount, back.Currency = back.Count+1, back.Amount+was[k].Amount, uint32(r.order.Sale.Currency)
 			}
@@ -46,10 +46,11 @@ func (r *ItemReturn) checkCardsCancellable(units []int64) error {
 		return domain.WireError(r.Call, err)
 	}
 	v, refundsCards := r.Service.core.Catalog.View(), r.Req.Rest
+	sold := orderstate.SaleForLedger(r.Sold)
 	for i := range r.Sold.Items {
 		if g := r.Service.domain.LineProduct(v, n.Project, &r.Sold.Items[i]); g.IsCard() {
 			refundsCards = refundsCards || units[i] > 0
-			n.CancelReturned(&orderstate.ReturnedUnits{Of: &r.Sold.Order.Items[i], Units: r.Sold.Order.Items[i].Quantity, Line: i, Sold: r.Sold})
+			n.CancelReturned(&sold, i, sold.Order.Items[i].Quantity)
 		}
 	}
 	if refundsCards && slices.ContainsFunc(n.Cards, func(card shard.SoldCard) bool { return !card.Ended }) {
@@ -62,11 +63,11 @@ func (r *ItemReturn) checkCardsCancellable(units []int64) error {
 // cancelReturnedCards cancels the returned gift cards and reports how much of them was spent.
 func (r *ItemReturn) cancelReturnedCards(ctx context.Context, out *wire.Return) error {
 	v := r.Service.core.Catalog.View()
-	var now []orderstate.ReturnedUnits
+	var now []wire.ReturnedItem
 	for _, it := range out.Items {
 		if it.Line < int64(len(r.Sold.Items)) && it.Quantity > 0 {
 			if g := r.Service.domain.LineProduct(v, r.Call.Caller.Project, &r.Sold.Items[it.Line]); g.IsCard() {
-				now = append(now, orderstate.ReturnedUnits{Of: &r.Sold.Order.Items[it.Line], Units: it.Quantity, Line: int(it.Line), Sold: r.Sold})
+				now = append(now, it)
 			}
 		}
 	}
@@ -87,11 +88,11 @@ func (r *ItemReturn) cancelReturnedCards(ctx context.Context, out *wire.Return) 
 		}
 	}
 	var ended []int
-	for _, back := range now {
-		before := back
-		before.Units = back.Of.Quantity - back.Units - out.Items[slices.IndexFunc(out.Items, func(it wire.ReturnedItem) bool { return it.Line == int64(back.Line) })].Left
-		n.CancelReturned(&before)
-		ended = append(ended, n.CancelReturned(&back)...)
+	sold := orderstate.SaleForLedger(r.Sold)
+	for _, it := range now {
+		returnedBefore := sold.Order.Items[it.Line].Quantity - it.Quantity - it.Left
+		n.CancelReturned(&sold, int(it.Line), returnedBefore)
+		ended = append(ended, n.CancelReturned(&sold, int(it.Line), it.Quantity)...)
 	}
 	spent, err := r.Service.orderState.Cards.SpentOfCards(o, n.Cards, ended)
 	if spent > 0 {

@@ -2,12 +2,12 @@ package orders
 
 import (
 	"context"
-	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -149,7 +149,11 @@ func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catal
 
 	// Rendering reads the current rollbacks. If they are those of a later order change, the earlier
 	// read lacks its new redemptions.
-	if slices.ContainsFunc(written.Redemptions, func(on orderstate.RedeemedOn) bool { return on.Replaced }) {
+	isReplaced, err := written.HasRequest(ledger.Redemptions.AreReplaced)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	if isReplaced {
 		return svc.finishFromViews(ctx, c, p, g, rec, was)
 	}
 
@@ -238,20 +242,31 @@ func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.
 
 // Order reads an order by its id or source id.
 func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
-	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
-		return nil, err
-	}
-	v := svc.core.Catalog.View()
-	if err := core.StillAllowed(&c, v); err != nil {
-		return nil, err
-	}
-	o, err := svc.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, v), ref)
+	o, err := svc.ReadOrder(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	if o.ID == (coupon.ID{}) {
-		return nil, core.Missing(&c, "order", ref)
-	}
+
 	out, err := svc.orderState.RenderOrder(o)
+
 	return out, domain.WireError(&c, err)
+}
+
+// ReadOrder returns the records of an order that exists and that the caller may read.
+func (svc *Service) ReadOrder(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, error) {
+	if err := svc.core.Admit(ctx, c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+
+	v := svc.core.Catalog.View()
+	if err := core.StillAllowed(c, v); err != nil {
+		return nil, err
+	}
+
+	o, err := svc.orderState.FindOrder(ctx, c, domain.ProjectOf(c, v), ref)
+	if err == nil && o.ID == (coupon.ID{}) {
+		return nil, core.Missing(c, "order", ref)
+	}
+
+	return o, err
 }

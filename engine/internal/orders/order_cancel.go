@@ -3,12 +3,14 @@ package orders
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -174,8 +176,9 @@ func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error 
 
 // rollBackFor rolls back one redemption of a cancelled order.
 func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, r *orderstate.RedeemedOn) error {
-	listed, _, err := svc.orderState.RedeemedOnOrder(r)
-	if err != nil || listed.RollbackDate != 0 && len(listed.RollbackStacked) == len(listed.Stacked) {
+	status, err := r.Status()
+	hasActive := slices.ContainsFunc(status, func(member ledger.Redemption) bool { return member.IsActive() })
+	if err != nil || !hasActive {
 		return err
 	}
 	q := shard.Rollback{Redemption: r.Rec.ID, Project: r.Rec.Project, Amount: shard.RollbackAll,

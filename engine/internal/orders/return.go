@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -232,7 +233,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: meets}
+	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: ledger.LineTaxes(s.Items), Refunded: sum, Meets: meets}
 	sale.CardsLast = orderstate.PaysCardsLast(s)
 	back, decline := sale.Refund(units, r.Req.Rest, policy)
 	switch decline {
@@ -244,7 +245,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	}
 	paymentDetails := r.refundCash(&back)
 	sum.Add(&back)
-	if err := s.RefundRemainder(&sum, back.Steps); err != nil {
+	if err := refundRemainder(s, &sum, back.Steps); err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
 	q := &shard.Reversal{Parent: s.Parent.ID, Project: c.Caller.Project, Goods: true, Before: before}

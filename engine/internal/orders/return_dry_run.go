@@ -95,25 +95,25 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 		decline = coupon.OK
 	}
 	for _, selection := range r.emptySelections() {
-		_, rolledBack, err := orderstate.Refundable(r.Group, selection, 0)
+		status, err := orderstate.ReadRedemption(r.Group, selection)
 		if err != nil {
 			return nil, 0, err
 		}
-		if !rolledBack {
+		if status.IsActive() {
 			decline = coupon.OK
 		}
 	}
 	for i := range q.Children {
-		left, rolledBack, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], coupon.AmountMax)
+		status, err := orderstate.ReadRedemption(r.Group, &r.Sold.Children[i])
 		if err != nil {
 			return nil, 0, err
 		}
-		if rolledBack {
+		if !status.IsActive() {
 			continue
 		}
 		decline = coupon.OK
-		if amount := min(left, q.Children[i].Amount); amount > 0 {
-			use := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount, left))
+		if amount := min(status.Remaining(), q.Children[i].Amount); amount > 0 {
+			use := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount, status.Remaining()))
 			use.Rollback = ""
 			out.Redemptions = append(out.Redemptions, use)
 		}

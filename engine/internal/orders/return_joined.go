@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -223,7 +224,7 @@ func areParcels(all []*orderstate.OrderRequest) bool {
 		}
 		paid += byCards
 		if byCards > 0 && len(s.Order.Items) > 0 {
-			differ = differ || lines != nil && !orderstate.AreSameLines(lines, s.Order.Items)
+			differ = differ || lines != nil && !ledger.AreSameLines(lines, s.Order.Items)
 			lines = s.Order.Items
 		}
 	}
@@ -248,6 +249,25 @@ func (r *ItemReturn) checkNotDissolved() error {
 
 	if wasJoined && isRolledBack {
 		return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(r.Sold.Parent.ID), true)
+	}
+
+	return nil
+}
+
+// refundRemainder refunds each code in full once all items are returned. Two requests may have deducted
+// more than the order total, and no line carries that excess.
+func refundRemainder(s *render.StoredOrder, sum *promo.Refund, amounts []int64) error {
+	if !s.IsJoined {
+		return nil
+	}
+
+	res, err := s.Replay()
+	if err != nil || !sum.IsAll(res) {
+		return err
+	}
+
+	for i := range amounts {
+		amounts[i] = render.DeductionOf(&s.Children[i]) // the shard caps this at the remainder
 	}
 
 	return nil

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,12 +28,19 @@ func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
 			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field, reason)
 		}
 
+		wanted := requested.Quantity.Or(1)
+
+		if first := lines[0]; len(lines) == 1 && wanted > done.Left(res, first)-units[first] {
+			if lines, err = r.mergedLines(items, first); err != nil {
+				return nil, domain.HistoryError(r.Call, err)
+			}
+		}
+
 		var left int64
 		for _, line := range lines {
 			left += done.Left(res, line) - units[line]
 		}
 
-		wanted := requested.Quantity.Or(1)
 		if wanted < 1 || wanted > left {
 			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
 			if left == 0 {
@@ -50,6 +58,23 @@ func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
 	}
 
 	return units, nil
+}
+
+// mergedLines returns a line of the sale, followed by those that the order shows as one with it.
+func (r *ItemReturn) mergedLines(items []promo.Item, line int) ([]int, error) {
+	if r.order == nil {
+		return []int{line}, nil
+	}
+
+	l, err := r.order.Ledger()
+	if err != nil {
+		return nil, err
+	}
+
+	sold := orderstate.SaleForLedger(r.Sold)
+	isOfOtherParcel := func(position int) bool { return position >= len(items) || !items[position].IsSame(&items[line]) }
+
+	return slices.DeleteFunc(l.WithPaidSale(&sold).MergedWith(line), isOfOtherParcel), nil
 }
 
 // findLines finds the requested line, or explains why there is none. If no line matches field by

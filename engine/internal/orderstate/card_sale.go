@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -296,7 +297,7 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, er
 	if !ok {
 		return card, s.reject(i, "", "is a gift card of a campaign that was deleted")
 	}
-	cost, currency := CostOf(&it), CurrencyOfCards(s.p, m)
+	cost, currency := ledger.CostOf(&it), CurrencyOfCards(s.p, m)
 	card = shard.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
 	switch {
 	case s.byCard:

@@ -8,7 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,13 +55,25 @@ func (svc *Service) AfterReturns(o *ShopOrder) (*cardCancellation, error) {
 	if n == nil {
 		return nil, err
 	}
-	returned, _, err := ReturnedLines(o)
+
+	records, err := o.decodeRequests()
 	if err != nil {
 		return nil, err
 	}
-	for i := range returned {
-		n.CancelReturned(&returned[i])
+
+	for i := range records.Requests { // a card stays cancelled even if the order is placed again
+		last := records.ReturnOf(&records.Requests[i])
+		if last == nil {
+			continue
+		}
+
+		for position, units := range last.Refunded.Units {
+			if units > 0 && position < len(last.Items) {
+				n.CancelReturned(&last.Sale, position, units)
+			}
+		}
 	}
+
 	return n, nil
 }
 
@@ -81,50 +95,70 @@ func (svc *Service) appendReturnedCards(details []byte, was *ShopOrder) ([]byte,
 
 // CancelReturned cancels a card per returned unit and returns their indexes. If the shop has already
 // removed the unit from the order, its cancelled card is matched.
-func (cc *cardCancellation) CancelReturned(back *ReturnedUnits) (ended []int) {
-	isOfKind, delivery := cc.kindOf(back), rawDelivery(&back.Sold.Items[back.Line])
-	hasDelivery := func(card *shard.SoldCard) bool {
-		return delivery != nil && card.Line != shard.NoLine && bytes.Equal(rawDelivery(&cc.lines[card.Line]), delivery)
-	}
-	byDelivery := slices.ContainsFunc(cc.Cards, func(card shard.SoldCard) bool { return isOfKind(&card) && hasDelivery(&card) })
-	var left int64 // matching units removed since the redemption
-	for i := range back.Sold.Order.Items {
-		if it := &back.Sold.Order.Items[i]; it.IsSame(back.Of) && it.IsAtPriceOf(back.Of) && (!byDelivery || bytes.Equal(rawDelivery(&back.Sold.Items[i]), delivery)) {
-			left += it.Quantity
-		}
-	}
-	for k := range cc.Cards {
-		if card := &cc.Cards[k]; isOfKind(card) && (hasDelivery(card) || !byDelivery && (card.Line != shard.NoLine || cc.counted[k])) {
-			left--
-		}
-	}
+func (cc *cardCancellation) CancelReturned(sold *ledger.Sale, position int, units int64) (ended []int) {
+	isOfKind, delivery := cc.kindOf(&sold.Order.Items[position]), rawDelivery(&sold.Items[position])
+	removed := cc.removedUnits(sold, position)
+
 	for _, first := range [...]func(card *shard.SoldCard) bool{
-		func(card *shard.SoldCard) bool { return card.Line == shard.NoLine && int64(len(ended)) < left },
-		hasDelivery,
-		func(card *shard.SoldCard) bool { return card.Line == int64(back.Line) },
+		func(card *shard.SoldCard) bool { return card.Line == shard.NoLine && int64(len(ended)) < removed },
+		func(card *shard.SoldCard) bool { return cc.hasDelivery(card, delivery) },
+		func(card *shard.SoldCard) bool { return card.Line == int64(position) },
 		func(card *shard.SoldCard) bool { return card.Line != shard.NoLine },
 	} {
-		for k := len(cc.Cards) - 1; k >= 0 && int64(len(ended)) < back.Units; k-- {
+		for k := len(cc.Cards) - 1; k >= 0 && int64(len(ended)) < units; k-- {
 			if card := &cc.Cards[k]; !cc.counted[k] && first(card) && isOfKind(card) {
 				card.Ended, cc.counted[k], ended = true, true, append(ended, k)
 			}
 		}
 	}
+
 	return ended
 }
 
+// removedUnits counts the cards like those at a position that the shop has removed since the sale.
+func (cc *cardCancellation) removedUnits(sold *ledger.Sale, position int) (removed int64) {
+	item, delivery := &sold.Order.Items[position], rawDelivery(&sold.Items[position])
+	isOfKind := cc.kindOf(item)
+	byDelivery := slices.ContainsFunc(cc.Cards, func(card shard.SoldCard) bool { return isOfKind(&card) && cc.hasDelivery(&card, delivery) })
+
+	for i, other := range sold.Order.Items {
+		sameDelivery := !byDelivery || bytes.Equal(rawDelivery(&sold.Items[i]), delivery)
+		if sameDelivery && other.IsSame(item) && other.IsAtPriceOf(item) {
+			removed += other.Quantity
+		}
+	}
+
+	for k := range cc.Cards {
+		card := &cc.Cards[k]
+
+		isAccountedFor := card.Line != shard.NoLine || cc.counted[k]
+		if byDelivery {
+			isAccountedFor = cc.hasDelivery(card, delivery)
+		}
+		if isAccountedFor && isOfKind(card) {
+			removed--
+		}
+	}
+
+	return removed
+}
+
+func (cc *cardCancellation) hasDelivery(card *shard.SoldCard, delivery []byte) bool {
+	return delivery != nil && card.Line != shard.NoLine && bytes.Equal(rawDelivery(&cc.lines[card.Line]), delivery)
+}
+
 // kindOf matches cards by the product and price of returned units.
-func (cc *cardCancellation) kindOf(back *ReturnedUnits) func(card *shard.SoldCard) bool {
-	product := cc.e.productOrdinal(cc.e.core.Catalog.View(), cc.Project, &wire.OrderItem{ProductID: back.Of.ProductID, SKUID: back.Of.SKUID, SourceID: back.Of.SourceID})
+func (cc *cardCancellation) kindOf(item *promo.Item) func(card *shard.SoldCard) bool {
+	product := cc.e.productOrdinal(cc.e.core.Catalog.View(), cc.Project, &wire.OrderItem{ProductID: item.ProductID, SKUID: item.SKUID, SourceID: item.SourceID})
 	return func(card *shard.SoldCard) bool {
-		if card.Amount != CostOf(back.Of)/max(back.Of.Quantity, 1) {
+		if card.Amount != ledger.CostOf(item)/max(item.Quantity, 1) {
 			return false
 		}
 		if card.Product == product || card.Line == shard.NoLine {
 			return card.Product == product
 		}
 		it := domain.ToItem(&cc.lines[card.Line]) // the product may have been deleted
-		return it.IsSame(back.Of)
+		return it.IsSame(item)
 	}
 }
 

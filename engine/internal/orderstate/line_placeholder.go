@@ -70,9 +70,12 @@ func (o *ShopOrder) knownLines() (lines []wire.OrderItem, err error) {
 		}
 	}
 
-	purchase, err := o.Purchase()
+	purchase, err := o.sharedPurchase()
+	if err != nil {
+		return nil, err
+	}
 
-	return slices.Concat(lines, purchase.Order.Items, purchase.soldLines), err
+	return slices.Concat(lines, purchase.Ledger.Items), nil
 }
 
 // CheckResolved rejects lines that still have a placeholder. They would get another price, and their

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -113,7 +115,9 @@ func ParentID(red *shard.Record) coupon.ID {
 
 // WasChanged reports whether an order change replaced the order's redemptions.
 func (o *ShopOrder) WasChanged() bool {
-	return slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Replaced || IsChange(&on.Rec) })
+	isChange := func(on RedeemedOn) bool { return IsChange(&on.Rec) }
+
+	return o.Sale != nil && o.Sale.IsChanged() || slices.ContainsFunc(o.Redemptions, isChange)
 }
 
 // ReplacementsMax bounds the chain of changes that is followed.
@@ -152,4 +156,26 @@ func OriginalRedemption(g *core.ShardGroup, red *shard.Record) (id coupon.ID, si
 		id, since, from = rec.ID, rec.Stamp, rec.GoesOnFrom()
 	}
 	return id, since, nil
+}
+
+// BeforeChange returns an order whose ledger is the one that a change found. l is the present ledger.
+func (svc *Service) BeforeChange(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *shard.Record) (*ShopOrder, error) {
+	start := domain.MomentOf(change)
+
+	for i := range l.Requests { // the change's rollbacks precede its own record
+		for _, redemption := range l.Requests[i].Redemptions {
+			if redemption.ReplacedBy == change.ID && redemption.EndedAt.Compare(start) < 0 {
+				start = redemption.EndedAt
+			}
+		}
+	}
+
+	write, err := svc.WriteAsOf(c, o, start.Previous())
+	if err != nil {
+		return nil, err
+	}
+
+	before := svc.OrderAsOf(o, write, start.Previous())
+
+	return before, domain.WireError(c, svc.markDraft(p, before))
 }

@@ -119,19 +119,15 @@ func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 
 // stateFromRedemptions derives the order from its redemptions, without free items.
 func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
-	b, err := o.sharedPurchase()
+	l, err := o.Ledger()
 	if err != nil {
 		return nil, coupon.ID{}, err
 	}
-	s, err := b.on.sale()
-	if err != nil {
-		return nil, coupon.ID{}, err
-	}
-	now := &wire.Order{SourceID: s.Head.SourceID, Status: s.Head.Status, Currency: s.Head.Currency, Metadata: s.Head.Metadata, Amount: wire.Some(s.Order.Amount)}
-	if s.HasOrder {
-		now.Items = purchasedLines(s)
-	}
-	return now, b.on.Rec.Customer, nil
+
+	order := o.header(l)
+	order.Items = l.Items
+
+	return &order, o.Redemptions[l.Basis].Rec.Customer, nil
 }
 
 // editOrder applies req to an order.

@@ -136,14 +136,9 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 	return s, nil
 }
 
-// renderOrder renders the order as the request left it. The result is the caller's.
-func (r *RedeemedOn) renderOrder(b *render.Buffer) (*wire.OrderCalculated, error) {
-	s, err := r.sale()
-	if err != nil {
-		return nil, err
-	}
-
-	return r.request.lines.Order(b, s)
+// Stored returns the records of one of the ledger's requests. Ledger or Purchase must have succeeded.
+func (o *ShopOrder) Stored(request int) *render.StoredOrder {
+	return o.Redemptions[request].request.stored
 }
 
 // findLines returns the first decoded lines that match, or nil.

@@ -45,7 +45,7 @@ func (b *PurchasedOrder) complete(requested *wire.Order) (as *wire.Order, isLess
 		}
 	case !priced:
 		return nil, false
-	case amount < now || b.returned:
+	case amount < now || b.hasReturns():
 		return nil, true
 	case len(requested.Items) == 0:
 		own.Items = b.Order.Items
@@ -65,7 +65,7 @@ func (b *PurchasedOrder) hasLines(lines []wire.OrderItem) bool {
 	showsReturns := slices.ContainsFunc(lines, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
 	lines = withoutEmpty(lines)
 
-	return areSameItems(lines, withoutEmpty(b.Order.Items)) || showsReturns && areSameItems(lines, withoutEmpty(b.soldLines))
+	return areSameItems(lines, withoutEmpty(b.Order.Items)) || showsReturns && areSameItems(lines, withoutEmpty(b.Ledger.Items))
 }
 
 // hasAmount reports whether a request states the order's amount before or after returns, the sum of its

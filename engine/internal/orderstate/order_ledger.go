@@ -62,7 +62,7 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 				continue
 			}
 
-			successor := saleForLedger(sold)
+			successor := SaleForLedger(sold)
 			request.Successor = &successor
 			successors = append(successors, sold.Parent.ID)
 		}
@@ -93,6 +93,14 @@ func (o *ShopOrder) changeWithoutCodes(g *core.ShardGroup, replaced ledger.Redem
 	}
 
 	return render.ReadStoredOrder(nil, g, change)
+}
+
+// OrderAsOf returns an order whose ledger is that of a past moment. write was then the latest, or nil.
+func (svc *Service) OrderAsOf(o *ShopOrder, write *shard.Record, at domain.Moment) *ShopOrder {
+	isLater := func(on RedeemedOn) bool { return at.IsBefore(&on.Rec) }
+	earlier := slices.DeleteFunc(slices.Clone(o.Redemptions), isLater)
+
+	return &ShopOrder{Name: o.Name, ID: o.ID, Sale: write, Redemptions: earlier, until: cutoff{at, svc.domain}}
 }
 
 // cutoff is the moment up to which rollbacks and returns are read. The zero value is the present.
@@ -167,7 +175,7 @@ func (c cutoff) readReturn(g *core.ShardGroup, sold *render.StoredOrder) (*ledge
 		return nil, err
 	}
 
-	decoded := &ledger.Return{Sale: saleForLedger(sold), At: domain.MomentOf(&last.Record), Refunded: last.Totals.Sum}
+	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: domain.MomentOf(&last.Record), Refunded: last.Totals.Sum}
 	for i := range sold.Children {
 		decoded.Redemptions = append(decoded.Redemptions, sold.Children[i].ID)
 	}

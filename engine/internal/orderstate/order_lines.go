@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -84,26 +84,10 @@ func OrderAmount(o *wire.Order) (sum int64) {
 	}
 	for i := range o.Items {
 		it := domain.ToItem(&o.Items[i])
-		sum += CostOf(&it)
+		sum += ledger.CostOf(&it)
 	}
 	return sum
 }
 
 // SlotOfKey returns the slot for a new unnamed object, where a retry finds its receipt.
 func SlotOfKey(id core.Identity) uint16 { return uint16(id.Key.Hi % coupon.Slots) }
-
-// CostOf returns a line's amount, or else price times quantity.
-func CostOf(it *promo.Item) int64 {
-	if it.HasAmount {
-		return it.Amount
-	}
-	cost, _ := coupon.MulAmount(it.Price, it.Quantity)
-	return cost
-}
-
-// AreSameLines compares lines, whether they carry a price or an amount.
-func AreSameLines(a, b []promo.Item) bool {
-	return slices.EqualFunc(a, b, func(a, b promo.Item) bool {
-		return a.IsSame(&b) && a.Quantity == b.Quantity && CostOf(&a) == CostOf(&b)
-	})
-}

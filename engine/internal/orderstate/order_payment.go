@@ -91,29 +91,23 @@ func isPaid(status string) bool { return status == wire.OrderPaid || status == w
 
 // ReadOrderRequest loads the rollbacks and returns of a request.
 func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
-	s := &OrderRequest{StoredOrder: stored}
-	var replacedAt domain.Moment
-	members := stored.Members()
-	s.RolledBackAt, s.Remaining = slices.Grow(s.RolledBackAt, len(members)), slices.Grow(s.Remaining, len(members))
-	for k := range members {
-		var back shard.Record
-		red, rolledBackAt := &members[k], domain.Moment{}
-		left := render.DeductionOf(red)
-		found, err := domain.NewestRollback(g, red, &back)
-		if err != nil {
-			return nil, err
-		}
-		if found {
-			left = max(left-back.Applied, 0)
-		}
-		if found && back.Flags&shard.RecordEnd != 0 {
-			if by, ok := back.Replaced(); ok {
-				s.replacedBy, replacedAt = by.By, domain.Latest(replacedAt, domain.MomentOf(&back))
-			}
-			rolledBackAt, left = domain.MomentOf(&back), 0
-		}
-		s.RolledBackAt, s.Remaining = append(s.RolledBackAt, rolledBackAt), append(s.Remaining, left)
+	status, err := cutoff{}.readRedemptions(g, stored.Members())
+	if err != nil {
+		return nil, err
 	}
+
+	s := &OrderRequest{StoredOrder: stored, RolledBackAt: make([]domain.Moment, len(status)), Remaining: make([]int64, len(status))}
+
+	var replacedAt domain.Moment
+
+	for k, member := range status {
+		s.RolledBackAt[k], s.Remaining[k] = member.EndedAt, member.Remaining()
+
+		if member.ReplacedBy != (coupon.ID{}) {
+			s.replacedBy, replacedAt = member.ReplacedBy, domain.Latest(replacedAt, member.EndedAt)
+		}
+	}
+
 	if s.IsReplaced() { // spent points outlive a change, but the request no longer describes the order
 		for k, at := range s.RolledBackAt {
 			if at == (domain.Moment{}) || at.Compare(replacedAt) > 0 {
@@ -121,6 +115,7 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 			}
 		}
 	}
+
 	back := new(shard.Record)
 	found, err := domain.NewestReversal(g, shard.KindReturn, stored.Parent, back)
 	if err != nil || !found {
@@ -168,22 +163,10 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 
 // deductionAt returns a redemption's deduction as of a moment.
 func (svc *Service) deductionAt(s *OrderRequest, i int, at domain.Moment) (int64, error) {
-	red, back := &s.Children[i], shard.Record{}
-	took := render.DeductionOf(red)
-	if s.Remaining[i] == took {
-		return took, nil
-	}
-	if end := s.RolledBackAt[i]; end != (domain.Moment{}) && end.Compare(at) <= 0 {
-		return 0, nil
-	}
-	found, err := svc.domain.RollbackAsOf(red, at, &back)
-	switch {
-	case err != nil || !found:
-		return took, err
-	case back.Flags&shard.RecordEnd != 0:
-		return 0, nil
-	}
-	return max(took-back.Applied, 0), nil
+	red := &s.Children[i]
+	status, err := cutoff{at, svc.domain}.readRedemption(svc.core.ShardOf(red.ID.Slot), red)
+
+	return status.Remaining(), err
 }
 
 // rolledBackSince returns each redemption's amount rolled back since payment, excluding returns.

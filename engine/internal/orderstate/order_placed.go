@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -37,27 +38,65 @@ func (svc *Service) ReadPlacedOrder(c *core.Call, p *catalog.Project, ref views.
 	if err := svc.ReadRecords(c, p, o, &first); err != nil {
 		return nil, err
 	}
-	shown, err := svc.RenderOrder(o)
+
+	return svc.placedOrder(p, o)
+}
+
+func (svc *Service) placedOrder(p *catalog.Project, o *ShopOrder) (*PlacedOrder, error) {
+	l, err := o.Ledger()
 	if err != nil {
 		return nil, err
 	}
-	out := &PlacedOrder{At: int64(shown.CreatedAt), Order: wire.Order{SourceID: cmp.Or(shown.SourceID, shown.ID), Status: shown.Status,
-		Currency: cmp.Or(shown.Currency, p.Currency), Amount: wire.Some(shown.InitialAmount.Or(shown.Amount)), Metadata: shown.Metadata}}
-	out.Customer, _ = svc.core.Secret.ParseID(coupon.PrefixCustomer, string(shown.CustomerID)) // zero for a guest
-	undiscount(shown, true)
-	for i := range shown.Items {
-		out.Items = append(out.Items, shown.Items[i].OrderItem)
+
+	first, err := svc.firstRecord(o)
+	if err != nil {
+		return nil, err
 	}
-	out.Items = render.WithoutDiscounts(out.Items)
+
+	out := &PlacedOrder{Order: o.AsPlaced(l), At: domain.HappenedAt(first)}
+	out.SourceID = cmp.Or(out.SourceID, svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID))
+	out.Currency = cmp.Or(out.Currency, p.Currency)
+	out.Items = slices.DeleteFunc(out.Items, func(it wire.OrderItem) bool { return it.Quantity.Value == 0 })
+
+	if customer := o.Customer(); customer != (coupon.ID{}) {
+		out.Customer = svc.domain.CanonicalCustomerID(customer)
+	}
+
 	err = o.EachCode(func(_ *shard.Record, _ int64, active bool) error {
 		if active {
 			out.Redemptions++
 		}
 		return nil
 	})
-	isActive := slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.EndedAt == domain.Moment{} })
-	if o.Sale == nil && out.Redemptions == 0 && !isActive {
+	if o.Sale == nil && out.Redemptions == 0 && !l.IsActive() {
 		out.Status = wire.OrderCanceled
 	}
+
 	return out, err
+}
+
+// AsPlaced returns the purchase of the order's ledger in request form, before returns.
+func (o *ShopOrder) AsPlaced(l *ledger.Ledger) wire.Order {
+	order := o.header(l)
+	for i := range l.Items {
+		order.Items = append(order.Items, l.Lines[i].AsOrdered())
+	}
+
+	return order
+}
+
+// header is AsPlaced without the lines.
+func (o *ShopOrder) header(l *ledger.Ledger) wire.Order {
+	head, _ := render.OrderHead(nil, o.headRecord(l))
+
+	return wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Metadata: head.Metadata, Amount: wire.Some(l.Amount)}
+}
+
+// headRecord returns the record that has the order's status, currency and metadata.
+func (o *ShopOrder) headRecord(l *ledger.Ledger) *shard.Record {
+	if o.Sale != nil {
+		return o.Sale
+	}
+
+	return o.Stored(l.Basis).Parent
 }

@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,21 +17,18 @@ import (
 // Items added later are charged at full price. An order that has become cheaper needs an order
 // change first, or a percentage would still apply to items that were not bought.
 
-// PurchasedOrder is an order according to its active redemptions.
+// PurchasedOrder is an order according to its active redemptions, whatever the shop has written.
+// Without one, only Ledger is set.
 type PurchasedOrder struct {
-	on          *RedeemedOn         // the source; the newest redemption if none is active
-	Sale        *render.StoredOrder // the source's request, or nil if none is active; read-only
+	Ledger      *ledger.Ledger
+	Sale        *render.StoredOrder // the ledger's basis; read-only
 	Order       wire.Order          // lines and amount, net of returns
 	GrossAmount int64               // amount before returns
-	returned    bool
-	Deductions  []int64 // cumulative deduction after each request, then the total of all discounts
 
-	HasFreeUnits bool             // an active request has free units
-	soldLines    []wire.OrderItem // before returns
-	chargedGifts []wire.OrderItem // free units that a return has charged for; not in Order
+	chargedGifts []wire.OrderItem // not in Order
 }
 
-// Purchase returns the zero value for an order without redemptions.
+// Purchase folds the order's requests.
 func (o *ShopOrder) Purchase() (PurchasedOrder, error) {
 	b, err := o.sharedPurchase()
 	b.Order.Items = slices.Clone(b.Order.Items)
@@ -40,169 +37,47 @@ func (o *ShopOrder) Purchase() (PurchasedOrder, error) {
 }
 
 // sharedPurchase is Purchase for callers that do not modify the lines.
-func (o *ShopOrder) sharedPurchase() (b PurchasedOrder, err error) {
-	var sale *render.StoredOrder
-	var taken, discounts int64
-	for i := range o.Redemptions {
-		on := &o.Redemptions[i]
-		s, err := on.sale()
-		if err != nil {
-			return b, err
-		}
-		off, ofCards, err := o.deduction(on, s)
-		if err != nil {
-			return b, err
-		}
-		if on.EndedAt != (domain.Moment{}) || !s.HasOrder || len(s.Members()) == 0 {
-			continue
-		}
-		taken, discounts = taken+off, discounts+off-ofCards
-		b.Deductions = append(b.Deductions, taken)
-		b.HasFreeUnits = b.HasFreeUnits || hasFreeUnits(s.Steps)
-
-		supersedes, err := o.supersedes(s, sale)
-		if err != nil {
-			return b, err
-		}
-		if supersedes {
-			sale, b.on = s, on
-		}
-	}
-	if sale == nil {
-		if n := len(o.Redemptions); n > 0 {
-			b.on = &o.Redemptions[n-1]
-		}
-		return b, nil
-	}
-
-	placed, err := o.placedBefore(sale)
+func (o *ShopOrder) sharedPurchase() (PurchasedOrder, error) {
+	records, err := o.decodeRequests()
 	if err != nil {
-		return b, err
-	}
-	if placed != nil {
-		b.on = placed
-	}
-	if sale, err = b.on.sale(); err != nil {
-		return b, err
+		return PurchasedOrder{}, err
 	}
 
-	b.Sale = sale
-	b.Order = wire.Order{Items: purchasedLines(sale), Amount: wire.Some(sale.Order.Amount)}
-	b.GrossAmount, b.Deductions = sale.Order.Amount, append(b.Deductions, discounts)
-	err = b.applyReturns(o)
+	l := ledger.Fold(records)
+	if !l.IsPriced {
+		return PurchasedOrder{Ledger: l}, nil
+	}
 
-	return b, err
+	b := PurchasedOrder{Ledger: l, Sale: o.Stored(l.Basis), GrossAmount: l.Amount}
+	b.Order = wire.Order{Items: l.Items, Amount: wire.Some(l.Amount)}
+
+	if b.hasReturns() {
+		kept := l.Kept()
+		b.Order.Items, b.Order.Amount.Value = kept.Items, kept.Amount
+
+		if len(l.Items) > 0 && b.HasFreeUnits() {
+			b.chargedGifts = kept.ChargedItems()
+		}
+	}
+
+	return b, nil
+}
+
+func (b *PurchasedOrder) hasReturns() bool { return b.Ledger.IsPriced && b.Ledger.ReturnedCost() > 0 }
+
+// HasFreeUnits reports whether an active request has free units.
+func (b *PurchasedOrder) HasFreeUnits() bool {
+	return slices.ContainsFunc(b.Ledger.Requests, func(r ledger.Request) bool { return r.PricesOrder() && hasFreeUnits(r.Steps) })
 }
 
 // IsFromRolledBack reports whether the order is active, but has the lines of a rolled-back request.
 func (b *PurchasedOrder) IsFromRolledBack() bool {
-	return b.Sale != nil && b.on.EndedAt != domain.Moment{}
-}
-
-// placedBefore returns the rolled-back request that still describes the order in place of an active
-// one, or nil. The order's returns refer to its lines, whereas later requests have only the kept items.
-func (o *ShopOrder) placedBefore(active *render.StoredOrder) (*RedeemedOn, error) {
-	for i := range o.Redemptions {
-		on := &o.Redemptions[i]
-
-		isRolledBack := on.EndedAt != (domain.Moment{}) && !on.Replaced
-		if !isRolledBack || o.isAbandoned(i) {
-			continue
-		}
-
-		last, err := o.CurrentReturn(on, &on.Rec)
-		if err != nil {
-			return nil, err
-		}
-		if last == nil {
-			continue
-		}
-
-		placed, err := on.sale()
-		if err != nil {
-			return nil, err
-		}
-
-		if superseded, err := o.supersedes(active, placed); !superseded || err != nil {
-			return on, err
-		}
-	}
-
-	return nil, nil
-}
-
-// supersedes reports whether a request describes the order in place of an earlier one, which may be nil.
-// Among equal amounts the later lines count, except that returns refer to the first. A request that
-// follows a return has only the remaining items, even if charged gifts make up the amount.
-func (o *ShopOrder) supersedes(request, earlier *render.StoredOrder) (bool, error) {
-	if earlier == nil {
-		return true, nil
-	}
-
-	order := compareSales(&OrderRequest{StoredOrder: request}, &OrderRequest{StoredOrder: earlier})
-	if order != 0 || AreSameLines(request.Order.Items, earlier.Order.Items) {
-		return order >= 0, nil
-	}
-
-	returned, err := ReturnedCost(o)
-
-	return returned == 0, err
-}
-
-func (b *PurchasedOrder) applyReturns(o *ShopOrder) error {
-	cost, err := ReturnedCost(o) // including returns that refunded no code
-	if cost == 0 || err != nil {
-		return err
-	}
-	b.returned, b.soldLines = true, b.Order.Items
-
-	if b.HasFreeUnits && len(b.soldLines) > 0 {
-		if _, b.chargedGifts, err = o.UnlistedReturns(AsCalculated(b.soldLines)); err != nil {
-			return err
-		}
-	}
-
-	return o.SubtractReturned(&b.Order, cost)
-}
-
-// deduction returns a redemption's remaining deduction, excluding free items it added, and the part
-// paid by cards.
-func (o *ShopOrder) deduction(r *RedeemedOn, s *render.StoredOrder) (off, ofCards int64, err error) {
-	ended, endedAt := 0, domain.Moment{}
-	members := s.Members()
-	for k := range members {
-		var rec shard.Record
-		red := &members[k]
-		if _, err := domain.NewestRollback(r.Group, red, &rec); err != nil {
-			return 0, 0, err
-		}
-		if rec.Flags&shard.RecordEnd != 0 {
-			_, replaced := rec.Replaced()
-			r.Replaced = r.Replaced || replaced
-			ended, endedAt = ended+1, domain.Latest(endedAt, domain.MomentOf(&rec))
-			continue
-		}
-		if red.IsEmptySelection() {
-			continue
-		}
-		free, err := o.KeptFreeCost(red.ID, &s.Steps[k])
-		if err != nil {
-			return 0, 0, err
-		}
-		amount := red.Applied + red.Money() - rec.Applied - free
-		if off += max(amount, 0); !red.IsDiscount() {
-			ofCards += max(amount, 0)
-		}
-	}
-	if r.read = true; ended == len(members) && ended > 0 || r.Replaced {
-		r.EndedAt = endedAt
-	}
-	return off, ofCards, nil
+	return b.Ledger.IsPriced && !b.Ledger.Requests[b.Ledger.Basis].IsActive()
 }
 
 // isBalanceDue reports whether amount is a balance due that an earlier response returned.
 func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
-	return slices.ContainsFunc(b.Deductions, func(off int64) bool { return amount == max(of-off, 0) })
+	return slices.ContainsFunc(b.Ledger.Deductions(), func(off int64) bool { return amount == max(of-off, 0) })
 }
 
 // areSameItems compares products and quantities, ignoring prices.
@@ -226,11 +101,11 @@ const OrderTotalDropped = "The order total has dropped since an earlier redempti
 // WithReturned drops the lines and amount of a write that merely reflects a return, so that
 // returned items are not subtracted twice.
 func (o *ShopOrder) WithReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
-	if len(req.Items) == 0 && !req.Amount.Set {
+	if len(o.Redemptions) == 0 || len(req.Items) == 0 && !req.Amount.Set {
 		return req, nil
 	}
 	b, err := o.sharedPurchase()
-	if err != nil || !b.returned {
+	if err != nil || !b.hasReturns() {
 		return req, err
 	}
 	same := len(req.Items) == 0 || areSameItems(req.Items, b.Order.Items)
@@ -267,18 +142,6 @@ func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
 	return &own, nil
 }
 
-// IsPlacedAgain reports whether all earlier redemptions on the order were rolled back before rec.
-func (o *ShopOrder) IsPlacedAgain(rec *shard.Record) bool {
-	at := domain.MomentOf(rec)
-	for i := range o.Redemptions {
-		r := &o.Redemptions[i]
-		if domain.MomentOf(&r.Rec).Compare(at) < 0 && (r.EndedAt == domain.Moment{} || r.EndedAt.Compare(at) > 0) {
-			return false
-		}
-	}
-	return true
-}
-
 // AsRedeemed returns the order without its stored version if that is unpaid and a later redemption
 // has a different amount.
 func (o *ShopOrder) AsRedeemed() *ShopOrder {
@@ -289,7 +152,7 @@ func (o *ShopOrder) AsRedeemed() *ShopOrder {
 	if newest.Order == o.Sale.Order || domain.MomentOf(newest).Compare(domain.MomentOf(o.Sale)) < 0 {
 		return o
 	}
-	return &ShopOrder{Name: o.Name, ID: o.ID, Redemptions: o.Redemptions}
+	return &ShopOrder{Name: o.Name, ID: o.ID, Redemptions: o.Redemptions, until: o.until}
 }
 
 // Customer returns the order record's customer, or else the first redeemer.

@@ -3,7 +3,6 @@ package orderstate
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -14,7 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // An order consists of the shop's latest write (shard.KindSale) and its redemptions; either may be
@@ -26,26 +24,17 @@ type ShopOrder struct {
 	ID          coupon.ID     // of its first record
 	Sale        *shard.Record // the latest write, or nil
 	Redemptions []RedeemedOn
-	Sales       []*shard.Record // cached by salesOf
 
-	saleLines *render.Lines // see linesOfSale
-	draft     *shard.Record // see markDraft
+	writes    []*shard.Record // cached by Writes
+	saleLines *render.Lines   // see linesOfSale
+	draft     *shard.Record   // see markDraft
 	until     cutoff
 }
 
-// RedeemedOn is a single or stacked redemption on an order. RedeemedOnOrder fills in its status.
+// RedeemedOn is a single or stacked redemption on an order.
 type RedeemedOn struct {
 	Group *core.ShardGroup
 	Rec   shard.Record
-	// EndedAt is when it was fully rolled back or replaced; zero while active.
-	EndedAt domain.Moment
-	// Reversed is set if any part was rolled back.
-	Reversed bool
-	// Replaced is set if an order change superseded it.
-	Replaced bool
-	read     bool          // the status is filled in
-	Until    domain.Moment // time of the status; zero for the present
-	paid     int64         // by gift cards and points, net of rollbacks
 
 	request *requestRecords // nil until loaded
 }
@@ -196,161 +185,6 @@ func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]
 	return nil
 }
 
-// RenderOrder renders an order with its deductions, net of rollbacks.
-func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
-	out := &wire.OrderCalculated{Metadata: domain.MetadataOr(nil), Object: "order"}
-	var off int64
-	active := false
-	for i := range o.Redemptions {
-		r := &o.Redemptions[i]
-		listed, left, err := svc.RedeemedOnOrder(r)
-		if err != nil {
-			return nil, err
-		}
-		off += left
-		active = active || r.EndedAt == domain.Moment{}
-		if r.Replaced {
-			continue // its replacement is listed
-		}
-		if out.Redemptions == nil {
-			out.Redemptions = map[string]wire.OrderRedemption{}
-		}
-		out.Redemptions[listed.RelatedObjectID] = listed
-	}
-	if err := svc.renderAmounts(o, out, off, active); err != nil {
-		return nil, err
-	}
-	returned, err := ReturnedCost(o)
-	if err != nil {
-		return nil, err
-	}
-	if returned > 0 {
-		beside, charged, err := o.UnlistedReturns(out.Items)
-		if err != nil {
-			return nil, err
-		}
-		out.ReturnedAmount = wire.Some(returned - beside - OrderAmount(&wire.Order{Items: charged}))
-		if err := renderReturnedUnits(o, out.Items); err != nil {
-			return nil, err
-		}
-	}
-	return out, svc.renderOrderIdentity(o, out)
-}
-
-// renderAsRedeemed replaces out with the order of its redemptions.
-func (o *ShopOrder) renderAsRedeemed(out *wire.OrderCalculated) error {
-	b, err := o.sharedPurchase()
-	if err != nil {
-		return err
-	}
-
-	order, err := b.on.renderOrder(nil)
-	if err != nil {
-		return err
-	}
-	if order == nil {
-		return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
-	}
-	*out = *order
-
-	if b.IsFromRolledBack() {
-		undiscount(out, true) // its free items left the order with its rollback
-	}
-
-	return o.renderAddedUnits(out, b.on)
-}
-
-// renderAsWritten replaces out with the order of its latest write, without discounts.
-func (o *ShopOrder) renderAsWritten(out *wire.OrderCalculated) error {
-	items, amount, err := o.sharedLines()
-	if err != nil {
-		return err
-	}
-
-	*out, _ = render.OrderHead(nil, o.Sale)
-	out.Amount, out.InitialAmount = amount, wire.Some(amount)
-
-	out.Items = slices.Grow(out.Items, len(items))[:len(items)]
-	for i := range items {
-		line := render.LineOf(&items[i])
-		render.FillItem(&out.Items[i], &items[i], &line)
-	}
-
-	return nil
-}
-
-// renderAmounts fills in lines and amounts. off is the net deduction of all discounts and cards.
-func (svc *Service) renderAmounts(o *ShopOrder, out *wire.OrderCalculated, off int64, active bool) (err error) {
-	redemptions := out.Redemptions
-	if o.Sale == nil {
-		err = o.renderAsRedeemed(out)
-	} else {
-		err = o.renderAsWritten(out)
-	}
-	if err != nil {
-		return err
-	}
-
-	if len(o.Redemptions) == 0 {
-		off = o.Sale.Discount
-	}
-	out.Redemptions = redemptions
-	if o.Sale == nil && len(o.Redemptions) == 1 && off == out.TotalDiscountAmount {
-		return nil // unchanged since its only redemption
-	}
-	if o.Sale == nil {
-		undiscount(out, !active)
-	}
-
-	scratch, ok := svc.render.Buffers.Get().(*render.Buffer)
-	if !ok {
-		scratch = new(render.Buffer)
-	}
-	defer svc.render.Recycle(scratch)
-
-	if as, err := o.renderLineShares(scratch, out, off); as || err != nil {
-		return err
-	}
-	beside, err := svc.unlistedDiscount(o, out.Items)
-	if err != nil {
-		return err
-	}
-	beyond := max(off-beside-out.Amount, 0) // cards pay last and absorb the excess
-	off = min(off-beside, out.Amount)
-	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(off), wire.Some(off)
-	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
-	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount, out.TotalAmount = off, off, out.Amount-off
-	paid := int64(0)
-	for i := range o.Redemptions {
-		paid += o.Redemptions[i].paid
-	}
-	out.AppliedPaymentAmount = render.OptionalPayment(min(max(paid-beyond, 0), off))
-	return nil
-}
-
-// undiscount clears per-line discounts, so that they can be shown as an order total. If no
-// redemption is active, it removes free units too.
-func undiscount(out *wire.OrderCalculated, noneActive bool) {
-	absent, lines := wire.Opt[int64]{}, out.Items[:0]
-	for _, l := range out.Items {
-		if noneActive && l.InitialQuantity.Set {
-			l.Quantity, l.Amount = l.InitialQuantity, l.InitialAmount
-		}
-		l.DiscountQuantity, l.DiscountAmount, l.AppliedPaymentAmount = absent, absent, absent
-		// otherwise they identify added units in a copy
-		if l.InitialQuantity.Or(l.Quantity.Value) >= l.Quantity.Value {
-			l.InitialQuantity, l.InitialAmount = absent, absent
-		}
-		l.AppliedDiscountAmount, l.TotalAppliedDiscountAmount, l.SubtotalAmount = wire.Some[int64](0), wire.Some[int64](0), l.Amount
-		if !noneActive || l.Quantity.Value != 0 {
-			lines = append(lines, l)
-		}
-	}
-	if out.Items = lines; noneActive {
-		out.Amount = out.InitialAmount.Or(out.Amount)
-	}
-}
-
 // firstRecord returns the record with the order's ID.
 func (svc *Service) firstRecord(o *ShopOrder) (*shard.Record, error) {
 	if len(o.Redemptions) > 0 && o.Redemptions[0].Rec.ID == o.ID {
@@ -365,90 +199,48 @@ func (svc *Service) firstRecord(o *ShopOrder) (*shard.Record, error) {
 	return first, nil
 }
 
-func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated) error {
-	out.ID = svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
-	first, err := svc.firstRecord(o)
+// Writes returns the shop's writes up to o.Sale, oldest first.
+func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) {
+	if o.Sale == nil || len(o.writes) > 0 {
+		return o.writes, nil
+	}
+
+	refs, _, err := svc.domain.Views.OrderChanges(o.Sale.Project, o.Name)
 	if err != nil {
-		return err
+		return nil, domain.ViewError(c, err)
 	}
-	// a change's record does not carry the import mark
-	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(first)), o.IsPast()
-	customer := coupon.ID{}
-	for i := range o.Redemptions {
-		if customer == (coupon.ID{}) {
-			customer = o.Redemptions[i].Rec.Customer
+
+	for _, ref := range refs {
+		rec := new(shard.Record)
+		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
+			return nil, domain.HistoryError(c, err)
+		}
+
+		if !domain.MomentOf(o.Sale).IsBefore(rec) {
+			o.writes = append(o.writes, rec)
 		}
 	}
-	if o.Sale != nil {
-		if o.Sale.Customer != (coupon.ID{}) {
-			customer = o.Sale.Customer
-		}
-		if o.Sale.ID != first.ID {
-			out.UpdatedAt = wire.Time(o.Sale.Stamp)
-		}
+
+	if n := len(o.writes); n == 0 || o.writes[n-1].ID != o.Sale.ID { // beyond the read limit
+		o.writes = append(o.writes, o.Sale)
 	}
-	if customer != (coupon.ID{}) {
-		svc.render.SetOrderCustomer(out, svc.core.ShardOf(customer.Slot).State.Lead(customer))
-	}
-	return nil
+
+	return o.writes, nil
 }
 
-// RedeemedOnOrder updates r's status and returns its list entry and net deduction.
-func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
-	out = wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(&r.Rec)}
-	codes, err := r.members()
-	if err != nil {
-		return out, 0, err
-	}
-	r.read, r.paid = true, 0
-	back, ended, endedAt := shard.Record{}, 0, domain.Moment{}
-	for i := range codes {
-		record, id := &codes[i], codes[i].ID
-		took := record.Applied + record.Money()
-		returned, err := svc.lastRollback(r, record, &back)
-		if err != nil {
-			return out, 0, err
-		}
-		r.Reversed = r.Reversed || returned
-		if returned {
-			took -= min(took, back.Applied)
-			if back.Flags&shard.RecordEnd != 0 {
-				_, replaced := back.Replaced()
-				r.Replaced = r.Replaced || replaced
-				took = 0
-				out.RollbackDate = wire.Time(back.Stamp)
-				ended, endedAt = ended+1, domain.Latest(endedAt, domain.MomentOf(&back))
-			}
-		}
-		if left += took; record.Flags&shard.RecordIsGift != 0 {
-			r.paid += took
-		}
-		if id == r.Rec.ID {
-			if out.RollbackDate != 0 {
-				out.RollbackID = svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
-			}
-			continue
-		}
-		out.Stacked = append(out.Stacked, svc.domain.RedemptionID(id))
-		if returned && back.Flags&shard.RecordEnd != 0 {
-			out.RollbackStacked = append(out.RollbackStacked, svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID))
-		}
-	}
-	if ended == len(codes) || r.Replaced {
-		r.EndedAt = endedAt
-	}
-	return out, left, nil
-}
-
-// lastRollback reads the last rollback of one of r's members up to r.Until.
-func (svc *Service) lastRollback(r *RedeemedOn, member, rollback *shard.Record) (found bool, err error) {
-	found, err = domain.NewestRollback(r.Group, member, rollback)
-	if !found || !r.Until.IsBefore(rollback) {
-		return found, err
-	}
-	if member.IsEmptySelection() {
-		return false, err // it has no earlier, partial rollback
+// WriteAsOf returns the shop's latest write at a moment, or nil.
+func (svc *Service) WriteAsOf(c *core.Call, o *ShopOrder, at domain.Moment) (found *shard.Record, err error) {
+	if o.Sale == nil || !at.IsBefore(o.Sale) {
+		return o.Sale, nil
 	}
 
-	return svc.domain.RollbackAsOf(member, r.Until, rollback)
+	writes, err := svc.Writes(c, o)
+	for _, rec := range writes {
+		if at.IsBefore(rec) {
+			break
+		}
+		found = rec
+	}
+
+	return found, err
 }

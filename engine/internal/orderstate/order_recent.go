@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/views"
 )
 
@@ -28,7 +28,7 @@ func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalo
 		return nil, err
 	}
 
-	reversed, err := o.hasRollbacks()
+	reversed, err := o.HasRequest(ledger.Redemptions.HaveRollbacks)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
@@ -55,26 +55,4 @@ func (svc *Service) newestRecord(p *catalog.Project, sourceID []byte) uint64 {
 	archived, _ := state.Archived()
 
 	return max(tracked, archived)
-}
-
-// hasRollbacks reports whether any part of a redemption is rolled back, refunded or replaced by now.
-func (o *ShopOrder) hasRollbacks() (bool, error) {
-	var rollback shard.Record
-
-	for i := range o.Redemptions {
-		on := &o.Redemptions[i]
-
-		members, err := on.members()
-		if err != nil {
-			return false, err
-		}
-
-		for k := range members {
-			if found, err := domain.StoredReversal(on.Group, shard.KindRollback, &members[k], &rollback); found || err != nil {
-				return found, err
-			}
-		}
-	}
-
-	return false, nil
 }

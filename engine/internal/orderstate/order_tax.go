@@ -3,8 +3,8 @@ package orderstate
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,30 +21,14 @@ func HasTax(items []wire.OrderItem) bool {
 	return false
 }
 
-// LineTaxes returns the tax of each line.
-func LineTaxes(items []wire.OrderItem) []int64 {
-	taxes := make([]int64, len(items))
-	for i := range items {
-		taxes[i] = items[i].ExclusiveTaxAmount.Value
-	}
-	return taxes
-}
-
-func totalTax(items []wire.OrderItem) (sum int64) {
-	for i := range items {
-		sum += min(items[i].ExclusiveTaxAmount.Value, coupon.AmountMax) // so that the sum cannot overflow
-	}
-	return sum
-}
-
 // Retaxed replaces the tax of the old lines in an unitemized amount with that of the new ones.
 func Retaxed(unitemized int64, old, lines []wire.OrderItem) int64 {
-	return unitemized - min(totalTax(old), max(unitemized, 0)) + totalTax(lines)
+	return unitemized - min(ledger.TotalTax(old), max(unitemized, 0)) + ledger.TotalTax(lines)
 }
 
 // CheckTax rejects an order whose amount, at the path field, does not include its lines' tax.
 func CheckTax(c *core.Call, field string, o *wire.Order) error {
-	tax := totalTax(o.Items)
+	tax := ledger.TotalTax(o.Items)
 	if least := OrderAmount(&wire.Order{Items: o.Items}) + tax; tax > 0 && o.Amount.Value < least {
 		return core.Field(c, wire.KeyInvalidOrder, field, fmt.Sprintf("must be at least %d, the sum of the items and their exclusive_tax_amount", least))
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Payment states how an order was paid. Three records store it: the write that marks the order as
@@ -30,7 +29,7 @@ type Payment struct {
 	Settled bool
 	// Returned is the request that the order's returns refer to, or nil if it has none.
 	Returned *OrderRequest
-	// Inferred marks a payment that no record states. Its cash is unknown until InferCash.
+	// Inferred marks a payment that no record states. Its cash is unknown until Follow.
 	Inferred bool
 
 	amount int64 // of the order as redeemed, without added free items
@@ -72,23 +71,6 @@ func (p *Payment) SetUncaptured(amount int64) {
 	p.cash = balance - p.Uncaptured
 }
 
-// FollowOrder adjusts the cash to the amount that the shop has stored for the order. A shop that
-// alters it without an order change settles the difference itself.
-func (p *Payment) FollowOrder(o *ShopOrder, requests []*OrderRequest) error {
-	if o.Sale == nil {
-		return nil
-	}
-
-	lines, amount, err := o.StoredLines()
-	if err != nil {
-		return err
-	}
-
-	p.setAmount(amount - p.listedFreeItems(lines, requests))
-
-	return nil
-}
-
 // Follow brings the cash up to date for an order change, and returns the amount rolled back since
 // payment, without returns and gifts. A rollback charges nothing, so the change must.
 //
@@ -128,26 +110,22 @@ func (p *Payment) setAmount(amount int64) {
 	p.amount = amount
 }
 
-// listedFreeItems returns the cost of the items that the payment's codes added and lines include.
-func (p *Payment) listedFreeItems(lines []wire.OrderItem, requests []*OrderRequest) (cost int64) {
-	if !slices.ContainsFunc(requests, func(s *OrderRequest) bool { return hasFreeUnits(s.Steps) }) {
-		return 0
-	}
-
-	var listed []wire.OrderItemCalculated
+// listedGifts returns the cost of the gifts that the payment's codes added and a request's lines include.
+func (p *Payment) listedGifts(in *OrderRequest, requests []*OrderRequest) int64 {
+	var gifts []ledger.Gift
 
 	for _, s := range requests {
 		for i := range s.Children {
-			if added := s.CostOfAdded(i, nil, false); added > 0 && p.includes(s.Children[i].ID) {
-				if listed == nil {
-					listed = AsCalculated(lines)
-				}
-				cost += added - s.CostOfAdded(i, listed, true)
+			if id := s.Children[i].ID; !AddsNothing(&s.Steps[i]) && p.includes(id) {
+				sale := SaleForLedger(s.StoredOrder)
+				gifts = append(gifts, sale.GiftsOf(i, id)...)
 			}
 		}
 	}
 
-	return cost
+	listed, _ := ledger.SplitCost(gifts, purchasedLines(in.StoredOrder))
+
+	return listed
 }
 
 // Refund limits a return's cash refund to what is left of the payment, and returns the payment that
@@ -163,22 +141,6 @@ func (p *Payment) Refund(refund *promo.Refund) *Payment {
 	return &remaining
 }
 
-// RolledBack returns the amount rolled back since payment, excluding returns and the free items that
-// lines lack. A rollback charges nothing, so the next order change must.
-func (p *Payment) RolledBack(requests []*OrderRequest, lines []wire.OrderItemCalculated) (sum int64, err error) {
-	amounts, err := rolledBackSince(p.Uses, requests, p.Returned)
-
-	for i, amount := range amounts {
-		for _, s := range requests {
-			if child := s.IndexOf(p.Uses[i].ID); child >= 0 {
-				sum += max(amount-s.CostOfAdded(child, lines, true), 0)
-			}
-		}
-	}
-
-	return sum, err
-}
-
 // LargestSale returns the paid request that describes most of the order, or nil.
 func (p *Payment) LargestSale(requests []*OrderRequest) (largest *OrderRequest) {
 	for _, s := range requests {
@@ -186,7 +148,7 @@ func (p *Payment) LargestSale(requests []*OrderRequest) (largest *OrderRequest) 
 		describesOrder := p.Inferred && s.LastReturn == nil || s.Continues(requests)
 
 		counts := s.IsActiveEmptySelection() || s.has(p.Uses) && describesOrder
-		if counts && (largest == nil || compareSales(s, largest) > 0) {
+		if counts && (largest == nil || ledger.CompareOrders(&s.Order, &largest.Order) > 0) {
 			largest = s
 		}
 	}

@@ -94,7 +94,7 @@ func isWithdrawn(p *Payment, s *OrderRequest, later []*OrderRequest) bool {
 // apply adds a request's redemptions to the payment. They first pay what is uncaptured, then replace
 // what was rolled back, and only then reduce the cash.
 func (h *paymentHistory) apply(p *Payment, s *OrderRequest) error {
-	p.setAmount(max(p.amount, s.Order.Amount-p.listedFreeItems(purchasedLines(s.StoredOrder), h.requests)))
+	p.setAmount(max(p.amount, s.Order.Amount-p.listedGifts(s, h.requests)))
 
 	var covered int64
 	for i, use := range s.Uses() {
@@ -172,5 +172,9 @@ func (s *OrderRequest) withoutFreeItems(child int, deduction int64) int64 {
 		return deduction
 	}
 
-	return deduction - s.CostOfAdded(child, nil, false)
+	for _, free := range s.Steps[child].Units {
+		deduction -= free.Cost
+	}
+
+	return deduction
 }

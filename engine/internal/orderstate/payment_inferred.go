@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Before format 5, no record stated a payment. It is then taken to be the balance due at a time that
@@ -41,21 +40,6 @@ func (h *paymentHistory) inferPayment(named *OrderRequest) (*Payment, error) {
 	h.sortUses(p)
 
 	return p, offsetLaterRedemptions(p.Uses, h.requests, p.Returned, later)
-}
-
-// InferCash derives the cash from the balance that the order shows, less an amount known to be unpaid.
-func (p *Payment) InferCash(requests []*OrderRequest, shown *wire.OrderCalculated, unpaid int64) error {
-	rolledBack, err := p.RolledBack(requests, shown.Items)
-	if err != nil {
-		return err
-	}
-
-	balance := max(shown.TotalAmount-shown.ReturnedAmount.Or(0)-rolledBack-unpaid, 0)
-	p.amount = shown.Amount
-	p.Uncaptured = min(p.Uncaptured, balance)
-	p.cash = balance - p.Uncaptured
-
-	return nil
 }
 
 // inferCash takes the order's balance as paid, except for an amount.

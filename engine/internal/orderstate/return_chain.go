@@ -38,20 +38,3 @@ func EachReturnOf(g *core.ShardGroup, sale *shard.Record, yield func(*StoredRetu
 		}
 	}
 }
-
-// CurrentReturn returns a sale's last return up to on.Until, or nil. A later change states what the
-// customer keeps, so it supersedes the return. sale is on's record, or the change that removed its codes.
-func (o *ShopOrder) CurrentReturn(on *RedeemedOn, sale *shard.Record) (last *StoredReturn, err error) {
-	err = EachReturnOf(on.Group, sale, func(r *StoredReturn) bool {
-		if !on.Until.IsBefore(&r.Record) {
-			last = r
-		}
-
-		return last == nil
-	})
-	if last == nil || o.IsChangedSince(&last.Record) {
-		return nil, err
-	}
-
-	return last, err
-}

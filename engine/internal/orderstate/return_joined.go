@@ -8,23 +8,12 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
-
-// compareSales prefers an order with lines, then the larger amount, since a request may send only
-// the balance due. slices.MaxFunc takes the first of equals.
-func compareSales(a, b *OrderRequest) int {
-	if some, others := len(a.Order.Items) > 0, len(b.Order.Items) > 0; some != others {
-		if some {
-			return 1
-		}
-		return -1
-	}
-	return int(min(max(a.Order.Amount-b.Order.Amount, -1), 1))
-}
 
 // JoinSales applies the redemptions to base's order, each with its amount at payment time.
 func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidUse) (*render.StoredOrder, error) {
@@ -50,7 +39,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 	}
 	out.Order.ByUnit = promo.PricedByUnit(steps)
 	for i := range with { // restore shipping and fee roles
-		if step := &of[i].Steps[at[i]]; step.Discount != nil && AreSameLines(of[i].Order.Items, base.Order.Items) {
+		if step := &of[i].Steps[at[i]]; step.Discount != nil && ledger.AreSameLines(of[i].Order.Items, base.Order.Items) {
 			promo.SetRoles(out.Order.Items, step.Discount.Roles)
 		}
 	}
@@ -66,7 +55,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		if use.Amount < render.DeductionOf(red) || step.Discount == nil && of[i] != of[0] {
 			again.Repeat(&promo.Step{Discount: step.Discount, Order: use.Amount}, false)
 		} else {
-			same := of[i] == base || AreSameLines(of[i].Order.Items, base.Order.Items)
+			same := of[i] == base || ledger.AreSameLines(of[i].Order.Items, base.Order.Items)
 			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
 			if fits {
 				added[of[i]], step = moved.Added, &moved.Step

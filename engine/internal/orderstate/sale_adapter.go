@@ -14,8 +14,8 @@ import (
 // A parent record stores the cart as ordered, and each child its step. A single-code record stores the
 // discounted lines instead, gifts included. This file turns both into a cart with steps.
 
-// saleForLedger returns a stored or joined sale as the ledger reads it.
-func saleForLedger(s *render.StoredOrder) ledger.Sale {
+// SaleForLedger returns a stored or joined sale as the ledger reads it.
+func SaleForLedger(s *render.StoredOrder) ledger.Sale {
 	sale := ledger.Sale{Order: s.OrderOrNil(), Items: purchasedLines(s), Steps: s.Steps}
 
 	for i := range s.Steps {
@@ -29,10 +29,10 @@ func saleForLedger(s *render.StoredOrder) ledger.Sale {
 	return sale
 }
 
-// forLedger is saleForLedger for a decoded request. It keeps what a single-code record stores about
+// forLedger is SaleForLedger for a decoded request. It keeps what a single-code record stores about
 // the lines of its gifts.
 func (r *requestRecords) forLedger() ledger.Sale {
-	sale := saleForLedger(r.stored)
+	sale := SaleForLedger(r.stored)
 
 	if added := r.lines.Items[len(sale.Items):]; len(added) > 0 {
 		sale.AddedItems = render.WithoutDiscounts(added)

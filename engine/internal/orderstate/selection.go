@@ -16,33 +16,16 @@ func (o *ShopOrder) Selection() (*RedeemedOn, error) {
 			continue
 		}
 
-		current, err := on.isCurrent()
+		status, err := on.Status()
 		if err != nil {
 			return nil, err
 		}
-		if current {
+		if len(status) > 0 && status.EndedAt() == (domain.Moment{}) {
 			return on, nil
 		}
 	}
 
 	return nil, nil
-}
-
-// isCurrent reports whether the request is neither replaced nor completely rolled back. It looks at
-// every member, because points spent on a reward outlive a change.
-func (r *RedeemedOn) isCurrent() (active bool, err error) {
-	for _, id := range r.Rec.Members() {
-		var rollback shard.Record
-
-		found, err := r.Group.NewestReversal(shard.KindRollback, id, r.Rec.Seq, &rollback)
-		if _, replaced := rollback.Replaced(); replaced || err != nil {
-			return false, err
-		}
-
-		active = active || !found || rollback.Flags&shard.RecordEnd == 0
-	}
-
-	return active, nil
 }
 
 // isCoveredBy reports whether a payment or return, made with uses at a moment, included s. An empty

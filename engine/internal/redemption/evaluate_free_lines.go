@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,7 +38,7 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 			items = slices.Clone(ev.Order.Items) // do not modify the request
 		}
 		if sentBack {
-			given += orderstate.CostOf(line)
+			given += ledger.CostOf(line)
 			if line.HasAmount {
 				line.Amount, _ = coupon.MulDivHalfUp(line.Amount, bought, line.Quantity)
 				items[i].Amount = wire.Some(line.Amount)
@@ -45,7 +46,7 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 		}
 		items[i].Quantity, line.Quantity = wire.Some(bought), bought
 		if sentBack {
-			given -= orderstate.CostOf(line)
+			given -= ledger.CostOf(line)
 		}
 	}
 	if items == nil {
@@ -81,7 +82,7 @@ func hasAddedUnits(it *wire.OrderItem) bool {
 func amountWithoutFreeUnits(o *promo.Order, given int64) int64 {
 	var lines int64
 	for i := range o.Items {
-		lines += orderstate.CostOf(&o.Items[i])
+		lines += ledger.CostOf(&o.Items[i])
 	}
 	if o.Amount >= lines+given {
 		return o.Amount - given

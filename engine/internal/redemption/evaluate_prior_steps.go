@@ -5,8 +5,10 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,73 +37,63 @@ func (ld *loader) dependsOnPriorSteps() bool {
 	return ld.automatic.enabled
 }
 
-// loadPriorSteps loads the steps of earlier requests. Cards that pay last are excluded, since they do
-// not reduce the discountable amount.
-func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
-	for i := range o.Redemptions {
-		on := &o.Redemptions[i]
-		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
-		if err != nil {
-			return err
-		}
-		if s == nil || !s.HasOrder {
+// loadPriorSteps loads the steps of earlier requests.
+func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder, l *ledger.Ledger) {
+	for i := range l.Requests {
+		request := &l.Requests[i]
+		if !request.PricesOrder() || len(request.Steps) == 0 {
 			continue
 		}
-		active := false
-		for k := range s.Children {
-			red := &s.Children[k]
-			left, rolledBack, err := orderstate.Refundable(on.Group, red, coupon.AmountMax)
-			if err != nil {
-				return err
-			}
-			active = active || !rolledBack
-			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
-				(ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil { // this request prices it again
+
+		ld.paid.initial = max(ld.paid.initial, request.Amount())
+
+		for k, step := range request.Steps {
+			red, left := &o.Stored(i).Children[k], request.Redemptions[k].Remaining()
+			if left == 0 || !ld.precedesRequest(red) {
 				continue
 			}
-			prior := priorStep{Step: s.Steps[k], redemption: red.ID, off: left}
-			if left == prior.Taken() {
-				prior.items = s.Order.Items
+
+			prior := priorStep{Step: step, redemption: red.ID, off: left - l.FreeCost(red.ID)}
+			if left == step.Taken() {
+				prior.items = request.Order.Items
 			}
-			free, err := o.KeptFreeCost(red.ID, &prior.Step)
-			if err != nil {
-				return err
-			}
-			prior.off -= free
-			if prior.off > 0 || prior.items != nil && left > 0 {
+			if prior.off > 0 || prior.items != nil {
 				ld.paid.steps = append(ld.paid.steps, prior)
 			}
 		}
-		if active { // otherwise its amount is obsolete
-			ld.paid.initial = max(ld.paid.initial, s.Order.Amount)
-		}
 	}
-	return ld.paid.placeRetainedSteps(o)
+
+	for _, last := range l.Returns {
+		ld.paid.placeRetainedSteps(last)
+	}
+}
+
+// precedesRequest reports whether an earlier redemption reduces the amount that the request discounts.
+func (ld *loader) precedesRequest(red *shard.Record) bool {
+	paysLast := !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast
+	isPricedAgain := (ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil
+
+	return ld.isInOrderCurrency(red) && !paysLast && !isPricedAgain
 }
 
 // placeRetainedSteps keeps an item discount on its own lines after a return has reduced it. It would
 // otherwise be replayed as an amount off the whole order.
-func (p *priorPayments) placeRetainedSteps(o *orderstate.ShopOrder) error {
+func (p *priorPayments) placeRetainedSteps(last *ledger.Return) {
 	isReduced := func(prior priorStep) bool { return prior.items == nil && prior.Items > 0 }
 	if !slices.ContainsFunc(p.steps, isReduced) {
-		return nil
+		return
 	}
 
-	all, err := o.RetainedSteps()
-	if err != nil {
-		return err
-	}
+	lines, steps := last.Priced().RetainedSteps()
 
 	for i := range p.steps {
 		prior := &p.steps[i]
 
-		retained, found := all[prior.redemption]
-		if found && isReduced(*prior) && retained.Step.Items == prior.off {
-			prior.Step, prior.items = retained.Step, retained.Lines
+		retained, found := steps[slices.Index(last.Redemptions, prior.redemption)]
+		if found && isReduced(*prior) && retained.Items == prior.off {
+			prior.Step, prior.items = retained, lines
 		}
 	}
-
-	return nil
 }
 
 // replayPriorSteps applies the earlier steps, except as far as the request's amount already reflects
@@ -151,7 +143,7 @@ func (ev *Evaluation) carryFreeUnits(lines int) {
 	var run []promo.Step // consecutive steps on the same lines
 	for i := range ev.paid.steps {
 		prior := &ev.paid.steps[i]
-		if i > 0 && !orderstate.AreSameLines(prior.items, ev.paid.steps[i-1].items) {
+		if i > 0 && !ledger.AreSameLines(prior.items, ev.paid.steps[i-1].items) {
 			run = nil
 		}
 		run = append(run, prior.Step)
@@ -175,7 +167,7 @@ func (ev *Evaluation) carryFreeUnits(lines int) {
 
 // sameLines compares an earlier request's lines with the current ones.
 func (ev *Evaluation) sameLines(before []promo.Item) bool {
-	return before != nil && orderstate.AreSameLines(before, ev.Cart.Order.Items)
+	return before != nil && ledger.AreSameLines(before, ev.Cart.Order.Items)
 }
 
 func (ev *Evaluation) ownSteps() []promo.Step { return ev.Stack.Steps()[ev.stepsBefore:] }

@@ -79,7 +79,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if ld.priorOrder.currency, err = o.Currency(ld.Project.Currency); err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}
-	if ld.priorOrder.withLines, err = ld.withStoredLines(o); err != nil {
+	if ld.priorOrder.withLines, err = ld.completeOrder(o); err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}
 	if err := ld.resolvePlaceholders(o); err != nil {
@@ -172,7 +172,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 
 	// The free units of earlier requests were not bought, even if the shop sends them back.
 	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return hasAddedUnits(&it) })
-	if isEcho && b.HasFreeUnits && !ld.req.Sold {
+	if isEcho && b.HasFreeUnits() && !ld.req.Sold {
 		ld.paid.intended = orderstate.AsOrdered(ld.effectiveOrder())
 	}
 
@@ -181,7 +181,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	meant, isLess := b.Intended(ev.Order)
 	if isLess && !ld.quote { // a quote may be for a different order
 		// A v1.1.0 project may send part of the balance due.
-		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || orderstate.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Deductions)
+		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || orderstate.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
 	}
 	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
 		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store
@@ -197,10 +197,40 @@ func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
 			return false
 		}
 	}
-	return !ld.quote || !slices.ContainsFunc(o.Redemptions, func(on orderstate.RedeemedOn) bool {
-		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
-		return err != nil || s != nil && slices.ContainsFunc(s.Children, func(red shard.Record) bool { return ld.codeFor(&red) != nil })
-	})
+
+	isRequested := func(red shard.Record) bool { return ld.codeFor(&red) != nil }
+
+	for i := range o.Redemptions {
+		if ld.quote && slices.ContainsFunc(o.Stored(i).Children, isRequested) {
+			return false
+		}
+	}
+
+	return true
+}
+
+// completeOrder completes the request's order from the stored one, or returns nil if it needs no change.
+// A request that only names an order whose redemptions have all ended is for the goods that it still has.
+func (ld *loader) completeOrder(o *orderstate.ShopOrder) (*wire.Order, error) {
+	completed, err := ld.withStoredLines(o)
+	if completed != nil || err != nil {
+		return completed, err
+	}
+
+	onlyNamesOrder := len(ld.req.Order.Items) == 0 && !ld.req.Order.Amount.Set
+	if !onlyNamesOrder || ld.reconciled() != nil || domain.EvaluationOf(ld.Project) < wire.EvaluationOfGoods {
+		return nil, nil
+	}
+
+	l, err := o.Ledger()
+	if err != nil || l.IsPriced || l.Amount == 0 {
+		return nil, err
+	}
+
+	order, kept := *ld.req.Order, l.Kept()
+	order.Items, order.Amount = kept.Items, wire.Some(kept.Amount)
+
+	return &order, nil
 }
 
 // withStoredLines completes the request's order from the stored lines, or returns nil if it needs no

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,9 +33,8 @@ type priorPayments struct {
 	cards      []paidByCard
 	repeated   bool // the receipt is an earlier payment under another key
 
-	lastSale  *render.StoredOrder // the request read last, which its other children reuse
-	freeItems []render.AddedUnits // added by codes; nil once the order has returns
-	repriced  int64               // cost of the free items that this request's codes added before
+	freeItems []ledger.Gift // added by codes; nil once the order has returns
+	repriced  int64         // cost of the free items that this request's codes added before
 
 	initial  int64 // largest order amount before any code
 	steps    []priorStep
@@ -73,38 +72,47 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 		return err
 	}
 	ld.endSpeculation()
-	if !ld.canSeeOrder(o) { // a card still pays only once
-		return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, back int64, active bool) error {
-			return ld.addPriorRedemption(red, back, active && ld.codeFor(red) != nil)
-		}))
-	}
-	bought, err := o.Purchase()
-	if err != nil {
-		return domain.WireError(ld.Call, err)
-	}
-	if bought.IsFromRolledBack() {
-		ld.paid.amount, ld.paid.initial = bought.GrossAmount, bought.GrossAmount
-	}
-	err = o.EachCode(ld.addPriorRedemption)
-	if err == nil && follows {
-		err = ld.loadPriorSteps(o)
-	}
-	if err == nil {
-		err = ld.paid.subtractReturned(o)
-	}
-	if err == nil {
-		ld.resolveIntendedOrder(o, &bought)
-	}
-	return domain.WireError(ld.Call, err)
+
+	return domain.WireError(ld.Call, ld.addPriorRequests(o, follows))
 }
 
-func (p *priorPayments) subtractReturned(o *orderstate.ShopOrder) error {
-	cost, err := orderstate.ReturnedCost(o)
+// addPriorRequests summarizes the order's requests and, if withSteps is set, loads their steps.
+func (ld *loader) addPriorRequests(o *orderstate.ShopOrder, withSteps bool) error {
+	bought, err := o.Purchase()
+	if err != nil {
+		return err
+	}
+
+	isVisible := ld.canSeeOrder(o)
+	if isVisible && bought.IsFromRolledBack() {
+		ld.paid.amount, ld.paid.initial = bought.GrossAmount, bought.GrossAmount
+	}
+
+	err = o.EachCode(func(red *shard.Record, back int64, active bool) error {
+		if active && (isVisible || ld.codeFor(red) != nil) { // a card pays a hidden order only once, too
+			ld.addPriorRedemption(bought.Ledger, red, back)
+		}
+		return nil
+	})
+	if err != nil || !isVisible {
+		return err
+	}
+
+	if withSteps {
+		ld.loadPriorSteps(o, bought.Ledger)
+	}
+
+	ld.paid.subtractReturned(bought.Ledger.ReturnedCost())
+	ld.resolveIntendedOrder(o, &bought)
+
+	return nil
+}
+
+func (p *priorPayments) subtractReturned(cost int64) {
 	p.amount, p.initial = max(p.amount-cost, 0), max(p.initial-cost, 0)
 	if cost > 0 {
 		p.freeItems = nil
 	}
-	return err
 }
 
 func (in *Input) hasGiftCard() bool {
@@ -137,15 +145,13 @@ func (ld *loader) orderSourceID() []byte {
 	return ld.buf.sourceID
 }
 
-// addPriorRedemption adds one redemption, of which back was rolled back.
-func (ld *loader) addPriorRedemption(red *shard.Record, back int64, active bool) error {
+// addPriorRedemption adds an active redemption, of which back was rolled back.
+func (ld *loader) addPriorRedemption(l *ledger.Ledger, red *shard.Record, back int64) {
 	own := ld.codeFor(red)
-	if !active || ld.quote && own != nil { // a quote prices its own codes again
-		return nil
+	if ld.quote && own != nil { // a quote prices its own codes again
+		return
 	}
-	if err := ld.addPriorAmount(red); err != nil {
-		return err
-	}
+	ld.addPriorAmount(l, red)
 	if ld.isInOrderCurrency(red) {
 		ld.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
@@ -160,41 +166,31 @@ func (ld *loader) addPriorRedemption(red *shard.Record, back int64, active bool)
 		for i := range ld.paid.cards {
 			if c := &ld.paid.cards[i]; c.part == own {
 				c.sum += red.Money() - back
-				return nil
+				return
 			}
 		}
 		ld.paid.cards = append(ld.paid.cards, paidByCard{part: own, sum: red.Money() - back, first: *red})
 	}
-	return nil
 }
 
 // addPriorAmount adds red's order amount, and the free items that its code added.
-func (ld *loader) addPriorAmount(red *shard.Record) error {
+func (ld *loader) addPriorAmount(l *ledger.Ledger, red *shard.Record) {
 	if discountsItems := red.Applied > red.Discount; !discountsItems {
 		ld.paid.amount = max(ld.paid.amount, red.Order)
-		return nil
+		return
 	}
 
-	if last := ld.paid.lastSale; last == nil || last.Parent.ID != orderstate.ParentID(red) {
-		sale, err := orderstate.SaleOf(ld.Service.core.ShardOf(red.ID.Slot), red.ID, red.Project)
-		if err != nil || sale == nil {
-			return err
-		}
-		ld.paid.lastSale = sale
-	}
+	request, step := l.RequestOf(red.ID)
+	ld.paid.amount = max(ld.paid.amount, request.Amount())
 
-	s := ld.paid.lastSale
-	ld.paid.amount = max(ld.paid.amount, s.Order.Amount)
-	for _, added := range s.AddedBy(s.IndexOf(red.ID)) {
-		ld.paid.amount += added.Cost
-		ld.paid.freeItems = append(ld.paid.freeItems, added)
+	for _, gift := range request.GiftsOf(step, red.ID) {
+		ld.paid.amount += gift.Cost
+		ld.paid.freeItems = append(ld.paid.freeItems, gift)
 
 		if ld.codeFor(red) != nil {
-			ld.paid.repriced += added.Cost
+			ld.paid.repriced += gift.Cost
 		}
 	}
-
-	return nil
 }
 
 // omittedAmount returns the part of the order that the request's amount leaves out: free items of
@@ -206,14 +202,7 @@ func (ev *Evaluation) omittedAmount() int64 {
 	}
 
 	// The amounts alone cannot tell a free item from one that the customer has since added.
-	lines := orderstate.AsCalculated(ev.Order.Items)
-
-	var unlisted int64
-	for _, added := range ev.paid.freeItems {
-		if added.IsUnlisted(lines) {
-			unlisted += added.Cost
-		}
-	}
+	_, unlisted := ledger.SplitCost(ev.paid.freeItems, ev.Order.Items)
 
 	return max(omitted, unlisted)
 }

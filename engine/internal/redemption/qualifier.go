@@ -3,11 +3,14 @@ package redemption
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -119,18 +122,32 @@ func (q Qualifier) evaluateOffers(ctx context.Context) (*Evaluation, error) {
 	return q.Evaluation, nil
 }
 
-// PriceOrder prices an order from the catalog without applying codes or storing it.
-func (svc *Service) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (*wire.OrderCalculated, error) {
+// PriceOrder completes an order from the catalog, without any code. It also returns the total.
+func (svc *Service) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (priced wire.Order, total int64, err error) {
 	q, err := svc.NewQualifier(ctx, &c, &wire.RedeemRequest{Order: order}, Assumptions{})
 	if err != nil {
-		return nil, err
+		return priced, 0, err
 	}
 	defer q.Release()
+
 	ev := NewEvaluation(&q.Input)
 	defer ev.Release()
+
 	if ev.Price() != coupon.OK {
-		return nil, core.Declined(&c, ev.priced, "The order needs an amount, or items with prices")
+		return priced, 0, core.Declined(&c, ev.priced, "The order needs an amount, or items with prices")
 	}
-	out, err := ev.steps().RenderFinal()
-	return out, domain.WireError(&c, err)
+
+	cart := ev.steps()
+	totals := promo.Totals(&cart.Order, nil)
+
+	priced = wire.Order{
+		SourceID: cart.Head.SourceID, Status: cart.Head.Status, Currency: cart.Head.Currency, Metadata: cart.Head.Metadata,
+		Amount: wire.Some(totals.Amount), Items: render.WithoutDiscounts(slices.Clone(cart.Items)),
+	}
+
+	for i, item := range cart.Order.Items {
+		priced.Items[i].Quantity, priced.Items[i].Amount = wire.Some(item.Quantity), wire.Some(ledger.CostOf(&item))
+	}
+
+	return priced, max(totals.TotalAmount-cart.Before, 0), nil
 }

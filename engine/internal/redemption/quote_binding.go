@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -63,7 +64,7 @@ func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
 		f.Add(line.Metadata)
 		f.Add(line.SKU.Metadata)
 		f.Add(line.Product.Metadata)
-		addInts(item.Quantity, orderstate.CostOf(item))
+		addInts(item.Quantity, ledger.CostOf(item))
 
 		// Filters read a line's own name only if the catalog lacks its product.
 		if len(ev.lines) == 0 || ev.lines[i].Product == nil && ev.lines[i].Sku == nil {

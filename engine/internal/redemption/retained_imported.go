@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,7 +26,7 @@ func (ev *Evaluation) reapplyImportedDiscount(p *Part) {
 	if lines := ev.Cart.Order.Items; itemized > 0 && len(lines) > 0 {
 		before, now = itemized, 0
 		for i := range lines {
-			now += orderstate.CostOf(&lines[i])
+			now += ledger.CostOf(&lines[i])
 		}
 	}
 	off := p.previous.remaining

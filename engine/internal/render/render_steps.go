@@ -110,6 +110,26 @@ func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
 	return out, nil
 }
 
+// RenderDiscounts sets the discounts and payments of an order that has the lines of res, the result
+// of all steps.
+func (s *OrderSteps) RenderDiscounts(out *wire.OrderCalculated, res *promo.Result) {
+	initial := out.InitialAmount
+	fillOrder(out, res)
+	out.InitialAmount = initial
+
+	for i := range out.Items {
+		item, line := &out.Items[i], &res.Lines[i]
+
+		item.DiscountQuantity = wire.Opt[int64]{Value: line.DiscountQuantity, Set: line.DiscountQuantity != 0}
+		item.DiscountAmount = wire.Opt[int64]{Value: line.DiscountAmount, Set: line.DiscountAmount != 0 || line.DiscountQuantity != 0}
+		item.AppliedDiscountAmount = wire.Some(line.DiscountAmount)
+		item.TotalAppliedDiscountAmount = wire.Some(line.TotalDiscountAmount())
+		item.SubtotalAmount = wire.Some(line.SubtotalAmount())
+	}
+
+	s.renderPayments(out, 0, len(s.Steps))
+}
+
 // ReadSteps decodes an order from its parent and child records.
 func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s OrderSteps, err error) {
 	s.buffer = b
@@ -144,27 +164,6 @@ func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error
 	}
 
 	return steps, nil
-}
-
-// PayLast applies card payments after the steps, in whole coins. It returns false if too little is
-// left to pay.
-func (s *OrderSteps) PayLast(cards []PaidUse) bool {
-	if currency, err := coupon.ParseCurrency(s.Head.Currency); err == nil {
-		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
-	}
-	var again promo.Stack
-	again.Start(&s.Order)
-	for i := range s.Steps {
-		again.Repeat(&s.Steps[i], true)
-	}
-	for _, card := range cards {
-		s.Pays.Add(len(again.Steps()))
-		if again.Gift(promo.Gift{Balance: card.Amount, Credits: card.Amount, HasCredits: true}) != coupon.OK {
-			return false
-		}
-	}
-	s.Steps = again.Steps()
-	return true
 }
 
 // PriorDeduction decodes the value stored by withPriorDeduction.

@@ -62,13 +62,10 @@ func (l *Lines) Steps(parent *shard.Record, children []shard.Record) (OrderSteps
 }
 
 // Order is OrderFor for the parent or single redemption that has these lines.
-func (l *Lines) Order(b *Buffer, s *StoredOrder) (*wire.OrderCalculated, error) {
+func (l *Lines) Order(s *StoredOrder) (*wire.OrderCalculated, error) {
 	if s.Parent.Kind != shard.KindOrder {
-		return renderOrderWith(b, s.Parent, l.Items), nil
+		return renderOrderWith(nil, s.Parent, l.Items), nil
 	}
 
-	steps := s.OrderSteps
-	steps.buffer = b
-
-	return steps.RenderFinal()
+	return s.RenderFinal()
 }

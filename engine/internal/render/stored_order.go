@@ -142,22 +142,6 @@ func (s *StoredOrder) IndexOf(id coupon.ID) int {
 	return slices.IndexFunc(s.Children, func(red shard.Record) bool { return red.ID == id })
 }
 
-// RefundRemainder refunds each code in full once all items are returned. Two requests may have deducted
-// more than the order total, and no line carries that excess.
-func (s *StoredOrder) RefundRemainder(sum *promo.Refund, amounts []int64) error {
-	if !s.IsJoined {
-		return nil
-	}
-	res, err := s.Replay()
-	if err != nil || !sum.IsAll(res) {
-		return err
-	}
-	for i := range amounts {
-		amounts[i] = DeductionOf(&s.Children[i]) // the shard caps this at the remainder
-	}
-	return nil
-}
-
 // AppendJoined stores the redemptions that a return was computed with.
 func (s *StoredOrder) AppendJoined(details []byte) []byte {
 	if !s.IsJoined {

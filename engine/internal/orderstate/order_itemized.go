@@ -1,0 +1,134 @@
+package orderstate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Orders show per-line discounts, which invoices and taxes need. After a partial rollback or a
+// change of lines, they show only the total.
+
+// itemize returns the sale of the active requests and its result, if that matches the ledger's lines.
+func (o *ShopOrder) itemize(l *ledger.Ledger) (*render.StoredOrder, *promo.Result, error) {
+	if l.Totals().Deducted == 0 {
+		return nil, nil, nil
+	}
+
+	sale, err := o.activeSale(l)
+	if sale == nil || !sale.HasOrder {
+		return nil, nil, err
+	}
+
+	result := new(promo.Result)
+	fits := promo.Replay(&sale.Order, sale.Steps, result) == coupon.OK && l.IsPricedAs(&sale.Order, result)
+
+	if followsRolledBack := sale.Before > 0 && result.TotalAmount > 0; !fits || followsRolledBack {
+		return nil, nil, nil
+	}
+
+	return sale, result, nil
+}
+
+// Subtotals returns the cost of each of the ledger's purchased lines after its item discounts, as far
+// as the order shows them.
+func (o *ShopOrder) Subtotals(l *ledger.Ledger) ([]int64, error) {
+	_, result, err := o.itemize(l)
+	subtotals := make([]int64, len(l.Items))
+
+	for i := range subtotals {
+		subtotals[i] = l.Lines[i].Cost
+		if result != nil {
+			subtotals[i] = result.Lines[i].SubtotalAmount()
+		}
+	}
+
+	return subtotals, err
+}
+
+// activeSale combines the active requests into one sale, or returns nil if they do not fit together.
+func (o *ShopOrder) activeSale(l *ledger.Ledger) (*render.StoredOrder, error) {
+	var sales []*render.StoredOrder
+	var group *core.ShardGroup
+
+	canJoin := true
+
+	for i := range l.Requests {
+		if request := &l.Requests[i]; request.IsActive() {
+			sales = append(sales, o.Stored(i))
+			group = cmp.Or(group, o.Redemptions[i].Group)
+
+			isWhole := request.Order != nil && !request.Redemptions.HaveRollbacks()
+			canJoin = canJoin && isWhole && o.Redemptions[i].Group == group
+		}
+	}
+
+	switch {
+	case len(sales) == 1:
+		return sales[0], nil
+	case len(sales) == 0 || !canJoin:
+		return nil, nil
+	}
+
+	return joinWithCardsLast(group, sales)
+}
+
+func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder) (*render.StoredOrder, error) {
+	var discounts, cards []render.PaidUse
+
+	for _, s := range sales {
+		for k, use := range s.Uses() {
+			if s.Children[k].IsDiscount() {
+				discounts = append(discounts, use)
+			} else {
+				cards = append(cards, use)
+			}
+		}
+	}
+
+	if len(discounts)+len(cards) > coupon.OrderRedemptionsMax {
+		return nil, nil
+	}
+
+	base := slices.MaxFunc(sales, func(a, b *render.StoredOrder) int { return ledger.CompareOrders(&a.Order, &b.Order) })
+
+	joined, err := JoinSales(g, base, discounts)
+	if err != nil || !payLast(joined, cards) {
+		return nil, err
+	}
+	joined.Before = 0 // the steps include the earlier requests
+
+	return joined, nil
+}
+
+// payLast applies card payments after a sale's steps, in whole coins. It returns false if too little
+// is left to pay.
+func payLast(s *render.StoredOrder, cards []render.PaidUse) bool {
+	if currency, err := coupon.ParseCurrency(s.Head.Currency); err == nil {
+		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
+	}
+
+	var stack promo.Stack
+	stack.Start(&s.Order)
+
+	for i := range s.Steps {
+		stack.Repeat(&s.Steps[i], true)
+	}
+
+	for _, card := range cards {
+		s.Pays.Add(len(stack.Steps()))
+
+		if stack.Gift(promo.Gift{Balance: card.Amount, Credits: card.Amount, HasCredits: true}) != coupon.OK {
+			return false
+		}
+	}
+
+	s.Steps = stack.Steps()
+
+	return true
+}

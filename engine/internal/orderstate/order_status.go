@@ -1,0 +1,71 @@
+package orderstate
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Status reads the current state of the request's members.
+func (r *RedeemedOn) Status() (ledger.Redemptions, error) {
+	members, err := r.members()
+	if err != nil {
+		return nil, err
+	}
+
+	return cutoff{}.readRedemptions(r.Group, members)
+}
+
+// HasRequest reports whether the current status of any request meets a condition.
+func (o *ShopOrder) HasRequest(meets func(ledger.Redemptions) bool) (bool, error) {
+	for i := range o.Redemptions {
+		status, err := o.Redemptions[i].Status()
+		if err != nil || meets(status) {
+			return err == nil, err
+		}
+	}
+
+	return false, nil
+}
+
+// EachCode visits each code's redemption with its rolled back amount and whether it is active. Of a
+// code that changes have retained, it visits only the newest redemption.
+func (o *ShopOrder) EachCode(visit func(red *shard.Record, back int64, active bool) error) error {
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+
+		codes, err := on.codes()
+		if err != nil {
+			return err
+		}
+
+		for k := range codes {
+			status, err := ReadRedemption(on.Group, &codes[k])
+			if err == nil && !status.IsRetained {
+				err = visit(&codes[k], status.Refunded, status.IsActive())
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+
+	return nil
+}
+
+// ReadRedemption reads the current state of a redemption or an empty selection.
+func ReadRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Redemption, error) {
+	return cutoff{}.readRedemption(g, red)
+}
+
+// NotRefundedNotice warns that a cancelled order's card payments were not refunded.
+func (o *ShopOrder) NotRefundedNotice() (notice string, err error) {
+	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		if active && red.Gift != 0 {
+			notice = "Card payments for this order were not refunded. To refund one, use POST /v1/redemptions/{id}/rollback. " +
+				"Set cancel_rolls_back in the project to do this automatically."
+		}
+		return nil
+	})
+	return notice, err
+}
