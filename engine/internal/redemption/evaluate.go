@@ -88,6 +88,9 @@ func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
 	rules := ev.newFilter()
 	failed := false
 	for _, p := range ev.sorted {
+		if p.isQuotedDecline {
+			ev.CaptureOrder(p) // rendering the decline evaluates its rules
+		}
 		if ev.isOmitted(p) {
 			continue // by an earlier pass
 		}

@@ -74,6 +74,7 @@ type Part struct {
 	stageCache       stageCache
 	units            unitGrant
 	quoted           *quotedCode // its result in the session's quote, if that applies
+	isQuotedDecline  bool        // that quote declined it
 
 	use         shard.Part    // what the command takes from the code
 	check       shard.Check   // why the code is declined, if it is

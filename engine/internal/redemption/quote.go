@@ -197,6 +197,7 @@ func (ev *Evaluation) followQuote(p *Part, code *quotedCode) {
 		p.skip, p.displaced = code.skip, true
 	case code.decline != coupon.OK:
 		p.check = shard.Check{Outcome: code.decline, Refuses: true}
+		p.isQuotedDecline = true
 	default:
 		p.quoted, p.Rules = code, ev.historyRules(p)
 
