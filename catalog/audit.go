@@ -141,7 +141,7 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 		object = p
 	} else if k, ok := r.keyIDs.get(id); ok {
 		object = k
-	} else if m, ok := r.campaignIDs.get(id); ok {
+	} else if m, ok := r.campaignIDs.get(id); ok && m.Deleted == 0 {
 		object = m
 	} else if rule, ok := r.ruleIDs.get(id); ok {
 		now := *rule

@@ -38,7 +38,7 @@ type root struct {
 	keyIDs        tree[Key]
 	projectKeys   tree[Key]      // by project and ordinal
 	campaignNames tree[Campaign] // by project and name; no tombstones
-	campaignIDs   tree[Campaign] // no tombstones
+	campaignIDs   tree[Campaign] // with tombstones
 	liveCampaigns tree[Campaign] // by project and ordinal; no tombstones
 	campaignCount tree[int]      // by project; no tombstones
 	jobIDs        tree[Job]
@@ -133,12 +133,12 @@ func (r *root) putCampaign(old, m *Campaign) {
 	}
 	r.bytes += encodedSize(m)
 	r.campaigns = r.campaigns.put(key32(m.Ordinal), m)
+	r.campaignIDs = r.campaignIDs.put([]byte(m.ID), m)
 	r.putAssignments(old, m)
 	if m.Deleted != 0 {
 		if old != nil {
 			r.campaignCount = tally(r.campaignCount, m.Project, -1)
 		}
-		r.campaignIDs = r.campaignIDs.drop([]byte(m.ID))
 		r.liveCampaigns = r.liveCampaigns.drop(keyPair(m.Project, m.Ordinal))
 		return
 	}
@@ -146,7 +146,6 @@ func (r *root) putCampaign(old, m *Campaign) {
 		r.campaignCount = tally(r.campaignCount, m.Project, 1)
 	}
 	r.campaignNames = r.campaignNames.put(keyName(m.Project, m.Name), m)
-	r.campaignIDs = r.campaignIDs.put([]byte(m.ID), m)
 	r.liveCampaigns = r.liveCampaigns.put(keyPair(m.Project, m.Ordinal), m)
 }
 

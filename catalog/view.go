@@ -84,7 +84,16 @@ func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 	if m, ok := v.r.campaignNames.at(keyName(project, ref)); ok {
 		return m, true
 	}
-	m, ok := v.r.campaignIDs.get(ref)
+	m, ok := v.CampaignByID(project, ref)
+	if !ok || m.Deleted != 0 {
+		return nil, false
+	}
+	return m, true
+}
+
+// CampaignByID finds a campaign, which may be deleted.
+func (v View) CampaignByID(project uint32, id string) (*Campaign, bool) {
+	m, ok := v.r.campaignIDs.get(id)
 	if !ok || m.Project != project {
 		return nil, false
 	}

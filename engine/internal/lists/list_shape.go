@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -99,30 +98,6 @@ func optional(t reflect.Type) (reflect.Type, bool) {
 // StateMember is a synthetic filter field that lists an object's states.
 const StateMember = "$state"
 
-// sourceOf prefixes the path of a customer ID to select that customer's source ID.
-const sourceOf = "$source_of "
-
-// MemberReader returns the JSON at a path of an object.
-type MemberReader func(m *wire.Members, path string) []byte
-
-func (svc *Service) MemberReader(p *catalog.Project) MemberReader {
-	return func(m *wire.Members, path string) []byte {
-		sourcePath, isSource := strings.CutPrefix(path, sourceOf)
-		if !isSource {
-			return m.At(path)
-		}
-		id, ok := svc.core.Secret.ParseID(coupon.PrefixCustomer, strings.Trim(string(m.At(sourcePath)), `"`))
-		if !ok {
-			return nil
-		}
-		source := svc.render.SimpleCustomer(p.Ordinal, id).SourceID
-		if source == "" {
-			return nil
-		}
-		return wire.AppendText(nil, source)
-	}
-}
-
 // isCaseless reports whether a field is compared without case.
 func isCaseless(p *catalog.Project, path string) bool {
 	name := path[strings.LastIndexByte(path, '.')+1:]
@@ -140,10 +115,10 @@ var (
 		"active": StateMember, "status": StateMember, "campaigns": "name", "campaign_name": "name", "campaigns_id": "id", "campaign_id": "id",
 		"campaign_status": "creation_status", "voucher_type": "voucher.type", "categories": "category", "created_date": "created_at"}
 	redemptionNames = map[string]string{
-		"created_at": "date", "voucher_code": "voucher.code", "campaign": "voucher.campaign", "campaign_name": "voucher.campaign",
-		"campaign_id": "voucher.campaign_id", "voucher_type": "voucher.type", "customer_source_id": "customer.source_id", "customer_name": "customer.name",
+		"created_at": "date", "voucher_code": "voucher.code", "campaign": campaignNameMember, "campaign_name": campaignNameMember,
+		"campaign_id": campaignIDMember, "voucher_type": "voucher.type", "customer_source_id": "customer.source_id", "customer_name": "customer.name",
 		"order_id": "order.id", "order_source_id": "order.source_id", "order_amount": "order.amount", "gift_amount": "gift.amount",
-		"loyalty_points": "loyalty_card.points", "parent_redemption_id": "redemption", "related_object_parent_id": "voucher.campaign_id",
+		"loyalty_points": "loyalty_card.points", "parent_redemption_id": "redemption", "related_object_parent_id": campaignIDMember,
 		"user_login": "channel.channel_id", "discount_amount": "order.total_applied_discount_amount"}
 	customerNames    = map[string]string{"city": "address.city"}
 	transactionNames = map[string]string{"amount": "details.balance.amount", "balance": "details.balance.balance"}

@@ -68,6 +68,9 @@ func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lis
 	if q.Campaign != "" {
 		campaign, ok := v.CampaignByRef(p.Ordinal, q.Campaign)
 		if !ok {
+			campaign, ok = v.CampaignByID(p.Ordinal, q.Campaign) // a deleted campaign keeps its redemptions
+		}
+		if !ok {
 			return false
 		}
 		lq.Campaign = campaign.Ordinal
