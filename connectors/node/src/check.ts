@@ -84,6 +84,11 @@ function projectFindings(project: Body, currency: string, currencies: readonly s
   if (project.sessions_take_over !== true) {
     findings.push(warning('sessions_take_over', 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.'))
   }
+  // Older servers lack the setting.
+  if (project.repricing === 'fresh') {
+    findings.push(warning('repricing', 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '
+      + 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/refunds.md#repricing'))
+  }
   return findings
 }
 

@@ -217,9 +217,15 @@ test('the example of the README prints what its comments say', async () => {
   assert.equal(printed, [...example.matchAll(/\) \/\/ (.*\n)/g)].map(([, said]) => said).join(''))
 })
 
-test('the check names what is set up wrongly', async () => {
+test('the check names what is set up wrongly', async (t) => {
   const keys = async (options: Partial<Options>, currencies = ['usd']) => (
     (await shop({ timeoutMs: patientMs, ...options }).scrip.check({ currencies })).findings.map((f) => `${f.level} ${f.key}`))
+  assert.deepEqual(await keys({}), ['warning repricing'])
+
+  const setRepricing = (repricing: string) => server.api('/v1/project', { repricing }, 'PUT')
+  await setRepricing('as_sold')
+  t.after(() => setRepricing('fresh'))
+
   assert.deepEqual(await keys({}), [])
   assert.deepEqual(await keys({}, ['USD', 'EUR']), ['warning currency'])
   assert.deepEqual(await keys({ now: () => Date.now() + 3600_000 }), ['warning clocks'])

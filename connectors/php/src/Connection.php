@@ -62,6 +62,10 @@ final class Connection
             'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project also applies percentage discounts to shipping. You can change this in the console settings.',
             'sessions_take_over' => ($project['sessions_take_over'] ?? false) ? null
                 : 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.',
+            // Older servers lack the setting.
+            'repricing' => ($project['repricing'] ?? null) !== 'fresh' ? null
+                : 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '
+                . 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/refunds.md#repricing',
         ]);
         return array_map(static fn (string $key): array => self::finding('warning', $key, $texts[$key]), array_keys($texts));
     }

@@ -19,6 +19,9 @@ $check = static function (Server $server): void {
         return [$connection['ok'], ...array_column($connection['findings'], 'key')];
     };
     $url = $server->environment['SCRIP_SERVER'];
+    Check::same($found($server->shop), [true, 'repricing']);
+
+    $server->api('/v1/project', ['repricing' => 'as_sold'], 'PUT');
     Check::same($found($server->shop), [true]);
     Check::same($found($server->shop, ['USD', 'EUR'], -1), [true, 'currency', 'slow']);
     Check::same($found(new Curl($url, 'no', 'key')), [false, 'unauthorized']);
