@@ -34,7 +34,7 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 	var locked Reply // first decline caused only by other sessions
 	for i := range o.Parts {
 		keeps := o.Parts[i].Keeps
-		if keeps && !s.takesNoMore(&o.Parts[i]) {
+		if keeps && !s.mayKeep(&o.Parts[i], &o.codes[i].view) {
 			r.Outcome = coupon.Reevaluate
 			return
 		}

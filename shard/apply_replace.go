@@ -181,6 +181,15 @@ func (s *Shard) excludeRefunded(v *CodeView, customer coupon.ID) {
 	}
 }
 
+// mayKeep reports whether a part with Keeps may skip the checks of its code.
+func (s *Shard) mayKeep(p *Part, v *CodeView) bool {
+	if HasField(p.Details, TagRestored) {
+		return v.Found && !v.IsGift && p.Gift == 0 && !p.isHistorical()
+	}
+
+	return s.takesNoMore(p)
+}
+
 // takesNoMore reports whether a retained code needs no more value or uses than before.
 func (s *Shard) takesNoMore(p *Part) bool {
 	var discount, credits, units int64

@@ -16,6 +16,9 @@ import (
 // too and it is not revalidated. If a budget counts its order amount, the part carries its budget
 // takes, and only those are checked.
 //
+// A discount with Keeps and TagRestored, which needs format 6, may be larger than before or new to the
+// order. The sale's terms entitle the order to it, so only its takes are checked.
+//
 // A code with only historical redemptions in Was can set Keeps only on a TagPast part, which
 // consumes nothing. Otherwise it is treated as new.
 //

@@ -313,6 +313,7 @@ const (
 	TagTerms         Tag = 110 // order or single redemption: see saleterms.Record
 	TagUnits         Tag = 90  // redemption: units that limits count; partial rollback: those that remain
 	TagUncaptured    Tag = 91  // capture, order change or order write: reserved amount that is still unpaid, as a uvarint
+	TagRestored      Tag = 99  // redemption in an order change: granted on the terms of the sale, see Replace
 	TagPayment       Tag = 92  // sale, order change or return: see orderstate.Payment
 )
 

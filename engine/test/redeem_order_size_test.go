@@ -263,7 +263,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	s.Steps[0].Discount = nil
 	f := func(policy string) (*shard.Reversal, error) {
 		back := &orders.ItemReturn{Service: w.Engine.orders, Call: &w.c, Group: w.core.Shards[0], Sold: s, Req: goodsOf("shirt", 1, policy)}
-		return back.Command()
+		return back.Command(t.Context())
 	}
 	_, err = f(wire.PolicyRecompute)
 	if w.wants(err, wire.KeyInvalidRollbackParams); err.(*wire.Error).Field != "policy" {

@@ -25,6 +25,11 @@ func (g Grant) Total() int64 {
 	return total
 }
 
+// Plus returns the sum of two grants. other may have fewer lines.
+func (g Grant) Plus(other Grant) Grant {
+	return Grant{Lines: plus(g.Lines, other.Lines), Gifts: slices.Concat(g.Gifts, other.Gifts)}
+}
+
 // GiftCount returns the number of added units.
 func (g Grant) GiftCount() (count int64) {
 	for _, gift := range g.Gifts {

@@ -12,6 +12,15 @@ type Kept struct {
 	AsPaid bool
 }
 
+// Add adds an amount on a line. One that the sale lacks counts as unitemized.
+func (k *Kept) Add(line int, amount int64) {
+	if line < 0 || line >= len(k.Lines) {
+		k.Unitemized += amount
+	} else {
+		k.Lines[line] += amount
+	}
+}
+
 // Regrant returns a ledger of the same units with new discounts. prices are those of each line before
 // discounts, followed by the unitemized amount. Each card pays as much of the rest as it has paid.
 func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept) *Ledger {

@@ -93,7 +93,7 @@ func New(cfg Config) *Base {
 	b.Redemption = redemption.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState)
 	b.Qualification = qualification.New(c, b.Domain, b.Render, b.Customers, b.Redemption)
 	b.Changes = orderchange.New(c, b.Domain, b.OrderState, b.Redemption)
-	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
+	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Changes)
 	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
 	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)
 	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers, b.Campaigns)

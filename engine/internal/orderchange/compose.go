@@ -37,7 +37,11 @@ func (ch *change) compose() error {
 		current = stored.WithLines(imported.PurchasedLines(), imported.Order.Amount)
 	}
 
-	ch.Held = redemption.NewHeld(ch.head(stored), current)
+	ch.Held = redemption.NewHeld(ch.head(ch.Order, stored), current)
+
+	if err := ch.loadEarlier(stored); err != nil {
+		return err
+	}
 
 	target := ch.Held.Head
 	target.Items, target.Amount = slices.Clone(ch.Held.Items), wire.Some(ch.Held.Amount)
@@ -74,23 +78,23 @@ func withoutEchoedAmount(requested *wire.Order, stored *ledger.Ledger) *wire.Ord
 }
 
 // head returns the order's own fields in request form, without its lines and amount.
-func (ch *change) head(stored *ledger.Ledger) wire.Order {
+func (ch *change) head(order *orderstate.ShopOrder, stored *ledger.Ledger) wire.Order {
 	head := wire.Order{Status: orderstate.OrderCreated}
 	if stored.IsPriced {
 		head = *ch.Requests[stored.Basis].AsRequest()
 		head.Items = nil
 	}
 
-	if ch.Order.Sale != nil {
-		written, _ := render.OrderHead(nil, ch.Order.Sale)
+	if order.Sale != nil {
+		written, _ := render.OrderHead(nil, order.Sale)
 		head.Status, head.Currency, head.Metadata = written.Status, written.Currency, written.Metadata
 	}
 
 	switch {
-	case !ch.Order.HasSourceID(): // so that responses still identify the order
-		head.ID = ch.core.Secret.FormatID(coupon.PrefixOrder, ch.Order.ID)
+	case !order.HasSourceID(): // so that responses still identify the order
+		head.ID = ch.core.Secret.FormatID(coupon.PrefixOrder, order.ID)
 	case !stored.IsPriced:
-		head.SourceID = string(ch.Order.Name)
+		head.SourceID = string(order.Name)
 	}
 
 	return head

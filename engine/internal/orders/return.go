@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -152,7 +151,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err := r.loadJoinedSale(ctx); err != nil {
 		return shard.Reply{}, err
 	}
-	q, err := r.Command()
+	q, err := r.Command(ctx)
 	if err != nil {
 		return r.replayOr(err)
 	}
@@ -201,7 +200,7 @@ func (r *ItemReturn) coin() int64 {
 }
 
 // Command computes the refund, taking earlier returns into account.
-func (r *ItemReturn) Command() (*shard.Reversal, error) {
+func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err := r.checkCaptured(); err != nil {
 		return nil, err
 	}
@@ -224,24 +223,13 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Order.Coin = r.coin()
-	steps, err := r.limitedSteps()
+	sale, err := r.saleToRefund(sum)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	meets, err := r.rules()
+	back, err := r.refund(ctx, sale, units)
 	if err != nil {
-		return nil, domain.HistoryError(c, err)
-	}
-	sale := promo.Sale{Order: r.orderToRefund(), Steps: steps, Tax: ledger.LineTaxes(s.Items), Refunded: sum, Meets: meets}
-	sale.CardsLast = orderstate.PaysCardsLast(s)
-	back, decline := sale.Refund(units, r.Req.Rest, policy)
-	switch decline {
-	case coupon.OK:
-	case coupon.InvalidRollback: // the lines are already validated
-		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "was already returned")
-	default:
-		return nil, domain.HistoryError(c, render.ErrSteps)
+		return nil, err
 	}
 	paymentDetails := r.refundCash(&back)
 	sum.Add(&back)
@@ -270,7 +258,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	if err := r.attachArchived(q, back.Steps); err != nil {
 		return nil, err
 	}
-	r.retainUnits(q, &sale, &back)
+	r.retainUnits(q, sale, &back)
 	return q, nil
 }
 

@@ -32,7 +32,7 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 		return r.replay(&receipt)
 	}
 	for range domain.AttemptsMax {
-		q, err := r.Command()
+		q, err := r.Command(ctx)
 		if err != nil {
 			return nil, err
 		}

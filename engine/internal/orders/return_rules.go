@@ -23,24 +23,6 @@ type returnTerms struct {
 	offers []*saleterms.Offer // by step; nil if its rules are not checked again
 }
 
-// rules returns that check, or nil if no eligible discount has rules.
-func (r *ItemReturn) rules() (func(step int, remaining *promo.Goods) bool, error) {
-	if policyOf(r.Req) != promo.Recompute || !r.Sold.HasOrder {
-		return nil, nil
-	}
-
-	terms, err := r.loadTerms()
-	if err != nil {
-		return nil, err
-	}
-
-	if !slices.ContainsFunc(terms.offers, func(o *saleterms.Offer) bool { return o != nil && len(o.Rules) > 0 }) {
-		return nil, nil
-	}
-
-	return terms.meets, nil
-}
-
 func (t *returnTerms) meets(step int, remaining *promo.Goods) bool {
 	return t.offers[step] == nil || t.cart.Meets(t.offers[step], remaining)
 }

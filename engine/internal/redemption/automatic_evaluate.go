@@ -31,7 +31,8 @@ type tierSelection struct {
 	unreserved    bool  // the request's session does not hold it
 	lacksGifts    bool  // all of its gifts are unavailable
 
-	unheld units.Set // the old units of a changed order that it did not discount; see holding
+	screened *promo.Discount // before an order change restricted the offer; see admit
+	unheld   units.Set       // the old units of a changed order that it did not discount; see holding
 }
 
 // selectionBuffers is the memory of selection that an Evaluation reuses.
@@ -129,7 +130,7 @@ func (ev *Evaluation) screenTiers() []*Part {
 
 	tiers := ev.automaticParts()
 	states := ev.selection.states.Make(len(tiers))
-	change := ev.newCartChange()
+	change := ev.cartChange()
 
 	for i, p := range tiers {
 		p.selection = &states[i]
@@ -146,7 +147,7 @@ func (ev *Evaluation) screenTiers() []*Part {
 	}
 
 	ev.confineToHoldings(tiers, change)
-	change.admitNew(tiers)
+	ev.admitNew(tiers, change)
 
 	return tiers
 }
@@ -230,7 +231,7 @@ func (ev *Evaluation) disqualify(p *Part) {
 }
 
 // isOptional reports whether a decline of the code only leaves it out.
-func (p *Part) isOptional() bool { return p.selection != nil && p.previous == nil }
+func (p *Part) isOptional() bool { return p.selection != nil && !p.isRetained() }
 
 // selectBest selects promotions for each set of codes, and returns the best set with its promotions.
 func (ev *Evaluation) selectBest(tiers []*Part, sets []codeSet, rules *selection.Rules, work *selection.Work) (chosen codeSet, picked []*Part) {

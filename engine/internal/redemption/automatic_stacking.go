@@ -33,7 +33,7 @@ func (p *Redeemable) class() selection.Class { return p.stackedCode().class() }
 
 func (ev *Evaluation) selectionRules(named, tiers []*Part) *selection.Rules {
 	rules := &selection.Rules{StackingRules: ev.rules}
-	rules.LimitsTotal, rules.LimitsCategories = promotionLimits(ev.Project)
+	rules.LimitsTotal, rules.LimitsCategories = promotionLimits(ev.stackingProject())
 
 	for _, code := range ev.paid.stack.codes {
 		if code.discount {
@@ -50,9 +50,14 @@ func (ev *Evaluation) selectionRules(named, tiers []*Part) *selection.Rules {
 	}
 
 	for _, p := range tiers {
-		if p.previous != nil && p.selection.offer.Discount == nil {
+		if !p.isRetained() || p.selection.offer.Discount != nil {
+			continue
+		}
+
+		rules.Lapsed++
+
+		if !ev.replaces.isAsSold() { // otherwise the offers that it excluded may take its place
 			rules.OnOrder = append(rules.OnOrder, p.class())
-			rules.Lapsed++
 		}
 	}
 

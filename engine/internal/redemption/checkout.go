@@ -150,6 +150,11 @@ func (co *Checkout) evaluateInput(ctx context.Context) error {
 			return err
 		}
 	}
+	if co.replaces.isAsSold() && co.Evaluation.priced == coupon.OK && co.Evaluation.Applies() {
+		if err := (changeCheckout{co}).settleAsSold(ctx); err != nil {
+			return err
+		}
+	}
 	if err := co.recordTerms(ctx); err != nil {
 		return err
 	}

@@ -146,5 +146,9 @@ func (ev *Evaluation) withTier(details []byte, p *Part) []byte {
 	if p.promotion == nil {
 		return details
 	}
-	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, p.promotion.Name...))
+	return appendTierName(details, p.promotion.Name)
+}
+
+func appendTierName(details []byte, name string) []byte {
+	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, name...))
 }

@@ -34,6 +34,8 @@ type evaluationState struct {
 	saleTerms    []byte          // the encoded saleterms.Record of this request, if it has one
 	followsQuote bool            // the result and its terms are those of the session's quote
 
+	change *cartChange // see Evaluation.cartChange
+
 	screening         bool // codes are checked without being applied
 	omittedPromotions int  // see selection.Result.Omitted
 }
@@ -82,6 +84,9 @@ type Part struct {
 	violation   ruleViolation // the first validation rule that is not met
 	skip        string        // a wire.Skip key if the code was not evaluated
 	displaced   bool          // skipped in favor of a better deal
+
+	granted    *grantedStep // in an order that is repriced as sold
+	isRestored bool         // see restore
 
 	selection *tierSelection // set for an automatic tier, unless it comes from a quote
 }

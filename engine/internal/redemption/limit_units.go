@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -65,6 +66,12 @@ func (ev *Evaluation) unitsLeft(p *Part) (free, unused int64) {
 	switch {
 	case p.reservedUnits > 0:
 		free, unused = min(free, p.reservedUnits), min(unused, p.reservedUnits)
+	case p.isAlternative():
+		if ev.replaces.isAsSold() && !ev.cartChange().addsUnits() {
+			free = cmp.Or(p.previous.terms.Units, coupon.AmountMax)
+		}
+	case p.previous != nil && p.previous.wasLimited && ev.replaces.isAsSold() && !ev.cartChange().addsUnits():
+		return p.previous.units, p.previous.units
 	case p.previous != nil && p.missingIdentifier != "": // its counter is unknown
 		return p.previous.units, p.previous.units
 	case p.previous != nil:

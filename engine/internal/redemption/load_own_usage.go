@@ -72,6 +72,9 @@ func (p *Part) needsCommit() bool {
 // increase.
 func (p *Part) proposed() shard.Part {
 	use := p.use
+	if p.isRestored {
+		use.Details = shard.AppendDetail(use.Details, shard.TagRestored, []byte{1})
+	}
 	if p.units.counted {
 		use.Details = shard.AppendUnits(use.Details, use.Units)
 	}

@@ -29,13 +29,19 @@ type Replacement struct {
 	// Held is the order before the change. The caller sets it before Price.
 	Held *Held
 
+	// Earlier has the order before each of its latest changes, newest first, if it is repriced as sold.
+	Earlier []*Held
+
 	service *Service
 	call    *core.Call
 	id      core.Identity
 	anchor  anchor
 	record  ChangeRecord
 
+	ignoresLimits bool // see evaluateOnTerms
+
 	previous     []activeRedemption
+	alternatives []activeRedemption
 	empty        []*orderstate.OrderRequest // the active empty selections
 	cardsPaid    int64
 	wasAutomatic bool // the order had automatic promotions or an empty selection
@@ -58,6 +64,9 @@ func (svc *Service) LoadReplacement(c *core.Call, p *catalog.Project, order *ord
 	for i := range rep.previous {
 		rep.previous[i].terms = terms.Of(&rep.previous[i].rec)
 	}
+
+	rep.adoptPromotions(svc.core.Catalog.View())
+	rep.loadAlternatives()
 
 	return rep, nil
 }
@@ -114,6 +123,10 @@ type activeRedemption struct {
 	atLimit     bool // the change would have raised the amount, but a check declined that
 	imported    bool // so are all of the order's redemptions of this code
 	automatic   bool // see adoptPromotion
+
+	peak          peak
+	isAlternative bool // the order has no such redemption; rec only identifies the tier
+	wasLimited    bool // a unit limit kept the discount off some units
 }
 
 type lineDiscount struct {
@@ -185,7 +198,7 @@ func (rep *Replacement) loadActive(e *Service, c *core.Call) error {
 			} else if one.isCard() {
 				rep.cardsPaid += one.remaining
 			}
-			rep.adoptPromotion(&one, e.core.Catalog.View())
+			one.wasLimited = s.Steps[k].WithholdsUnits()
 			rep.previous = append(rep.previous, one)
 		}
 	}

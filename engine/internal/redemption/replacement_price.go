@@ -99,11 +99,14 @@ func (ch changeCheckout) begin() error {
 	}
 	ch.encodeOrder()
 	ch.prepareQueries()
-	return errors.Join(ch.checkSchemas(), ch.checkStoredSize())
+	return nil
 }
 
 // evaluateOrder prices the changed order. A decline is returned as an error.
 func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
+	if err := errors.Join(ch.checkSchemas(), ch.checkStoredSize()); err != nil {
+		return err
+	}
 	if len(ch.Codes) == 0 && !ch.automatic.enabled {
 		ch.Now = max(ch.Service.core.Clock.UnixMilli(), ch.Group.State.Now())
 		ch.setEvaluation(NewEvaluation(&ch.Input))

@@ -36,6 +36,7 @@ func (ld *loader) excludeReplacedUsage() {
 				p.retain(w)
 			}
 		}
+		ld.attachAlternative(p)
 	}
 }
 
@@ -74,7 +75,7 @@ func (w *activeRedemption) addLines(lines []lineDiscount) {
 func (ev *Evaluation) evaluateRetained(p *Part) {
 	ev.markFreeUnits(p)
 	ev.CaptureOrder(p)
-	p.violation = ruleViolation{}
+	p.violation, p.isRestored = ruleViolation{}, false
 	steps := len(ev.Stack.Steps())
 	p.use.Foreign = ev.Cart.IsForeign()
 	switch {
@@ -89,6 +90,10 @@ func (ev *Evaluation) evaluateRetained(p *Part) {
 		p.check = shard.Check{Outcome: o, Refuses: true} // the order cannot be priced
 		return
 	}
+	if p.isAlternative() && p.granted == nil && p.selection.offer.Discount == nil {
+		p.check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
+		return
+	}
 	ev.countOrder(p)
 	p.choosePeriods()
 	ev.countOrderOnce(p)
@@ -99,9 +104,12 @@ func (ev *Evaluation) evaluateRetained(p *Part) {
 }
 
 func (ev *Evaluation) reapplyDiscount(p *Part) {
-	if p.previous.imported {
+	switch {
+	case p.granted != nil:
+		ev.applyGranted(p)
+	case p.previous.imported:
 		ev.reapplyImportedDiscount(p)
-	} else {
+	default:
 		ev.discountByTerms(p)
 	}
 	if ev.req.Sold {
@@ -128,7 +136,11 @@ func (ev *Evaluation) discountByTerms(p *Part) {
 	if p.previous.capped {
 		maximum, had = p.previous.remaining, ev.previousLineDiscounts(p)
 	}
-	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, had) != coupon.OK {
+	if ok && !ev.meetsOriginalRules(p) {
+		ok = false
+		ev.lapse(p)
+	}
+	if !ok || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, had) != coupon.OK {
 		ev.Stack.Nothing(p.discount)
 	}
 }
@@ -149,92 +161,4 @@ func (ev *Evaluation) payAtMost(p *Part, maximum int64) {
 		p.use.Gift = ev.lastStep().Taken()
 	}
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
-}
-
-// checkRetainedUsage preserves a code's usage if it deducts no more than before, and otherwise runs the
-// usual checks. Its use is not counted again, except for an imported redemption, which never
-// counted. steps is the number of preceding steps; a declined card adds none.
-func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
-	ofOrder := !p.previous.imported && (p.countsOrder(false) || p.previous.countsOrder)
-	hasStep := len(ev.Stack.Steps()) > steps
-	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.previous.remaining && p.use.Units <= p.previous.units && !ofOrder && p.facts.Evaluated == coupon.OK {
-		p.keepUsage()
-		return
-	}
-	var takes []shard.Take
-	var found []shard.MeterView
-	for i := range p.usages {
-		if m := p.usages[i].Measure; (m == shard.MeasureUses || enrolls(m)) && !p.previous.imported {
-			continue
-		}
-		one := p.counters[i]
-		one.Used += ev.pendingUsage[p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
-		takes, found = append(takes, p.usages[i]), append(found, one)
-		takes[len(takes)-1].Limit = p.limits[i].Ceiling()
-	}
-	p.use.Takes = takes
-	switch {
-	case p.previous.inPoints(): // never grows
-		p.keepUsageWithin(ofOrder, takes, found)
-		return
-	case !p.exists:
-		p.check = shard.Check{Outcome: coupon.NotFound, Refuses: true}
-	case p.durationEnded():
-		p.check = shard.Check{Outcome: coupon.VoucherExpired, Refuses: true}
-	case p.closed && p.facts.Evaluated == coupon.OK:
-		p.facts.Evaluated = coupon.VoucherNotActiveNow
-	}
-	if !p.check.Refuses {
-		p.check, p.failedLimit = shard.ExaminePart(&p.Look.View, &p.facts, &p.use, found, nil)
-	}
-	p.failedLimit = p.limitIndex(takes, p.failedLimit)
-	asksMore := p.requested.Gift.Credits.Set
-	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && asksMore || p.check.Outcome.OfPIN() && (asksMore || p.requested.PIN != "") {
-		return
-	}
-	p.facts.Evaluated, p.previous.atLimit = coupon.OK, true
-	if hasStep {
-		ev.Stack.Undo()
-	}
-	if p.previous.isCard() {
-		ev.payAtMost(p, p.previous.remaining)
-	} else {
-		if ev.Stack.DiscountAtMost(ev.limitToPreviousUnits(p), p.previous.remaining, ev.previousLineDiscounts(p)) != coupon.OK {
-			ev.Stack.Nothing(p.discount)
-		}
-		if ev.req.Sold && !ev.Stack.AsGiven(min(p.previous.remaining, p.use.Applied), nil) {
-			panic("M7: less than what was given does not fit the order")
-		}
-		p.fillStep(ev.lastStep())
-	}
-	p.keepUsageWithin(ofOrder, takes, found)
-}
-
-// keepUsageWithin is keepUsage, except that with ofOrder the new order amount must fit the budget.
-func (p *Part) keepUsageWithin(ofOrder bool, takes []shard.Take, found []shard.MeterView) {
-	p.keepUsage()
-	if ofOrder {
-		p.use.Takes = takes
-		p.check, p.failedLimit = shard.ExamineTakes(&p.facts, &p.use, found)
-		p.failedLimit = p.limitIndex(takes, p.failedLimit)
-	}
-}
-
-// limitIndex maps a 1-based index in some to one in all of p's limits. 0 means none.
-func (p *Part) limitIndex(some []shard.Take, take uint8) uint8 {
-	if take == 0 {
-		return 0
-	}
-	one := some[take-1]
-	return uint8(slices.IndexFunc(p.usages, func(t shard.Take) bool { return t.Meter == one.Meter && t.Measure == one.Measure }) + 1)
-}
-
-// keepUsage preserves the code's counted usage regardless of its current state.
-func (p *Part) keepUsage() {
-	p.check, p.failedLimit = shard.Check{}, 0
-	p.units.counted = p.previous.units != Uncounted
-	if !p.units.counted {
-		p.use.Units = 0
-	}
-	p.use.Keeps, p.use.Takes, p.use.BasisMask, p.use.BasisVersion = true, nil, 0, 0
 }

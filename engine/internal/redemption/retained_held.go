@@ -32,7 +32,10 @@ func NewHeld(head wire.Order, l *ledger.Ledger) *Held {
 func (h *Held) order() *wire.Order {
 	order, gifts := h.Head, h.ChargedItems()
 	order.Amount = wire.Some(h.Amount + orderstate.OrderAmount(&wire.Order{Items: gifts}))
-	order.Items = slices.Concat(h.Items, gifts)
+
+	if len(h.Items) > 0 {
+		order.Items = slices.Concat(h.Items, gifts)
+	}
 
 	return &order
 }

@@ -30,6 +30,13 @@ func (ev *Evaluation) confineToHoldings(tiers []*Part, change *cartChange) {
 	}
 
 	holdings, old := ev.holdingsOf(tiers, change)
+
+	// As sold, the result must not depend on whether a promotion has ended since.
+	hasLate := slices.ContainsFunc(holdings, func(h holding) bool { return h.isLate })
+	if change.isAsSold() && !hasLate {
+		return
+	}
+
 	front, back := make([]int64, len(old)), slices.Clone(old)
 
 	// The latest promotion has the last units of a line.
@@ -39,7 +46,7 @@ func (ev *Evaluation) confineToHoldings(tiers []*Part, change *cartChange) {
 		state := h.part.selection
 		state.unheld = h.place(old, front, back)
 
-		if h.isLate || !ev.mayGrow(h.part) {
+		if h.isLate || change.isAsSold() || !h.part.mayGrow() {
 			use := state.offer.Discount.Use()
 			use.Excluded = units.Union(state.unheld, withoutFirst(use.Excluded, old))
 			state.offer.Discount = state.offer.Discount.WithUse(use)
@@ -68,7 +75,7 @@ func (ev *Evaluation) holdingsOf(tiers []*Part, change *cartChange) (holdings []
 
 	for _, p := range tiers {
 		discount := p.selection.offer.Discount
-		if p.previous == nil || discount == nil || p.stage() > promo.StageGifts {
+		if !p.isRetained() || discount == nil || p.stage() > promo.StageGifts {
 			continue
 		}
 
@@ -164,6 +171,10 @@ func (h holding) place(old, front, back []int64) units.Set {
 
 // joinedLate reports whether only changes have put the promotion's campaign on the order.
 func (c *cartChange) joinedLate(p *Part) bool {
+	if terms := p.previous.terms; c.isAsSold() && terms != nil && terms.At == c.Terms.At {
+		return false // it was an alternative of the sale
+	}
+
 	isOfCampaign := func(rec shard.Record) bool { return rec.Campaign == p.previous.rec.Campaign }
 
 	return !slices.ContainsFunc(c.Requests, func(sale *orderstate.OrderRequest) bool {

@@ -7,36 +7,63 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // In an order change, the promotions on the order keep their terms and compete for its units again.
 // New ones apply only to the added units, and only item promotions join an order that is paid. The
 // other tiers of a campaign on the order are not new: one of them may replace its tier.
 
-// adoptPromotion decides whether a redemption is one of the order's automatic promotions. In a change
-// with the option, so is every tier of an automatic campaign, however it got onto the order. A deleted
-// campaign keeps that flag.
-func (rep *Replacement) adoptPromotion(w *activeRedemption, v catalog.View) {
-	use := w.discount.Use()
-	campaign := v.Campaign(w.rec.Campaign)
+// adoptPromotions decides which redemptions are the order's automatic promotions. In a change with the
+// option, so is every tier of an automatic campaign, however it got onto the order. An order that is
+// repriced as sold needs no option for that, unless the request lists its codes.
+func (rep *Replacement) adoptPromotions(v catalog.View) {
+	hasOlderArithmetic := slices.ContainsFunc(rep.previous, func(w activeRedemption) bool {
+		return w.rec.IsDiscount() && !shard.HasField(w.rec.Details, shard.TagAllocation)
+	})
+	canSelect := !hasOlderArithmetic && len(rep.service.core.Shards) == 1
+	adopts := rep.Request.Options.AutomaticPromotions || rep.isAsSold() && canSelect && !rep.Request.Redeemables.Set
 
-	isAdopted := rep.Request.Options.AutomaticPromotions && campaign != nil && campaign.Automatic
-	w.automatic = use.Automatic || isAdopted
+	for i := range rep.previous {
+		w := &rep.previous[i]
+		use, isAdopted := w.discount.Use(), adopts && w.isOfAutomaticCampaign(v, rep.isAsSold())
+		w.automatic = use.Automatic || isAdopted
 
-	if isAdopted && w.discount != nil {
-		use.Automatic, use.Competes = true, w.discount.Stage() == promo.StageItems
-		w.discount = w.discount.WithUse(use)
+		if isAdopted && w.discount != nil {
+			use.Automatic, use.Competes = true, w.discount.Stage() == promo.StageItems
+			w.discount = w.discount.WithUse(use)
+		}
 	}
 }
 
-// automaticTiers returns the IDs of the order's automatic promotions. rep may be nil.
+func (w *activeRedemption) isOfAutomaticCampaign(v catalog.View, asSold bool) bool {
+	if asSold && w.terms != nil {
+		return w.terms.Automatic
+	}
+
+	campaign := v.Campaign(w.rec.Campaign) // a deleted one keeps the flag
+
+	return campaign != nil && campaign.Automatic
+}
+
+// automaticTiers returns the IDs of the order's automatic promotions and their alternatives. rep may be nil.
 func (rep *Replacement) automaticTiers(svc *Service) (ids []string) {
-	for i := 0; rep != nil && i < len(rep.previous); i++ {
+	if rep == nil {
+		return nil
+	}
+
+	for i := range rep.previous {
 		if previous := &rep.previous[i]; previous.automatic {
 			ids = append(ids, svc.domain.TierID(rep.Group, &previous.rec))
 		}
+	}
+
+	for i := range rep.alternatives {
+		ids = append(ids, rep.alternatives[i].terms.TierID)
 	}
 
 	return ids
@@ -76,16 +103,42 @@ type cartChange struct {
 
 	items []promo.Item
 	added []int64 // units per line; they are the last of their line
+
+	addsAmount bool // an order without priced lines grows; set only if it is repriced as sold
 }
 
-func (ev *Evaluation) newCartChange() *cartChange {
-	if ev.replaces == nil {
-		return nil
+func (ev *Evaluation) cartChange() *cartChange {
+	if ev.replaces == nil || ev.change != nil {
+		return ev.change
 	}
 
 	items := ev.Cart.Order.Items
+	ev.change = &cartChange{Replacement: ev.replaces, items: items}
 
-	return &cartChange{Replacement: ev.replaces, items: items, added: ev.replaces.addedUnits(items)}
+	if !ev.replaces.isAsSold() {
+		ev.change.added = ev.replaces.addedUnits(items)
+
+		return ev.change
+	}
+
+	goods := ev.goodsSince(ev.replaces.Held)
+	ev.change.added = goods.Added()[:len(items)]
+	ev.change.addsAmount = goods.After[len(items)].Value > goods.Before[len(goods.Before)-1].Value
+
+	return ev.change
+}
+
+func (c *cartChange) addsUnits() bool { return c.addsAmount || owed.Sum(c.added) > 0 }
+
+// isExtendedBy reports whether added goods may account for some of a step.
+func (c *cartChange) isExtendedBy(step *promo.Step) bool {
+	if !step.Discount.Use().Competes || len(step.Units) > 0 {
+		return c.addsUnits()
+	}
+
+	return slices.ContainsFunc(step.Involved(), func(span units.Span) bool {
+		return span.End() > c.items[span.Line].Quantity-c.added[span.Line]
+	})
 }
 
 // allButLast returns the cart's units except the last counts[line] of each line.
@@ -99,23 +152,77 @@ func (c *cartChange) allButLast(counts []int64) units.Set {
 }
 
 // admitNew limits the eligible tiers that are not on the order yet. All tiers must be screened.
-func (c *cartChange) admitNew(tiers []*Part) {
-	if c == nil {
+func (ev *Evaluation) admitNew(tiers []*Part, change *cartChange) {
+	if change == nil {
+		return
+	}
+
+	if change.isAsSold() {
+		ev.admitNewAsSold(tiers, change)
+
 		return
 	}
 
 	retained := map[uint32]*Part{} // by campaign
 
 	for _, p := range tiers {
-		if p.previous != nil {
+		if p.isRetained() {
 			retained[p.Look.View.Campaign] = p
 		}
 	}
 
 	for _, p := range tiers {
-		if p.previous == nil && p.selection.offer.Discount != nil {
-			c.admit(p, retained[p.Look.View.Campaign])
+		if !p.isRetained() && p.selection.offer.Discount != nil {
+			p.selection.screened = p.selection.offer.Discount
+			change.admit(p, retained[p.Look.View.Campaign])
 		}
+	}
+}
+
+// admitNewAsSold admits today's promotions only for added goods, and not from the campaigns of the sale.
+func (ev *Evaluation) admitNewAsSold(tiers []*Part, change *cartChange) {
+	addsGoods := change.addsUnits()
+	if addsGoods {
+		_, compared := ev.compareWithBooks()
+		addsGoods = compared.Scope != owed.Unchanged
+	}
+
+	for _, p := range tiers {
+		if p.previous != nil || p.selection.offer.Discount == nil {
+			continue
+		}
+
+		if addsGoods && change.tierOf(p.Look.View.Campaign) == nil {
+			change.admit(p, nil)
+		} else {
+			p.selection.offer.Discount = nil
+		}
+	}
+}
+
+// lapse withdraws a picked tier whose conditions fail only once the earlier offers are applied, for
+// example because free units do not count toward its minimum. Selection then tries the others.
+func (ev *Evaluation) lapse(p *Part) {
+	if p.selection == nil {
+		return
+	}
+
+	siblings := slices.DeleteFunc(ev.automaticParts(), func(other *Part) bool {
+		return other.Look.View.Campaign != p.Look.View.Campaign || other.selection.screened == nil || other.displaced
+	})
+	if len(siblings) == 0 && !ev.replaces.isAsSold() {
+		return
+	}
+
+	p.selection.offer.Discount, p.selection.lost = nil, wire.LostIneligible
+
+	if p.isAlternative() {
+		return
+	}
+
+	for _, sibling := range siblings {
+		sibling.selection.offer.Discount = sibling.selection.screened
+		ev.cartChange().admit(sibling, p)
 	}
 }
 
@@ -127,9 +234,12 @@ func (c *cartChange) admit(p, sibling *Part) {
 	case sibling != nil && c.mayReplace(p, sibling):
 		offer.Role = selection.Retained // so that the larger saving decides
 
-		if c.Held.isPaid() && !isItemOffer {
+		if (c.Held.isPaid() || p.isAlternative()) && !isItemOffer {
 			offer.Budget = min(offer.Budget, sibling.previous.remaining)
 		}
+	case p.isAlternative() && !p.isRunning():
+		offer.Discount = nil
+
 	case isItemOffer:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
@@ -147,8 +257,12 @@ func (c *cartChange) mayReplace(p, sibling *Part) bool {
 		return false
 	}
 
-	predatesSale := max(p.tier.Created, p.tier.Updated) <= sibling.previous.since
 	hasLapsed := sibling.selection.offer.Discount == nil
+	if p.isAlternative() {
+		return hasLapsed
+	}
+
+	predatesSale := max(p.tier.Created, p.tier.Updated) <= sibling.previous.since
 
 	if c.Held.isPaid() {
 		return predatesSale && hasLapsed
@@ -160,7 +274,7 @@ func (c *cartChange) mayReplace(p, sibling *Part) bool {
 // staysIdle reports whether a retained tier that was not picked stays on the order. One that another
 // tier replaces leaves it, so that the campaign's limits count the order once.
 func (p *Part) staysIdle(picked []*Part) bool {
-	if p.previous == nil || p.selection.lost == "" {
+	if !p.isRetained() || p.selection.lost == "" {
 		return false
 	}
 
@@ -182,7 +296,7 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 
 		for _, span := range sale.Steps[step].Involved() {
 			for line := len(c.items) - 1; line >= 0 && span.Count > 0; line-- {
-				if c.items[line].IsSame(&sale.Order.Items[span.Line]) {
+				if c.continues(&c.items[line], &sale.Order.Items[span.Line]) {
 					held := min(span.Count, c.items[line].Quantity-counts[line])
 					counts[line] += held
 					span.Count -= held
@@ -192,6 +306,11 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 	}
 
 	return counts
+}
+
+// continues reports whether a line of the changed order has the goods of a sold one.
+func (c *cartChange) continues(line, sold *promo.Item) bool {
+	return line.IsSame(sold) || c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
 }
 
 // screenRetained offers a promotion of the changed order on its original terms.
@@ -211,7 +330,7 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.previous.rec.ID))
 	}
 
-	if use.Competes && !ev.mayGrow(p) {
+	if use.Competes && !p.mayGrow() {
 		use.Excluded = units.Union(use.Excluded, change.growthOf(p))
 	}
 
@@ -223,6 +342,15 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
 
+	// All offers of the sale compete as they did then.
+	if change.isAsSold() || p.isAlternative() {
+		p.selection.offer.Role = selection.Candidate
+	}
+
+	if p.isAlternative() {
+		p.selection.offer.Budget = ev.budgetOfAlternative(p, change)
+	}
+
 	ev.withholdGifts(p)
 }
 
@@ -230,7 +358,8 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 // unless they replace its own, and those that later promotions got in earlier changes.
 func (c *cartChange) growthOf(p *Part) units.Set {
 	isExchange := slices.ContainsFunc(c.removedUnits(p.previous.lines, c.items), func(r removedUnits) bool { return r.units > 0 })
-	if isExchange {
+	mayRegain := c.isAsSold() && p.previous.peak.total > p.previous.remaining
+	if isExchange || mayRegain || c.isAsSold() && !c.addsUnits() {
 		return nil
 	}
 
@@ -264,7 +393,7 @@ func (ev *Evaluation) releaseUnfundedUnits(picked []*Part) (released bool) {
 		offer := &p.selection.offer
 		use := offer.Discount.Use()
 
-		if excluded := units.Union(use.Excluded, p.selection.unheld, ev.newCartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
+		if excluded := units.Union(use.Excluded, p.selection.unheld, ev.cartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
 			use.Excluded, released = excluded, true
 			offer.Discount = offer.Discount.WithUse(use)
 		}
@@ -274,11 +403,7 @@ func (ev *Evaluation) releaseUnfundedUnits(picked []*Part) (released bool) {
 }
 
 // mayGrow reports whether a retained promotion is still running and has budget left.
-func (ev *Evaluation) mayGrow(p *Part) bool {
-	running := p.exists && !p.closed && !p.facts.CampaignOff && ev.Now < p.facts.CampaignUntil
-
-	return running && p.budgetLeft() > p.previous.remaining
-}
+func (p *Part) mayGrow() bool { return p.isRunning() && p.budgetLeft() > p.previous.remaining }
 
 // followSelection restricts a retained promotion to the units that it won. It returns false if it
 // won none.

@@ -20,6 +20,9 @@ import (
 // loadStackingRules loads the project's stacking rules.
 func (ld *loader) loadStackingRules() {
 	ld.rules, _ = ld.Service.stacking.Find(ld.Project, func() (wire.StackingRules, error) { return domain.StackingRules(ld.Project), nil })
+	if sold := ld.stackingProject(); sold != ld.Project {
+		ld.rules = new(domain.StackingRules(sold))
+	}
 	ld.partial = ld.req.Sold || domain.IsPartial(ld.req, ld.rules)
 }
 
@@ -179,7 +182,7 @@ func (ev *Evaluation) orderFilter() stackingFilter {
 	f := stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
 	f.limitsPromotions, f.limitsPromotionsPerCategory = promotionLimits(ev.Project)
 	for i := range ev.Parts {
-		if p := &ev.Parts[i]; p.previous != nil && !ev.isOmitted(p) {
+		if p := &ev.Parts[i]; p.isRetained() && !ev.isOmitted(p) {
 			f.onOrder = append(f.onOrder, p.stackedCode())
 		}
 	}

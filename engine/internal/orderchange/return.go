@@ -1,0 +1,148 @@
+package orderchange
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Return is a RECOMPUTE return from an order that is repriced as sold.
+type Return struct {
+	Order *orderstate.ShopOrder
+	Sale  *render.StoredOrder // to which the positions refer
+
+	Units    []int64 // by position
+	Rest     bool
+	Refunded *promo.Refund // by the earlier returns
+}
+
+// PriceReturn returns what each step of the sale gives the goods that remain. They cost what they would
+// after a change that removes the returned ones. The result is nil if no change is equivalent.
+func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]owed.Kept, error) {
+	stored, err := r.Order.Ledger()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	if !r.coversOrder(stored) {
+		return nil, nil
+	}
+
+	replaced, err := svc.redemption.LoadReplacement(c, domain.ProjectOf(c, svc.core.Catalog.View()), r.Order, &wire.OrderChange{Dry: true})
+	if err != nil {
+		return nil, err
+	}
+
+	// A return refunds the order as it was redeemed, whatever the shop has written since.
+	sold := stored.WithLines(r.Sale.PurchasedLines(), r.Sale.Order.Amount)
+
+	ch := &change{Service: svc, Replacement: replaced, call: c}
+	ch.Held = redemption.NewHeld(ch.head(r.Order, stored), sold)
+
+	if err := ch.loadEarlier(stored); err != nil {
+		return nil, err
+	}
+
+	remaining := redemption.NewHeld(ch.Held.Head, sold.AfterReturn(r.Units, r.Rest))
+
+	discounts, err := ch.PriceKept(ctx, remaining)
+	if err != nil {
+		return nil, err
+	}
+
+	kept := make([]owed.Kept, len(r.Sale.Children))
+
+	for step := range kept {
+		id := r.Sale.Children[step].ID
+
+		discount, isActive := discounts[id]
+		if !isActive {
+			kept[step].AsPaid = true // only an order change charges for a rollback
+
+			continue
+		}
+
+		kept[step] = byPosition(remaining, discount, len(r.Units))
+		kept[step].Unitemized += max(r.booked(step)-discount.Remaining, 0) // points that were rolled back
+		keepGifts(&kept[step], remaining.Ledger, id, discount.Gifts)
+	}
+
+	return kept, nil
+}
+
+// coversOrder reports whether the sale has priced lines, an active discount, and all that is deducted
+// from the order. Parcels and requests on several shards are returned separately.
+func (r Return) coversOrder(stored *ledger.Ledger) bool {
+	hasDiscount := false
+
+	for _, request := range stored.Requests {
+		for _, one := range request.Redemptions {
+			if one.Remaining() > 0 && r.Sale.IndexOf(one.ID) < 0 {
+				return false
+			}
+
+			hasDiscount = hasDiscount || one.IsDiscount && one.IsActive()
+		}
+	}
+
+	return hasDiscount && len(r.Sale.Items) > 0 && !orderstate.LacksPrice(r.Sale.Items)
+}
+
+// booked returns the amount of a step, less the earlier returns.
+func (r Return) booked(step int) int64 {
+	if step >= len(r.Refunded.Steps) {
+		return r.Sale.Steps[step].Taken()
+	}
+
+	return r.Sale.Steps[step].Taken() - r.Refunded.Steps[step]
+}
+
+// byPosition moves a discount from the remaining lines to those of the sale.
+func byPosition(remaining *redemption.Held, discount redemption.KeptDiscount, positions int) owed.Kept {
+	kept := owed.Kept{Lines: make([]int64, positions), Units: discount.Units}
+
+	for line, amount := range discount.Lines {
+		switch gift := line - len(remaining.Lines); {
+		case line == len(discount.Lines)-1:
+			kept.Unitemized += amount
+		case gift < 0:
+			kept.Add(remaining.Lines[line], amount)
+		default:
+			kept.Add(remaining.ChargedGifts[gift].Position, amount)
+		}
+	}
+
+	return kept
+}
+
+// keepGifts adds the cost of a redemption's gifts that the customer keeps and still earns. The return
+// charges for the others.
+func keepGifts(kept *owed.Kept, remaining *ledger.Ledger, id coupon.ID, earned []owed.Gift) {
+	for i := range remaining.Gifts {
+		gift := &remaining.Gifts[i]
+		if gift.Redemption != id || gift.Placement == ledger.Listed {
+			continue
+		}
+
+		var units int64
+
+		item := domain.ToItem(gift.Item)
+		for _, one := range earned {
+			if item.IsSame(&promo.Item{ProductID: one.ProductID, SKUID: one.SKUID, SourceID: one.SourceID}) {
+				units += one.Count
+			}
+		}
+
+		// Without free units, this keeps what an earlier return could not collect for them.
+		kept.Add(gift.Position, owed.Prorate(gift.FreeCost(), min(units, gift.Free()), gift.Free()))
+	}
+}

@@ -1,0 +1,89 @@
+package orders
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderchange"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// saleToRefund returns the sale with the sum of its earlier returns.
+func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
+	r.Sold.Order.Coin = r.coin()
+
+	steps, err := r.limitedSteps()
+	if err != nil {
+		return nil, err
+	}
+
+	return &promo.Sale{
+		Order:     r.orderToRefund(),
+		Steps:     steps,
+		Tax:       ledger.LineTaxes(r.Sold.Items),
+		Refunded:  refunded,
+		CardsLast: orderstate.PaysCardsLast(r.Sold),
+	}, nil
+}
+
+// refund calculates the refund for some units under the request's policy and the sale's repricing.
+func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
+	policy := policyOf(r.Req)
+	if policy == promo.Keep || !r.Sold.HasOrder {
+		return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))
+	}
+
+	terms, err := r.loadTerms()
+	if err != nil {
+		return promo.Refund{}, domain.HistoryError(r.Call, err)
+	}
+
+	sale.Meets = terms.meets
+
+	if terms.AsSold {
+		kept, err := r.priceAsSold(ctx, sale, units)
+		if err != nil {
+			return promo.Refund{}, err
+		}
+
+		if kept != nil {
+			return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
+		}
+	}
+
+	return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))
+}
+
+func (r *ItemReturn) priceAsSold(ctx context.Context, sale *promo.Sale, units []int64) (_ []owed.Kept, err error) {
+	order := r.order
+	if order == nil {
+		project := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+		id := r.Service.core.Secret.FormatID(coupon.PrefixOrder, r.named.Parent.ID)
+
+		if order, err = r.Service.orderState.FindOrder(ctx, r.Call, project, id); err != nil {
+			return nil, err
+		}
+	}
+
+	returned := orderchange.Return{Order: order, Sale: r.Sold, Units: units, Rest: r.Req.Rest, Refunded: &sale.Refunded}
+
+	return r.Service.changes.PriceReturn(ctx, r.Call, returned)
+}
+
+func (r *ItemReturn) checkRefund(refund promo.Refund, outcome coupon.Outcome) (promo.Refund, error) {
+	switch outcome {
+	case coupon.OK:
+		return refund, nil
+	case coupon.InvalidRollback: // the lines are already validated
+		return refund, core.Field(r.Call, wire.KeyInvalidRollbackParams, "rest", "was already returned")
+	}
+
+	return refund, domain.HistoryError(r.Call, render.ErrSteps)
+}

@@ -1,0 +1,139 @@
+package redemption
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// redemptionGrant is what one redemption gives an order.
+type redemptionGrant struct {
+	owed.Grant
+	rec *shard.Record
+}
+
+// grantsOf returns the discounts of the order, now or before one of its changes.
+func (rep *Replacement) grantsOf(held *Held) (grants []redemptionGrant) {
+	shares := held.Ledger.Shares()
+
+	for _, request := range rep.Requests {
+		for i := range request.Children {
+			rec := &request.Children[i]
+			if share, isActive := shares[rec.ID]; isActive && rec.Flags&shard.RecordIsGift == 0 {
+				grants = append(grants, redemptionGrant{held.grantOf(share), rec})
+			}
+		}
+	}
+
+	return grants
+}
+
+func (h *Held) grantOf(share ledger.Share) owed.Grant {
+	grant := owed.Grant{Lines: append(slices.Concat(share.Lines, share.ChargedGifts), share.Unitemized)}
+
+	for _, gift := range share.FreeGifts {
+		if line := slices.Index(h.Lines, gift.Line); gift.Placement == ledger.Listed && line >= 0 {
+			grant.Lines[line] += gift.FreeCost()
+
+			continue
+		}
+
+		item := domain.ToItem(gift.Item)
+		grant.Gifts = append(grant.Gifts, owed.Gift{
+			ProductID: item.ProductID, SKUID: item.SKUID, SourceID: item.SourceID, Count: gift.Free(), Cost: gift.FreeCost(),
+		})
+	}
+
+	if len(h.Items) == 0 {
+		grant.Lines = []int64{owed.Sum(grant.Lines)}
+	}
+
+	return grant
+}
+
+// goodsSince pairs the held units with those of the evaluated order. Another size at the same price is
+// the same unit. The last line is the unitemized amount.
+func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
+	before, after, heldOrder := held.items, ev.Cart.Order.Items, held.order()
+	goods := owed.Goods{Before: linesOf(before), After: linesOf(after)}
+
+	samePrice := func(from, to int) bool { return before[from].IsAtPriceOf(&after[to]) }
+	sameArticle := func(from, to int) bool { return before[from].IsSame(&after[to]) && samePrice(from, to) }
+	sameLine := func(from, to int) bool {
+		return sameArticle(from, to) && bytes.Equal(heldOrder.Items[from].Metadata, ev.Order.Items[to].Metadata)
+	}
+
+	goods.Pair(func(from, to int) bool { return from == to && sameLine(from, to) })
+	goods.Pair(sameLine)
+	goods.Pair(sameArticle)
+	goods.Pair(func(from, to int) bool { return isVariantOf(&after[to], &before[from]) && samePrice(from, to) })
+
+	goods.Moves = append(goods.Moves, owed.Move{From: len(before), To: len(after), Count: 1})
+	goods.Before, goods.After = withUnitemized(goods.Before, heldOrder.Amount.Value), withUnitemized(goods.After, ev.Cart.Order.Amount)
+
+	return goods
+}
+
+// withUnitemized appends the unitemized amount. It is merchandise in an order without priced lines.
+func withUnitemized(lines []owed.Line, amount int64) []owed.Line {
+	if slices.ContainsFunc(lines, func(line owed.Line) bool { return line.Value > 0 }) {
+		amount = 0
+	}
+
+	return append(lines, owed.Line{Count: 1, Value: amount})
+}
+
+// compareWithBooks returns the state of the order from which the change is priced, and the change without
+// its offers. An order that returns to an earlier state gets that state's price.
+func (ev *Evaluation) compareWithBooks() (*Held, owed.Change) {
+	rep := ev.replaces
+
+	for _, held := range append([]*Held{rep.Held}, rep.Earlier...) {
+		if change := ev.changeSince(held); change.Scope == owed.Unchanged {
+			return held, change
+		}
+	}
+
+	return rep.Held, ev.changeSince(rep.Held)
+}
+
+func (ev *Evaluation) changeSince(held *Held) owed.Change {
+	change := owed.Change{Goods: ev.goodsSince(held), Coin: ev.Cart.Order.Coin, Scope: owed.Extended}
+	increase := ev.Cart.Order.Amount - held.order().Amount.Value
+
+	addsGoods := increase > 0 || owed.Sum(change.Added()) > 0
+	sameMetadata := bytes.Equal(domain.MetadataOr(held.Head.Metadata), domain.MetadataOr(ev.Order.Metadata))
+
+	switch {
+	case addsGoods || !sameMetadata || !ev.hasCodesOf(held):
+	case increase == 0 && change.AreSame():
+		change.Scope = owed.Unchanged
+	default:
+		change.Scope = owed.Reduced
+	}
+
+	return change
+}
+
+// hasCodesOf reports whether the request neither adds nor removes a discount code.
+func (ev *Evaluation) hasCodesOf(held *Held) bool {
+	grants := ev.replaces.grantsOf(held)
+	isOf := func(code *Redeemable, grant redemptionGrant) bool {
+		return code.previous != nil && code.previous.covers(grant.rec)
+	}
+
+	isNew := func(code Redeemable) bool {
+		isDiscountCode := !code.automatic && code.paymentRank() == 0
+
+		return isDiscountCode && !slices.ContainsFunc(grants, func(grant redemptionGrant) bool { return isOf(&code, grant) })
+	}
+	isRemoved := func(grant redemptionGrant) bool {
+		return !slices.ContainsFunc(ev.Codes, func(code Redeemable) bool { return isOf(&code, grant) })
+	}
+
+	return !slices.ContainsFunc(ev.Codes, isNew) && !slices.ContainsFunc(grants, isRemoved)
+}
