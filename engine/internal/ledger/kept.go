@@ -22,7 +22,7 @@ func (l *Ledger) Kept() Kept {
 	kept.Items = slices.Grow(kept.Items, len(l.Items))
 
 	for i := range l.Items {
-		if item, some := LessUnits(l.Items[i], l.Lines[i].Returned); some {
+		if item, some := l.lessReturned(l.Items[i], &l.Lines[i], l.Lines[i].Returned); some {
 			kept.Items = append(kept.Items, item)
 			kept.Lines = append(kept.Lines, i)
 		}

@@ -48,7 +48,7 @@ func (ch *change) compose() error {
 	ch.target = &target
 
 	if requested := ch.Request.Order; requested != nil {
-		if err := ch.edit(withoutEchoedAmount(requested, stored)); err != nil {
+		if err := ch.edit(current, withoutEchoedAmount(requested, stored)); err != nil {
 			return err
 		}
 	}
@@ -101,7 +101,7 @@ func (ch *change) head(order *orderstate.ShopOrder, stored *ledger.Ledger) wire.
 }
 
 // edit applies the request to the order.
-func (ch *change) edit(requested *wire.Order) error {
+func (ch *change) edit(current *ledger.Ledger, requested *wire.Order) error {
 	if err := ch.checkEdit(requested); err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (ch *change) edit(requested *wire.Order) error {
 	order.Metadata = order.Metadata.Patch(requested.Metadata)
 
 	if len(requested.Items) > 0 {
-		if err := ch.replaceLines(requested.Items); err != nil {
+		if err := ch.replaceLines(current, requested.Items); err != nil {
 			return err
 		}
 	}
@@ -146,10 +146,10 @@ func (ch *change) checkEdit(requested *wire.Order) error {
 }
 
 // replaceLines sets the order's lines and amount, and preserves the charges outside the lines.
-func (ch *change) replaceLines(requested []wire.OrderItem) error {
+func (ch *change) replaceLines(current *ledger.Ledger, requested []wire.OrderItem) error {
 	order := ch.target
 
-	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, orderstate.WithoutReturned(requested))
+	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, current.WithoutReturned(requested))
 	if err != nil {
 		return err
 	}

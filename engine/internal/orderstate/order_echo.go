@@ -1,7 +1,6 @@
 package orderstate
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,16 +51,4 @@ func IncludesAdded(o *wire.Order, cost int64) bool {
 	initial, ok := o.InitialAmount.Get()
 
 	return ok && initial >= 0 && o.Amount.Value-cost == initial
-}
-
-// WithoutReturned subtracts each line's returned_quantity.
-func WithoutReturned(items []wire.OrderItem) []wire.OrderItem {
-	left := make([]wire.OrderItem, 0, len(items))
-	for i := range items {
-		if it, some := ledger.LessUnits(items[i], items[i].ReturnedQuantity.Or(0)); some {
-			left = append(left, it)
-		}
-	}
-
-	return left
 }

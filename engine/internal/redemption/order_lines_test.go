@@ -160,3 +160,24 @@ func TestCardAfterTheOnlyCardIsRolledBack(t *testing.T) {
 		})
 	}
 }
+
+// The gift shares the line of the purchased caps, so its return refunds a third of their tax.
+func TestTaxRefundedWithAGiftIsNotChargedAgain(t *testing.T) {
+	for _, isWritten := range []bool{false, true} {
+		t.Run(fmt.Sprint("written=", isWritten), func(t *testing.T) {
+			s := newStorefront(t)
+			s.Product(`{"source_id":"cap","name":"Cap","price":1000}`)
+
+			gift := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_NEW_ITEMS"}`)
+			sale := s.sell(2378, withCodes(gift),
+				`"order":{"source_id":"o","amount":2378,"items":[{"source_id":"cap","quantity":2,"price":1000,"exclusive_tax_amount":378}]}`)
+
+			if isWritten {
+				s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+			}
+
+			s.takeBack(126, sale, "cap", wire.PolicyRecompute)
+			s.wantNothingDue()
+		})
+	}
+}
