@@ -128,6 +128,58 @@ async function returnToCard(shop, support) {
   assert.equal(await balance(), 2714)
 }
 
+/** The payment lists two lines of one product in reverse, and splits one of them. */
+async function returnRearrangedLines(shop, support) {
+  const large = { product_id: 'poster', quantity: 1, price: 6000 }
+  const small = { product_id: 'poster', quantity: 1, price: 2000 }
+  const order = { source_id: '1007', items: [large, { ...small, quantity: 2 }] }
+
+  await asks(shop, 'POST', '/v1/vouchers/POSTERS', { discount: { type: 'PERCENT', percent_off: 20 } })
+  await asks(shop, 'POST', '/v1/redemptions', checkout(['POSTERS'], order))
+  await asks(shop, 'PUT', '/v1/orders/1007', { status: 'PAID', items: [small, small, large] })
+
+  const dialog = await beginReturn(support, '1007')
+  const quantities = dialog.getByLabel('Quantity to return: poster')
+
+  await quantities.nth(0).fill('1')
+  assert.deepEqual(await preview(dialog), ['US$16.00'])
+  await quantities.nth(1).fill('1')
+  assert.deepEqual(await preview(dialog), ['US$32.00'])
+}
+
+/** An added item gets a promotion that started after the sale only on request. */
+async function addPromotedItem(shop, support) {
+  const discount = { type: 'PERCENT', percent_off: 50, effect: 'APPLY_TO_ITEMS', applicable_to: [{ source_id: 'mat' }] }
+  await asks(shop, 'POST', '/v1/campaigns', {
+    name: 'Mats',
+    campaign_type: 'PROMOTION',
+    automatic: true,
+    promotion: { tiers: [{ name: 'Half price', action: { discount } }] },
+  })
+
+  await support.goto(`${address}/console/orders/1007`)
+  await press(support, 'Edit order')
+  assert.equal(await (await opened(support)).getByRole('checkbox').count(), 0, 'support may not redeem')
+
+  await shop.goto(`${address}/console/orders/1007`)
+  await press(shop, 'Edit order')
+
+  const dialog = await opened(shop)
+  await fill(dialog, 'New item', 'mat')
+  await fill(dialog, 'Price', '10')
+  await fill(dialog, 'Reason', 'Ordered by phone')
+  await press(dialog, 'Preview total')
+  await dialog.getByText('Collect US$8.00 from the customer.').waitFor()
+
+  await dialog.getByRole('checkbox', { name: 'Apply automatic promotions' }).check()
+  await press(dialog, 'Preview total')
+  await dialog.getByText('Collect US$4.00 from the customer.').waitFor()
+  await examine(shop, 'an edit with promotions')
+
+  await press(dialog, 'Edit order')
+  await dialog.getByText('Order updated. Collect US$4.00').waitFor()
+}
+
 async function findDecline(shop, support) {
   const belowMinimum = checkout(['JAN8'], { source_id: '1006', items: items.slice(1) })
   await assert.rejects(asks(shop, 'POST', '/v1/redemptions', belowMinimum), /order_rules_violated/)
@@ -156,4 +208,6 @@ await test(async () => {
   await returnForCash(shop, support)
   await returnToCard(shop, support)
   await findDecline(shop, support)
+  await returnRearrangedLines(shop, support)
+  await addPromotedItem(shop, support)
 })

@@ -12,12 +12,16 @@ await test(async () => {
   await olga.getByRole('radio', { name: 'Keep codes redeemed' }).waitFor()
   await asks(olga, 'PUT', '/v1/project', { sessions_per_customer: 7 })
   await olga.getByRole('radio', { name: 'Restore redeemed codes' }).check()
+  await olga.getByRole('radio', { name: /^Fresh/, checked: true }).waitFor()
+  await olga.getByRole('radio', { name: /^As sold \(recommended\)/ }).check()
+  await olga.getByText('This applies to new sales.').waitFor()
   await olga.getByLabel('Websites allowed to validate codes').first().fill('https://shop.example')
   await olga.keyboard.press('Enter')
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Settings saved.').waitFor()
   const project = await asks(olga, 'GET', '/v1/project')
   expect(`the project is ${JSON.stringify(project)}`, project.cancel_rolls_back && project.sessions_per_customer === 7 && project.public_keys.origins[0] === 'https://shop.example')
+  expect(`repricing = ${project.repricing}, want as_sold`, project.repricing === 'as_sold')
   await examine(olga, 'settings')
 
   // Whose defaults hold is one question.

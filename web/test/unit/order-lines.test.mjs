@@ -32,9 +32,9 @@ test('nothing is to pay for a cancelled order', () => {
   assert.deepEqual(['CREATED', 'PAID', 'CANCELED'].map((status) => toPay({ status, total_amount: 1000, returned_amount: 300 })), [700, 700, 0])
 })
 
-test('a return names a position only if the IDs do not identify the line', () => {
-  const lines = [{ product_id: 'tea', sku_id: 'small' }, { product_id: 'tea', sku_id: 'large' }, { product_id: 'tea' }, { amount: 100 }]
-  assert.deepEqual(lines.map((_, position) => returnedLine(lines, position)), [lines[0], lines[1], { product_id: 'tea', line: 2 }, { line: 3 }])
+test('a return names the line of an item, or else its IDs', () => {
+  const ids = { source_id: 'tea-1', product_id: 'tea', sku_id: 'small' }
+  assert.deepEqual([{ ...ids, line: 2 }, { ...ids, line: 0 }, ids].map(returnedLine), [{ line: 2 }, { line: 0 }, ids])
 })
 
 test('the tax of a line is not a separate charge', () => {

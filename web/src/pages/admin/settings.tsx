@@ -36,6 +36,7 @@ const formOf = (p: Project, f: Formats) => ({
   sales: Boolean(p.card_sales_a_day), sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   evaluation: String(p.evaluation), shipping: p.not_goods.shipping, fees: p.not_goods.fees,
+  repricing: p.repricing ?? 'fresh',
   releases: approvalsFormOf(p.releases, f),
 })
 type Form = ReturnType<typeof formOf>
@@ -54,6 +55,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
     ...(!same('questions') && { questions_stop_imports: now.questions === 'stop' }),
+    ...(!same('repricing') && { repricing: now.repricing }),
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window ? (readCount(now.days) ?? 1) * daySeconds : null }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
@@ -142,6 +144,16 @@ function Edit({ project }: { project: Project }) {
         <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
+        <Choice
+          label={t.u.repricing}
+          value={form.repricing}
+          onChange={(repricing) => set({ repricing })}
+          options={[
+            { value: 'as_sold', label: t.u.repricingAsSold, help: t.u.repricingAsSoldHelp },
+            { value: 'fresh', label: t.u.repricingFresh, help: t.u.repricingFreshHelp },
+          ]}
+        />
+        {changes.repricing && <Note tone="warn">{t.u.repricingNewSales}</Note>}
         <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
         <Toggle label={t.u.window} checked={form.window} onChange={(window) => set({ window })}>
           <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} />

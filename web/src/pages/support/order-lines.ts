@@ -46,15 +46,7 @@ export function hasUnitemizedCharges(order: Order): boolean {
   return lines.length === 0 || extraCharges(order) > lineTax
 }
 
-/**
- * Identifies a line in a return. The shop may have reordered the lines since the redemption, so the
- * position is sent only where the IDs are missing or ambiguous.
- */
-export function returnedLine(lines: Line[], position: number): components['schemas']['ReturnItem'] {
-  const line = lines[position]
-  const fields = (['source_id', 'product_id', 'sku_id'] as const).filter((field) => line?.[field])
-  const ids = Object.fromEntries(fields.map((field) => [field, line?.[field]]))
-
-  const matches = lines.filter((other) => fields.every((field) => other[field] === ids[field]))
-  return fields.length > 0 && matches.length === 1 ? ids : { ...ids, line: position }
+/** Identifies an item in a return. The server resolves one without a line by its IDs. */
+export function returnedLine({ line, source_id, product_id, sku_id }: Line): components['schemas']['ReturnItem'] {
+  return line === undefined ? { source_id, product_id, sku_id } : { line }
 }

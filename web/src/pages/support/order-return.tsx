@@ -62,7 +62,7 @@ function requestOf(lines: Line[], { quantities, ...options }: Selection) {
   for (const [position, line] of lines.entries()) {
     const quantity = readQuantity(quantities[position], line)
     if (quantity === undefined) return undefined
-    if (quantity > 0) items.push({ ...returnedLine(lines, position), quantity })
+    if (quantity > 0) items.push({ ...returnedLine(line), quantity })
   }
 
   return { ...options, items }

@@ -1,1 +1,0 @@
-import{Gr as e}from"./index-Bp-PRSj0.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-BwGzNp9m.js";import{Mr as t,kr as n,ti as r}from"./index-Bp-PRSj0.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
