@@ -11,8 +11,9 @@ import (
 )
 
 // statusOnlyKinds are the operations whose responses have nothing to book.
-var statusOnlyKinds = slices.Concat(staffKinds, catalogKinds,
-	[]Kind{kindSetUp, kindPrepare, kindEditProfile, kindRecord, kindPay, kindCancel, kindRelease})
+var statusOnlyKinds = []Kind{
+	kindSetUp, kindPrepare, kindEdit, kindEditProfile, kindTopUp, kindErase, kindRecord, kindPay, kindCancel, kindRelease,
+}
 
 var redemptionKinds = []Kind{kindRedeem, kindRedeemMore, kindBatch, kindCapture, kindResend, kindEcho}
 
@@ -199,7 +200,7 @@ func (x *exchange) decodeResponse(body []byte) error {
 		x.reply.Rollbacks = make([]movement, 1)
 
 		return json.Unmarshal(body, &x.reply.Rollbacks[0])
-	case x.Binds == "" && slices.Contains(statusOnlyKinds, x.Kind):
+	case x.Binds == "" && (x.editsTerms() || slices.Contains(statusOnlyKinds, x.Kind)):
 		return nil
 	default:
 		return json.Unmarshal(body, &x.reply)

@@ -40,11 +40,13 @@ var asSoldInvariants = []invariant{
 	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
 }
 
-var invariants = append([]invariant{
+var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing,
-}, asSoldInvariants...)
+}
+
+func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
 
 // Findings holds the results of one or more accountants.
 type Findings struct {
@@ -66,7 +68,7 @@ func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
 	f.hasAsSold = f.hasAsSold || other.hasAsSold
 
-	for _, rule := range invariants {
+	for _, rule := range invariants() {
 		f.checked[rule] += other.checked[rule]
 		f.broken[rule] += other.broken[rule]
 	}
@@ -75,7 +77,7 @@ func (f *Findings) Add(other *Findings) {
 // Unchecked returns the invariants that never applied.
 func (f *Findings) Unchecked() []string {
 	var unchecked []string
-	for _, rule := range invariants {
+	for _, rule := range invariants() {
 		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
 		if applies && f.checked[rule] == 0 {
 			unchecked = append(unchecked, string(rule))
@@ -88,7 +90,7 @@ func (f *Findings) Unchecked() []string {
 // String reports how often each invariant was checked and broken.
 func (f *Findings) String() string {
 	lines := []string{"  checked  broken"}
-	for _, rule := range invariants {
+	for _, rule := range invariants() {
 		lines = append(lines, fmt.Sprintf("%9d %7d  %s", f.checked[rule], f.broken[rule], rule))
 	}
 
