@@ -77,9 +77,22 @@ func (ev *Evaluation) hasTerms() bool {
 
 	readsCatalog := len(ev.lines) > 0 || len(ev.Project.Shipping)+len(ev.Project.Fees) > 0
 
-	return slices.ContainsFunc(ev.chosen, func(p *Part) bool {
-		return p.discount != nil && (readsCatalog || len(p.Rules) > 0 || p.tier != nil && p.Campaign.Automatic)
-	})
+	discounts := 0
+
+	for _, p := range ev.chosen {
+		if p.discount == nil {
+			continue
+		}
+
+		isAutomatic := p.tier != nil && p.Campaign.Automatic
+		if readsCatalog || isAutomatic || len(p.Rules) > 0 {
+			return true
+		}
+
+		discounts++
+	}
+
+	return discounts > 1 // their categories decide whether they combine, and in what order
 }
 
 // withTerms appends the terms to the details of the request's record.

@@ -347,3 +347,39 @@ func TestTermsNeedFormat6(t *testing.T) {
 		t.Error("a sale with nothing to record has terms")
 	}
 }
+
+func TestSaleKeepsItsStackingClasses(t *testing.T) {
+	s := newTermsShop(t, wire.RepricingFresh)
+	first, second := s.offer(amountOffOrder(1000)), s.offer(percentOffOrder(10))
+
+	s.sell(8100, withCodes(first, second), orderOf("o", "1*a@10000"))
+	s.editPromotion(first, `"exclusive":true`)
+
+	s.wantDue(0)
+}
+
+func TestOrderWithoutLinesKeepsItsDiscount(t *testing.T) {
+	s := newTermsShop(t, wire.RepricingAsSold)
+	code := s.offer(percentOffOrder(20))
+
+	s.sell(8000, withCodes(code), `"order":{"source_id":"o","amount":10000}`)
+	s.editCode(code, `"discount":`+percentOffOrder(10))
+
+	s.wantDue(-4000, `"order":{"amount":5000}`)
+}
+
+func TestOfflineSaleRecordsItsAlternatives(t *testing.T) {
+	s := newTermsShop(t, wire.RepricingFresh)
+	s.Product(`{"source_id":"mug","name":"Mug","price":700}`)
+	s.promotion("gift", `{"type":"UNIT","unit_off":1,"unit_type":"mug"}`)
+	high := s.addTier("gift", "high", amountOffOrder(1500), s.minimum(10000))
+
+	sale := s.sell(13500, `"sold":true`, orderOf("o", "1*a@15000"), `"redeemables":[{"object":"promotion_tier","id":"`+high.ID+`","given":{"amount":1500}}]`)
+	s.OK(s.Campaigns.DeleteProduct(s.Context(), s.Call, "mug"))
+
+	s.wantAlternatives(sale, "gift")
+
+	if got := s.termsOf(sale).Alternatives[0].Discount.Product.Price; got != 700 {
+		t.Errorf("price of the gift = %d, want 700", got)
+	}
+}
