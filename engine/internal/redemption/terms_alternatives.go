@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The alternatives of a sale are the tiers that the customer could have had with other goods: those of
-// the campaigns that apply and, with as_sold, all automatic ones that match the cart.
+// The alternatives of a sale are the automatic tiers that the customer could have had with other goods:
+// those of the campaigns that apply and, with as_sold, all that match the cart.
 
 // alternativeTiersMax bounds the alternatives that one request adds. The tiers of applied campaigns come
 // first.
@@ -41,7 +41,7 @@ func (co *Checkout) recordAlternatives(r *saleterms.Record) {
 		}
 	}
 
-	candidates = append(append(candidates, co.loadSiblings(r.AsSold)...), others...)
+	candidates = append(append(candidates, co.loadSiblings()...), others...)
 	limit := len(r.Offers) + alternativeTiersMax
 
 	for _, p := range candidates {
@@ -92,9 +92,9 @@ func encodeGifts(d *promo.Discount) []byte {
 	return promo.AppendDiscount(nil, d)
 }
 
-// loadSiblings loads the other tiers of the campaigns whose tier the request names, as an offline sale
-// does. Only as_sold can move an order to another tier of a manual campaign.
-func (co *Checkout) loadSiblings(asSold bool) (siblings []*Part) {
+// loadSiblings loads the other tiers of the automatic campaigns whose tier the request names, as an
+// offline sale does.
+func (co *Checkout) loadSiblings() (siblings []*Part) {
 	ev := co.Evaluation
 
 	var campaigns, redeemed []uint32
@@ -106,7 +106,7 @@ func (co *Checkout) loadSiblings(asSold bool) (siblings []*Part) {
 
 		redeemed = append(redeemed, p.tier.Ordinal)
 
-		if p.previous == nil && (asSold || p.Campaign.Automatic) {
+		if p.previous == nil && p.Campaign.Automatic {
 			campaigns = append(campaigns, p.Campaign.Ordinal)
 		}
 	}
@@ -115,7 +115,7 @@ func (co *Checkout) loadSiblings(asSold bool) (siblings []*Part) {
 		return nil
 	}
 
-	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier}}
+	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}
 
 	for _, entry := range co.matchingEntries(co.effectiveItems(), query) {
 		isSibling := slices.Contains(campaigns, entry.Campaign.Ordinal) && !slices.Contains(redeemed, entry.Document.Ordinal)
