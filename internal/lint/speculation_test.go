@@ -22,7 +22,7 @@ const (
 // speculationRoots are the entry points, as methods or whole types. Package promo calls the latter.
 var speculationRoots = []string{
 	"Redemption.begin", "Redemption.Attempt", "validation.begin", "validation.Attempt",
-	"Checkout.buildCommand", "Checkout.Command", "RuleContext", "resolvedLine",
+	"Checkout.buildCommand", "Checkout.Command", "ruleContext", "resolvedLine",
 }
 
 // speculationGuards end a speculation for the rest of the block that calls them.
@@ -226,8 +226,8 @@ type Checkout struct{}
 func (Checkout) buildCommand() {}
 func (Checkout) Command() {}
 
-type RuleContext struct{}
-func (RuleContext) Past() {}
+type ruleContext struct{}
+func (ruleContext) Past() {}
 
 type resolvedLine struct{}
 func (resolvedLine) In() {}

@@ -151,7 +151,7 @@ func (ev *Evaluation) RuleRequest(p *Part, rule *PartRule) promo.RuleRequest {
 func (ev *Evaluation) orderRequest(p *Part) promo.RuleRequest {
 	q := promo.RuleRequest{Order: ev.Order, Items: ev.Cart.Order.Items, Metadata: ev.req.Metadata, Unpriced: ev.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
-		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.ZoneOf(p.Campaign), Context: &RuleContext{ev, p}, AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
+		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.zoneOf(p.Campaign), Context: &ruleContext{ev, p}, AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
 		UTCBounds: ev.Service.core.IsLegacy(ev.Project), AnySale: ev.assume.AnyChannel, FirstOrder: ev.assume.FirstOrder, HideCustomer: core.AsShopper(ev.Call) != nil || !ev.Call.Caller.May(staff.Customers, staff.Read)}
 	if ev.priced == coupon.OK {
 		q.Currency = ev.Cart.Currency
@@ -172,14 +172,14 @@ func (ev *Evaluation) orderRequest(p *Part) promo.RuleRequest {
 	return q
 }
 
-// RuleContext supplies rules with data that is not in the request.
-type RuleContext struct {
+// ruleContext supplies rules with data that is not in the request.
+type ruleContext struct {
 	Ev *Evaluation
 	P  *Part
 }
 
 // Customer returns the request's customer. A new one has the current time as its creation time.
-func (k *RuleContext) Customer() (c *wire.Customer, created int64) {
+func (k *ruleContext) Customer() (c *wire.Customer, created int64) {
 	profile := k.Ev.customerProfile()
 	if profile == nil {
 		return nil, 0
@@ -188,7 +188,7 @@ func (k *RuleContext) Customer() (c *wire.Customer, created int64) {
 }
 
 // IsHolder reports whether the customer owns the code.
-func (k *RuleContext) IsHolder() bool {
+func (k *ruleContext) IsHolder() bool {
 	k.Ev.endSpeculation() // the shard verifies neither a new owner nor a merge for a rule
 
 	holder := k.P.Look.View.Holder
@@ -196,26 +196,26 @@ func (k *RuleContext) IsHolder() bool {
 }
 
 // Past returns the customer's order history.
-func (k *RuleContext) Past() promo.Past {
+func (k *ruleContext) Past() promo.Past {
 	past, _ := k.Ev.Past()
 	return past
 }
 
 // InSegment reports whether the customer is in a segment.
-func (k *RuleContext) InSegment(segment string) (in, known bool) { return k.Ev.inSegment(segment) }
+func (k *ruleContext) InSegment(segment string) (in, known bool) { return k.Ev.inSegment(segment) }
 
 // InCollection reports whether a line's product is in a collection.
-func (k *RuleContext) InCollection(collection string, line int) (in, known bool) {
+func (k *ruleContext) InCollection(collection string, line int) (in, known bool) {
 	return k.Ev.inCollection(collection, line)
 }
 
 // IsCollection reports whether a text names a collection, and no product or SKU.
-func (k *RuleContext) IsCollection(text string) bool {
+func (k *ruleContext) IsCollection(text string) bool {
 	return domain.IsCollection(k.Ev.View, k.Ev.Project.Ordinal, text)
 }
 
 // Product returns the catalog data of a line's product.
-func (k *RuleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {
+func (k *ruleContext) Product(line int) (metadata wire.Raw, price int64, priced bool) {
 	return k.Ev.productOf(line)
 }
 

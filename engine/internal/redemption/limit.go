@@ -26,7 +26,7 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	if len(own)+len(p.Rules) == 0 && !p.Look.View.Referral {
 		return
 	}
-	zone := ld.ZoneOf(p.Campaign)
+	zone := ld.zoneOf(p.Campaign)
 	skipsCustomer := ld.assume.AnyCustomer && !ld.assume.NewCustomer
 	for i := range own {
 		l, subject := &own[i], ""

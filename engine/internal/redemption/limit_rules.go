@@ -58,7 +58,7 @@ func (ld *loader) addRuleLimit(p *Redeemable, l *promo.RuleLimit) int {
 			subject = key.ID
 		}
 	}
-	ld.addLimit(p, domain.LimitAt(&want, ld.countsAt(), ld.ZoneOf(p.Campaign)), subject)
+	ld.addLimit(p, domain.LimitAt(&want, ld.countsAt(), ld.zoneOf(p.Campaign)), subject)
 	return len(p.usages) - 1
 }
 
@@ -66,8 +66,8 @@ func byCustomer(l *catalog.Limit) bool {
 	return l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign
 }
 
-// ZoneOf returns the time zone of a campaign, or the project's if c is nil.
-func (in *Input) ZoneOf(c *catalog.Campaign) *time.Location {
+// zoneOf returns the time zone of a campaign, or the project's if c is nil.
+func (in *Input) zoneOf(c *catalog.Campaign) *time.Location {
 	if c == nil {
 		return in.Service.domain.ZoneOf(in.Project, new(catalog.Campaign))
 	}

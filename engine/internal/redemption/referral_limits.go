@@ -29,11 +29,11 @@ func (ld *loader) addReferralLimits(p *Redeemable) {
 	// A friend can collect any number of codes, so per_customer counts the whole program.
 	if maximum := p.Look.View.PerCustomer; maximum > 0 && !ld.assume.AnyCustomer {
 		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: maximum}
-		l := domain.LimitAt(perFriend, ld.countsAt(), ld.ZoneOf(p.Campaign))
+		l := domain.LimitAt(perFriend, ld.countsAt(), ld.zoneOf(p.Campaign))
 		p.addImplicitLimit(l, ld.Service.domain.UsageFor(l, &p.Look.View, ""))
 	}
 	if o := ld.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
-		l := domain.LimitAt(referralsPerOrder(), ld.countsAt(), ld.ZoneOf(p.Campaign))
+		l := domain.LimitAt(referralsPerOrder(), ld.countsAt(), ld.zoneOf(p.Campaign))
 		take := ld.Service.domain.UsageFor(l, &p.Look.View, "")
 		take.Meter = ld.referralCounter()
 		p.addImplicitLimit(l, take)

@@ -140,7 +140,7 @@ func (p *Redeemable) assumeRunning(in *Input) {
 		return
 	}
 	p.closed = false
-	zone := in.ZoneOf(p.Campaign)
+	zone := in.zoneOf(p.Campaign)
 	for _, w := range p.windows {
 		open, _ := w.At(in.Now, originBefore(w.Every, w.start, in.Now, zone), zone)
 		p.closed = p.closed || !open

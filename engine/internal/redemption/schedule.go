@@ -37,7 +37,7 @@ type window struct {
 // addWindow adds a window and narrows the interval in which the open state is valid.
 func (p *Redeemable) addWindow(ld *loader, w window) {
 	p.windows = append(p.windows, w)
-	open, same := w.At(ld.Now, w.start, ld.ZoneOf(p.Campaign))
+	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.Campaign))
 	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
 }
 
@@ -100,7 +100,7 @@ func (ev *Evaluation) nextOpenDetails(p *Part) string {
 
 // nextOpen returns the first time at or after from when all windows are open, or 0.
 func (ev *Evaluation) nextOpen(p *Part, from int64) (at int64, never bool) {
-	at, zone := from, ev.ZoneOf(p.Campaign)
+	at, zone := from, ev.zoneOf(p.Campaign)
 	for range opensStepsMax {
 		next := at
 		for _, w := range p.windows {

@@ -85,7 +85,7 @@ func (ev *Evaluation) unmet(decline *wire.Error) (all []wire.UnmetCondition) {
 	for i := range all {
 		switch entry := &all[i]; {
 		case entry.LimitPeriod != "":
-			within, _ := promo.Period(entry.LimitPeriod).At(ev.Now, ev.ZoneOf(p.Campaign)) // the period is always valid
+			within, _ := promo.Period(entry.LimitPeriod).At(ev.Now, ev.zoneOf(p.Campaign)) // the period is always valid
 			at, _ := ev.opensByRules(p, within.Until)
 			entry.Until = wire.Time(at)
 		case entry.Kind == wire.UnmetTime:
@@ -145,7 +145,7 @@ func (ev *Evaluation) opensByRules(p *Part, from int64) (at int64, never bool) {
 // TimesForShopper returns the offer's days and hours, or nil if it is always open.
 func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
 	p := &ev.Parts[0]
-	out := &wire.WalletTimes{TimeZone: ev.ZoneOf(p.Campaign).String()}
+	out := &wire.WalletTimes{TimeZone: ev.zoneOf(p.Campaign).String()}
 	if p.Campaign != nil && len(p.Campaign.Schedule) > 0 {
 		out.Schedules = append(out.Schedules, domain.RenderSchedule(p.Campaign.Schedule))
 	}
