@@ -119,12 +119,18 @@ func (t *Terms) add(sale *render.StoredOrder, isActive bool) error {
 		return nil
 	}
 
-	record, err := decodeRecord(encoded, sale.Items)
+	// Not sale.Items, which can lack a line that only gave the price of a gift.
+	items, err := render.StoredItems(sale.Parent)
 	if err != nil {
 		return err
 	}
 
-	req := &request{record, sale.Items}
+	record, err := decodeRecord(encoded, items)
+	if err != nil {
+		return err
+	}
+
+	req := &request{record, items}
 	t.requests = append(t.requests, req)
 
 	if !isActive {
