@@ -245,11 +245,12 @@ func (b *orderBook) recordRedemption(x *exchange) {
 	}
 
 	isFirst := len(b.activeUses()) == 0
+	addsUnits := slices.ContainsFunc(order.Items, func(l pricedLine) bool { return l.addedUnits() > 0 })
 
 	switch {
 	case len(b.uses) == 0:
 		b.recordLines(order)
-	case isFirst || order.Amount > order.Initial:
+	case isFirst || addsUnits || order.Amount > order.Initial:
 		b.units = nil
 	}
 
