@@ -84,7 +84,7 @@ func (l *Ledger) assignPositions() {
 	}
 
 	sold := l.reference.Items
-	if len(sold) == len(l.Items) && &sold[0] == &l.Items[0] {
+	if areUnchanged(sold, l.Items) {
 		l.numberLines()
 		return
 	}
@@ -106,6 +106,24 @@ func (l *Ledger) assignPositions() {
 			l.Lines[line].addOrigin(gift.Position, units)
 		})
 	}
+}
+
+// areUnchanged reports whether an order lists exactly the sold lines, of which there is at least one.
+func areUnchanged(sold, listed []wire.OrderItem) bool {
+	if len(sold) != len(listed) {
+		return false
+	}
+	if isShared := &sold[0] == &listed[0]; isShared {
+		return true
+	}
+
+	for i := range sold {
+		if a, b := newLot(&sold[i], 0), newLot(&listed[i], 0); !sameLine(&a, &b) {
+			return false
+		}
+	}
+
+	return true
 }
 
 // numberLines is assignPositions for an order that has the sale's own lines.

@@ -69,10 +69,16 @@ type Redemption struct {
 }
 
 // IsActive reports whether the redemption is neither fully rolled back nor replaced.
-func (r *Redemption) IsActive() bool { return r.EndedAt == domain.Moment{} }
+func (r Redemption) IsActive() bool { return r.EndedAt == domain.Moment{} }
+
+// IsReplaced reports whether an order change ended the redemption.
+func (r Redemption) IsReplaced() bool { return r.ReplacedBy != coupon.ID{} }
+
+// HasRollback reports whether any part was rolled back, refunded or replaced.
+func (r Redemption) HasRollback() bool { return r.LastRollback != coupon.ID{} }
 
 // Remaining returns the deduction less returns and rollbacks.
-func (r *Redemption) Remaining() int64 {
+func (r Redemption) Remaining() int64 {
 	if !r.IsActive() {
 		return 0
 	}
@@ -85,12 +91,12 @@ type Redemptions []Redemption
 
 // AreReplaced reports whether an order change superseded the request.
 func (all Redemptions) AreReplaced() bool {
-	return slices.ContainsFunc(all, func(r Redemption) bool { return r.ReplacedBy != coupon.ID{} })
+	return slices.ContainsFunc(all, Redemption.IsReplaced)
 }
 
 // HaveRollbacks reports whether any part was rolled back, refunded or replaced.
 func (all Redemptions) HaveRollbacks() bool {
-	return slices.ContainsFunc(all, func(r Redemption) bool { return r.LastRollback != coupon.ID{} })
+	return slices.ContainsFunc(all, Redemption.HasRollback)
 }
 
 // EndedAt returns when the request was fully rolled back or replaced, or zero.

@@ -149,7 +149,7 @@ func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catal
 
 	// Rendering reads the current rollbacks. If they are those of a later order change, the earlier
 	// read lacks its new redemptions.
-	isReplaced, err := written.HasRequest(ledger.Redemptions.AreReplaced)
+	isReplaced, err := written.HasMember(ledger.Redemption.IsReplaced)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}

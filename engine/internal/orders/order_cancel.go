@@ -3,7 +3,6 @@ package orders
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -176,8 +175,7 @@ func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error 
 
 // rollBackFor rolls back one redemption of a cancelled order.
 func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, r *orderstate.RedeemedOn) error {
-	status, err := r.Status()
-	hasActive := slices.ContainsFunc(status, func(member ledger.Redemption) bool { return member.IsActive() })
+	hasActive, err := r.HasMember(ledger.Redemption.IsActive)
 	if err != nil || !hasActive {
 		return err
 	}

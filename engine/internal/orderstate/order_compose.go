@@ -119,15 +119,27 @@ func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 
 // stateFromRedemptions derives the order from its redemptions, without free items.
 func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
-	l, err := o.Ledger()
+	basis := &o.Redemptions[0]
+
+	if len(o.Redemptions) > 1 {
+		l, err := o.Ledger()
+		if err != nil {
+			return nil, coupon.ID{}, err
+		}
+		basis = &o.Redemptions[l.Basis]
+	}
+
+	sold, err := basis.sale()
 	if err != nil {
 		return nil, coupon.ID{}, err
 	}
 
-	order := o.header(l)
-	order.Items = l.Items
+	order := &wire.Order{
+		SourceID: sold.Head.SourceID, Status: sold.Head.Status, Currency: sold.Head.Currency, Metadata: sold.Head.Metadata,
+		Items: purchasedLines(sold), Amount: wire.Some(sold.Order.Amount),
+	}
 
-	return &order, o.Redemptions[l.Basis].Rec.Customer, nil
+	return order, basis.Rec.Customer, nil
 }
 
 // editOrder applies req to an order.

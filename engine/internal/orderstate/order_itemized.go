@@ -14,36 +14,38 @@ import (
 // Orders show per-line discounts, which invoices and taxes need. After a partial rollback or a
 // change of lines, they show only the total.
 
-// itemize returns the sale of the active requests and its result, if that matches the ledger's lines.
-func (o *ShopOrder) itemize(l *ledger.Ledger) (*render.StoredOrder, *promo.Result, error) {
+// itemize returns the sale of the active requests and replays it into result. It returns nil unless
+// that matches the ledger's lines.
+func (o *ShopOrder) itemize(l *ledger.Ledger, result *promo.Result) (*render.StoredOrder, error) {
 	if l.Totals().Deducted == 0 {
-		return nil, nil, nil
+		return nil, nil
 	}
 
 	sale, err := o.activeSale(l)
 	if sale == nil || !sale.HasOrder {
-		return nil, nil, err
+		return nil, err
 	}
 
-	result := new(promo.Result)
 	fits := promo.Replay(&sale.Order, sale.Steps, result) == coupon.OK && l.IsPricedAs(&sale.Order, result)
 
 	if followsRolledBack := sale.Before > 0 && result.TotalAmount > 0; !fits || followsRolledBack {
-		return nil, nil, nil
+		return nil, nil
 	}
 
-	return sale, result, nil
+	return sale, nil
 }
 
 // Subtotals returns the cost of each of the ledger's purchased lines after its item discounts, as far
 // as the order shows them.
 func (o *ShopOrder) Subtotals(l *ledger.Ledger) ([]int64, error) {
-	_, result, err := o.itemize(l)
+	var result promo.Result
+
+	sale, err := o.itemize(l, &result)
 	subtotals := make([]int64, len(l.Items))
 
 	for i := range subtotals {
 		subtotals[i] = l.Lines[i].Cost
-		if result != nil {
+		if sale != nil {
 			subtotals[i] = result.Lines[i].SubtotalAmount()
 		}
 	}

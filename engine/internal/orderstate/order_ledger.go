@@ -78,7 +78,7 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 // changeWithoutCodes returns the change that replaced some redemptions, if it removed all codes and is
 // therefore missing from o.Redemptions. Otherwise it returns nil.
 func (o *ShopOrder) changeWithoutCodes(g *core.ShardGroup, replaced ledger.Redemptions) (*render.StoredOrder, error) {
-	id := replaced[slices.IndexFunc(replaced, func(r ledger.Redemption) bool { return r.ReplacedBy != coupon.ID{} })].ReplacedBy
+	id := replaced[slices.IndexFunc(replaced, ledger.Redemption.IsReplaced)].ReplacedBy
 	if slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Rec.ID == id }) {
 		return nil, nil
 	}

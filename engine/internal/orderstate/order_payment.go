@@ -91,19 +91,20 @@ func isPaid(status string) bool { return status == wire.OrderPaid || status == w
 
 // ReadOrderRequest loads the rollbacks and returns of a request.
 func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
-	status, err := cutoff{}.readRedemptions(g, stored.Members())
-	if err != nil {
-		return nil, err
-	}
-
-	s := &OrderRequest{StoredOrder: stored, RolledBackAt: make([]domain.Moment, len(status)), Remaining: make([]int64, len(status))}
+	members := stored.Members()
+	s := &OrderRequest{StoredOrder: stored, RolledBackAt: make([]domain.Moment, len(members)), Remaining: make([]int64, len(members))}
 
 	var replacedAt domain.Moment
 
-	for k, member := range status {
+	for k := range members {
+		member, err := ReadRedemption(g, &members[k])
+		if err != nil {
+			return nil, err
+		}
+
 		s.RolledBackAt[k], s.Remaining[k] = member.EndedAt, member.Remaining()
 
-		if member.ReplacedBy != (coupon.ID{}) {
+		if member.IsReplaced() {
 			s.replacedBy, replacedAt = member.ReplacedBy, domain.Latest(replacedAt, member.EndedAt)
 		}
 	}

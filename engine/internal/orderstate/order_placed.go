@@ -77,19 +77,14 @@ func (svc *Service) placedOrder(p *catalog.Project, o *ShopOrder) (*PlacedOrder,
 
 // AsPlaced returns the purchase of the order's ledger in request form, before returns.
 func (o *ShopOrder) AsPlaced(l *ledger.Ledger) wire.Order {
-	order := o.header(l)
+	head, _ := render.OrderHead(nil, o.headRecord(l))
+	order := wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Metadata: head.Metadata, Amount: wire.Some(l.Amount)}
+
 	for i := range l.Items {
 		order.Items = append(order.Items, l.Lines[i].AsOrdered())
 	}
 
 	return order
-}
-
-// header is AsPlaced without the lines.
-func (o *ShopOrder) header(l *ledger.Ledger) wire.Order {
-	head, _ := render.OrderHead(nil, o.headRecord(l))
-
-	return wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Metadata: head.Metadata, Amount: wire.Some(l.Amount)}
 }
 
 // headRecord returns the record that has the order's status, currency and metadata.

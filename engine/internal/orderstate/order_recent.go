@@ -28,7 +28,7 @@ func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalo
 		return nil, err
 	}
 
-	reversed, err := o.HasRequest(ledger.Redemptions.HaveRollbacks)
+	reversed, err := o.HasMember(ledger.Redemption.HasRollback)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}

@@ -21,7 +21,7 @@ func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		return nil, err
 	}
 
-	out, err := o.renderAmounts(l)
+	out, err := svc.renderAmounts(o, l)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (svc *Service) ledgerWithPositions(o *ShopOrder) (*ledger.Ledger, error) {
 }
 
 // renderAmounts renders the order's lines, discounts and payments.
-func (o *ShopOrder) renderAmounts(l *ledger.Ledger) (*wire.OrderCalculated, error) {
+func (svc *Service) renderAmounts(o *ShopOrder, l *ledger.Ledger) (*wire.OrderCalculated, error) {
 	if l.Write == nil && l.Requests[l.Basis].Order == nil {
 		return nil, fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
 	}
@@ -96,8 +96,14 @@ func (o *ShopOrder) renderAmounts(l *ledger.Ledger) (*wire.OrderCalculated, erro
 		renderLine(&out.Items[i], &l.Lines[i])
 	}
 
-	sale, result, err := o.itemize(l)
-	if result != nil {
+	result, ok := svc.results.Get().(*promo.Result)
+	if !ok {
+		result = new(promo.Result)
+	}
+	defer svc.results.Put(result)
+
+	sale, err := o.itemize(l, result)
+	if sale != nil {
 		sale.RenderDiscounts(&out, result)
 	}
 
@@ -144,6 +150,10 @@ func (svc *Service) renderRequests(o *ShopOrder, l *ledger.Ledger, out *wire.Ord
 
 func (svc *Service) renderRequest(rec *shard.Record, members ledger.Redemptions) wire.OrderRedemption {
 	out := wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(rec)}
+
+	if rec.Kind == shard.KindOrder && !rec.IsEmptySelection() {
+		out.Stacked = slices.Grow(out.Stacked, len(members))
+	}
 
 	for _, member := range members {
 		isChild := member.ID != rec.ID

@@ -6,22 +6,27 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Status reads the current state of the request's members.
-func (r *RedeemedOn) Status() (ledger.Redemptions, error) {
+// HasMember reports whether the current state of any of the request's members meets a condition.
+func (r *RedeemedOn) HasMember(meets func(ledger.Redemption) bool) (bool, error) {
 	members, err := r.members()
 	if err != nil {
-		return nil, err
+		return false, err
 	}
 
-	return cutoff{}.readRedemptions(r.Group, members)
+	for i := range members {
+		if status, err := ReadRedemption(r.Group, &members[i]); err != nil || meets(status) {
+			return err == nil, err
+		}
+	}
+
+	return false, nil
 }
 
-// HasRequest reports whether the current status of any request meets a condition.
-func (o *ShopOrder) HasRequest(meets func(ledger.Redemptions) bool) (bool, error) {
+// HasMember is RedeemedOn.HasMember for all of the order's requests.
+func (o *ShopOrder) HasMember(meets func(ledger.Redemption) bool) (bool, error) {
 	for i := range o.Redemptions {
-		status, err := o.Redemptions[i].Status()
-		if err != nil || meets(status) {
-			return err == nil, err
+		if found, err := o.Redemptions[i].HasMember(meets); found || err != nil {
+			return found, err
 		}
 	}
 

@@ -17,10 +17,12 @@ type StoredReturn struct {
 
 // EachReturnOf calls yield with a sale's returns, newest first, until it returns false.
 func EachReturnOf(g *core.ShardGroup, sale *shard.Record, yield func(*StoredReturn) bool) (err error) {
-	r := new(StoredReturn)
-	if found, err := domain.NewestReversal(g, shard.KindReturn, sale, &r.Record); !found {
+	var newest shard.Record
+	if found, err := domain.NewestReversal(g, shard.KindReturn, sale, &newest); !found {
 		return err
 	}
+
+	r := &StoredReturn{Record: newest}
 
 	for {
 		if r.Totals, err = DecodeReturn(&r.Record); err != nil {

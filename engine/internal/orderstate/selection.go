@@ -3,6 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -16,16 +17,26 @@ func (o *ShopOrder) Selection() (*RedeemedOn, error) {
 			continue
 		}
 
-		status, err := on.Status()
+		current, err := on.isCurrent()
 		if err != nil {
 			return nil, err
 		}
-		if len(status) > 0 && status.EndedAt() == (domain.Moment{}) {
+		if current {
 			return on, nil
 		}
 	}
 
 	return nil, nil
+}
+
+// isCurrent reports whether the request is neither replaced nor completely rolled back. An active
+// member does not suffice, because points spent on a reward outlive a change.
+func (r *RedeemedOn) isCurrent() (bool, error) {
+	if isReplaced, err := r.HasMember(ledger.Redemption.IsReplaced); isReplaced || err != nil {
+		return false, err
+	}
+
+	return r.HasMember(ledger.Redemption.IsActive)
 }
 
 // isCoveredBy reports whether a payment or return, made with uses at a moment, included s. An empty
