@@ -103,8 +103,8 @@ func WithoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 	return plain
 }
 
-// LineOf returns the amounts of a stored line, without its share of an order discount.
-func LineOf(stored *wire.OrderItem) promo.Line {
+// lineOf returns the amounts of a stored line, without its share of an order discount.
+func lineOf(stored *wire.OrderItem) promo.Line {
 	item := domain.ToItem(stored)
 	if !item.HasAmount {
 		item.Amount = item.Price * item.Quantity

@@ -230,7 +230,7 @@ func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result)
 		ItemsAppliedDiscountAmount: rec.Applied - rec.Discount,
 		TotalAmount:                rec.Order - rec.Applied}
 	for i := range items {
-		l := LineOf(&items[i])
+		l := lineOf(&items[i])
 		res.InitialAmount -= l.Amount - l.InitialAmount
 		if i < len(rec.Lines) {
 			l.OrderShare = rec.Lines[i]

@@ -81,14 +81,14 @@ func (svc *Service) ruleSamples(ctx context.Context, c *core.Call, req *wire.Val
 	}
 	for _, entry := range list.Data {
 		if r := entry.Redemption; r != nil {
-			samples = append(samples, RuleSample{redemption: r.ID, Req: AsRequested(c, r)})
+			samples = append(samples, RuleSample{redemption: r.ID, Req: asRequested(c, r)})
 		}
 	}
 	return samples, nil
 }
 
-// AsRequested reconstructs a redemption's request from its stored fields.
-func AsRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
+// asRequested reconstructs a redemption's request from its stored fields.
+func asRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 	req.Metadata, req.Now = r.Metadata, r.Date
 	if r.CustomerID != "" {
 		req.Customer = &wire.Customer{ID: string(r.CustomerID)}
