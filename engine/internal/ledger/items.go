@@ -84,7 +84,7 @@ func LessUnits(line wire.OrderItem, removed int64) (wire.OrderItem, bool) {
 	line.ExclusiveTaxAmount.Value -= prorate(line.ExclusiveTaxAmount.Value, removed, it.Quantity) // rounded as in a return
 
 	if it.HasAmount {
-		line.Amount = wire.Some(prorate(it.Amount, it.Quantity-removed, it.Quantity))
+		line.Amount = wire.Some(it.Amount - prorate(it.Amount, removed, it.Quantity))
 	}
 
 	return line, true

@@ -14,6 +14,8 @@ type Kept struct {
 
 	// ChargedGifts are the gifts that returns have charged for. Items and Amount exclude them.
 	ChargedGifts []*Gift
+
+	taxCorrections map[int]int64 // by item; see followRefundedTax
 }
 
 // Kept returns the purchase net of returns.
@@ -34,6 +36,7 @@ func (l *Ledger) Kept() Kept {
 		}
 	}
 
+	l.followRefundedTax(&kept)
 	kept.Amount = max(l.Amount-l.returnedAmount(kept.Items), 0)
 
 	return kept
@@ -79,4 +82,20 @@ func (l *Ledger) refundedForPurchase() int64 {
 	}
 
 	return max(cost, 0)
+}
+
+// SettledAmount is Kept.Amount by what the returns have refunded, rather than by the prices of the
+// returned units. The two differ by rounding, and if the shop has given a discount of its own.
+func (l *Ledger) SettledAmount(kept Kept) int64 {
+	settled := max(l.Amount-l.refundedForPurchase(), 0)
+
+	// The shop may have removed the returned units itself.
+	hasSoldAmount := l.reference != nil && l.reference.Amount() == l.Amount
+	coversTax := TotalTax(kept.Items) == 0 || settled >= costOfAll(kept.Items)+TotalTax(kept.Items)
+
+	if !hasSoldAmount || !coversTax {
+		return kept.Amount
+	}
+
+	return settled
 }

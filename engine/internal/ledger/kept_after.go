@@ -11,6 +11,8 @@ import (
 func (l *Ledger) AfterReturn(units []int64, rest bool) *Ledger {
 	next := *l
 	next.Lines, next.Gifts = slices.Clone(l.Lines), slices.Clone(l.Gifts)
+
+	// The new return has no sale, so the lines alone determine the amount.
 	next.Returns = append(slices.Clip(l.Returns), &Return{Refunded: promo.Refund{Rest: rest}})
 
 	returned := make([]lot, len(units))

@@ -37,7 +37,7 @@ func (ch *change) compose() error {
 		current = stored.WithLines(imported.PurchasedLines(), imported.Order.Amount)
 	}
 
-	ch.Held = redemption.NewHeld(ch.head(ch.Order, stored), current)
+	ch.Held = ch.newHeld(ch.head(ch.Order, stored), current)
 
 	if err := ch.loadEarlier(stored); err != nil {
 		return err
@@ -48,7 +48,7 @@ func (ch *change) compose() error {
 	ch.target = &target
 
 	if requested := ch.Request.Order; requested != nil {
-		if err := ch.edit(current, withoutEchoedAmount(requested, stored)); err != nil {
+		if err := ch.edit(withoutEchoedAmount(requested, stored)); err != nil {
 			return err
 		}
 	}
@@ -77,6 +77,16 @@ func withoutEchoedAmount(requested *wire.Order, stored *ledger.Ledger) *wire.Ord
 	return &own
 }
 
+// newHeld returns what the customer holds of an order.
+func (ch *change) newHeld(head wire.Order, order *ledger.Ledger) *redemption.Held {
+	held := redemption.NewHeld(head, order)
+	if ch.Terms.AsSold {
+		held.Amount = order.SettledAmount(held.Kept)
+	}
+
+	return held
+}
+
 // head returns the order's own fields in request form, without its lines and amount.
 func (ch *change) head(order *orderstate.ShopOrder, stored *ledger.Ledger) wire.Order {
 	head := wire.Order{Status: orderstate.OrderCreated}
@@ -101,7 +111,7 @@ func (ch *change) head(order *orderstate.ShopOrder, stored *ledger.Ledger) wire.
 }
 
 // edit applies the request to the order.
-func (ch *change) edit(current *ledger.Ledger, requested *wire.Order) error {
+func (ch *change) edit(requested *wire.Order) error {
 	if err := ch.checkEdit(requested); err != nil {
 		return err
 	}
@@ -111,7 +121,7 @@ func (ch *change) edit(current *ledger.Ledger, requested *wire.Order) error {
 	order.Metadata = order.Metadata.Patch(requested.Metadata)
 
 	if len(requested.Items) > 0 {
-		if err := ch.replaceLines(current, requested.Items); err != nil {
+		if err := ch.replaceLines(requested); err != nil {
 			return err
 		}
 	}
@@ -146,12 +156,16 @@ func (ch *change) checkEdit(requested *wire.Order) error {
 }
 
 // replaceLines sets the order's lines and amount, and preserves the charges outside the lines.
-func (ch *change) replaceLines(current *ledger.Ledger, requested []wire.OrderItem) error {
+func (ch *change) replaceLines(requested *wire.Order) error {
 	order := ch.target
 
-	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, current.WithoutReturned(requested))
+	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, ch.Held.Ledger.WithoutReturned(requested.Items))
 	if err != nil {
 		return err
+	}
+
+	if !requested.Amount.Set { // otherwise the shop has calculated the tax
+		ch.Held.CorrectTax(items)
 	}
 
 	var unitemized int64
@@ -161,7 +175,7 @@ func (ch *change) replaceLines(current *ledger.Ledger, requested []wire.OrderIte
 		unitemized = order.Amount.Value - before
 	}
 
-	if orderstate.HasTax(requested) {
+	if orderstate.HasTax(requested.Items) {
 		unitemized = orderstate.Retaxed(unitemized, order.Items, items)
 	}
 

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 )
 
 // undoneChangesMax bounds the changes that one change can undo exactly.
@@ -37,7 +36,7 @@ func (ch *change) loadEarlier(current *ledger.Ledger) error {
 			return domain.HistoryError(ch.call, err)
 		}
 
-		ch.Earlier = append(ch.Earlier, redemption.NewHeld(ch.head(order, earlier), earlier))
+		ch.Earlier = append(ch.Earlier, ch.newHeld(ch.head(order, earlier), earlier))
 	}
 
 	return nil

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -61,7 +63,7 @@ func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
 	before, after, heldOrder := held.items, ev.Cart.Order.Items, held.order()
 	goods := owed.Goods{Before: linesOf(before), After: linesOf(after)}
 
-	samePrice := func(from, to int) bool { return before[from].IsAtPriceOf(&after[to]) }
+	samePrice := func(from, to int) bool { return hasUnitPriceOf(&after[to], &before[from]) }
 	sameArticle := func(from, to int) bool { return before[from].IsSame(&after[to]) && samePrice(from, to) }
 	sameLine := func(from, to int) bool {
 		return sameArticle(from, to) && bytes.Equal(heldOrder.Items[from].Metadata, ev.Order.Items[to].Metadata)
@@ -76,6 +78,18 @@ func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
 	goods.Before, goods.After = withUnitemized(goods.Before, heldOrder.Amount.Value), withUnitemized(goods.After, ev.Cart.Order.Amount)
 
 	return goods
+}
+
+// hasUnitPriceOf allows for rounding, if the amount of a held line is no multiple of its quantity.
+func hasUnitPriceOf(line, held *promo.Item) bool {
+	if line.IsAtPriceOf(held) {
+		return true
+	}
+
+	floor, remainder, ok := coupon.MulDiv(ledger.CostOf(held), line.Quantity, held.Quantity)
+	cost := ledger.CostOf(line)
+
+	return ok && remainder != 0 && (cost == floor || cost == floor+1)
 }
 
 // withUnitemized appends the unitemized amount. It is merchandise in an order without priced lines.

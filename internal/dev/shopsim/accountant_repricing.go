@@ -119,9 +119,26 @@ func (p *probe) checkRecompute() {
 		return
 	}
 
+	// A return prorates the tax of the sold line, whereas a change has the shop's own rounding.
+	if p.splitsTax(r.line) {
+		return
+	}
+
 	evidence = p.evidence(recomputeIsChange, returned, changed)
 	evidence.require(recomputeIsChange, changed.succeeded(), "the change was declined")
 	evidence.equal(recomputeIsChange, "refund in cash and to cards", refunded, max(p.book.paid()-changed.total(), 0))
+}
+
+// splitsTax reports whether the shop has divided a sold line with tax among several lines.
+func (p *probe) splitsTax(sold int) bool {
+	for i := range p.lines {
+		line, known := p.soldLine(i)
+		if known && line == sold && p.lines[i].Quantity != p.book.lines[sold].Quantity {
+			return p.items[i]["exclusive_tax_amount"] != nil
+		}
+	}
+
+	return false
 }
 
 // checkLargerOrder adds goods to an order with an offer that has ended.

@@ -1,0 +1,72 @@
+package ledger
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// followRefundedTax leaves the kept items the tax that returns have not refunded. A return prorates the
+// tax of the line as it was sold, so its rounding differs from that of a shop that has split the line.
+func (l *Ledger) followRefundedTax(kept *Kept) {
+	if len(l.Returns) != 1 || TotalTax(l.Items) == 0 || TotalTax(l.Items) != TotalTax(l.Returns[0].Items) {
+		return
+	}
+
+	last := l.Returns[0]
+	correction := TotalTax(l.Items) - last.refundedTax() - TotalTax(kept.Items)
+	hasReturns := func(origin Origin) bool { return at(last.Refunded.Units, origin.Position) > 0 }
+
+	kept.taxCorrections = map[int]int64{}
+
+	for i, line := range kept.Lines {
+		tax := &kept.Items[i].ExclusiveTaxAmount
+		if correction == 0 || !tax.Set || !slices.ContainsFunc(l.Lines[line].Origins, hasReturns) {
+			continue
+		}
+
+		kept.taxCorrections[i] = max(correction, -tax.Value)
+		tax.Value += kept.taxCorrections[i]
+		correction -= kept.taxCorrections[i]
+	}
+}
+
+func (r *Return) refundedTax() (refunded int64) {
+	for i, line := range r.lines() {
+		units := line.Quantity
+
+		for step := range r.Steps {
+			for _, free := range r.Steps[step].Units {
+				if free.Line == i {
+					units += free.Added
+				}
+			}
+		}
+
+		refunded += prorate(r.Items[i].ExclusiveTaxAmount.Value, at(r.Refunded.Units, i), max(units, 1))
+	}
+
+	return refunded
+}
+
+// CorrectTax applies the same corrections to a copy of the order's lines, less their returned units.
+func (k *Kept) CorrectTax(copied []wire.OrderItem) {
+	for i := range k.Items {
+		correction := k.taxCorrections[i]
+		if correction == 0 {
+			continue
+		}
+
+		own := newLot(&k.Items[i], 0)
+		isCopy := func(item wire.OrderItem) bool {
+			other := newLot(&item, 0)
+			sameUnits := own.Quantity == other.Quantity && own.IsAtPriceOf(&other.Item) // in any size
+
+			return sameUnits && item.ExclusiveTaxAmount.Value+correction == k.Items[i].ExclusiveTaxAmount.Value
+		}
+
+		if line := slices.IndexFunc(copied, isCopy); line != None {
+			copied[line].ExclusiveTaxAmount = k.Items[i].ExclusiveTaxAmount
+		}
+	}
+}
