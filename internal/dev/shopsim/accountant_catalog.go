@@ -12,15 +12,15 @@ const ordersPerEdit = 2
 
 // catalogBook records what the staff did to the shop's offers.
 type catalogBook struct {
-	requests     []*exchange          // the successful ones
-	seasonal     []string             // the season's campaigns, unless deleted
-	tiers        map[string]string    // names by ID
-	ended        map[string]*exchange // the request that ended, paused or deleted each campaign or tier
-	editedLimits map[string]bool      // by campaign
+	requests      []*exchange          // the successful ones
+	seasonal      []string             // the season's campaigns, unless deleted
+	tiers         map[string]string    // names by ID
+	ended         map[string]*exchange // the request that ended, paused or deleted each campaign or tier
+	varyingLimits map[string]bool      // by campaign
 }
 
 func newCatalogBook() *catalogBook {
-	return &catalogBook{tiers: map[string]string{}, ended: map[string]*exchange{}, editedLimits: map[string]bool{}}
+	return &catalogBook{tiers: map[string]string{}, ended: map[string]*exchange{}, varyingLimits: map[string]bool{}}
 }
 
 func (c *catalogBook) record(x *exchange) {
@@ -38,8 +38,12 @@ func (c *catalogBook) record(x *exchange) {
 		c.seasonal = append(c.seasonal, x.sent.Name)
 	case strings.HasSuffix(x.Path, "/tiers") && x.Binds != "":
 		c.tiers[x.reply.ID] = x.sent.Name
-	case x.Kind == kindEdit && len(x.sent.Limits) > 0:
-		c.editedLimits[x.campaign()] = true
+	}
+
+	for _, limit := range x.sent.Limits {
+		if x.Kind == kindEdit || limit.Period != "" {
+			c.varyingLimits[cmp.Or(x.sent.Name, x.campaign())] = true
+		}
 	}
 }
 

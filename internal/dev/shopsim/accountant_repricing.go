@@ -151,11 +151,12 @@ func (p *probe) checkLargerOrder() {
 	p.checkEndedOffers(p.dryChange(append(editableItems(p.items), added.item())))
 }
 
+// checkEndedOffers compares a tier with its campaign, because an order can move down to an ended tier.
 func (p *probe) checkEndedOffers(change *exchange) {
 	discounts := change.discounts()
 
 	for _, offer := range p.endedAmong(discounts) {
-		p.evidence(endedIsCapped, change).atMost(endedIsCapped, "discount of "+offer, discounts[offer], p.book.given[offer])
+		p.evidence(endedIsCapped, change).atMost(endedIsCapped, "discount of "+offer, discounts[offer], p.book.given[campaignOf(offer)])
 	}
 }
 
@@ -211,13 +212,14 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 }
 
 // canUndoChange reports whether the next change of an order, which may be nil, must be reversible. An
-// edited limit can be below what is used, so that the order cannot take back what it releases.
+// edited limit can be below what is used, so that the order cannot take back what it releases. So can
+// the limit of a later period, to which a larger discount is charged.
 func (a *Accountant) canUndoChange(book *orderBook) bool {
 	if a.repricing != AsSold || book == nil || !book.isOpen() {
 		return false
 	}
 
-	hasEditedLimit := slices.ContainsFunc(book.activeUses(), func(u *use) bool { return a.catalog.editedLimits[u.code] })
+	hasVaryingLimit := slices.ContainsFunc(book.activeUses(), func(u *use) bool { return a.catalog.varyingLimits[u.code] })
 
-	return book.till.isCollected() && !book.till.hasRollbacks && !hasEditedLimit
+	return book.till.isCollected() && !book.till.hasRollbacks && !hasVaryingLimit
 }

@@ -76,6 +76,13 @@ func (o *seasonalOffer) forgetRule(owner string) {
 func (n *season) editTier(o *seasonalOffer) {
 	discount := pick(n.dice, amountOff, percentOff)(n.dice)
 
+	// An edit keeps the fields that it omits, and another effect may not allow them.
+	for _, field := range []string{"applicable_to", "aggregated_quantity_limit", "aggregated_amount_limit"} {
+		if _, isSet := discount[field]; !isSet {
+			discount[field] = nil
+		}
+	}
+
 	n.add(kindEditTier, put(tierPath(pick(n.dice, o.tiers...)), object{"action": object{"discount": discount}}))
 }
 
