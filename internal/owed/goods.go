@@ -4,6 +4,9 @@ package owed
 type Line struct {
 	Count int64
 	Value int64 // that a discount on the whole order applies to; 0 for shipping and fees
+
+	// Article is the index of the order's first line whose units are interchangeable with these.
+	Article int
 }
 
 // Move takes units from a line of an order to a line of the changed order.

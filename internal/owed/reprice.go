@@ -52,6 +52,18 @@ func Reprice(c Change) []Grant {
 		return grants
 	}
 
+	articles := c.byArticle()
+
+	for i, grant := range articles.grants() {
+		grants[i] = Grant{Lines: toLines(c.After, grant.Lines, c.Offers[i].After.Lines), Gifts: grant.Gifts}
+	}
+
+	return grants
+}
+
+func (c *Change) grants() []Grant {
+	grants := make([]Grant, len(c.Offers))
+
 	var onItems, onOrder []repricedOffer
 
 	for i, offer := range c.Offers {

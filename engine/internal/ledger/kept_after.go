@@ -56,3 +56,18 @@ func (g *Gift) takeBack(units int64) int64 {
 
 	return units
 }
+
+// HasSoldGoods reports whether the order has the amount and the units of the sale that returns refer to,
+// at the same prices. Its lines may be split, merged or reordered.
+func (l *Ledger) HasSoldGoods() bool {
+	if l.reference == nil || l.reference.Amount() != l.Amount {
+		return false
+	}
+
+	sold, listed := lotsOf(l.reference.Items), lotsOf(l.Items)
+	samePrices := true
+
+	assign(sold, listed, func(from, to int, _ int64) { samePrices = samePrices && samePrice(&sold[from], &listed[to]) })
+
+	return samePrices && !slices.ContainsFunc(slices.Concat(sold, listed), func(rest lot) bool { return rest.units > 0 })
+}

@@ -43,7 +43,10 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 	}
 
 	// A return refunds the order as it was redeemed, whatever the shop has written since.
-	sold := stored.WithLines(r.Sale.PurchasedLines(), r.Sale.Order.Amount)
+	sold := stored
+	if !stored.HasSoldGoods() {
+		sold = stored.WithLines(r.Sale.PurchasedLines(), r.Sale.Order.Amount)
+	}
 
 	ch := &change{Service: svc, Replacement: replaced, call: c}
 	ch.Held = redemption.NewHeld(ch.head(r.Order, stored), sold)
@@ -115,13 +118,23 @@ func byPosition(remaining *redemption.Held, discount redemption.KeptDiscount, po
 		case line == len(discount.Lines)-1:
 			kept.Unitemized += amount
 		case gift < 0:
-			kept.Add(remaining.Lines[line], amount)
+			addByOrigin(&kept, &remaining.Ledger.Lines[remaining.Lines[line]], amount)
 		default:
 			kept.Add(remaining.ChargedGifts[gift].Position, amount)
 		}
 	}
 
 	return kept
+}
+
+func addByOrigin(kept *owed.Kept, line *ledger.Line, amount int64) {
+	share := owed.Portion{Amount: amount, Of: line.Kept()}
+
+	for _, origin := range line.Origins {
+		kept.Add(origin.Position, share.Take(origin.Units-origin.Returned))
+	}
+
+	kept.Unitemized += share.Amount
 }
 
 // keepGifts adds the cost of a redemption's gifts that the customer keeps and still earns. The return

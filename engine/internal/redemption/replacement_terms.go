@@ -64,7 +64,7 @@ func (rep *Replacement) priceHeld(ctx context.Context) (grants []redemptionGrant
 		}
 	}
 
-	goods = linesOf(rep.Held.items)
+	goods = articleLines(rep.Held.items, rep.Held.order().Items)
 
 	for line, evaluated := range linesOf(ev.Cart.Order.Items) {
 		goods[line].Value = evaluated.Value // only an evaluation identifies shipping and fees

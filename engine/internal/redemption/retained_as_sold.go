@@ -191,6 +191,13 @@ func (a *account) carrier(grant owed.Grant) *Part {
 		return a.retained
 	}
 
+	// An ended tier does not replace one that still applies and can hold the grant.
+	if tier := a.retained; tier != nil && tier.selection != nil && tier.selection.offer.Discount != nil {
+		if !a.picked.isRunning() && grant.Total() <= tier.previous.remaining {
+			return tier
+		}
+	}
+
 	return a.picked
 }
 

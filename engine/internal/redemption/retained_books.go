@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // redemptionGrant is what one redemption gives an order.
@@ -61,7 +62,7 @@ func (h *Held) grantOf(share ledger.Share) owed.Grant {
 // the same unit. The last line is the unitemized amount.
 func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
 	before, after, heldOrder := held.items, ev.Cart.Order.Items, held.order()
-	goods := owed.Goods{Before: linesOf(before), After: linesOf(after)}
+	goods := owed.Goods{Before: articleLines(before, heldOrder.Items), After: articleLines(after, ev.Order.Items)}
 
 	samePrice := func(from, to int) bool { return hasUnitPriceOf(&after[to], &before[from]) }
 	sameArticle := func(from, to int) bool { return before[from].IsSame(&after[to]) && samePrice(from, to) }
@@ -78,6 +79,26 @@ func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
 	goods.Before, goods.After = withUnitemized(goods.Before, heldOrder.Amount.Value), withUnitemized(goods.After, ev.Cart.Order.Amount)
 
 	return goods
+}
+
+// articleLines is linesOf with the article of each line. requested are the same items in request form.
+func articleLines(items []promo.Item, requested []wire.OrderItem) []owed.Line {
+	lines := linesOf(items)
+
+	isEqual := func(a, b int) bool {
+		haveUnits := items[a].Quantity > 0 && items[b].Quantity > 0
+		sameGoods := items[a].IsSame(&items[b]) && items[a].IsAtPriceOf(&items[b])
+
+		return haveUnits && sameGoods && bytes.Equal(requested[a].Metadata, requested[b].Metadata)
+	}
+
+	for i := range lines {
+		for lines[i].Article < i && !isEqual(lines[i].Article, i) {
+			lines[i].Article++
+		}
+	}
+
+	return lines
 }
 
 // hasUnitPriceOf allows for rounding, if the amount of a held line is no multiple of its quantity.
@@ -98,7 +119,7 @@ func withUnitemized(lines []owed.Line, amount int64) []owed.Line {
 		amount = 0
 	}
 
-	return append(lines, owed.Line{Count: 1, Value: amount})
+	return append(lines, owed.Line{Count: 1, Value: amount, Article: len(lines)})
 }
 
 // compareWithBooks returns the state of the order from which the change is priced, and the change without
