@@ -7,6 +7,7 @@ type Offer struct {
 
 	Peak         int64 // the most that it has ever taken off the order's lines
 	IsOrderLevel bool  // it applies to the whole order, not to certain items
+	ChangesTier  bool  // After comes from another tier than Booked
 }
 
 // Change is the input of Reprice. The last line of its goods is the unitemized amount, with one unit.
@@ -193,12 +194,15 @@ func (c *Change) gifts(offer Offer) []Gift {
 	booked, after := offer.Booked.GiftCount(), offer.After.GiftCount()
 	settled := booked - offer.Before.GiftCount()
 
-	if settled == 0 || Sum(values(c.After)) == 0 {
-		return offer.After.Gifts
+	if Sum(values(c.After)) == 0 {
+		settled = min(settled, 0) // no goods are left to have earned it
 	}
 
 	count := min(max(after+settled, min(after, booked)), max(after, booked))
-	if count <= booked {
+
+	// The terms may choose another size than the customer has.
+	keepsGifts := c.Scope == Reduced && !offer.ChangesTier
+	if keepsGifts || settled != 0 && count <= booked {
 		return offer.Booked.firstGifts(count)
 	}
 

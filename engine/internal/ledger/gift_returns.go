@@ -71,8 +71,24 @@ func settleGifts(gifts []*Gift, last *Return) {
 
 	for _, gift := range gifts {
 		addUnits(gift, gift.Units)
-		unexplained[gift.Redemption] -= gift.charge(unexplained[gift.Redemption])
+		unexplained[gift.Redemption] -= gift.charge(min(unexplained[gift.Redemption], last.chargeable(gift)))
 	}
+}
+
+// chargeable returns the most that returns can have charged for a gift. Its offer may also have
+// discounted other lines, whose return leaves the gift free.
+func (r *Return) chargeable(gift *Gift) int64 {
+	index := slices.Index(r.Redemptions, gift.Redemption)
+	if step := &r.Steps[index]; !r.Order.ByUnit || step.Taken() == step.Lines[gift.Position] {
+		return gift.Cost
+	}
+
+	held := r.Priced().Held()
+	if held == nil {
+		return gift.Cost
+	}
+
+	return gift.FreeCost() - held.LinesOf(index, gift.Position+1)[gift.Position]
 }
 
 // charge books up to limit as paid for the kept units, and returns the amount. A unit that is paid in

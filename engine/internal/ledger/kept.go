@@ -15,12 +15,13 @@ type Kept struct {
 	// ChargedGifts are the gifts that returns have charged for. Items and Amount exclude them.
 	ChargedGifts []*Gift
 
+	hadLines       bool          // before any return
 	taxCorrections map[int]int64 // by item; see followRefundedTax
 }
 
 // Kept returns the purchase net of returns.
 func (l *Ledger) Kept() Kept {
-	var kept Kept
+	kept := Kept{hadLines: len(l.Items) > 0}
 	kept.Items = slices.Grow(kept.Items, len(l.Items))
 
 	for i := range l.Items {

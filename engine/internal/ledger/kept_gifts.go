@@ -19,7 +19,7 @@ func (k *Kept) Complete(order *wire.Order) {
 
 		order.Amount.Value += gift.Amount.Value
 
-		if len(listed) > 0 {
+		if len(listed) > 0 || k.hadLines {
 			order.Items = withUnits(order.Items, gift)
 		}
 	}

@@ -49,8 +49,8 @@ func (r *Return) refundedTax() (refunded int64) {
 	return refunded
 }
 
-// CorrectTax applies the same corrections to a copy of the order's lines, less their returned units.
-func (k *Kept) CorrectTax(copied []wire.OrderItem) {
+// correctTax applies the same corrections to a copy of the order's lines, less their returned units.
+func (k *Kept) correctTax(copied []wire.OrderItem) {
 	for i := range k.Items {
 		correction := k.taxCorrections[i]
 		if correction == 0 {

@@ -44,18 +44,28 @@ func (line *Line) hasPosition(position int) bool {
 }
 
 // WithoutReturned subtracts the returned_quantity of a request's items. An item that repeats a line's
-// quantity and tax also loses the tax that was refunded with the line's gifts.
-func (l *Ledger) WithoutReturned(items []wire.OrderItem) []wire.OrderItem {
-	kept := make([]wire.OrderItem, 0, len(items))
-	repeated := l.repeatedLines(items)
+// quantity and tax gets the tax that the line has left, unless the request states an amount that
+// includes its own.
+func (l *Ledger) WithoutReturned(requested *wire.Order) []wire.OrderItem {
+	repeated := make([]Line, len(requested.Items))
+	if !requested.Amount.Set {
+		repeated = l.repeatedLines(requested.Items)
+	}
 
-	for i, item := range items {
+	items := make([]wire.OrderItem, 0, len(requested.Items))
+
+	for i, item := range requested.Items {
 		if item, some := l.lessReturned(item, &repeated[i], item.ReturnedQuantity.Or(0)); some {
-			kept = append(kept, item)
+			items = append(items, item)
 		}
 	}
 
-	return kept
+	if !requested.Amount.Set {
+		kept := l.Kept()
+		kept.correctTax(items)
+	}
+
+	return items
 }
 
 // repeatedLines returns the line whose purchased units and tax each item has, or else the zero value.

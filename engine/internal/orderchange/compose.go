@@ -53,10 +53,7 @@ func (ch *change) compose() error {
 		}
 	}
 
-	if len(ch.Held.ChargedGifts) > 0 {
-		ch.target = orderstate.AsOrdered(ch.target) // an echoed order still shows them as free
-		ch.Held.Complete(ch.target)
-	}
+	ch.settleGifts()
 
 	if ch.Order.Sale == nil && len(ch.Redeemables()) > 0 {
 		return nil
@@ -75,6 +72,21 @@ func withoutEchoedAmount(requested *wire.Order, stored *ledger.Ledger) *wire.Ord
 	own := *requested
 	own.Amount = wire.Opt[int64]{}
 	return &own
+}
+
+// settleGifts removes the units that an echoed order still shows as added, although they were charged or
+// rolled back. The charged ones return as purchased.
+func (ch *change) settleGifts() {
+	order := ch.Held.Ledger
+
+	isRolledBack := func(gift ledger.Gift) bool {
+		return gift.Placement == ledger.Shown && !order.Redemption(gift.Redemption).IsActive()
+	}
+
+	if len(ch.Held.ChargedGifts) > 0 || slices.ContainsFunc(order.Gifts, isRolledBack) {
+		ch.target = orderstate.AsOrdered(ch.target)
+		ch.Held.Complete(ch.target)
+	}
 }
 
 // newHeld returns what the customer holds of an order.
@@ -159,13 +171,9 @@ func (ch *change) checkEdit(requested *wire.Order) error {
 func (ch *change) replaceLines(requested *wire.Order) error {
 	order := ch.target
 
-	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, ch.Held.Ledger.WithoutReturned(requested.Items))
+	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, ch.Held.Ledger.WithoutReturned(requested))
 	if err != nil {
 		return err
-	}
-
-	if !requested.Amount.Set { // otherwise the shop has calculated the tax
-		ch.Held.CorrectTax(items)
 	}
 
 	var unitemized int64

@@ -49,7 +49,7 @@ type Checkout struct {
 	committing  time.Duration    // total of all commits
 }
 
-func (svc *Service) NewCheckout(c *core.Call, req *wire.RedeemRequest) *Checkout {
+func (svc *Service) newCheckout(c *core.Call, req *wire.RedeemRequest) *Checkout {
 	co := fromPool[Checkout](&svc.checkouts)
 	co.init(svc, c, req)
 	return co

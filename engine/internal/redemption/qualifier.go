@@ -23,7 +23,7 @@ type Qualifier struct{ *Checkout }
 func (svc *Service) NewQualifier(ctx context.Context, c *core.Call, req *wire.RedeemRequest, assume Assumptions) (Qualifier, error) {
 	own := *req // Try replaces its redeemables
 	own.Past, own.Sold = false, false
-	q := Qualifier{svc.NewCheckout(c, &own)}
+	q := Qualifier{svc.newCheckout(c, &own)}
 	assume.Simulation = assume.Simulation || q.assume.Simulation
 	q.assume, q.quote, q.readOnly = assume, true, true
 	if err := q.enter(ctx, q); err != nil {

@@ -69,7 +69,7 @@ func (rep *Replacement) newCheckout(order *wire.Order) (changeCheckout, error) {
 			return changeCheckout{}, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "An order change cannot spend more points. To keep a payment with points, name its card without reward")
 		}
 	}
-	ch := changeCheckout{e.NewCheckout(c, req)}
+	ch := changeCheckout{e.newCheckout(c, req)}
 	ch.replaces, ch.id, ch.readOnly = rep, rep.id, rep.Request.Dry
 	ch.Confirmed, ch.priorOrder.cached = true, true // by ChangeOrder
 	if err := ch.begin(); err != nil {

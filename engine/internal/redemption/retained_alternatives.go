@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -146,13 +147,29 @@ func (p *Redeemable) isRunning() bool {
 	return p.exists && !p.closed && !p.facts.CampaignOff && p.facts.Now < p.facts.CampaignUntil
 }
 
+// competeAgain lets an offer of the sale compete as it did then.
+func (c *cartChange) competeAgain(p *Part) {
+	offer, onOrder := &p.selection.offer, c.tierOf(p.previous.rec.Campaign)
+	offer.Role, offer.IsHeld = selection.Candidate, onOrder != nil && onOrder.remaining > 0
+
+	if !p.isAlternative() {
+		return
+	}
+
+	offer.Budget = c.budgetOfAlternative(p)
+
+	// Removing goods earns no gift of another campaign.
+	if onOrder == nil && p.stage() == promo.StageGifts && !c.addsUnits() {
+		offer.Discount = nil
+	}
+}
+
 // budgetOfAlternative returns the most that selection lets an alternative deduct.
-func (ev *Evaluation) budgetOfAlternative(p *Part, change *cartChange) int64 {
-	budget := cmp.Or(p.previous.terms.Budget, coupon.AmountMax)
-	extendsOrder := change.addsUnits() && p.stage() != promo.StageItems
+func (c *cartChange) budgetOfAlternative(p *Part) int64 {
+	extendsOrder := c.addsUnits() && p.stage() != promo.StageItems
 
 	switch {
-	case !ev.replaces.isAsSold():
+	case !c.isAsSold():
 		return p.budgetLeft()
 	case extendsOrder && p.isRunning():
 		return max(p.budgetLeft(), p.previous.peak.total)
@@ -160,7 +177,7 @@ func (ev *Evaluation) budgetOfAlternative(p *Part, change *cartChange) int64 {
 		return p.previous.peak.total
 	}
 
-	return budget
+	return cmp.Or(p.previous.terms.Budget, coupon.AmountMax)
 }
 
 // stackingProject returns the project with the stacking rules of the request. Those of the sale apply to

@@ -115,6 +115,8 @@ func sumByAccount(all []*account, grants []redemptionGrant, lines int) map[*acco
 
 // settleAsSold replaces the evaluated discounts of the sale's offers with what the customer is owed.
 func (ch changeCheckout) settleAsSold(ctx context.Context) error {
+	ch.endSpeculation()
+
 	ev := ch.Evaluation
 	priced, accounts := ev.pricedOffers(), ev.accounts()
 	basis, change := ev.compareWithBooks()
@@ -140,6 +142,7 @@ func (ch changeCheckout) settleAsSold(ctx context.Context) error {
 			Before:       byTerms[a],
 			After:        owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant),
 			Peak:         part.previous.peak.onLines,
+			ChangesTier:  a.picked != nil && a.picked.isAlternative(),
 			IsOrderLevel: part.stage() == promo.StageOrder && (part.discount == nil || len(part.discount.Scopes) == 0),
 		})
 

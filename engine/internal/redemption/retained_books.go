@@ -51,7 +51,7 @@ func (h *Held) grantOf(share ledger.Share) owed.Grant {
 		})
 	}
 
-	if len(h.Items) == 0 {
+	if len(h.Ledger.Items) == 0 {
 		grant.Lines = []int64{owed.Sum(grant.Lines)}
 	}
 

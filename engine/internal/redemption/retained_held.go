@@ -33,7 +33,7 @@ func (h *Held) order() *wire.Order {
 	order, gifts := h.Head, h.ChargedItems()
 	order.Amount = wire.Some(h.Amount + orderstate.OrderAmount(&wire.Order{Items: gifts}))
 
-	if len(h.Items) > 0 {
+	if len(h.Ledger.Items) > 0 {
 		order.Items = slices.Concat(h.Items, gifts)
 	}
 

@@ -342,13 +342,8 @@ func (ev *Evaluation) screenRetained(p *Part, change *cartChange) {
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
 
-	// All offers of the sale compete as they did then.
 	if change.isAsSold() || p.isAlternative() {
-		p.selection.offer.Role = selection.Candidate
-	}
-
-	if p.isAlternative() {
-		p.selection.offer.Budget = ev.budgetOfAlternative(p, change)
+		change.competeAgain(p)
 	}
 
 	ev.withholdGifts(p)

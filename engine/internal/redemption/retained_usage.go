@@ -81,14 +81,32 @@ func (ev *Evaluation) retainedLimits(p *Part) (limits limitState) {
 			continue
 		}
 
+		if isErased := p.facts.Customer == (coupon.ID{}); isErased && take.ByCustomer && p.takesNoMore() {
+			continue
+		}
+
 		counter := p.counters[i]
 		counter.Used += ev.pendingUsage[take.MeterKey(p.Look.View.Campaign, p.facts.Customer)]
 		take.Limit = p.limits[i].Ceiling()
+
+		// As sold, a full budget declines nothing that the order has already.
+		if ev.replaces.isAsSold() && p.isRetained() && !ev.exceedsHeld(p, take.Measure) {
+			take.Limit = countOnly
+		}
 
 		limits.takes, limits.counters = append(limits.takes, take), append(limits.counters, counter)
 	}
 
 	return limits
+}
+
+// exceedsHeld reports whether the change raises what a limit counts.
+func (ev *Evaluation) exceedsHeld(p *Part, measure shard.Measure) bool {
+	if measure == shard.MeasureOrder {
+		return ev.Cart.Order.Amount > max(p.previous.rec.Order, ev.replaces.Held.order().Amount.Value)
+	}
+
+	return !p.takesNoMore()
 }
 
 // examineGrowth checks whether the code could be redeemed for its new amount now.

@@ -97,7 +97,7 @@ func (svc *Service) ValidateVoucher(ctx context.Context, c core.Call, code strin
 type validation struct{ *Checkout }
 
 func (svc *Service) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
-	val := validation{svc.NewCheckout(c, req)}
+	val := validation{svc.newCheckout(c, req)}
 	val.quote = true
 	return val
 }

@@ -88,7 +88,7 @@ func (s *selector) enforceLimits(result *Result, removed []string) (exceeded boo
 		picks[i] = &result.Picks[i]
 	}
 
-	slices.SortStableFunc(picks, func(a, b *Pick) int { return cmp.Compare(b.Saving, a.Saving) })
+	slices.SortStableFunc(picks, s.keptFirst)
 
 	counted, kept := s.tallyFixed(), make([]bool, len(s.offers))
 
@@ -119,4 +119,16 @@ func (s *selector) enforceLimits(result *Result, removed []string) (exceeded boo
 	}
 
 	return true, beyondSize
+}
+
+// keptFirst orders picks by their claim to a place: those that the order holds, then by saving.
+func (s *selector) keptFirst(a, b *Pick) int {
+	switch isHeld := s.offers[a.Offer].IsHeld; {
+	case isHeld == s.offers[b.Offer].IsHeld:
+		return cmp.Compare(b.Saving, a.Saving)
+	case isHeld:
+		return -1
+	}
+
+	return 1
 }

@@ -14,6 +14,9 @@ type Offer struct {
 	Role     Role
 	Campaign uint32
 	Budget   int64 // the most that it may discount
+
+	// IsHeld marks a candidate that a changed order has already. A count limit removes it last.
+	IsHeld bool
 }
 
 // Role determines whether Select may leave an offer out.

@@ -194,6 +194,10 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 	items := editableItems(unchanged.Order.Items)
 	for _, item := range items {
 		delete(item, "line")
+
+		if item["exclusive_tax_amount"] == nil {
+			item["exclusive_tax_amount"] = 0 // otherwise a list of gifts alone keeps the tax of the change
+		}
 	}
 
 	return func() {

@@ -77,7 +77,7 @@ func (n *season) editTier(o *seasonalOffer) {
 	discount := pick(n.dice, amountOff, percentOff)(n.dice)
 
 	// An edit keeps the fields that it omits, and another effect may not allow them.
-	for _, field := range []string{"applicable_to", "aggregated_quantity_limit", "aggregated_amount_limit"} {
+	for _, field := range []string{"applicable_to", "aggregated_quantity_limit", "buy"} {
 		if _, isSet := discount[field]; !isSet {
 			discount[field] = nil
 		}
