@@ -12,7 +12,7 @@ import (
 // parts are the packages of the engine.
 var parts = []string{"engine/internal/core", "engine/internal/node",
 	"engine/internal/domain", "engine/internal/render", "engine/internal/lists", "engine/internal/customers", "engine/internal/orderstate",
-	"engine/internal/redemption", "engine/internal/orders", "engine/internal/vouchers", "engine/internal/campaigns", "engine/internal/reports",
+	"engine/internal/redemption", "engine/internal/orderchange", "engine/internal/orders", "engine/internal/vouchers", "engine/internal/campaigns", "engine/internal/reports",
 	"engine/internal/bootstrap", "engine/internal/publications", "engine/internal/qualification", "engine/internal/offerindex",
 	"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"}
 

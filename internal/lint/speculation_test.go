@@ -22,7 +22,7 @@ const (
 // speculationRoots are the entry points, as methods or whole types. Package promo calls the latter.
 var speculationRoots = []string{
 	"Redemption.begin", "Redemption.Attempt", "validation.begin", "validation.Attempt",
-	"Checkout.buildCommand", "Checkout.Command", "ruleContext", "resolvedLine",
+	"checkout.buildCommand", "checkout.Command", "ruleContext", "resolvedLine",
 }
 
 // speculationGuards end a speculation for the rest of the block that calls them.
@@ -222,9 +222,9 @@ type validation struct{}
 func (validation) begin() {}
 func (validation) Attempt() {}
 
-type Checkout struct{}
-func (Checkout) buildCommand() {}
-func (Checkout) Command() {}
+type checkout struct{}
+func (checkout) buildCommand() {}
+func (checkout) Command() {}
 
 type ruleContext struct{}
 func (ruleContext) Past() {}

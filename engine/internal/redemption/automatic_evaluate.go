@@ -154,13 +154,13 @@ func (ev *Evaluation) screenTiers() []*Part {
 
 // isAutomaticTier reports whether a loaded tier can be selected. The campaign's flag and its tiers are
 // separate writes, so a tier may briefly have an older evaluation.
-func (p *Redeemable) isAutomaticTier() bool {
+func (p *loadedCode) isAutomaticTier() bool {
 	inAutomaticCampaign := p.exists && p.Campaign != nil && p.Campaign.Automatic
 
 	return inAutomaticCampaign && p.discount != nil && p.discount.PricesByUnit()
 }
 
-func (p *Redeemable) tierOrdinal() uint32 {
+func (p *loadedCode) tierOrdinal() uint32 {
 	if p.tier == nil {
 		return 0
 	}

@@ -36,7 +36,7 @@ type automaticMode struct {
 }
 
 // named returns the codes and tiers that the request names.
-func (in *Input) named() []Redeemable { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
+func (in *Input) named() []loadedCode { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
 
 // enableAutomatic validates the option.
 func (ld *loader) enableAutomatic() error {
@@ -212,7 +212,7 @@ func (ld *loader) markNamedTiers(required []string) (ids []string) {
 }
 
 // evaluateCart is evaluateInput for a request with automatic promotions.
-func (co *Checkout) evaluateCart(ctx context.Context) error {
+func (co *checkout) evaluateCart(ctx context.Context) error {
 	if !co.pricesByUnit() {
 		return core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder)
 	}
@@ -237,7 +237,7 @@ func (co *Checkout) evaluateCart(ctx context.Context) error {
 
 // checkCart declines a cart that no offer could apply to. Without the option, a code carries such a
 // decline.
-func (co *Checkout) checkCart() error {
+func (co *checkout) checkCart() error {
 	ev := co.Evaluation
 
 	switch {
@@ -273,7 +273,7 @@ func (in *Input) reservesPromotions() bool {
 }
 
 // changesSession reports whether a validation has anything to commit.
-func (co *Checkout) changesSession() bool {
+func (co *checkout) changesSession() bool {
 	fixesOrEnds := co.automatic.enabled && (co.reservesPromotions() || co.session.exists)
 
 	return fixesOrEnds || slices.ContainsFunc(co.Evaluation.chosen, (*Part).needsCommit)

@@ -29,7 +29,7 @@ func (c stackedCode) class() selection.Class {
 	return selection.Class{Category: c.category, Exclusive: c.alone}
 }
 
-func (p *Redeemable) class() selection.Class { return p.stackedCode().class() }
+func (p *loadedCode) class() selection.Class { return p.stackedCode().class() }
 
 func (ev *Evaluation) selectionRules(named, tiers []*Part) *selection.Rules {
 	rules := &selection.Rules{StackingRules: ev.rules}
@@ -70,7 +70,7 @@ func (ev *Evaluation) codeSets(rules *selection.Rules, tiers []*Part) []codeSet 
 	codes := ev.Codes
 	named := ev.named()
 
-	if !slices.ContainsFunc(named, func(code Redeemable) bool { return code.discount != nil && !code.automatic }) {
+	if !slices.ContainsFunc(named, func(code loadedCode) bool { return code.discount != nil && !code.automatic }) {
 		return []codeSet{{skips: make([]string, len(named))}}
 	}
 

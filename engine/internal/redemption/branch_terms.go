@@ -49,7 +49,7 @@ func (ld *loader) loadLocation() (err error) {
 
 // isWrongStore reports whether the code is invalid at the caller's store. Portal lookups and
 // preflight checks have no location. Imported and reconciled redemptions have already happened.
-func (ld *loader) isWrongStore(p *Redeemable) bool {
+func (ld *loader) isWrongStore(p *loadedCode) bool {
 	if p.Campaign == nil || len(p.Campaign.Branches) == 0 || ld.assume.Campaign != nil || ld.req.Past || ld.reconciled() != nil {
 		return false
 	}

@@ -35,9 +35,9 @@ type operation interface {
 	Command() ([]byte, error)
 }
 
-// Checkout holds the state that operations share. Instances are pooled; only the loader's buffers
+// checkout holds the state that operations share. Instances are pooled; only the loader's buffers
 // survive a reset.
-type Checkout struct {
+type checkout struct {
 	loader
 	Evaluation *Evaluation // of the last attempt; nil before it, and while an asynchronous commit waits
 	blamed     *Part       // the code that a decline refers to
@@ -49,30 +49,30 @@ type Checkout struct {
 	committing  time.Duration    // total of all commits
 }
 
-func (svc *Service) newCheckout(c *core.Call, req *wire.RedeemRequest) *Checkout {
-	co := fromPool[Checkout](&svc.checkouts)
+func (svc *Service) newCheckout(c *core.Call, req *wire.RedeemRequest) *checkout {
+	co := fromPool[checkout](&svc.checkouts)
 	co.init(svc, c, req)
 	return co
 }
 
 // Release returns co to its pool.
-func (co *Checkout) Release() {
+func (co *checkout) Release() {
 	e := co.Service
 	co.reset()
 	e.checkouts.Put(co)
 }
 
-func (co *Checkout) reset() {
+func (co *checkout) reset() {
 	co.setEvaluation(nil)
 	co.releaseCarts()
 	buf := co.buf
 	buf.reset()
-	*co = Checkout{}
+	*co = checkout{}
 	co.buf = buf
 }
 
 // setEvaluation replaces the current evaluation and releases the previous one.
-func (co *Checkout) setEvaluation(ev *Evaluation) {
+func (co *checkout) setEvaluation(ev *Evaluation) {
 	if co.Evaluation != nil {
 		co.Evaluation.Release()
 	}
@@ -80,7 +80,7 @@ func (co *Checkout) setEvaluation(ev *Evaluation) {
 }
 
 // run repeats op until it has a result. A decline is a reply with an outcome other than OK.
-func (co *Checkout) run(ctx context.Context, op operation) (shard.Reply, error) {
+func (co *checkout) run(ctx context.Context, op operation) (shard.Reply, error) {
 	attempts := domain.AttemptsMax
 	if co.automatic.enabled {
 		attempts += coupon.PromotionsMax // each of them can run out during one attempt
@@ -104,7 +104,7 @@ func (co *Checkout) run(ctx context.Context, op operation) (shard.Reply, error) 
 }
 
 // decide repeats attempts until one is conclusive. If done is false, op must be committed.
-func (co *Checkout) decide(ctx context.Context, op operation) (reply shard.Reply, done bool, err error) {
+func (co *checkout) decide(ctx context.Context, op operation) (reply shard.Reply, done bool, err error) {
 	ctx, span := tracing.Start(ctx, tracing.Evaluate)
 	defer tracing.End(span, nil) // a declined code is not a failure
 	for range domain.AttemptsMax {
@@ -126,12 +126,12 @@ func (co *Checkout) decide(ctx context.Context, op operation) (reply shard.Reply
 	return reply, true, co.errContended()
 }
 
-func (co *Checkout) errContended() error {
+func (co *checkout) errContended() error {
 	return core.Fail(co.Call, wire.KeyUnavailable, "The code was modified concurrently; try again")
 }
 
 // evaluateInput evaluates what was loaded.
-func (co *Checkout) evaluateInput(ctx context.Context) error {
+func (co *checkout) evaluateInput(ctx context.Context) error {
 	if co.req.Order != nil { // otherwise the journal position is unknown; see markJournalPos
 		co.orderHistory.source = historySource{loader: &co.loader, ctx: ctx}
 		defer func() { co.orderHistory.source = historySource{} }() // rendering must not block
@@ -163,7 +163,7 @@ func (co *Checkout) evaluateInput(ctx context.Context) error {
 
 // conclude maps the evaluation to an action. A result that bypasses the log must come from a single
 // state that is at least as recent as the request (P1).
-func (co *Checkout) conclude(ctx context.Context) (Action, error) {
+func (co *checkout) conclude(ctx context.Context) (Action, error) {
 	if err := co.checkCapturable(); err != nil {
 		return 0, err
 	}
@@ -193,7 +193,7 @@ func (co *Checkout) conclude(ctx context.Context) (Action, error) {
 }
 
 // declineError converts a declined reply to an error. It passes err through.
-func (co *Checkout) declineError(reply *shard.Reply, err error) error {
+func (co *checkout) declineError(reply *shard.Reply, err error) error {
 	if err != nil || reply.Outcome == coupon.OK {
 		return err
 	}
@@ -202,16 +202,16 @@ func (co *Checkout) declineError(reply *shard.Reply, err error) error {
 }
 
 // blamedPart returns the code that an error refers to, or nil if no code was resolved.
-func (co *Checkout) blamedPart() *Part {
+func (co *checkout) blamedPart() *Part {
 	if co.blamed != nil || len(co.named()) == 0 {
 		return co.blamed
 	}
-	return &Part{Redeemable: co.Codes[0]}
+	return &Part{loadedCode: co.Codes[0]}
 }
 
 // needsClockTick reports whether a decline depends on a deadline that the local clock has passed
 // but replicated time has not. The caller must advance replicated time to make it final (P9).
-func (co *Checkout) needsClockTick() bool {
+func (co *checkout) needsClockTick() bool {
 	if co.req.Now != 0 || co.Call.Stale {
 		return false
 	}
@@ -230,7 +230,7 @@ func (co *Checkout) needsClockTick() bool {
 }
 
 // expiredLocally is needsClockTick for an expired code or reservation.
-func (co *Checkout) expiredLocally(c *shard.Check, replicated int64) bool {
+func (co *checkout) expiredLocally(c *shard.Check, replicated int64) bool {
 	switch c.Outcome {
 	case coupon.VoucherExpired:
 		return replicated < c.Wanted

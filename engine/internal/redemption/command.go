@@ -12,7 +12,7 @@ import (
 )
 
 // Command encodes the evaluation as a shard command. The log owns the slice until the commit ends.
-func (co *Checkout) Command() ([]byte, error) {
+func (co *checkout) Command() ([]byte, error) {
 	q, err := co.commandBody()
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func (co *Checkout) Command() ([]byte, error) {
 }
 
 // setCommand keeps the buffer of cmd for reuse, and checks that cmd fits in a log entry.
-func (co *Checkout) setCommand(cmd []byte) ([]byte, error) {
+func (co *checkout) setCommand(cmd []byte) ([]byte, error) {
 	co.buf.command = cmd
 	if n := len(cmd); n > domain.CommandBytesMax {
 		return nil, core.Fail(co.Call, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and their per-item discounts take %d KiB; the limit is %d. Use fewer vouchers or items", n>>10, domain.CommandBytesMax>>10))
@@ -38,7 +38,7 @@ func (co *Checkout) setCommand(cmd []byte) ([]byte, error) {
 }
 
 // commandHeader lists the preconditions of the evaluation, which the shard verifies.
-func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
+func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	id := co.id
 	if co.session.reserves() {
 		id = core.Identity{} // reservations are idempotent by themselves
@@ -84,7 +84,7 @@ func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
 }
 
 // commandBody returns the body of the command, in the evaluation's memory.
-func (co *Checkout) commandBody() (*shard.Order, error) {
+func (co *checkout) commandBody() (*shard.Order, error) {
 	q, err := co.Evaluation.proposal()
 	if err != nil {
 		return nil, err

@@ -13,7 +13,7 @@ import (
 )
 
 // propose commits op's command and waits until it is durable and applied.
-func (co *Checkout) propose(ctx context.Context, op operation) (shard.Reply, error) {
+func (co *checkout) propose(ctx context.Context, op operation) (shard.Reply, error) {
 	cmd, err := co.prepare(ctx, op)
 	if err != nil {
 		return shard.Reply{}, err
@@ -24,13 +24,13 @@ func (co *Checkout) propose(ctx context.Context, op operation) (shard.Reply, err
 
 // prepare performs the writes that op's command depends on, and encodes the command. It returns
 // errReload if that ends a speculation.
-func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
+func (co *checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
 	cmd, err := co.buildCommand(ctx, op)
 
 	return cmd, co.checkSpeculation(err)
 }
 
-func (co *Checkout) buildCommand(ctx context.Context, op operation) ([]byte, error) {
+func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, error) {
 	if err := co.Service.core.CheckWritable(co.Call); err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (co *Checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 }
 
 // format returns the data format that the body of the command needs, or 0 for any.
-func (co *Checkout) format() uint32 {
+func (co *checkout) format() uint32 {
 	if co.Evaluation.Cart.Order.ByUnit {
 		return catalog.Format5
 	}
@@ -68,7 +68,7 @@ func (co *Checkout) format() uint32 {
 }
 
 // endCommit records the duration of a commit and converts its error.
-func (co *Checkout) endCommit(err error) error {
+func (co *checkout) endCommit(err error) error {
 	co.committing += time.Since(co.proposed)
 	if err != nil {
 		co.buf.command = nil // the log may still reference it
@@ -78,7 +78,7 @@ func (co *Checkout) endCommit(err error) error {
 }
 
 // settle interprets the shard's reply. If done is false, the request needs another attempt.
-func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
+func (co *checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
 	co.endSpeculation() // only one command can fail for skipping the barrier
 
 	switch reply.Outcome {
@@ -106,7 +106,7 @@ func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 }
 
 // settleDecline records in the evaluation why the shard declined the command.
-func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
+func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	if co.automatic.enabled {
 		return co.settleCartDecline(reply)
 	}
@@ -145,7 +145,7 @@ func isRequestOutcome(o coupon.Outcome) bool {
 
 // settleCartDecline is settleDecline for a request with automatic promotions. After a lost race the
 // next attempt sees the cause, and applies the next best promotion or declines a named code.
-func (co *Checkout) settleCartDecline(reply *shard.Reply) (done bool, err error) {
+func (co *checkout) settleCartDecline(reply *shard.Reply) (done bool, err error) {
 	switch {
 	case reply.Outcome == coupon.CapacityExceeded:
 		return true, core.Declined(co.Call, reply.Outcome, co.Service.core.CapacityDetails())

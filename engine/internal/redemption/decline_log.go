@@ -25,13 +25,13 @@ func (svc *Service) OpenDeclineLog() error {
 }
 
 // failed records a failed redemption and returns the error that the caller may see.
-func (co *Checkout) failed(err error) error {
+func (co *checkout) failed(err error) error {
 	co.logDecline(refusals.Redemption, err)
 	return co.redactError(co.Service.Metrics.countError(err))
 }
 
 // logDecline adds a decline to the log. Other errors appear only in metrics.
-func (co *Checkout) logDecline(op refusals.Operation, err error) {
+func (co *checkout) logDecline(op refusals.Operation, err error) {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {
 		return

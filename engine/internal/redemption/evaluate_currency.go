@@ -16,7 +16,7 @@ func CardCurrency(p *catalog.Project, campaign *catalog.Campaign) string {
 }
 
 // isForeignCard reports whether p is a gift card in a different currency than its campaign.
-func (p *Redeemable) isForeignCard(project *catalog.Project) bool {
+func (p *loadedCode) isForeignCard(project *catalog.Project) bool {
 	v := &p.Look.View
 	return v.IsGift && !v.InPoints() && p.Campaign != nil && coupon.Currency(v.Currency).String() != CardCurrency(project, p.Campaign)
 }

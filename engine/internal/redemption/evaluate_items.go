@@ -12,7 +12,7 @@ import (
 // earlier response do not count and are not granted twice.
 
 // isPurchasedOnly reports whether a code applies to purchased items only. Cards follow the project.
-func (p *Redeemable) isPurchasedOnly(project *catalog.Project) bool {
+func (p *loadedCode) isPurchasedOnly(project *catalog.Project) bool {
 	if p.discount != nil {
 		return p.discount.OfGoods
 	}

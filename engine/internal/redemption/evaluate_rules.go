@@ -57,7 +57,7 @@ type ruleViolation struct {
 type orderAmounts struct{ amount, initial, total int64 }
 
 // loadRules loads the validation rules of the code and its campaign.
-func (ld *loader) loadRules(p *Redeemable) {
+func (ld *loader) loadRules(p *loadedCode) {
 	p.Rules = nil
 
 	switch {
@@ -73,7 +73,7 @@ func (ld *loader) loadRules(p *Redeemable) {
 	}
 }
 
-func (ld *loader) addRule(p *Redeemable, rule *catalog.ValidationRule) {
+func (ld *loader) addRule(p *loadedCode, rule *catalog.ValidationRule) {
 	partRule := PartRule{ValidationRule: rule}
 	partRule.Rules, _ = ld.Service.Rules.Of(rule)
 	p.Rules = append(p.Rules, partRule)

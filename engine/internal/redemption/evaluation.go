@@ -66,7 +66,7 @@ type evaluationBuffers struct {
 
 // Part is the result for one code. It starts as a copy of the loaded state, which evaluation refines.
 type Part struct {
-	Redeemable
+	loadedCode
 	responseIndex    int               // in the response; see inRequest
 	adjustedCounters []shard.MeterView // counters, including the usage of preceding codes
 	freeUnits        []int64           // units of each line that the code makes free
@@ -105,9 +105,9 @@ func NewEvaluation(in *Input) *Evaluation {
 	return ev
 }
 
-func (p *Part) copyFrom(code *Redeemable) {
+func (p *Part) copyFrom(code *loadedCode) {
 	limits, takes, meters := p.limits, p.usages, p.counters
-	p.Redeemable = *code
+	p.loadedCode = *code
 	p.limits = append(limits, code.limits...)
 	p.usages = append(takes, code.usages...)
 	p.counters = append(meters, code.counters...)

@@ -15,7 +15,7 @@ import (
 
 // anchor locates the receipt of an idempotency key.
 type anchor struct {
-	part     *Redeemable // the first with valid text, or nil
+	part     *loadedCode // the first with valid text, or nil
 	slot     uint16      // of name
 	name     uint64      // 0 for a single code, which is its own anchor
 	unissued bool        // name does not belong to a code

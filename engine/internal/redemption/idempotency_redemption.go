@@ -26,7 +26,7 @@ import (
 // linearizable (P1).
 
 // replay returns the stored outcome or a conflict. If known is false, the key is free again.
-func (co *Checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
+func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
 	switch {
 	case co.automatic.replays: // findRepeated has compared them
 	case co.priorOrder.replayed && co.sameCustomer(rec): // the claim covers the rest

@@ -25,7 +25,7 @@ type Input struct {
 	Now     int64  // Unix milliseconds
 	branch  string // the ID of the caller's store
 
-	Codes   []Redeemable // in request order
+	Codes   []loadedCode // in request order
 	stackID coupon.Hash  // of the request's first promotion stack, if any
 
 	Customer         customers.CustomerRef

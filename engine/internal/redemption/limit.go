@@ -16,7 +16,7 @@ import (
 )
 
 // loadLimits loads the limits that apply to a code, and their usage.
-func (ld *loader) loadLimits(p *Redeemable) {
+func (ld *loader) loadLimits(p *loadedCode) {
 	p.limits, p.usages, p.counters, p.reserved, p.missingIdentifier = p.limits[:0], p.usages[:0], p.counters[:0], p.reserved[:0], ""
 	if p.wrongStore = p.exists && ld.isWrongStore(p); !p.exists {
 		return
@@ -65,7 +65,7 @@ func (ld *loader) loadLimits(p *Redeemable) {
 	ld.resolveDurations(p, zone)
 }
 
-func (ld *loader) addLimit(p *Redeemable, l *domain.Limit, subject string) {
+func (ld *loader) addLimit(p *loadedCode, l *domain.Limit, subject string) {
 	p.limits = append(p.limits, l)
 	p.usages = append(p.usages, ld.Service.domain.UsageFor(l, &p.Look.View, subject))
 	ld.loadReservedPeriod(p, len(p.limits)-1, subject)

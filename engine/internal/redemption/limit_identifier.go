@@ -24,7 +24,7 @@ func normalizeIdentifier(p *catalog.Project, typed string) string {
 
 // subtractLegacyUsage reduces a limit by the usage that older releases counted under the unnormalized text.
 // That counter no longer grows.
-func (ld *loader) subtractLegacyUsage(p *Redeemable, l *catalog.Limit, zone *time.Location, subject, typed string) *catalog.Limit {
+func (ld *loader) subtractLegacyUsage(p *loadedCode, l *catalog.Limit, zone *time.Location, subject, typed string) *catalog.Limit {
 	if typed == subject {
 		return l
 	}

@@ -79,7 +79,7 @@ func (ev *Evaluation) countOrderOnce(p *Part) {
 
 // shareOrder makes the order count until its last counting code is rolled back, if every node
 // supports that.
-func (co *Checkout) shareOrder(ctx context.Context) (err error) {
+func (co *checkout) shareOrder(ctx context.Context) (err error) {
 	co.sharesOrder = false
 	if slices.ContainsFunc(co.Evaluation.chosen, func(p *Part) bool {
 		return slices.ContainsFunc(p.usages, func(t shard.Take) bool { return t.Again })

@@ -19,7 +19,7 @@ import (
 const countOnly = coupon.AmountMax
 
 // loadRuleLimits adds the rules' limits after the campaign's, sharing equivalent counters.
-func (ld *loader) loadRuleLimits(p *Redeemable) {
+func (ld *loader) loadRuleLimits(p *loadedCode) {
 	for i := range p.Rules {
 		rule := &p.Rules[i]
 		if rule.Rules == nil {
@@ -31,7 +31,7 @@ func (ld *loader) loadRuleLimits(p *Redeemable) {
 	}
 }
 
-func (ld *loader) addRuleLimit(p *Redeemable, l *promo.RuleLimit) int {
+func (ld *loader) addRuleLimit(p *loadedCode, l *promo.RuleLimit) int {
 	want := catalog.Limit{Scope: l.Scope, Identifier: l.Identifier, Period: l.Period, Measure: l.Measure, Most: countOnly}
 	if p.Campaign == nil { // a standalone code is its own campaign
 		switch l.Scope {

@@ -20,7 +20,7 @@ const endlessTerm = time.Duration(math.MaxInt64)
 
 // resolveDurations sets the term of each limit in calendar months, which depends on the date of the
 // customer's first use.
-func (ld *loader) resolveDurations(p *Redeemable, zone *time.Location) {
+func (ld *loader) resolveDurations(p *loadedCode, zone *time.Location) {
 	for i, limit := range p.limits {
 		if p.usages[i].Measure != shard.MeasureDuration {
 			continue
@@ -57,7 +57,7 @@ func (p *Part) durationEnded() bool {
 }
 
 // loadSubscription distinguishes sign-ups from renewals. It follows loadRules and loadLimits.
-func (ld *loader) loadSubscription(p *Redeemable) {
+func (ld *loader) loadSubscription(p *loadedCode) {
 	switch {
 	case p.Campaign == nil:
 	case p.isRenewal():
@@ -71,7 +71,7 @@ func (ld *loader) loadSubscription(p *Redeemable) {
 func isDurationLimit(t shard.Take) bool { return t.Measure == shard.MeasureDuration }
 
 // isRenewal reports whether the customer's months have begun.
-func (p *Redeemable) isRenewal() bool {
+func (p *loadedCode) isRenewal() bool {
 	for i := range p.usages {
 		if isDurationLimit(p.usages[i]) && p.counters[i].Used != 0 {
 			return true
@@ -82,7 +82,7 @@ func (p *Redeemable) isRenewal() bool {
 }
 
 // applyJoinBy makes the offer expire at the sign-up deadline.
-func (ld *loader) applyJoinBy(p *Redeemable) {
+func (ld *loader) applyJoinBy(p *loadedCode) {
 	// The limit declines an unidentified customer, who may be a subscriber, as missing.
 	unidentified := p.facts.Customer == (coupon.ID{}) && slices.ContainsFunc(p.usages, isDurationLimit)
 	if unidentified || ld.reconciled() != nil {
@@ -94,7 +94,7 @@ func (ld *loader) applyJoinBy(p *Redeemable) {
 }
 
 // waiveSignUpTerms exempts a renewal from the deadline and the conditions for joining.
-func (ld *loader) waiveSignUpTerms(p *Redeemable) {
+func (ld *loader) waiveSignUpTerms(p *loadedCode) {
 	exempted := p.Campaign.JoinBy != 0
 
 	for i := range p.Rules {

@@ -30,7 +30,7 @@ func isUnitLimit(t shard.Take) bool { return t.Measure == shard.MeasureUnits }
 
 // loadReservedUnits reads the units that the redeeming session has reserved. It gets no more, since
 // the customer has been charged the quoted total.
-func (ld *loader) loadReservedUnits(p *Redeemable) {
+func (ld *loader) loadReservedUnits(p *loadedCode) {
 	p.reservedUnits = 0
 	if ld.session.name.IsZero() || ld.session.reserves() || ld.quote || ld.replaces != nil {
 		return

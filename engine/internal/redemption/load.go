@@ -224,7 +224,7 @@ func (ld *loader) loadCodes() {
 	}
 }
 
-func (ld *loader) lookUpCode(p *Redeemable, clock int64) {
+func (ld *loader) lookUpCode(p *loadedCode, clock int64) {
 	p.Ref.Query.Clock = clock // for point expiration
 	// The customer may have been created or resolved since the last read.
 	p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
@@ -232,7 +232,7 @@ func (ld *loader) lookUpCode(p *Redeemable, clock int64) {
 }
 
 // loadOffer reads the terms and counters of a code that has been looked up.
-func (ld *loader) loadOffer(p *Redeemable) {
+func (ld *loader) loadOffer(p *loadedCode) {
 	p.exists = p.loadFacts(ld)
 	ld.loadRules(p)
 	ld.loadDiscount(p)

@@ -42,7 +42,7 @@ type loadBuffers struct {
 
 // loadState is the part of loadBuffers that is used both before and after the commit.
 type loadState struct {
-	codes       []Redeemable
+	codes       []loadedCode
 	folded      []byte // the normalized text of the first code
 	order       []byte // the request's order as JSON
 	fingerprint []byte // the input of the fingerprint
@@ -50,7 +50,7 @@ type loadState struct {
 	command     []byte // owned by the log until the commit ends
 
 	customer  shard.Customer // created by the command
-	firstCode [1]Redeemable
+	firstCode [1]loadedCode
 	firstLook shard.Look
 }
 
@@ -91,12 +91,12 @@ func (b *loadBuffers) reset() {
 }
 
 // newCodes returns n empty redeemables in place of the previous ones.
-func (b *loadBuffers) newCodes(n int) []Redeemable { return b.resizeCodes(0, n) }
+func (b *loadBuffers) newCodes(n int) []loadedCode { return b.resizeCodes(0, n) }
 
 // resizeCodes is newCodes, except that the first keep redeemables are unchanged.
-func (b *loadBuffers) resizeCodes(keep, n int) []Redeemable {
+func (b *loadBuffers) resizeCodes(keep, n int) []loadedCode {
 	for i := keep; i < len(b.codes); i++ {
-		b.codes[i] = Redeemable{redeemableBuffers: b.codes[i].redeemableBuffers}
+		b.codes[i] = loadedCode{redeemableBuffers: b.codes[i].redeemableBuffers}
 	}
 	b.codes = slices.Grow(b.codes[:keep], n-keep)[:n]
 	for i := range b.codes {

@@ -5,7 +5,7 @@ import (
 )
 
 // loadDiscount loads the discount of a code or promotion tier. It follows loadRules.
-func (ld *loader) loadDiscount(p *Redeemable) {
+func (ld *loader) loadDiscount(p *loadedCode) {
 	p.declared, p.discount = nil, nil
 	if p.promotion != nil {
 		p.declared = &p.promotion.CompiledDiscount

@@ -21,7 +21,7 @@ import (
 
 // excludeOwnUsage subtracts the order's own usage from the loaded state and reports whether there was any.
 // It looks only if a code is declined, a card pays or the request reserves.
-func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
+func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	o := co.req.Order
 	if co.Group == nil || o == nil || wire.Unnamed(o.SourceID) || IsAnonymous(co.Call) {
 		return false, nil
@@ -51,7 +51,7 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 }
 
 // excludeRedemption subtracts one redemption, of which back was rolled back and units remain.
-func (ld *loader) excludeRedemption(p *Redeemable, red *shard.Record, back, units int64) {
+func (ld *loader) excludeRedemption(p *loadedCode, red *shard.Record, back, units int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
 	ld.excludeFromLimits(p, red, back, units, false)
 	p.own = ownUse{true, p.own.credits + max(red.Gift-red.CreditsFor(back), 0)}
@@ -114,7 +114,7 @@ func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int
 
 // excludeFromLimits subtracts red from the limits of p, which may be a different code. counted means that
 // the order amount was already subtracted for a sibling.
-func (ld *loader) excludeFromLimits(p *Redeemable, red *shard.Record, back, units int64, counted bool) {
+func (ld *loader) excludeFromLimits(p *loadedCode, red *shard.Record, back, units int64, counted bool) {
 	customer := p.facts.Customer
 	if ld.Group.State.Lead(red.Customer) == customer {
 		customer = red.Customer // a merge leaves usage under the old ID
@@ -132,7 +132,7 @@ func (ld *loader) excludeFromLimits(p *Redeemable, red *shard.Record, back, unit
 }
 
 // quoteInput evaluates the input as if the order had not yet redeemed the request's codes.
-func (co *Checkout) quoteInput(ctx context.Context) (Action, error) {
+func (co *checkout) quoteInput(ctx context.Context) (Action, error) {
 	if err := co.evaluateInput(ctx); err != nil {
 		return 0, err
 	}

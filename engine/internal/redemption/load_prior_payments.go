@@ -47,7 +47,7 @@ type priorPayments struct {
 }
 
 type paidByCard struct {
-	part  *Redeemable
+	part  *loadedCode
 	sum   int64
 	first shard.Record
 }
@@ -208,7 +208,7 @@ func (ev *Evaluation) omittedAmount() int64 {
 }
 
 // codeFor returns the request's code that red redeemed, or nil.
-func (in *Input) codeFor(red *shard.Record) *Redeemable {
+func (in *Input) codeFor(red *shard.Record) *loadedCode {
 	for i := range in.Codes {
 		if v := &in.Codes[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
 			return &in.Codes[i]

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Redeemable is the loaded state of one code or promotion tier of a request.
-type Redeemable struct {
+// loadedCode is the loaded state of one code or promotion tier of a request.
+type loadedCode struct {
 	redeemableBuffers
 	index     int // in input.Codes
 	requested *wire.Redeemable
@@ -59,7 +59,7 @@ type redeemableBuffers struct {
 }
 
 // loadFacts sets facts and campaign, and reports whether the code can be evaluated.
-func (p *Redeemable) loadFacts(ld *loader) bool {
+func (p *loadedCode) loadFacts(ld *loader) bool {
 	v := &p.Look.View
 	p.facts = shard.AllowAll()
 	p.from, p.until = shard.AlwaysFrom, shard.AlwaysUntil
@@ -97,7 +97,7 @@ func (p *Redeemable) loadFacts(ld *loader) bool {
 }
 
 // storedCampaign returns the campaign of a loaded code, or nil.
-func (p *Redeemable) storedCampaign(v catalog.View) *catalog.Campaign {
+func (p *loadedCode) storedCampaign(v catalog.View) *catalog.Campaign {
 	if p.indexed != nil && p.indexed.Campaign.Ordinal == p.Look.View.Campaign {
 		return p.indexed.Campaign
 	}
@@ -106,7 +106,7 @@ func (p *Redeemable) storedCampaign(v catalog.View) *catalog.Campaign {
 }
 
 // storedTier returns the requested tier, or false if it is missing or unreadable.
-func (p *Redeemable) storedTier(ld *loader) (*catalog.Document, *domain.Tier, bool) {
+func (p *loadedCode) storedTier(ld *loader) (*catalog.Document, *domain.Tier, bool) {
 	if p.indexed != nil {
 		return p.indexed.Document, p.indexed.Tier.Tier, true
 	}
@@ -121,7 +121,7 @@ func (p *Redeemable) storedTier(ld *loader) (*catalog.Document, *domain.Tier, bo
 	return d, tier, ok
 }
 
-func (p *Redeemable) loadCampaignFacts(ld *loader) {
+func (p *loadedCode) loadCampaignFacts(ld *loader) {
 	c := p.Campaign
 	p.reported = ld.req.Sold && c.Automatic
 	p.facts.CampaignOff = !c.Active && !(c.Draft && ld.assume.Simulation) // drafts can be simulated
@@ -138,7 +138,7 @@ func (p *Redeemable) loadCampaignFacts(ld *loader) {
 }
 
 // basis returns the parts and version of the code's record that the evaluation depends on.
-func (p *Redeemable) basis(defaults domain.Defaults) (mask, version uint32) {
+func (p *loadedCode) basis(defaults domain.Defaults) (mask, version uint32) {
 	v := &p.Look.View
 	if p.Campaign != nil && p.Campaign.Voucher.HolderOnly {
 		// The shard accepts a code without an owner, so pin the version that had one.
@@ -164,7 +164,7 @@ const basisHolder = 1
 var unassignedOwner = coupon.ID{Slot: coupon.Slots, Seq: 1}
 
 // category returns the tier's or code's category, or else the campaign's.
-func (p *Redeemable) category() string {
+func (p *loadedCode) category() string {
 	if p.sold() != nil {
 		return p.sold().Class.Category
 	}

@@ -25,7 +25,7 @@ type pricedReward struct {
 }
 
 // loadReward returns the requested reward in the card's program, or nil if it is unavailable.
-func (ld *loader) loadReward(p *Redeemable) *pricedReward {
+func (ld *loader) loadReward(p *loadedCode) *pricedReward {
 	d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentAssignment, domain.AssignmentKey(p.requested.Reward.ID, p.Campaign.ID))
 	if !ok {
 		return nil
@@ -69,7 +69,7 @@ func CanIssueRewards(m *catalog.Campaign, now int64) bool {
 	return m.Active && (m.End == 0 || now < m.End)
 }
 
-func (ld *loader) priceByTier(ctx context.Context, p *Redeemable) error {
+func (ld *loader) priceByTier(ctx context.Context, p *loadedCode) error {
 	if p.reward == nil || p.paysWithPoints() {
 		return nil
 	}

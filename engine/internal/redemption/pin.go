@@ -44,7 +44,7 @@ func (ld *loader) checkPINs(ctx context.Context) (changed bool, err error) {
 	return changed, nil
 }
 
-func (ld *loader) needsPIN(p *Redeemable) bool {
+func (ld *loader) needsPIN(p *loadedCode) bool {
 	prompt := wire.AskPINTyped
 	if p.Campaign != nil && p.Campaign.AskPIN != "" {
 		prompt = p.Campaign.AskPIN
@@ -60,7 +60,7 @@ func (ld *loader) needsPIN(p *Redeemable) bool {
 }
 
 // localPINResult returns the PIN result if it needs no log entry.
-func (ld *loader) localPINResult(p *Redeemable) (outcome coupon.Outcome, known bool) {
+func (ld *loader) localPINResult(p *loadedCode) (outcome coupon.Outcome, known bool) {
 	v := &p.Look.View
 	switch {
 	case strings.TrimSpace(p.requested.PIN) == "":

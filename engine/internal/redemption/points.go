@@ -13,12 +13,12 @@ import (
 // unaffected unless the reward has an exchange rate.
 
 // pointsFit reports whether the request names points exactly if the code is a loyalty card.
-func (p *Redeemable) pointsFit() bool {
+func (p *loadedCode) pointsFit() bool {
 	return p.Look.View.InPoints() == (p.points() > 0 || p.paysWithPoints()) && (p.reward != nil || p.requested.Reward.ID == "")
 }
 
 // points returns the reward's price, or else the requested points.
-func (p *Redeemable) points() int64 {
+func (p *loadedCode) points() int64 {
 	if p.reward != nil && !p.paysWithPoints() {
 		return p.reward.points
 	}

@@ -12,12 +12,12 @@ import (
 // (shard.Record.PaysWithPoints). Returns and order changes refund points at the ratio of the two.
 
 // paysWithPoints reports whether the reward has an exchange rate, or had one before an order change.
-func (p *Redeemable) paysWithPoints() bool {
+func (p *loadedCode) paysWithPoints() bool {
 	return p.reward != nil && p.reward.coin != nil || p.previous != nil && p.previous.inPoints()
 }
 
 // offersAllPoints reports whether the request leaves the number of points to the card's balance.
-func (p *Redeemable) offersAllPoints() bool { return p.paysWithPoints() && p.points() == 0 }
+func (p *loadedCode) offersAllPoints() bool { return p.paysWithPoints() && p.points() == 0 }
 
 // payWithPoints deducts the value of the requested points, or of all available ones. It spends only
 // as many as the order needs, rounded up.

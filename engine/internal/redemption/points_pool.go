@@ -50,7 +50,7 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 
 // transferPooledPoints moves the points that the chosen codes need. If they are spent concurrently, the
 // shard declines the redemption.
-func (co *Checkout) transferPooledPoints(ctx context.Context) error {
+func (co *checkout) transferPooledPoints(ctx context.Context) error {
 	for _, p := range co.Evaluation.chosen {
 		if p.pooled != nil {
 			if err := co.requireBarrier(); err != nil {
@@ -85,7 +85,7 @@ func (svc *Service) GatherPoints(ctx context.Context, c *core.Call, card *shard.
 
 // otherCards returns the owner's other cards in the program and their spare points, excluding cards
 // in the request.
-func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []Redeemable) (from []shard.CodePlace, spare int64, err error) {
+func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []loadedCode) (from []shard.CodePlace, spare int64, err error) {
 	if card.Campaign == 0 || card.Holder == (coupon.ID{}) || card.Holder == unassignedOwner {
 		return nil, 0, nil
 	}
@@ -107,7 +107,7 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 			svc.domain.LookupRef(project, ref, &l)
 			place := shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}
 			some := l.View.Spare(max(l.Now, svc.core.Clock.UnixMilli()))
-			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p Redeemable) bool { return p.Look.View.ID == l.View.ID })
+			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p loadedCode) bool { return p.Look.View.ID == l.View.ID })
 			if some > 0 && isOther && svc.core.ShardOf(ref.Slot) == g && !slices.Contains(from, place) {
 				from, spare = append(from, place), min(spare+some, coupon.AmountMax)
 			}

@@ -15,7 +15,7 @@ import (
 
 // limitsOf returns the limits that apply to a code. If the request commits no use of it, that can
 // leave out a tier's TierCounters.
-func (p *Redeemable) limitsOf(uncommitted bool) []catalog.Limit {
+func (p *loadedCode) limitsOf(uncommitted bool) []catalog.Limit {
 	switch {
 	case p.Campaign == nil:
 		return nil
@@ -39,7 +39,7 @@ func (p *Redeemable) limitsOf(uncommitted bool) []catalog.Limit {
 
 // decisiveLimits returns how many of a code's leading limits can affect the evaluation. The others only
 // count, so their usage is not read. If one overflows, the shard declines and the next attempt reads it.
-func (ld *loader) decisiveLimits(p *Redeemable) int {
+func (ld *loader) decisiveLimits(p *loadedCode) int {
 	n := len(p.usages)
 
 	hasLimits := func(rule PartRule) bool { return len(rule.LimitIndexes) > 0 }
@@ -54,16 +54,16 @@ func (ld *loader) decisiveLimits(p *Redeemable) int {
 	return n
 }
 
-func (p *Redeemable) isTier() bool {
+func (p *loadedCode) isTier() bool {
 	return p.requested != nil && p.requested.Object == wire.ObjectPromotionTier
 }
 
-func (p *Redeemable) object() string {
+func (p *loadedCode) object() string {
 	return cmp.Or(p.requested.Object, wire.ObjectVoucher)
 }
 
 // nonVoucherObject is like object, but returns "" for a voucher.
-func (p *Redeemable) nonVoucherObject() string {
+func (p *loadedCode) nonVoucherObject() string {
 	if object := p.object(); object != wire.ObjectVoucher {
 		return object
 	}
@@ -72,7 +72,7 @@ func (p *Redeemable) nonVoucherObject() string {
 
 // loadTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
 // unreadable.
-func (p *Redeemable) loadTier(ld *loader) bool {
+func (p *loadedCode) loadTier(ld *loader) bool {
 	d, t, ok := p.storedTier(ld)
 	if !ok || p.Campaign == nil || d.Campaign != p.Campaign.Ordinal {
 		return false

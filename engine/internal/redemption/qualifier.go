@@ -16,7 +16,7 @@ import (
 
 // Qualifier evaluates offers that the server selects against one customer and order. It applies the
 // rules and limits of a redemption, but checks no PINs and commits nothing.
-type Qualifier struct{ *Checkout }
+type Qualifier struct{ *checkout }
 
 // NewQualifier loads what all offers share. Later reads are at least as recent as the request (P1).
 // The caller must release the result.

@@ -22,7 +22,7 @@ func (ld *loader) markReconciled(h *shard.Header) {
 }
 
 // ignoreExpiry lifts the expiration and schedule for a redemption that has already happened.
-func (p *Redeemable) ignoreExpiry() {
+func (p *loadedCode) ignoreExpiry() {
 	p.Look.View.Until, p.facts.CampaignUntil, p.until, p.closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
 }
 

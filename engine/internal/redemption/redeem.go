@@ -13,7 +13,7 @@ import (
 
 // Redemption is an in-flight request to redeem codes. Instances are pooled.
 type Redemption struct {
-	Checkout
+	checkout
 	began time.Time
 	Async async
 }

@@ -36,7 +36,7 @@ func (svc *Service) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemRe
 }
 
 // renderDryRun renders the records that op would write.
-func (co *Checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
+func (co *checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 	cmd, err := op.Command()
 	if err != nil {
 		return err

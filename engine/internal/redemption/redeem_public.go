@@ -129,7 +129,7 @@ func (in *Input) redactDecline(p *Part, reason *wire.Error) *wire.Error {
 }
 
 // redactError applies input.told to a redemption's final error.
-func (co *Checkout) redactError(err error) error {
+func (co *checkout) redactError(err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if core.AsShopper(co.Call) == nil || !ok {
 		return err

@@ -22,7 +22,7 @@ func referralsPerOrder() *catalog.Limit {
 const secondReferral = "An order accepts only one referral code"
 
 // addReferralLimits adds the implicit limits of a referral code after all others.
-func (ld *loader) addReferralLimits(p *Redeemable) {
+func (ld *loader) addReferralLimits(p *loadedCode) {
 	if len(ld.Service.core.Shards) > 1 { // counters do not span shards
 		return
 	}
@@ -46,7 +46,7 @@ func (in *Input) referralCounter() coupon.Hash {
 }
 
 // addImplicitLimit adds a limit unless the campaign or a rule already uses its counter.
-func (p *Redeemable) addImplicitLimit(l *domain.Limit, take shard.Take) {
+func (p *loadedCode) addImplicitLimit(l *domain.Limit, take shard.Take) {
 	if len(p.usages) < shard.TakesMax && !take.IsAmong(p.usages) {
 		p.limits = append(p.limits, l)
 		p.usages = append(p.usages, take)

@@ -12,7 +12,7 @@ import (
 )
 
 // changeCheckout redeems the codes of a changed order in place of its current redemptions.
-type changeCheckout struct{ *Checkout }
+type changeCheckout struct{ *checkout }
 
 // Repricing is a changed order with its new price.
 type Repricing struct{ checkout changeCheckout }

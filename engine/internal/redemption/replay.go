@@ -18,7 +18,7 @@ import (
 // Replayer evaluates past orders against a fixed catalog version and the counters of a private
 // shard. It reads live customer profiles and writes nothing. It is not safe for concurrent use.
 type Replayer struct {
-	co      Checkout
+	co      checkout
 	request wire.RedeemRequest
 	results []ReplayResult
 
@@ -133,7 +133,7 @@ func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 }
 
 // assumeRunning lifts the code's status, dates, stores and owner. Its schedules still apply.
-func (p *Redeemable) assumeRunning(in *Input) {
+func (p *loadedCode) assumeRunning(in *Input) {
 	p.facts.CampaignOff, p.facts.CampaignFrom, p.facts.CampaignUntil = false, shard.AlwaysFrom, shard.AlwaysUntil
 	p.Look.View.Holder, p.wrongStore = coupon.ID{}, false
 	if !p.closed || len(p.windows) == 0 {

@@ -39,7 +39,7 @@ func (ld *loader) loadMultiCapture() error {
 }
 
 // checkCapturable validates a request that creates or captures a multi-capture reservation.
-func (co *Checkout) checkCapturable() error {
+func (co *checkout) checkCapturable() error {
 	switch s := &co.session; {
 	case !s.multiCapture:
 		return nil

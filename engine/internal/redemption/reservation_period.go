@@ -25,7 +25,7 @@ type reservedUsage struct {
 
 // loadReservedPeriod searches earlier periods for the session's reservation of a limit. A session lasts
 // at most a day, which can span two midnights at a DST change.
-func (ld *loader) loadReservedPeriod(p *Redeemable, at int, subject string) {
+func (ld *loader) loadReservedPeriod(p *loadedCode, at int, subject string) {
 	now := p.limits[at]
 	if now.Period == "" || ld.session.name.IsZero() || ld.session.reserves() {
 		return
@@ -45,7 +45,7 @@ func (ld *loader) loadReservedPeriod(p *Redeemable, at int, subject string) {
 	}
 }
 
-func (ld *loader) loadReservedCounters(p *Redeemable) {
+func (ld *loader) loadReservedCounters(p *loadedCode) {
 	for i := range p.reserved {
 		k := &p.reserved[i]
 		k.now = periodUsage{p.limits[k.at], p.usages[k.at], p.counters[k.at]}

@@ -17,7 +17,7 @@ import (
 // one.
 
 // takeOver takes over a blocking reservation and then returns errReload.
-func (co *Checkout) takeOver(ctx context.Context) error {
+func (co *checkout) takeOver(ctx context.Context) error {
 	if co.session.name.IsZero() || co.readOnly || co.Evaluation.sessionLimit != nil || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (ev *Evaluation) isBlockedByReservation(p *Part) bool {
 
 // markPaying marks the reservation as being paid. No takeovers happen until every node supports
 // that mark.
-func (co *Checkout) markPaying(ctx context.Context) (err error) {
+func (co *checkout) markPaying(ctx context.Context) (err error) {
 	if co.session.reserves() && co.session.requested.Paying && !IsAnonymous(co.Call) {
 		co.session.paying, err = co.Service.OrdersEnabled(ctx)
 	}

@@ -41,7 +41,7 @@ func (ld *loader) excludeReplacedUsage() {
 }
 
 // retain adds one of the order's earlier redemptions of the code.
-func (p *Redeemable) retain(w *activeRedemption) {
+func (p *loadedCode) retain(w *activeRedemption) {
 	if p.previous != nil {
 		p.previous.remaining += w.remaining
 		p.previous.points += w.points

@@ -19,10 +19,10 @@ import (
 // isAsSold reports whether the change selects among the terms of the sale. rep may be nil.
 func (rep *Replacement) isAsSold() bool { return rep != nil && rep.Terms.AsSold && !rep.Request.Sold }
 
-func (p *Redeemable) isAlternative() bool { return p.previous != nil && p.previous.isAlternative }
+func (p *loadedCode) isAlternative() bool { return p.previous != nil && p.previous.isAlternative }
 
 // isRetained reports whether the changed order has a redemption of the code.
-func (p *Redeemable) isRetained() bool { return p.previous != nil && !p.previous.isAlternative }
+func (p *loadedCode) isRetained() bool { return p.previous != nil && !p.previous.isAlternative }
 
 // loadAlternatives sets rep.alternatives and the entitlement of each offer.
 func (rep *Replacement) loadAlternatives() {
@@ -127,7 +127,7 @@ func (w *activeRedemption) covers(rec *shard.Record) bool {
 }
 
 // attachAlternative gives a loaded tier the terms that it had at the sale, if it is an alternative.
-func (ld *loader) attachAlternative(p *Redeemable) {
+func (ld *loader) attachAlternative(p *loadedCode) {
 	rep, code := ld.replaces, &p.Look.View
 
 	// Until payment, a fresh price follows the campaign as it is now.
@@ -143,7 +143,7 @@ func (ld *loader) attachAlternative(p *Redeemable) {
 	}
 }
 
-func (p *Redeemable) isRunning() bool {
+func (p *loadedCode) isRunning() bool {
 	return p.exists && !p.closed && !p.facts.CampaignOff && p.facts.Now < p.facts.CampaignUntil
 }
 

@@ -157,17 +157,17 @@ func (ev *Evaluation) changeSince(held *Held) owed.Change {
 // hasCodesOf reports whether the request neither adds nor removes a discount code.
 func (ev *Evaluation) hasCodesOf(held *Held) bool {
 	grants := ev.replaces.grantsOf(held)
-	isOf := func(code *Redeemable, grant redemptionGrant) bool {
+	isOf := func(code *loadedCode, grant redemptionGrant) bool {
 		return code.previous != nil && code.previous.covers(grant.rec)
 	}
 
-	isNew := func(code Redeemable) bool {
+	isNew := func(code loadedCode) bool {
 		isDiscountCode := !code.automatic && code.paymentRank() == 0
 
 		return isDiscountCode && !slices.ContainsFunc(grants, func(grant redemptionGrant) bool { return isOf(&code, grant) })
 	}
 	isRemoved := func(grant redemptionGrant) bool {
-		return !slices.ContainsFunc(ev.Codes, func(code Redeemable) bool { return isOf(&code, grant) })
+		return !slices.ContainsFunc(ev.Codes, func(code loadedCode) bool { return isOf(&code, grant) })
 	}
 
 	return !slices.ContainsFunc(ev.Codes, isNew) && !slices.ContainsFunc(grants, isRemoved)

@@ -25,7 +25,7 @@ func (svc *Service) readTerms(project uint32, requests []*orderstate.OrderReques
 }
 
 // sold returns the recorded terms of a retained offer, or nil.
-func (p *Redeemable) sold() *saleterms.Offer {
+func (p *loadedCode) sold() *saleterms.Offer {
 	if p.previous == nil {
 		return nil
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // scoped restricts d to the scopes of the code's rules. Unit discounts name their own product.
-func (p *Redeemable) scoped(d *promo.Discount) *promo.Discount {
+func (p *loadedCode) scoped(d *promo.Discount) *promo.Discount {
 	var scopes []promo.Scope
 	for i := range p.Rules {
 		if scope := p.Rules[i].scope(); scope != nil && d.Kind != promo.Unit {

@@ -35,14 +35,14 @@ type window struct {
 }
 
 // addWindow adds a window and narrows the interval in which the open state is valid.
-func (p *Redeemable) addWindow(ld *loader, w window) {
+func (p *loadedCode) addWindow(ld *loader, w window) {
 	p.windows = append(p.windows, w)
 	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.Campaign))
 	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
 }
 
 // loadTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
-func (p *Redeemable) loadTerms(ld *loader) {
+func (p *loadedCode) loadTerms(ld *loader) {
 	terms, readable := p.storedTerms(ld)
 	p.terms, p.closed = terms, p.closed || !readable
 	if terms == nil || terms.CompiledSchedule == nil {
@@ -56,7 +56,7 @@ func (p *Redeemable) loadTerms(ld *loader) {
 }
 
 // storedTerms returns the code's own terms, or nil.
-func (p *Redeemable) storedTerms(ld *loader) (terms *domain.CompiledTerms, readable bool) {
+func (p *loadedCode) storedTerms(ld *loader) (terms *domain.CompiledTerms, readable bool) {
 	if p.indexed != nil {
 		return p.indexed.Tier.Terms, true
 	}
@@ -71,7 +71,7 @@ func (p *Redeemable) storedTerms(ld *loader) (terms *domain.CompiledTerms, reada
 
 // loadSchedule loads the campaign's schedule. An unreadable one, from a newer version, fails
 // closed.
-func (p *Redeemable) loadSchedule(ld *loader) {
+func (p *loadedCode) loadSchedule(ld *loader) {
 	if len(p.Campaign.Schedule) == 0 {
 		return
 	}

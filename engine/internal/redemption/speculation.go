@@ -39,7 +39,7 @@ func (in *Input) requireBarrier() error {
 }
 
 // enter begins a request, after the barrier unless it may speculate.
-func (co *Checkout) enter(ctx context.Context, request restartable) error {
+func (co *checkout) enter(ctx context.Context, request restartable) error {
 	node := co.Service.core
 
 	commits := !co.readOnly && !co.assume.Simulation
@@ -67,7 +67,7 @@ func (co *Checkout) enter(ctx context.Context, request restartable) error {
 }
 
 // canRelyOn reports whether the shard would reject a command if view lacked an acknowledged change.
-func (co *Checkout) canRelyOn(view catalog.View) bool {
+func (co *checkout) canRelyOn(view catalog.View) bool {
 	node, project := co.Service.core, co.Call.Caller.Project
 
 	switch {
@@ -82,7 +82,7 @@ func (co *Checkout) canRelyOn(view catalog.View) bool {
 	return !co.Service.domain.HasProducts(view, project)
 }
 
-func (co *Checkout) beginAfterBarrier(ctx context.Context, request restartable) error {
+func (co *checkout) beginAfterBarrier(ctx context.Context, request restartable) error {
 	if err := co.awaitBarrier(ctx); err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (ld *loader) awaitFences(ctx context.Context) error {
 }
 
 // restart discards all that a speculation has read, and begins the request again.
-func (co *Checkout) restart(ctx context.Context) error {
+func (co *checkout) restart(ctx context.Context) error {
 	previous := *co
 
 	co.reset()
@@ -139,7 +139,7 @@ func (in *Input) checkSpeculation(err error) error {
 
 // attempt runs op once. It returns errReload unless the shard will verify the conclusion, or the state
 // was at least as recent as the request (P1).
-func (co *Checkout) attempt(ctx context.Context, op operation) (Action, error) {
+func (co *checkout) attempt(ctx context.Context, op operation) (Action, error) {
 	if co.speculation.ended {
 		if err := co.restart(ctx); err != nil {
 			return 0, err

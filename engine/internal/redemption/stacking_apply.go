@@ -79,7 +79,7 @@ type stageCache struct {
 }
 
 // paymentRank returns 0 for a discount, 1 for a payment with points and 2 for a gift card.
-func (p *Redeemable) paymentRank() int {
+func (p *loadedCode) paymentRank() int {
 	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
 		return 2
 	}

@@ -31,7 +31,7 @@ type stackedCode struct {
 	automatic bool // a promotion that Scrip selected, or that an offline sale reports
 }
 
-func (p *Redeemable) stackedCode() stackedCode {
+func (p *loadedCode) stackedCode() stackedCode {
 	discount := p.paymentRank() == 0
 
 	exclusive := p.Campaign != nil && p.Campaign.Exclusive
@@ -83,7 +83,7 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 
 // stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
 func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
-	p := Redeemable{Campaign: ld.View.Campaign(red.Campaign)}
+	p := loadedCode{Campaign: ld.View.Campaign(red.Campaign)}
 	p.automatic = promo.IsAutomatic(shard.DetailOf(red.Details, shard.TagAllocation))
 	p.Look = new(shard.Look)
 	ld.Service.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, p.Look)

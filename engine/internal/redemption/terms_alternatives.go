@@ -19,7 +19,7 @@ import (
 // first.
 const alternativeTiersMax = 256
 
-func (co *Checkout) recordAlternatives(r *saleterms.Record) {
+func (co *checkout) recordAlternatives(r *saleterms.Record) {
 	ev := co.Evaluation
 	if ev.replaces != nil {
 		ev.keepAlternatives(r)
@@ -94,7 +94,7 @@ func encodeGifts(d *promo.Discount) []byte {
 
 // loadSiblings loads the other tiers of the automatic campaigns whose tier the request names, as an
 // offline sale does.
-func (co *Checkout) loadSiblings() (siblings []*Part) {
+func (co *checkout) loadSiblings() (siblings []*Part) {
 	ev := co.Evaluation
 
 	var campaigns, redeemed []uint32
@@ -130,7 +130,7 @@ func (co *Checkout) loadSiblings() (siblings []*Part) {
 func (ld *loader) loadSibling(entry *offerindex.Entry) *Part {
 	ld.endSpeculation()
 
-	code := &Redeemable{requested: &wire.Redeemable{Object: wire.ObjectPromotionTier, ID: entry.Document.ID}, indexed: entry}
+	code := &loadedCode{requested: &wire.Redeemable{Object: wire.ObjectPromotionTier, ID: entry.Document.ID}, indexed: entry}
 	code.Look, code.Ref = new(shard.Look), ld.codeOf(newCandidateTier(entry.Document.ID, entry))
 
 	if code.Ref.Group == ld.Group { // an order's redemptions share one log

@@ -22,7 +22,7 @@ type termsBuffers struct {
 
 // recordTerms encodes the terms that the command stores, in its record or its quote. It returns
 // errReload after switching a single server to format 6.
-func (co *Checkout) recordTerms(ctx context.Context) error {
+func (co *checkout) recordTerms(ctx context.Context) error {
 	ev := co.Evaluation
 
 	storesPrice := !co.readOnly && (!co.quote || ev.storesQuote())
@@ -57,7 +57,7 @@ func (co *Checkout) recordTerms(ctx context.Context) error {
 
 // startRetention switches to format 6, unless the cluster is not finalized. The request must then be
 // loaded again, because an edit just before the switch has not retained the versions that it saw.
-func (co *Checkout) startRetention(ctx context.Context) error {
+func (co *checkout) startRetention(ctx context.Context) error {
 	if !co.Service.core.AllowsVersion(catalog.Format6) {
 		return nil
 	}
@@ -129,7 +129,7 @@ func (ev *Evaluation) recordRedeemed(r *saleterms.Record, p *Part) {
 	}
 }
 
-func (p *Redeemable) soldCode() saleterms.Code {
+func (p *loadedCode) soldCode() saleterms.Code {
 	return saleterms.Code{Slot: p.Look.View.Slot, Ordinal: p.Look.View.Ordinal}
 }
 

@@ -94,7 +94,7 @@ func (svc *Service) ValidateVoucher(ctx context.Context, c core.Call, code strin
 }
 
 // validation quotes a request. With a session it also reserves the applicable codes.
-type validation struct{ *Checkout }
+type validation struct{ *checkout }
 
 func (svc *Service) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
 	val := validation{svc.newCheckout(c, req)}
