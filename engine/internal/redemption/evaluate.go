@@ -319,7 +319,7 @@ func (ev *Evaluation) applyGiftCard(p *Part) coupon.Outcome {
 		f.Currency = ev.Cart.Currency.Numeric()
 	}
 	maximum := ev.capAtReserved(p, &g)
-	if p.maxPayment = ev.balanceDue(); p.maxPayment < ev.Stack.GiftMaximum(g) {
+	if p.maxPayment = ev.balanceDueFrom(p); p.maxPayment < ev.Stack.GiftMaximum(g) {
 		if g.HasCredits || p.maxPayment == 0 {
 			g.Credits, g.HasCredits = p.maxPayment, true
 		} else {

@@ -260,6 +260,22 @@ func (ev *Evaluation) balanceDue() int64 {
 	return max(whole-ev.paid.discount-ev.paid.otherCards-own, 0)
 }
 
+// balanceDueFrom is balanceDue less what the request's other cards have paid earlier.
+func (ev *Evaluation) balanceDueFrom(card *Part) int64 {
+	due := ev.balanceDue()
+	if len(ev.paid.cards) == 0 || ev.paysPerRequest() || ev.reconciled() != nil {
+		return due
+	}
+
+	for i := range ev.paid.cards {
+		if other := &ev.paid.cards[i]; other.part.index != card.index {
+			due -= other.sum
+		}
+	}
+
+	return max(due, 0)
+}
+
 // duplicatePayment returns the earlier payment that the request would duplicate, or nil.
 func (ev *Evaluation) duplicatePayment() *shard.Record {
 	if len(ev.paid.cards) == 0 || ev.paysPerRequest() {
@@ -273,7 +289,7 @@ func (ev *Evaluation) duplicatePayment() *shard.Record {
 		p := &ev.Parts[c.part.index]
 		wants, left := p.use.Gift, p.maxPayment
 		if p.check.Refuses && p.check.Outcome != coupon.NoEffect || p.skip != "" {
-			wants, left = p.requested.Gift.Credits.Or(ev.comparableAmount(&c.first)), ev.balanceDue()
+			wants, left = p.requested.Gift.Credits.Or(ev.comparableAmount(&c.first)), ev.balanceDueFrom(p)
 		}
 		empty := wants == 0 || p.Look.View.Balance == p.Look.View.ReservedBalance
 		if empty && ev.comparableAmount(&c.first) == c.first.Order || !empty && c.sum+wants > left {
