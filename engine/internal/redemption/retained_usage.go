@@ -76,12 +76,16 @@ type limitState struct {
 
 // retainedLimits returns the limits that a change checks again. A use is counted only once.
 func (ev *Evaluation) retainedLimits(p *Part) (limits limitState) {
+	isErased := p.facts.Customer == coupon.ID{}
+	hasHadAmount := p.use.Applied+p.use.Gift <= max(p.previous.remaining, p.previous.peak.total)
+
 	for i, take := range p.usages {
 		if countsUse := take.Measure == shard.MeasureUses || enrolls(take.Measure); countsUse && p.hasCountedUse() {
 			continue
 		}
 
-		if isErased := p.facts.Customer == (coupon.ID{}); isErased && take.ByCustomer && p.takesNoMore() {
+		// An erased customer has no counters, but the order keeps what it has had.
+		if take.ByCustomer && isErased && hasHadAmount {
 			continue
 		}
 
