@@ -37,6 +37,11 @@ func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept) *Ledger {
 			discount = Kept{Lines: l.LinesOf(step, lines), Unitemized: l.Unitemized.Steps[step]}
 		}
 
+		// A return can only lower a redemption, so any excess would be refunded without being booked.
+		limit := max(books.Steps[step], 0)
+		discount.Lines = atMost(discount.Lines, limit, books.Coin)
+		discount.Unitemized = min(discount.Unitemized, limit-Sum(discount.Lines))
+
 		overflow[step] = Deduct([]*Entry{&next.Unitemized}, step, discount.Unitemized)
 
 		for line, amount := range discount.Lines {

@@ -2,28 +2,31 @@ package ledger
 
 import (
 	"slices"
-
-	"github.com/scrip-engine/scrip/promo"
 )
 
-// AfterReturn returns the goods that remain after a further return of units, by position, and of the
-// unitemized amount if rest is set. Only the lines, the gifts and Kept of the result are valid.
-func (l *Ledger) AfterReturn(units []int64, rest bool) *Ledger {
+// AfterReturn returns the goods that remain after a further return. It needs only the steps and
+// redemptions of the return's sale, and the units that this return alone takes back. Only the lines, the
+// gifts and Kept of the result are valid.
+func (l *Ledger) AfterReturn(further *Return) *Ledger {
 	next := *l
 	next.Lines, next.Gifts = slices.Clone(l.Lines), slices.Clone(l.Gifts)
+	next.Returns = append(slices.Clip(l.Returns), further)
 
-	// The new return has no sale, so the lines alone determine the amount.
-	next.Returns = append(slices.Clip(l.Returns), &Return{Refunded: promo.Refund{Rest: rest}})
+	for i := range next.Gifts {
+		next.Gifts[i].coveredBy, next.Gifts[i].Position = nil, None
+	}
 
-	returned := make([]lot, len(units))
-	for position := range returned {
-		returned[position].units = units[position]
+	next.coverGifts(further)
+
+	returned := make([]lot, len(further.Refunded.Units))
+	for position, units := range further.Refunded.Units {
+		returned[position].units = units
 	}
 
 	for _, takeBack := range [...]func(*Gift, int64) int64{(*Gift).returnCharged, (*Gift).returnFree} {
 		for i := range next.Gifts {
 			gift := &next.Gifts[i]
-			if gift.Placement != Listed && gift.Position != None && gift.Position < len(returned) {
+			if gift.Placement != Listed && gift.Position != None {
 				returned[gift.Position].units -= takeBack(gift, returned[gift.Position].units)
 			}
 		}

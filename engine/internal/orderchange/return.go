@@ -55,7 +55,7 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 		return nil, err
 	}
 
-	remaining := redemption.NewHeld(ch.Held.Head, sold.AfterReturn(r.Units, r.Rest))
+	remaining := redemption.NewHeld(ch.Held.Head, sold.AfterReturn(r.forLedger()))
 
 	discounts, err := ch.PriceKept(ctx, remaining)
 	if err != nil {
@@ -100,6 +100,15 @@ func (r Return) coversOrder(stored *ledger.Ledger) bool {
 	return hasDiscount && len(r.Sale.Items) > 0 && !orderstate.LacksPrice(r.Sale.Items)
 }
 
+func (r Return) forLedger() *ledger.Return {
+	further := &ledger.Return{Sale: ledger.Sale{Steps: r.Sale.Steps}, Refunded: promo.Refund{Units: r.Units, Rest: r.Rest}}
+	for i := range r.Sale.Children {
+		further.Redemptions = append(further.Redemptions, r.Sale.Children[i].ID)
+	}
+
+	return further
+}
+
 // booked returns the amount of a step, less the earlier returns.
 func (r Return) booked(step int) int64 {
 	if step >= len(r.Refunded.Steps) {
@@ -142,7 +151,7 @@ func addByOrigin(kept *owed.Kept, line *ledger.Line, amount int64) {
 func keepGifts(kept *owed.Kept, remaining *ledger.Ledger, id coupon.ID, earned []owed.Gift) {
 	for i := range remaining.Gifts {
 		gift := &remaining.Gifts[i]
-		if gift.Redemption != id || gift.Placement == ledger.Listed {
+		if gift.Redemption != id || gift.Placement == ledger.Listed || gift.Position == ledger.None {
 			continue
 		}
 

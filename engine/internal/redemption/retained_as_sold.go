@@ -23,6 +23,11 @@ type account struct {
 	owed.Account
 }
 
+// hasAccount reports whether the code is a discount with the terms of the sale.
+func (p *Part) hasAccount() bool {
+	return p.previous != nil && !p.previous.isCard() && !p.previous.imported
+}
+
 // grantedStep is what a code gives instead of its own discount.
 type grantedStep struct {
 	owed.Grant
@@ -59,7 +64,7 @@ func (ev *Evaluation) pricedOffers() map[*Part]pricedOffer {
 // accounts returns the accounts of all offers of the sale.
 func (ev *Evaluation) accounts() (all []*account) {
 	for i := range ev.Parts {
-		if p := &ev.Parts[i]; p.isRetained() && !p.previous.isCard() && !p.previous.imported {
+		if p := &ev.Parts[i]; p.isRetained() && p.hasAccount() {
 			all = append(all, &account{retained: p, Account: owed.Account{Held: p.previous.remaining}})
 		}
 	}
@@ -228,7 +233,7 @@ func (a *account) grantTo(p *Part, grant owed.Grant, byTerms pricedOffer) *grant
 // arrangeGranted makes ev.sorted list the carriers in place of the tiers that selection picked.
 func (ev *Evaluation) arrangeGranted() {
 	ev.sorted = slices.DeleteFunc(ev.sorted, func(p *Part) bool {
-		return p.automatic && p.previous != nil && !p.previous.imported && p.granted == nil
+		return p.automatic && p.hasAccount() && p.granted == nil
 	})
 
 	for i := range ev.Parts {

@@ -19,7 +19,7 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 
 	limits := ev.retainedLimits(p)
 	if p.previous.inPoints() { // never grows
-		p.keepUsageWithin(limits)
+		ev.keepUsageWithin(p, limits)
 
 		return
 	}
@@ -41,7 +41,7 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 	}
 
 	ev.applyWithoutGrowth(p)
-	p.keepUsageWithin(limits)
+	ev.keepUsageWithin(p, limits)
 }
 
 func (p *Part) takesNoMore() bool {
@@ -147,7 +147,7 @@ func (ev *Evaluation) keepsPrice(p *Part, limits limitState) bool {
 		return false
 	}
 
-	p.keepUsageWithin(limits) // settleAsSold finds a redemption for the excess
+	ev.keepUsageWithin(p, limits) // settleAsSold finds a redemption for the excess
 
 	return true
 }
@@ -195,20 +195,17 @@ func (ev *Evaluation) applyWithoutGrowth(p *Part) {
 }
 
 // keepUsageWithin is keepUsage, except that the new order amount must fit a budget that counts it.
-func (p *Part) keepUsageWithin(limits limitState) {
+func (ev *Evaluation) keepUsageWithin(p *Part, limits limitState) {
 	p.keepUsage()
 
-	if !p.recountsOrder() {
+	// As sold, a discount is checked once it has its final amount.
+	awaitsGrant := ev.replaces.isAsSold() && p.hasAccount() && (p.granted == nil || p.granted.isUnfunded)
+	if awaitsGrant || !p.recountsOrder() {
 		return
 	}
 
 	p.use.Takes = limits.takes
-
-	// Any excess is yet to be funded.
-	held := p.use
-	held.Applied, held.Units = min(held.Applied, p.previous.remaining), min(held.Units, p.previous.units)
-
-	p.check, p.failedLimit = shard.ExamineTakes(&p.facts, &held, limits.counters)
+	p.check, p.failedLimit = shard.ExamineTakes(&p.facts, &p.use, limits.counters)
 	p.failedLimit = p.limitIndex(limits.takes, p.failedLimit)
 }
 

@@ -52,13 +52,6 @@ func (b *orderBook) isOpen() bool {
 	return isKnown && !b.till.cancelled && slices.ContainsFunc(b.uses, func(u *use) bool { return u.active })
 }
 
-// isErasedBy reports whether a staff request erased the order's customer during its lifecycle.
-func (b *orderBook) isErasedBy(staff *exchange) bool {
-	return staff.Kind == kindErase && slices.ContainsFunc(b.exchanges, func(x *exchange) bool {
-		return x.sequence < staff.sequence && x.sent.Customer.ID == path.Base(path.Dir(staff.Path))
-	})
-}
-
 func (b *orderBook) isAutomatic() bool {
 	return slices.ContainsFunc(b.exchanges, func(x *exchange) bool { return x.sent.Options.Automatic })
 }

@@ -26,11 +26,6 @@ func (a *Accountant) maybeProbe(book *orderBook, x *exchange) {
 	unchanged := p.dryChange(nil)
 	p.checkResend(unchanged)
 
-	// A per-customer limit cannot count an erased customer.
-	if unchanged.reply.Key == "missing_customer" && slices.ContainsFunc(a.catalog.requests, book.isErasedBy) {
-		return
-	}
-
 	if a.repricing == AsSold && book.till.isCollected() && book.keptUnits() > 0 {
 		p.checkMovesNothing(unchangedIsFree, unchanged)
 		p.checkOtherSize()
