@@ -141,3 +141,11 @@ func (s *Stack) lineOfGift(gift *Item) int {
 
 // WithholdsUnits reports whether a unit limit kept the step's discount off some eligible units.
 func (s *Step) WithholdsUnits() bool { return len(s.allocation.withheld) > 0 }
+
+// CombinesUnits reports whether the discount of a unit depends on the other units, as in a bundle.
+func (d *Discount) CombinesUnits() bool {
+	selectsLine := d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive
+	sharesAmount := d.Effect.isProportional() || d.Effect == ApplyToOrder || d.AggregatedAmountLimit > 0
+
+	return d.Buy.Quantity > 0 || d.countsUnits() || selectsLine || sharesAmount
+}

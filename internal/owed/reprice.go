@@ -5,9 +5,10 @@ type Offer struct {
 	Booked        Grant // what the order has of it
 	Before, After Grant // what its terms give the goods before and after
 
-	Peak         int64 // the most that it has ever taken off the order's lines
-	IsOrderLevel bool  // it applies to the whole order, not to certain items
-	ChangesTier  bool  // After comes from another tier than Booked
+	Peak          int64 // the most that it has ever taken off the order's lines
+	IsOrderLevel  bool  // it applies to the whole order, not to certain items
+	ChangesTier   bool  // After comes from another tier than Booked
+	CombinesUnits bool  // the discount of a unit depends on the others
 }
 
 // Change is the input of Reprice. The last line of its goods is the unitemized amount, with one unit.
@@ -139,6 +140,11 @@ func (c *Change) settleItems(offers []repricedOffer) {
 		// Only the totals count. The books and the terms may choose different units at the same price.
 		gained, lost := excess(offer.Booked.Lines, offer.Before.Lines), excess(offer.Before.Lines, offer.Booked.Lines)
 		net := Sum(gained) - Sum(lost)
+
+		// A unit that a return has left free must not also earn another free one.
+		if growth := Sum(offer.lines) - Sum(offer.Before.Lines); offer.CombinesUnits && net > 0 && growth > 0 {
+			net = max(net-growth, 0)
+		}
 
 		settled = plus(settled, c.Carry(atMost(gained, max(net, 0), c.Coin)))
 		settled = difference(settled, c.Carry(atMost(lost, max(-net, 0), c.Coin)))

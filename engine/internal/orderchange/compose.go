@@ -197,6 +197,10 @@ func (ch *change) replaceLines(requested *wire.Order) error {
 	}
 
 	order.Amount = wire.Some(after + unitemized)
+	if earlier := ch.earlierWith(priced); earlier != nil && unitemized < 0 {
+		order.Amount.Value = min(order.Amount.Value, earlier.Amount) // undo the proration too
+	}
+
 	if orderstate.LacksPrice(priced) {
 		order.Amount = wire.Opt[int64]{} // declined unless the request sets the amount
 	}

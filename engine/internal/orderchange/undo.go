@@ -6,6 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // undoneChangesMax bounds the changes that one change can undo exactly.
@@ -37,6 +40,20 @@ func (ch *change) loadEarlier(current *ledger.Ledger) error {
 		}
 
 		ch.Earlier = append(ch.Earlier, ch.newHeld(ch.head(order, earlier), earlier))
+	}
+
+	return nil
+}
+
+// earlierWith returns the latest earlier state that has these lines, or nil. The current lines have none.
+func (ch *change) earlierWith(items []wire.OrderItem) *redemption.Held {
+	lines := domain.AppendItems(nil, orderstate.WithoutAdded(items))
+	hasLines := func(held *redemption.Held) bool {
+		return ledger.AreSameLines(domain.AppendItems(nil, held.Items), lines)
+	}
+
+	if i := slices.IndexFunc(ch.Earlier, hasLines); i >= 0 && !hasLines(ch.Held) {
+		return ch.Earlier[i]
 	}
 
 	return nil

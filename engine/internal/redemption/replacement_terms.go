@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,30 +48,75 @@ func (ch termsCheckout) Attempt(ctx context.Context) (Action, error) {
 	return actionReport, nil
 }
 
-// priceHeld returns what the terms of the sale give the goods before the change, and those goods.
-func (rep *Replacement) priceHeld(ctx context.Context) (grants []redemptionGrant, goods []owed.Line, err error) {
-	ch, err := rep.evaluateOnTerms(ctx, rep.Held.order())
+// priceHeld returns what the terms of the sale give the goods before the change. It sets the value of
+// their lines, because only an evaluation identifies shipping and fees.
+func (ev *Evaluation) priceHeld(ctx context.Context, goods *owed.Goods) (grants []redemptionGrant, err error) {
+	order, origins := ev.inNewSizes(goods.Moves)
+
+	ch, err := ev.replaces.evaluateOnTerms(ctx, order)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	defer ch.Release()
 
-	ev := ch.Evaluation
-	priced := ev.pricedOffers()
+	held, unitemized := ch.Evaluation, len(goods.Before)-1
+	priced := held.pricedOffers()
 
-	for _, p := range ev.chosen {
+	// The evaluation drops the lines of an order that has only empty ones.
+	origins = append(origins[:len(held.Cart.Order.Items)], unitemized)
+
+	for _, p := range held.chosen {
+		lines := make([]int64, len(goods.Before))
+		for line, amount := range priced[p].Lines {
+			lines[origins[line]] += amount
+		}
+
 		if offer, found := priced[p]; found {
-			grants = append(grants, offer.redemptionGrant)
+			grants = append(grants, redemptionGrant{owed.Grant{Lines: lines, Gifts: offer.Gifts}, offer.rec})
 		}
 	}
 
-	goods = articleLines(rep.Held.items, rep.Held.order().Items)
-
-	for line, evaluated := range linesOf(ev.Cart.Order.Items) {
-		goods[line].Value = evaluated.Value // only an evaluation identifies shipping and fees
+	for line := range goods.Before {
+		goods.Before[line].Value = 0
 	}
 
-	return grants, withUnitemized(goods, ev.Cart.Order.Amount), nil
+	for line, evaluated := range withUnitemized(linesOf(held.Cart.Order.Items), held.Cart.Order.Amount) {
+		goods.Before[origins[line]].Value += evaluated.Value
+	}
+
+	return grants, nil
+}
+
+// inNewSizes returns the held order with the sizes that the change exchanges, and the held line of each
+// of its lines. If the terms treat a new size differently, the difference thus counts as settled: the
+// exchanged units keep their price, and no other unit of that size gets it.
+func (ev *Evaluation) inNewSizes(moves []owed.Move) (order *wire.Order, origins []int) {
+	held := ev.replaces.Held
+	order = held.order()
+
+	for line := range order.Items {
+		origins = append(origins, line)
+	}
+
+	for _, move := range moves {
+		if move.From == len(held.items) || held.items[move.From].IsSame(&ev.Cart.Order.Items[move.To]) {
+			continue
+		}
+
+		resized := ev.effectiveItems()[move.To]
+		resized, _ = ledger.LessUnits(resized, resized.Quantity.Or(1)-move.Count)
+		resized.InitialQuantity, resized.InitialAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
+
+		switch rest, hasRest := ledger.LessUnits(order.Items[move.From], move.Count); {
+		case !hasRest:
+			order.Items[move.From] = resized
+		case len(order.Items) < coupon.OrderItemsMax:
+			order.Items[move.From] = rest
+			order.Items, origins = append(order.Items, resized), append(origins, move.From)
+		}
+	}
+
+	return order, origins
 }
 
 // KeptDiscount is what a redemption gives the goods that remain after a return.

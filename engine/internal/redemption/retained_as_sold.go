@@ -130,7 +130,7 @@ func (ch changeCheckout) settleAsSold(ctx context.Context) error {
 
 	if change.Scope != owed.Unchanged {
 		var err error
-		if before, change.Before, err = ch.replaces.priceHeld(ctx); err != nil {
+		if before, err = ev.priceHeld(ctx, &change.Goods); err != nil {
 			return err
 		}
 	}
@@ -143,12 +143,13 @@ func (ch changeCheckout) settleAsSold(ctx context.Context) error {
 		a.CanGrow = !ch.replaces.ignoresLimits
 
 		change.Offers = append(change.Offers, owed.Offer{
-			Booked:       booked[a],
-			Before:       byTerms[a],
-			After:        owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant),
-			Peak:         part.previous.peak.onLines,
-			ChangesTier:  a.picked != nil && a.picked.isAlternative(),
-			IsOrderLevel: part.stage() == promo.StageOrder && (part.discount == nil || len(part.discount.Scopes) == 0),
+			Booked:        booked[a],
+			Before:        byTerms[a],
+			After:         owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant),
+			Peak:          part.previous.peak.onLines,
+			CombinesUnits: part.discount != nil && part.discount.CombinesUnits(),
+			ChangesTier:   a.picked != nil && a.picked.isAlternative(),
+			IsOrderLevel:  part.stage() == promo.StageOrder && (part.discount == nil || len(part.discount.Scopes) == 0),
 		})
 
 		// An order without a real change keeps its redemptions, and a return cannot create any.

@@ -80,6 +80,10 @@ func TestRepricing(t *testing.T) {
 		s.Product(`{"source_id":"mug","name":"Mug","price":800}`)
 		s.promotion("gift", oneFree("mug"), s.minimum(5000))
 	}
+	oneSize := func(s termsShop) {
+		s.promotion("m", `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS","applicable_to":[{"object":"sku","id":"a-m"}]}`)
+	}
+	secondFree := func(s termsShop) { s.promotion("second", cheapestFreeOf(2)) }
 	flash := func(s termsShop) { s.promotion("flash", percentOffItems(50, "a"), campaignLimit("units", 2)) }
 
 	// "select" is a change with automatic_promotions. The results are the amounts due.
@@ -110,6 +114,9 @@ func TestRepricing(t *testing.T) {
 		{"excluded offer", exclusive, "2*a@6000", "RECOMPUTE a", "-3000", "-3600"},
 		{"lapsed gift", gift, "2*a@3000", "RECOMPUTE a; change; KEEP mug", "-2200 0 -800", "-2200 0 -800"},
 		{"returned gift", gift, "2*a@3000", "KEEP mug; change 3*a@3000; RECOMPUTE a; RECOMPUTE a", "0 3000 -3000 -2200", "0 3000 -3000 -3000"},
+		{"more of another size", oneSize, "1*a-m@6000", "change 5*a-l@6000", "27000", "24000"},
+		{"another size, then more", oneSize, "2*a-m@6000", "change 1*a-l@6000; change 2*a-l@6000; change 3*a-l@6000", "0 6000 6000", "-3000 3000 6000"},
+		{"free unit earns no other", secondFree, "1*a@6000 1*b@5900", "KEEP a; change 1*b@5900 1*c@5800", "-6000 5900", "-6000 5800"},
 		{"unit limit", flash, "4*a@1000", "RECOMPUTE a; KEEP a; RECOMPUTE a", "-1000 -1000 -500", "-1000 -1000 -500"},
 	} {
 		for repricing, want := range map[string]string{wire.RepricingFresh: tc.fresh, wire.RepricingAsSold: tc.asSold} {
@@ -173,4 +180,15 @@ func TestSaleKeepsItsRepricing(t *testing.T) {
 
 	s.takeBack(4000, sale, "a", wire.PolicyKeep)
 	s.wantDue(-1000)
+}
+
+func TestUndoRestoresTheShopsOwnDiscount(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	both := orderOf("o", "1*a@6000 1*b@4000")
+	s.sell(8900, withCodes(s.offer(amountOffOrder(100))), strings.Replace(both, `"items"`, `"amount":9000,"items"`, 1))
+
+	s.wantDue(-3600, orderOf("o", "1*a@6000"))
+	s.wantDue(3600, both)
 }

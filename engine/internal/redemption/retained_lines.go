@@ -16,6 +16,10 @@ import (
 // product has left its collection. Additional items, and items already on the order, are not
 // exchanges.
 func (ev *Evaluation) followExchanges(p *Part) {
+	if ev.replaces.isAsSold() {
+		return // only the exchanged units inherit; see inNewSizes
+	}
+
 	for i := 0; p.previous.discount != nil && i < len(ev.Cart.Order.Items); i++ {
 		it := &ev.Cart.Order.Items[i]
 		if slices.ContainsFunc(p.previous.lines, func(had lineDiscount) bool {

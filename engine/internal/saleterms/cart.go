@@ -50,9 +50,6 @@ func (t *Terms) Cart(order *wire.Order, now int64) *Cart {
 		today.FillPrice(project, &items[i], c.priced.Currency.String())
 
 		c.Lines[i] = Line{cart: c, today: today, sold: t.match(today, i)}
-	}
-
-	for i := range c.Lines {
 		c.Lines[i].inheritFacts()
 		c.Lines[i].dropCopiedMetadata(&c.asSold.Items[i])
 	}
@@ -69,7 +66,7 @@ func (c *Cart) Attach(items []promo.Item) {
 
 // HadCatalog reports whether any line is known by more than its own IDs.
 func (c *Cart) HadCatalog() bool {
-	hadProduct := func(l Line) bool { return l.facts.Product.ID != "" || l.facts.Exchanged != Identity{} }
+	hadProduct := func(l Line) bool { return l.facts.Product.ID != "" }
 
 	return len(c.terms.mentions.Collections) > 0 || slices.ContainsFunc(c.Lines, hadProduct)
 }
@@ -105,44 +102,12 @@ func (l *Line) WasSold() bool { return len(l.sold) > 0 }
 // The result has no Metadata and Price; see Product.
 func (l *Line) Facts() (facts LineFacts, ok bool) { return l.facts, l.WasSold() }
 
-// inheritFacts sets l.facts, once all lines are matched.
+// inheritFacts sets l.facts.
 func (l *Line) inheritFacts() {
-	if !l.WasSold() {
-		return
+	if l.WasSold() {
+		l.facts = *l.sold[0].facts()
+		l.facts.Metadata, l.facts.Price = nil, wire.Opt[int64]{}
 	}
-
-	sold := l.sold[0]
-	before := sold.facts()
-
-	l.facts = *before
-	l.facts.Metadata, l.facts.Price = nil, wire.Opt[int64]{}
-
-	if sold.likeness != variant {
-		return
-	}
-
-	l.facts.SKU, l.facts.OwnsSKUMetadata = IdentityOf(l.today.Sku), len(l.today.Requested.SKU.Metadata) > 0
-	l.facts.Exchanged = Identity{}
-
-	// A size that is bought besides the sold one gets no offer that names that one.
-	if item := domain.ToItem(&sold.items[sold.position]); l.cart.keptUnits(sold) < item.Quantity {
-		l.facts.Exchanged = cmp.Or(before.Exchanged, before.SKU, Identity{item.SKUID, item.SourceID})
-	}
-}
-
-// keptUnits returns the cart's units of the same goods as a sold line.
-func (c *Cart) keptUnits(sold soldLine) (units int64) {
-	continues := func(s soldLine) bool {
-		return s.request == sold.request && s.position == sold.position && s.likeness > variant
-	}
-
-	for i := range c.Lines {
-		if slices.ContainsFunc(c.Lines[i].sold, continues) {
-			units += c.order.Items[i].Quantity.Or(1)
-		}
-	}
-
-	return units
 }
 
 func (l *Line) dropCopiedMetadata(item *wire.OrderItem) {
@@ -165,11 +130,10 @@ func (l *Line) Is(sku bool, id string) bool {
 	case !wasSold:
 		return l.today.Is(sku, id)
 	case sku:
-		return facts.SKU.is(id) || facts.Exchanged.is(id)
+		return facts.SKU.is(id)
 	}
 
-	// A target that is not marked as a SKU also matches a line's source ID.
-	return facts.Product.is(id) || id != "" && id == facts.Exchanged.SourceID
+	return facts.Product.is(id)
 }
 
 // In satisfies promo.Known, for discounts on purchased goods.

@@ -18,8 +18,7 @@ import (
 //	version u8 = 1, flags u8, time, settings
 //	offers:      count, then flags u8, slot, ordinal, campaign, tier, index,
 //	             [time], [category, zone], [budget, units, gifts], [rules: count, then ordinal, answers]
-//	lines:       count, then flags u8, [role u8, product and SKU as ID and source ID, metadata], [price],
-//	             [exchanged SKU]
+//	lines:       count, then flags u8, [role u8, product and SKU as ID and source ID, metadata], [price]
 //	collections: count, then flags u8, name, answers
 //	fields:      count, then key
 //
@@ -45,7 +44,6 @@ const (
 	lineOwnsSKUMetadata
 	lineHasDetails
 	lineHasPrice
-	lineIsExchange
 )
 
 const (
@@ -224,8 +222,7 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 		flag(l.OwnsProductMetadata, lineOwnsProductMetadata) |
 		flag(l.OwnsSKUMetadata, lineOwnsSKUMetadata) |
 		flag(hidesProduct || hidesSKU || !isPlain, lineHasDetails) |
-		flag(l.Price.Set, lineHasPrice) |
-		flag(l.Exchanged != Identity{}, lineIsExchange)
+		flag(l.Price.Set, lineHasPrice)
 
 	dst = append(dst, flags)
 
@@ -238,10 +235,6 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 
 	if flags&lineHasPrice != 0 {
 		dst = appendNumbers(dst, uint64(l.Price.Value))
-	}
-
-	if flags&lineIsExchange != 0 {
-		dst = appendText(appendText(dst, l.Exchanged.ID), l.Exchanged.SourceID)
 	}
 
 	return dst
@@ -268,10 +261,6 @@ func (in *decoder) line(item *wire.OrderItem) LineFacts {
 
 	if flags&lineHasPrice != 0 {
 		l.Price = wire.Some(int64(in.Uvarint()))
-	}
-
-	if flags&lineIsExchange != 0 {
-		l.Exchanged = Identity{in.text(), in.text()}
 	}
 
 	if flags&lineShowsProduct != 0 {

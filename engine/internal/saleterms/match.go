@@ -18,7 +18,6 @@ type likeness int
 
 const (
 	unlike    likeness = iota
-	variant            // another SKU of the product, at the same unit price
 	sameGoods          // the same SKU, or the same product without one
 	identical          // also with the same source ID
 )
@@ -36,7 +35,7 @@ func (s soldLine) facts() *LineFacts { return &s.Lines[s.position] }
 func (t *Terms) match(line *productindex.Line, position int) (sold []soldLine) {
 	for _, req := range t.requests {
 		best := req.closest(line, position)
-		if best.likeness > variant || best.likeness == variant && t.AsSold {
+		if best.likeness != unlike {
 			sold = append(sold, best)
 		}
 	}
@@ -72,7 +71,7 @@ func compare(line *productindex.Line, stored *wire.OrderItem, facts *LineFacts) 
 	isSamePrice := !now.HasPrice && !now.HasAmount || then.IsAtPriceOf(&now)
 
 	if !isSameGoods(line, &now, &then, facts) {
-		return compareVariant(line, &now, &then, facts)
+		return unlike
 	}
 
 	switch {
@@ -115,15 +114,6 @@ func isSameProduct(line *productindex.Line, now, then *promo.Item, facts *LineFa
 	}
 
 	return facts.Product.is(now.ProductID) || facts.Product.is(IdentityOf(line.Product).ID)
-}
-
-// compareVariant is compare for different goods.
-func compareVariant(line *productindex.Line, now, then *promo.Item, facts *LineFacts) likeness {
-	if isSameProduct(line, now, then, facts) && then.IsAtPriceOf(now) {
-		return variant
-	}
-
-	return unlike
 }
 
 // repeats reports whether a line's product or SKU metadata is no edit of the stored one. Responses add

@@ -64,8 +64,6 @@ type LineFacts struct {
 	Role promo.Role
 
 	Product, SKU Identity
-	// Exchanged is the SKU that was sold, if the line is another size that has replaced it.
-	Exchanged Identity
 
 	// The line had its own product.metadata or sku.metadata. Otherwise those are copies of the catalog's.
 	OwnsProductMetadata, OwnsSKUMetadata bool
