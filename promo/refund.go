@@ -38,6 +38,8 @@ type Sale struct {
 
 	// CardsLast makes Recompute apply the cards after all discounts, whatever their position.
 	CardsLast bool
+	// ReplacesDiscount is set if a discount's step was reduced, because a later code has taken its place.
+	ReplacesDiscount bool
 
 	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
 	// Recompute uses it; nil skips the check.

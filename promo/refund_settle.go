@@ -27,14 +27,7 @@ func (s *Sale) refund(units []int64, rest bool, policy pricing) (Refund, coupon.
 		return Refund{}, outcome
 	}
 
-	current := s.currentLedger(&r.sold)
-	if s.hasLateDiscount() && len(current.Entries)*len(s.Steps) <= lateLedgerCellsMax {
-		f.ledger = current
-	}
-
-	r.books = s.books(&r.sold)
-	r.held = s.without(current, &r.sold, s.returnedBefore(&r.sold))
-	r.kept = s.without(current, &r.sold, &r.returned)
+	f.ledger = r.loadLedgers()
 
 	price, repriced := policy(r)
 	refund := owed.Settle(r.books, price)
@@ -52,6 +45,26 @@ func (s *Sale) refund(units []int64, rest bool, policy pricing) (Refund, coupon.
 	f.retainedUnits = r.kept.DiscountedUnits()
 
 	return f, coupon.OK
+}
+
+// loadLedgers sets the books and the ledgers. It returns a ledger that the return must store, or nil.
+func (r *saleReturn) loadLedgers() *owed.Ledger {
+	current, isNew := r.currentLedger(&r.sold), r.hasLateDiscount()
+
+	r.books = r.Sale.books(&r.sold)
+	r.held = r.without(current, &r.sold, r.returnedBefore(&r.sold))
+
+	if r.ReplacesDiscount && r.byUnit() && r.held.Release(r.books) {
+		current, isNew = r.held, true
+	}
+
+	r.kept = r.without(current, &r.sold, &r.returned)
+
+	if !isNew || len(current.Entries)*len(r.Steps) > lateLedgerCellsMax {
+		return nil
+	}
+
+	return current
 }
 
 // takeBack checks the returned goods, and returns them as a refund without amounts.

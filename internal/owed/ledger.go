@@ -149,6 +149,33 @@ func (l *Ledger) FoldCards(kinds []Kind) {
 	}
 }
 
+// Release books as paid what the ledger has of each discount beyond the books, and reports whether there
+// was any. That is a discount which was rolled back after a return, and which another code has replaced.
+func (l *Ledger) Release(books Books) (released bool) {
+	entries := l.All()
+
+	for step, kind := range books.Kinds {
+		shares := make([]int64, len(entries))
+		for i, entry := range entries {
+			shares[i] = entry.Steps[step]
+		}
+
+		excess := Sum(shares) - max(books.Steps[step], 0)
+		if kind == Card || excess <= 0 {
+			continue
+		}
+
+		for i, amount := range Divide(excess, shares, 1) {
+			entries[i].Steps[step] -= amount
+			entries[i].Paid += amount
+		}
+
+		released = true
+	}
+
+	return released
+}
+
 // AddFreeUnits adds units that a step gave away to the last entry of their line.
 func (l *Ledger) AddFreeUnits(step, line int, count, cost int64) {
 	end := 0

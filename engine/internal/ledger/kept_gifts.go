@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,4 +48,32 @@ func withUnits(lines []wire.OrderItem, units wire.OrderItem) []wire.OrderItem {
 	}
 
 	return append(lines, units)
+}
+
+// withoutLaterGifts reduces each copy of a line to its purchased units, if a code has added gifts to it
+// that no return covers. Otherwise those would count as returned first.
+func (l *Ledger) withoutLaterGifts(copied []wire.OrderItem) []wire.OrderItem {
+	copied = slices.Clone(copied)
+
+	for _, line := range l.Lines {
+		if line.Returned == 0 || !slices.ContainsFunc(line.Gifts, func(gift *Gift) bool { return gift.Free() > 0 }) {
+			continue
+		}
+
+		units, cost, returned := line.WithGifts()
+		isCopy := func(item wire.OrderItem) bool {
+			sameUnits := item.Quantity.Value == units && item.InitialQuantity == wire.Some(line.Purchased)
+
+			return sameUnits && item.Amount.Or(cost) == cost && item.ReturnedQuantity.Or(0) >= returned
+		}
+
+		if i := slices.IndexFunc(copied, isCopy); i != None {
+			item := &copied[i]
+			item.ReturnedQuantity.Value += line.Returned - returned
+			item.Quantity, item.Amount = item.InitialQuantity, wire.Some(line.Cost)
+			item.InitialQuantity, item.InitialAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
+		}
+	}
+
+	return copied
 }

@@ -47,14 +47,15 @@ func (line *Line) hasPosition(position int) bool {
 // quantity and tax gets the tax that the line has left, unless the request states an amount that
 // includes its own.
 func (l *Ledger) WithoutReturned(requested *wire.Order) []wire.OrderItem {
-	repeated := make([]Line, len(requested.Items))
+	copied, repeated := requested.Items, make([]Line, len(requested.Items))
 	if !requested.Amount.Set {
-		repeated = l.repeatedLines(requested.Items)
+		copied = l.withoutLaterGifts(copied)
+		repeated = l.repeatedLines(copied)
 	}
 
 	items := make([]wire.OrderItem, 0, len(requested.Items))
 
-	for i, item := range requested.Items {
+	for i, item := range copied {
 		if item, some := l.lessReturned(item, &repeated[i], item.ReturnedQuantity.Or(0)); some {
 			items = append(items, item)
 		}

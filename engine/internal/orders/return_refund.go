@@ -30,7 +30,20 @@ func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
 		Tax:       ledger.LineTaxes(r.Sold.Items),
 		Refunded:  refunded,
 		CardsLast: orderstate.PaysCardsLast(r.Sold),
+
+		ReplacesDiscount: r.replacesDiscount(),
 	}, nil
+}
+
+// replacesDiscount reports whether the payment has less of a discount than was redeemed.
+func (r *ItemReturn) replacesDiscount() bool {
+	for i, use := range r.Sold.Paid {
+		if rec := &r.Sold.Children[i]; rec.IsDiscount() && use.Amount < rec.Applied {
+			return true
+		}
+	}
+
+	return false
 }
 
 // refund calculates the refund for some units under the request's policy and the sale's repricing.

@@ -58,7 +58,7 @@ func (b *PurchasedOrder) complete(requested *wire.Order) (as *wire.Order, isLess
 // hasLines reports whether lines are the remaining ones, or the sold ones as a response shows them.
 // Absent lines match any.
 func (b *PurchasedOrder) hasLines(lines []wire.OrderItem) bool {
-	if len(lines) == 0 || len(b.Order.Items) == 0 {
+	if len(lines) == 0 || len(b.Ledger.Items) == 0 {
 		return true
 	}
 

@@ -137,10 +137,11 @@ func (ev *Evaluation) keepsPrice(p *Part, limits limitState) bool {
 	switch {
 	case p.previous.isCard():
 		return false
+	case p.takesNoMore(): // only the order amount is counted again
 	case p.restore(limits):
 		return true
 	case p.granted != nil:
-		p.granted.isUnfunded = !p.takesNoMore()
+		p.granted.isUnfunded = true
 	case !ev.replaces.isAsSold():
 		return p.isAlternative() // the decline leaves it out
 	case p.previous.imported || ev.cartChange().isExtendedBy(ev.lastStep()):
@@ -154,7 +155,7 @@ func (ev *Evaluation) keepsPrice(p *Part, limits limitState) bool {
 
 // restore lets an offer that has ended give the order up to its peak, if its limits have room.
 func (p *Part) restore(limits limitState) bool {
-	if p.previous.imported || p.takesNoMore() || p.previous.peak.total == 0 || p.use.Applied > p.previous.peak.total {
+	if p.previous.imported || p.previous.peak.total == 0 || p.use.Applied > p.previous.peak.total {
 		return false
 	}
 
