@@ -48,55 +48,45 @@ func (ch termsCheckout) Attempt(ctx context.Context) (Action, error) {
 	return actionReport, nil
 }
 
-// priceHeld returns what the terms of the sale give the goods before the change. It sets the value of
-// their lines, because only an evaluation identifies shipping and fees.
-func (ev *Evaluation) priceHeld(ctx context.Context, goods *owed.Goods) (grants []redemptionGrant, err error) {
-	order, origins := ev.inNewSizes(goods.Moves)
+// baseline is the held order in the sizes that a change exchanges. If the terms treat a new size
+// differently, that counts as settled: the exchanged units keep their price, and no others get it.
+type baseline struct {
+	goods           owed.Goods // from its lines to those of the change
+	booked, byTerms []redemptionGrant
+}
 
-	ch, err := ev.replaces.evaluateOnTerms(ctx, order)
+// priceBaseline evaluates the baseline of a change with the given moves.
+func (ev *Evaluation) priceBaseline(ctx context.Context, moves []owed.Move) (baseline, error) {
+	rep := ev.replaces
+
+	ch, err := rep.evaluateOnTerms(ctx, ev.inNewSizes(moves))
 	if err != nil {
-		return nil, err
+		return baseline{}, err
 	}
 	defer ch.Release()
 
-	held, unitemized := ch.Evaluation, len(goods.Before)-1
-	priced := held.pricedOffers()
+	resized := ch.Evaluation
+	base := baseline{goods: ev.goodsFrom(resized.Cart.Order.Items, resized.Order), booked: rep.grantsOf(rep.Held)}
 
-	// The evaluation drops the lines of an order that has only empty ones.
-	origins = append(origins[:len(held.Cart.Order.Items)], unitemized)
+	resizing := resized.goodsSince(rep.Held)
+	for i := range base.booked {
+		base.booked[i].Lines = resizing.Carry(base.booked[i].Lines)
+	}
 
-	for _, p := range held.chosen {
-		lines := make([]int64, len(goods.Before))
-		for line, amount := range priced[p].Lines {
-			lines[origins[line]] += amount
-		}
+	priced := resized.pricedOffers()
 
+	for _, p := range resized.chosen {
 		if offer, found := priced[p]; found {
-			grants = append(grants, redemptionGrant{owed.Grant{Lines: lines, Gifts: offer.Gifts}, offer.rec})
+			base.byTerms = append(base.byTerms, offer.redemptionGrant)
 		}
 	}
 
-	for line := range goods.Before {
-		goods.Before[line].Value = 0
-	}
-
-	for line, evaluated := range withUnitemized(linesOf(held.Cart.Order.Items), held.Cart.Order.Amount) {
-		goods.Before[origins[line]].Value += evaluated.Value
-	}
-
-	return grants, nil
+	return base, nil
 }
 
-// inNewSizes returns the held order with the sizes that the change exchanges, and the held line of each
-// of its lines. If the terms treat a new size differently, the difference thus counts as settled: the
-// exchanged units keep their price, and no other unit of that size gets it.
-func (ev *Evaluation) inNewSizes(moves []owed.Move) (order *wire.Order, origins []int) {
+func (ev *Evaluation) inNewSizes(moves []owed.Move) *wire.Order {
 	held := ev.replaces.Held
-	order = held.order()
-
-	for line := range order.Items {
-		origins = append(origins, line)
-	}
+	order := held.order()
 
 	for _, move := range moves {
 		if move.From == len(held.items) || held.items[move.From].IsSame(&ev.Cart.Order.Items[move.To]) {
@@ -112,11 +102,11 @@ func (ev *Evaluation) inNewSizes(moves []owed.Move) (order *wire.Order, origins 
 			order.Items[move.From] = resized
 		case len(order.Items) < coupon.OrderItemsMax:
 			order.Items[move.From] = rest
-			order.Items, origins = append(order.Items, resized), append(origins, move.From)
+			order.Items = append(order.Items, resized)
 		}
 	}
 
-	return order, origins
+	return order
 }
 
 // KeptDiscount is what a redemption gives the goods that remain after a return.

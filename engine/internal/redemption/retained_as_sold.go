@@ -119,24 +119,24 @@ func sumByAccount(all []*account, grants []redemptionGrant, lines int) map[*acco
 }
 
 // settleAsSold replaces the evaluated discounts of the sale's offers with what the customer is owed.
-func (ch changeCheckout) settleAsSold(ctx context.Context) error {
+func (ch changeCheckout) settleAsSold(ctx context.Context) (err error) {
 	ch.endSpeculation()
 
 	ev := ch.Evaluation
 	priced, accounts := ev.pricedOffers(), ev.accounts()
 	basis, change := ev.compareWithBooks()
 
-	var before []redemptionGrant
+	base := baseline{goods: change.Goods}
 
-	if change.Scope != owed.Unchanged {
-		var err error
-		if before, err = ev.priceHeld(ctx, &change.Goods); err != nil {
-			return err
-		}
+	if change.Scope == owed.Unchanged {
+		base.booked = ch.replaces.grantsOf(basis)
+	} else if base, err = ev.priceBaseline(ctx, change.Moves); err != nil {
+		return err
 	}
 
-	booked := sumByAccount(accounts, ch.replaces.grantsOf(basis), len(change.Before))
-	byTerms := sumByAccount(accounts, before, len(change.Before))
+	change.Goods = base.goods
+	booked := sumByAccount(accounts, base.booked, len(change.Before))
+	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
 
 	for _, a := range accounts {
 		part := cmp.Or(a.retained, a.picked)

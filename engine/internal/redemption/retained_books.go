@@ -61,7 +61,12 @@ func (h *Held) grantOf(share ledger.Share) owed.Grant {
 // goodsSince pairs the held units with those of the evaluated order. Another size at the same price is
 // the same unit. The last line is the unitemized amount.
 func (ev *Evaluation) goodsSince(held *Held) owed.Goods {
-	before, after, heldOrder := held.items, ev.Cart.Order.Items, held.order()
+	return ev.goodsFrom(held.items, held.order())
+}
+
+// goodsFrom is goodsSince for the items of any order.
+func (ev *Evaluation) goodsFrom(before []promo.Item, heldOrder *wire.Order) owed.Goods {
+	after := ev.Cart.Order.Items
 	goods := owed.Goods{Before: articleLines(before, heldOrder.Items), After: articleLines(after, ev.Order.Items)}
 
 	samePrice := func(from, to int) bool { return hasUnitPriceOf(&after[to], &before[from]) }

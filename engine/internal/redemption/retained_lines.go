@@ -17,7 +17,7 @@ import (
 // exchanges.
 func (ev *Evaluation) followExchanges(p *Part) {
 	if ev.replaces.isAsSold() {
-		return // only the exchanged units inherit; see inNewSizes
+		return // only the exchanged units inherit; see baseline
 	}
 
 	for i := 0; p.previous.discount != nil && i < len(ev.Cart.Order.Items); i++ {
