@@ -60,9 +60,6 @@ func (g *Goods) Added() []int64 {
 	return added
 }
 
-// AreSame reports whether no unit is added or removed.
-func (g *Goods) AreSame() bool { return Sum(g.Added())+Sum(g.Removed()) == 0 }
-
 // Carry moves an amount per line along with the units. The share of removed units is dropped.
 func (g *Goods) Carry(amounts []int64) []int64 {
 	portions := make([]Portion, len(g.Before))

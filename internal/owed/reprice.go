@@ -27,7 +27,8 @@ type Scope uint8
 const (
 	Unchanged Scope = iota // at most sizes and the arrangement of lines
 	Reduced                // goods are only removed
-	Extended               // anything else
+	Extended               // goods are only added
+	Mixed                  // anything else
 )
 
 // Reprice returns what each offer gives the changed goods, for an order that is repriced as sold.
@@ -82,8 +83,11 @@ func (c *Change) grants() []Grant {
 	c.settleItems(onItems)
 	c.settleOrder(onOrder)
 
-	if c.Scope == Reduced {
+	switch c.Scope {
+	case Reduced:
 		c.limitToBooks(grants)
+	case Extended:
+		c.raiseToBooks(grants)
 	}
 
 	return grants
@@ -229,5 +233,26 @@ func (c *Change) limitToBooks(grants []Grant) {
 
 	for i, limit := range c.lower(granted, booked, Sum(booked)+lapsedGifts) {
 		grants[i].Lines = c.lower(grants[i].Lines, c.Carry(c.Offers[i].Booked.Lines), limit)
+	}
+}
+
+// raiseToBooks keeps the total discount from falling, since the added goods could be an order of their
+// own. Otherwise, socks that are added to "three for two" would become the free item.
+func (c *Change) raiseToBooks(grants []Grant) {
+	granted, booked := make([]int64, len(grants)), make([]int64, len(grants))
+	for i, offer := range c.Offers {
+		granted[i], booked[i] = Sum(grants[i].Lines), Sum(offer.Booked.Lines)
+	}
+
+	lost := excess(booked, granted)
+
+	for i, amount := range atMost(lost, max(Sum(booked)-Sum(granted), 0), c.Coin) {
+		switch kept := c.Carry(c.Offers[i].Booked.Lines); amount {
+		case 0:
+		case lost[i]:
+			grants[i].Lines = kept
+		default:
+			grants[i].Lines = plus(grants[i].Lines, atMost(excess(kept, grants[i].Lines), amount, c.Coin))
+		}
 	}
 }

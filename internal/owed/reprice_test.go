@@ -20,7 +20,7 @@ func TestRepricePreservesWhatAReturnSettled(t *testing.T) {
 		"never below booked share": {1500, 2400, 2, 1100, 1000},
 	} {
 		t.Run(name, func(t *testing.T) {
-			change := Change{Scope: Extended}
+			change := Change{Scope: Mixed}
 			change.Before, change.After = []Line{{Count: 3, Value: 9000}}, []Line{{Count: tc.units, Value: tc.units * 3000}}
 			change.Pair(func(_, _ int) bool { return true })
 

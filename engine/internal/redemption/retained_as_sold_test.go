@@ -111,6 +111,7 @@ func TestRepricing(t *testing.T) {
 		{"second best by change", competing, "3*a@3000", "select 2*a@3000; change 3*a@3000", "0 0", "-1800 1800"},
 		{"second best by return", competing, "3*a@3000", "delete thirty; RECOMPUTE a; change; RECOMPUTE a", "0 0 -3000", "-1800 0 -2100"},
 		{"free item removed", competing, "1*b@1000 3*c@5000", "change 3*c@5000", "-5000", "-1000"},
+		{"cheaper item added", competing, "3*c@5000", "change 3*c@5000 1*b@1000; RECOMPUTE b", "5000 -1000", "1000 -1000"},
 		{"excluded offer", exclusive, "2*a@6000", "RECOMPUTE a", "-3000", "-3600"},
 		{"lapsed gift", gift, "2*a@3000", "RECOMPUTE a; change; KEEP mug", "-2200 0 -800", "-2200 0 -800"},
 		{"returned gift", gift, "2*a@3000", "KEEP mug; change 3*a@3000; RECOMPUTE a; RECOMPUTE a", "0 3000 -3000 -2200", "0 3000 -3000 -3000"},

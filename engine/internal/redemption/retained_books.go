@@ -132,28 +132,51 @@ func withUnitemized(lines []owed.Line, amount int64) []owed.Line {
 func (ev *Evaluation) compareWithBooks() (*Held, owed.Change) {
 	rep := ev.replaces
 
-	for _, held := range append([]*Held{rep.Held}, rep.Earlier...) {
-		if change := ev.changeSince(held); change.Scope == owed.Unchanged {
-			return held, change
+	current := ev.changeSince(rep.Held)
+	if current.Scope == owed.Unchanged {
+		return rep.Held, current
+	}
+
+	for _, earlier := range rep.Earlier {
+		change := ev.changeSince(earlier)
+		if change.Scope != owed.Unchanged {
+			continue
+		}
+
+		// Removing goods never raises the discount, which the equivalent return could not do.
+		if current.Scope != owed.Reduced || rep.discountOf(earlier) <= rep.discountOf(rep.Held) {
+			return earlier, change
 		}
 	}
 
-	return rep.Held, ev.changeSince(rep.Held)
+	return rep.Held, current
+}
+
+// discountOf returns the discounts on the purchased goods.
+func (rep *Replacement) discountOf(held *Held) (total int64) {
+	for _, grant := range rep.grantsOf(held) {
+		total += owed.Sum(grant.Lines)
+	}
+
+	return total
 }
 
 func (ev *Evaluation) changeSince(held *Held) owed.Change {
-	change := owed.Change{Goods: ev.goodsSince(held), Coin: ev.Cart.Order.Coin, Scope: owed.Extended}
+	change := owed.Change{Goods: ev.goodsSince(held), Coin: ev.Cart.Order.Coin, Scope: owed.Mixed}
 	increase := ev.Cart.Order.Amount - held.order().Amount.Value
 
 	addsGoods := increase > 0 || owed.Sum(change.Added()) > 0
+	removesGoods := increase < 0 || owed.Sum(change.Removed()) > 0
 	sameMetadata := bytes.Equal(domain.MetadataOr(held.Head.Metadata), domain.MetadataOr(ev.Order.Metadata))
 
 	switch {
-	case addsGoods || !sameMetadata || !ev.hasCodesOf(held):
-	case increase == 0 && change.AreSame():
-		change.Scope = owed.Unchanged
-	default:
+	case addsGoods && removesGoods, !sameMetadata, !ev.hasCodesOf(held):
+	case addsGoods:
+		change.Scope = owed.Extended
+	case removesGoods:
 		change.Scope = owed.Reduced
+	default:
+		change.Scope = owed.Unchanged
 	}
 
 	return change

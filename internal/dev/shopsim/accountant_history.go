@@ -1,6 +1,7 @@
 package shopsim
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -67,4 +68,10 @@ func (h history) campaigns() map[string]bool {
 	}
 
 	return names
+}
+
+func (b *orderBook) isErasedBy(staff *exchange) bool {
+	return staff.Kind == kindErase && slices.ContainsFunc(b.exchanges, func(x *exchange) bool {
+		return x.sequence < staff.sequence && x.sent.Customer.ID == path.Base(path.Dir(staff.Path))
+	})
 }
