@@ -95,9 +95,15 @@ func (r *saleReturn) takeBack(units []int64, rest bool) (Refund, coupon.Outcome)
 
 // priceAsPaid is the pricing of Keep.
 func (r *saleReturn) priceAsPaid() (owed.Amounts, *owed.Ledger) {
-	price := r.kept.Totals(len(r.sold.Lines))
-	if !r.returned.IsAll(&r.sold) {
-		price = r.books.Share(r.held.Totals(len(r.sold.Lines)), price)
+	held, kept := r.held.Totals(len(r.sold.Lines)), r.kept.Totals(len(r.sold.Lines))
+	if r.returned.IsAll(&r.sold) {
+		return r.books.Round(kept), nil
+	}
+
+	price := r.books.Share(held, kept)
+
+	if r.ReplacesDiscount && r.byUnit() {
+		price = r.books.Refunding(price, held.Total()-kept.Total())
 	}
 
 	return r.books.Round(price), nil

@@ -17,6 +17,9 @@ type Amounts struct {
 	Steps []int64
 }
 
+// Total returns that list price.
+func (a Amounts) Total() int64 { return Sum(a.Cash) + Sum(a.Steps) }
+
 // Books are the amounts that were paid or granted for an order, less its refunds.
 type Books struct {
 	Amounts
@@ -84,6 +87,20 @@ func (b Books) Share(held, kept Amounts) Amounts {
 	}
 
 	return share
+}
+
+// Refunding adjusts the discounts of a price so that all refunds add up to the value of the returned goods.
+func (b Books) Refunding(price Amounts, value int64) Amounts {
+	price.Steps = slices.Clone(price.Steps)
+
+	for i, kind := range b.Kinds {
+		if kind != Card {
+			missing := b.Total() - value - price.Total()
+			price.Steps[i] = max(min(price.Steps[i]+missing, b.Steps[i]), 0)
+		}
+	}
+
+	return price
 }
 
 // spread divides cash among lines. If all weights are zero, it is unitemized.

@@ -81,7 +81,8 @@ func (ev *Evaluation) goodsFrom(before []promo.Item, heldOrder *wire.Order) owed
 	goods.Pair(func(from, to int) bool { return isVariantOf(&after[to], &before[from]) && samePrice(from, to) })
 
 	goods.Moves = append(goods.Moves, owed.Move{From: len(before), To: len(after), Count: 1})
-	goods.Before, goods.After = withUnitemized(goods.Before, heldOrder.Amount.Value), withUnitemized(goods.After, ev.Cart.Order.Amount)
+	goods.Before = append(goods.Before, unitemizedLine(before, heldOrder.Amount.Value))
+	goods.After = append(goods.After, unitemizedLine(after, ev.Cart.Order.Amount))
 
 	return goods
 }
@@ -118,13 +119,13 @@ func hasUnitPriceOf(line, held *promo.Item) bool {
 	return ok && remainder != 0 && (cost == floor || cost == floor+1)
 }
 
-// withUnitemized appends the unitemized amount. It is merchandise in an order without priced lines.
-func withUnitemized(lines []owed.Line, amount int64) []owed.Line {
-	if slices.ContainsFunc(lines, func(line owed.Line) bool { return line.Value > 0 }) {
+// unitemizedLine returns the line of the unitemized amount. It is merchandise if no item has a price.
+func unitemizedLine(items []promo.Item, amount int64) owed.Line {
+	if slices.ContainsFunc(items, func(it promo.Item) bool { return ledger.CostOf(&it) > 0 }) {
 		amount = 0
 	}
 
-	return append(lines, owed.Line{Count: 1, Value: amount, Article: len(lines)})
+	return owed.Line{Count: 1, Value: amount, Article: len(items)}
 }
 
 // compareWithBooks returns the state of the order from which the change is priced, and the change without

@@ -123,7 +123,7 @@ func (ev *Evaluation) cartChange() *cartChange {
 
 	goods := ev.goodsSince(ev.replaces.Held)
 	ev.change.added = goods.Added()[:len(items)]
-	ev.change.addsAmount = goods.After[len(items)].Value > goods.Before[len(goods.Before)-1].Value
+	ev.change.addsAmount = goods.After[len(items)].Value > ev.replaces.Held.order().Amount.Value
 
 	return ev.change
 }

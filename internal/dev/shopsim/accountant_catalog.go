@@ -141,5 +141,10 @@ func (p *probe) isCappedByEnd(edit Operation, before, after *exchange) bool {
 		}
 	}
 
+	// A raised unit limit spreads the same amount over more units, which alters the later discounts.
+	if p.catalog.varyingLimits[campaign] && ended == held && running == held && held > 0 {
+		return true
+	}
+
 	return running > held && ended < running && ended <= p.book.given[campaign]
 }

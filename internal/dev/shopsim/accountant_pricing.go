@@ -100,7 +100,9 @@ func (a *Accountant) checkPreview(o *order) {
 	checkout := a.validate(o, a.shop.offers[i])
 
 	isPaused := func(o omission) bool { return o.key() == "voucher_disabled" || o.key() == "promotion_inactive" }
-	if slices.ContainsFunc(checkout.reply.Inapplicable, isPaused) {
+
+	// A paused code that would have no effect reports only that.
+	if a.catalog.ended[name] != nil || slices.ContainsFunc(checkout.reply.Inapplicable, isPaused) {
 		return // a preview shows the campaign as running
 	}
 
