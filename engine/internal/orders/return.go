@@ -201,10 +201,7 @@ func (r *ItemReturn) coin() int64 {
 
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
-	if err := r.checkCaptured(); err != nil {
-		return nil, err
-	}
-	if err := r.checkNotDissolved(); err != nil {
+	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved()); err != nil {
 		return nil, err
 	}
 	s, c := r.Sold, r.Call
@@ -237,14 +234,8 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q := &shard.Reversal{Parent: s.Parent.ID, Project: c.Caller.Project, Goods: true, Before: before}
-	q.Details = shard.AppendDetail(q.Details, shard.TagTracking, []byte(r.Req.TrackingID))
-	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, r.Req.Metadata)
-	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(r.Req.Reason))
-	if len(q.Details) > coupon.TailBytesMax {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
-	}
-	if domain.HasStrings(r.Req.Metadata) {
-		q.Details = r.Service.domain.EncryptMetadata(shard.KindReturn, q.Project, s.Parent.Customer, q.Details, coupon.TailBytesMax)
+	if q.Details, err = r.requestDetails(); err != nil {
+		return nil, err
 	}
 	cards, err := r.returnedCards(units)
 	if err != nil {
@@ -260,6 +251,21 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	}
 	r.retainUnits(q, sale, &back)
 	return q, nil
+}
+
+// requestDetails encodes the request's tracking ID, metadata and reason.
+func (r *ItemReturn) requestDetails() (details []byte, err error) {
+	details = shard.AppendDetail(details, shard.TagTracking, []byte(r.Req.TrackingID))
+	details = shard.AppendDetail(details, shard.TagMetadata, r.Req.Metadata)
+	details = shard.AppendDetail(details, shard.TagReason, []byte(r.Req.Reason))
+	if len(details) > coupon.TailBytesMax {
+		return nil, core.Field(r.Call, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
+	}
+	if domain.HasStrings(r.Req.Metadata) {
+		details = r.Service.domain.EncryptMetadata(shard.KindReturn, r.Call.Caller.Project, r.Sold.Parent.Customer, details, coupon.TailBytesMax)
+	}
+
+	return details, nil
 }
 
 // attachArchived adds the child rollbacks, with any archived records that the shard needs.

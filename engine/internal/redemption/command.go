@@ -64,6 +64,12 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 			h.Flags |= shard.FlagOrder
 		}
 	}
+	co.addCodePreconditions(&h, q)
+	return h
+}
+
+// addCodePreconditions limits the command to the time in which its codes' schedules and periods hold.
+func (co *checkout) addCodePreconditions(h *shard.Header, q *shard.Order) {
 	for _, p := range co.Evaluation.chosen {
 		if p.use.Keeps {
 			continue
@@ -80,7 +86,6 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 			h.ValidFrom, h.ValidUntil = max(h.ValidFrom, l.Within.From), min(h.ValidUntil, l.Within.Until)
 		}
 	}
-	return h
 }
 
 // commandBody returns the body of the command, in the evaluation's memory.

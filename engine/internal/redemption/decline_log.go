@@ -51,22 +51,27 @@ func (co *checkout) logDecline(op refusals.Operation, err error) {
 	if p == nil && len(co.req.Redeemables) > 0 { // declined before the code was resolved
 		n.Code = co.req.Redeemables[0].ID
 	}
-	if p != nil && e.ValidationRuleID != "" {
-		n.Rule = p.violation.rule.Ordinal
-		if e.Key == wire.KeyCustomerRulesViolated && co.Evaluation.lacksFirstOrder(p) {
-			n.Cause = wire.CauseFirstOrder
-		}
-	}
 	if p != nil {
-		n.Code, n.CodeHash = p.requested.ID, p.Ref.Query.Hash.Lo
-		if v := &p.Look.View; v.Found {
-			n.Campaign, n.Voucher, n.Cause = v.Campaign, DeclinedVoucher(v), cmp.Or(n.Cause, causeInCode(p, e.Key))
-		}
+		co.describeDeclinedCode(&n, p, e)
 	}
 	if co.req.Order != nil {
 		n.Order = co.req.Order.SourceID
 	}
 	co.Service.RefusalLog.Note(n)
+}
+
+func (co *checkout) describeDeclinedCode(n *refusals.Refusal, p *Part, e *wire.Error) {
+	if e.ValidationRuleID != "" {
+		n.Rule = p.violation.rule.Ordinal
+		if e.Key == wire.KeyCustomerRulesViolated && co.Evaluation.lacksFirstOrder(p) {
+			n.Cause = wire.CauseFirstOrder
+		}
+	}
+
+	n.Code, n.CodeHash = p.requested.ID, p.Ref.Query.Hash.Lo
+	if v := &p.Look.View; v.Found {
+		n.Campaign, n.Voucher, n.Cause = v.Campaign, DeclinedVoucher(v), cmp.Or(n.Cause, causeInCode(p, e.Key))
+	}
 }
 
 // isCashierPrompt reports whether a decline only prompts a cashier for the amount, more items or the

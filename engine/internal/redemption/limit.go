@@ -27,6 +27,23 @@ func (ld *loader) loadLimits(p *loadedCode) {
 		return
 	}
 	zone := ld.zoneOf(p.Campaign)
+	ld.addOwnLimits(p, own, zone)
+	ld.loadRuleLimits(p)
+	if p.Look.View.Referral {
+		ld.addReferralLimits(p)
+	}
+	if len(p.usages) == 0 {
+		return
+	}
+	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages[:ld.decisiveLimits(p)])
+	p.counters = append(p.counters, make([]shard.MeterView, len(p.usages)-len(p.counters))...)
+	ld.loadReservedCounters(p)
+	ld.loadReservedUnits(p)
+	ld.resolveDurations(p, zone)
+}
+
+// addOwnLimits adds the limits of a campaign or tier that apply to the request.
+func (ld *loader) addOwnLimits(p *loadedCode, own []catalog.Limit, zone *time.Location) {
 	skipsCustomer := ld.assume.AnyCustomer && !ld.assume.NewCustomer
 	for i := range own {
 		l, subject := &own[i], ""
@@ -51,18 +68,6 @@ func (ld *loader) loadLimits(p *loadedCode) {
 		}
 		ld.addLimit(p, ld.buf.limits.Make(1)[0].Bind(l, ld.countsAt(), zone), subject)
 	}
-	ld.loadRuleLimits(p)
-	if p.Look.View.Referral {
-		ld.addReferralLimits(p)
-	}
-	if len(p.usages) == 0 {
-		return
-	}
-	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages[:ld.decisiveLimits(p)])
-	p.counters = append(p.counters, make([]shard.MeterView, len(p.usages)-len(p.counters))...)
-	ld.loadReservedCounters(p)
-	ld.loadReservedUnits(p)
-	ld.resolveDurations(p, zone)
 }
 
 func (ld *loader) addLimit(p *loadedCode, l *domain.Limit, subject string) {

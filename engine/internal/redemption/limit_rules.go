@@ -45,7 +45,7 @@ func (ld *loader) addRuleLimit(p *loadedCode, l *promo.RuleLimit) int {
 		return -1
 	}
 	for i, k := range p.limits {
-		if same := *k.Limit; same.Scope == want.Scope && same.Identifier == want.Identifier && same.Period == want.Period && same.Measure == want.Measure {
+		if shareCounter(k.Limit, &want) {
 			return i
 		}
 	}
@@ -60,6 +60,10 @@ func (ld *loader) addRuleLimit(p *loadedCode, l *promo.RuleLimit) int {
 	}
 	ld.addLimit(p, domain.LimitAt(&want, ld.countsAt(), ld.zoneOf(p.Campaign)), subject)
 	return len(p.usages) - 1
+}
+
+func shareCounter(a, b *catalog.Limit) bool {
+	return a.Scope == b.Scope && a.Identifier == b.Identifier && a.Period == b.Period && a.Measure == b.Measure
 }
 
 func byCustomer(l *catalog.Limit) bool {

@@ -35,16 +35,19 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	}
 	co.endSpeculation()
 	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
-		for i := range co.Codes {
-			if v := &co.Codes[i].Look.View; active && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
-				units, err := HeldUnits(co.Group, red)
-				if err != nil {
-					return err
-				}
-				co.excludeRedemption(&co.Codes[i], red, back, units)
-				own = true
-			}
+		code := co.codeFor(red)
+		if !active || code == nil {
+			return nil
 		}
+
+		units, err := HeldUnits(co.Group, red)
+		if err != nil {
+			return err
+		}
+
+		co.excludeRedemption(code, red, back, units)
+		own = true
+
 		return nil
 	})
 	return own, domain.WireError(co.Call, err)

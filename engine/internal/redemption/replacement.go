@@ -51,7 +51,7 @@ type Replacement struct {
 func (svc *Service) LoadReplacement(c *core.Call, p *catalog.Project, order *orderstate.ShopOrder, req *wire.OrderChange) (*Replacement, error) {
 	rep := &Replacement{Request: req, Project: p, Order: order, service: svc, call: c}
 
-	if err := rep.loadActive(svc, c); err != nil {
+	if err := rep.loadActive(c); err != nil {
 		return rep, err
 	}
 
@@ -159,7 +159,7 @@ func (rep *Replacement) isPaidWithPoints() bool {
 }
 
 // loadActive loads the order's active redemptions, except rewards, whose points stay spent.
-func (rep *Replacement) loadActive(e *Service, c *core.Call) error {
+func (rep *Replacement) loadActive(c *core.Call) error {
 	for i := range rep.Order.Redemptions {
 		on := &rep.Order.Redemptions[i]
 		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, rep.Project.Ordinal)
@@ -177,34 +177,45 @@ func (rep *Replacement) loadActive(e *Service, c *core.Call) error {
 		if len(rep.previous) == 0 {
 			rep.Group = on.Group
 		}
-		for k := range s.Children {
-			one := activeRedemption{rec: s.Children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
-			if sold.RolledBackAt[k] != (domain.Moment{}) || one.boughtReward() {
-				continue
-			}
-			if rep.Group != on.Group {
-				return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
-			}
-			one.countsOrder, one.imported = one.rec.CountsOrder(), one.rec.IsPast()
-			one.remaining = sold.Remaining[k]
-			if one.units, err = HeldUnits(on.Group, &one.rec); err != nil {
-				return domain.HistoryError(c, err)
-			}
-			if one.first, one.since, err = orderstate.OriginalRedemption(on.Group, &one.rec); err != nil {
-				return domain.HistoryError(c, err)
-			}
-			if one.inPoints() {
-				one.points, one.discount = one.rec.Gift-one.rec.CreditsFor(one.rec.Applied-one.remaining), nil
-			} else if one.isCard() {
-				rep.cardsPaid += one.remaining
-			}
-			one.wasLimited = s.Steps[k].WithholdsUnits()
-			rep.previous = append(rep.previous, one)
+		if err := rep.addActive(on.Group, sold); err != nil {
+			return err
 		}
 	}
 	if rep.Group == nil {
 		return core.Declined(c, coupon.OrderRules, noActiveRedemptions)
 	}
+	return nil
+}
+
+// addActive adds the active redemptions of one request.
+func (rep *Replacement) addActive(g *core.ShardGroup, sold *orderstate.OrderRequest) (err error) {
+	s, c := sold.StoredOrder, rep.call
+
+	for k := range s.Children {
+		one := activeRedemption{rec: s.Children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
+		if sold.RolledBackAt[k] != (domain.Moment{}) || one.boughtReward() {
+			continue
+		}
+		if rep.Group != g {
+			return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
+		}
+		one.countsOrder, one.imported = one.rec.CountsOrder(), one.rec.IsPast()
+		one.remaining = sold.Remaining[k]
+		if one.units, err = HeldUnits(g, &one.rec); err != nil {
+			return domain.HistoryError(c, err)
+		}
+		if one.first, one.since, err = orderstate.OriginalRedemption(g, &one.rec); err != nil {
+			return domain.HistoryError(c, err)
+		}
+		if one.inPoints() {
+			one.points, one.discount = one.rec.Gift-one.rec.CreditsFor(one.rec.Applied-one.remaining), nil
+		} else if one.isCard() {
+			rep.cardsPaid += one.remaining
+		}
+		one.wasLimited = s.Steps[k].WithholdsUnits()
+		rep.previous = append(rep.previous, one)
+	}
+
 	return nil
 }
 

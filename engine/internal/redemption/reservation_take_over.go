@@ -18,11 +18,8 @@ import (
 
 // takeOver takes over a blocking reservation and then returns errReload.
 func (co *checkout) takeOver(ctx context.Context) error {
-	if co.session.name.IsZero() || co.readOnly || co.Evaluation.sessionLimit != nil || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
+	if !co.mayTakeOver() {
 		return nil
-	}
-	if check, _ := co.Evaluation.Declined(); check != nil && check.Outcome != coupon.LockedBySession && !co.partial {
-		return nil // declined regardless
 	}
 	for i := range co.named() {
 		p := &co.Evaluation.Parts[i]
@@ -67,4 +64,16 @@ func (co *checkout) markPaying(ctx context.Context) (err error) {
 		co.session.paying, err = co.Service.OrdersEnabled(ctx)
 	}
 	return domain.WireError(co.Call, err)
+}
+
+func (co *checkout) mayTakeOver() bool {
+	commitsSession := !co.session.name.IsZero() && !co.readOnly && co.Evaluation.sessionLimit == nil
+	if !commitsSession || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
+		return false
+	}
+
+	check, _ := co.Evaluation.Declined()
+	isDeclinedRegardless := check != nil && check.Outcome != coupon.LockedBySession && !co.partial
+
+	return !isDeclinedRegardless
 }

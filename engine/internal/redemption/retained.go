@@ -12,8 +12,8 @@ import (
 //
 //   - Only conditions on the order are checked again. If one fails, the code deducts nothing but
 //     stays used until a change removes it.
-//   - If the code is expired, disabled, deleted or out of budget, its discount cannot grow. An
-//     exchange at the same price is still free.
+//   - If the code is expired, disabled, deleted or out of budget, its discount cannot grow, except as
+//     in restore. An exchange at the same price is still free.
 //   - A gift card pays no more than before, unless the request names it and supplies any required
 //     PIN.
 
