@@ -139,18 +139,14 @@ func (ch changeCheckout) settleAsSold(ctx context.Context) (err error) {
 	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
 
 	for _, a := range accounts {
-		part := cmp.Or(a.retained, a.picked)
-		a.CanGrow = !ch.replaces.ignoresLimits
+		after := owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant)
+		change.Offers = append(change.Offers, a.offer(booked[a], byTerms[a], after))
 
-		change.Offers = append(change.Offers, owed.Offer{
-			Booked:        booked[a],
-			Before:        byTerms[a],
-			After:         owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant),
-			Peak:          part.previous.peak.onLines,
-			CombinesUnits: part.discount != nil && part.discount.CombinesUnits(),
-			ChangesTier:   a.picked != nil && a.picked.isAlternative(),
-			IsOrderLevel:  part.stage() == promo.StageOrder && (part.discount == nil || len(part.discount.Scopes) == 0),
-		})
+		// In a return, the rest of a redemption stays on the gifts that were charged only in part.
+		a.CanGrow = !ch.replaces.ignoresLimits
+		if !a.CanGrow && basis == ch.replaces.Held {
+			a.Held = min(a.Held, booked[a].Total())
+		}
 
 		// An order without a real change keeps its redemptions, and a return cannot create any.
 		if keepsRedemptions := change.Scope == owed.Unchanged && basis == ch.replaces.Held; keepsRedemptions || !a.CanGrow {
@@ -167,6 +163,22 @@ func (ch changeCheckout) settleAsSold(ctx context.Context) (err error) {
 	}
 
 	return nil
+}
+
+func (a *account) offer(booked, before, after owed.Grant) owed.Offer {
+	part := cmp.Or(a.retained, a.picked)
+	discount := cmp.Or(part.discount, new(promo.Discount))
+
+	return owed.Offer{
+		Booked: booked,
+		Before: before,
+		After:  after,
+
+		Peak:          part.previous.peak.onLines,
+		IsOrderLevel:  part.stage() == promo.StageOrder && len(discount.Scopes) == 0,
+		ChangesTier:   a.picked != nil && a.picked.isAlternative(),
+		CombinesUnits: discount.CombinesUnits(),
+	}
 }
 
 // applyGrants evaluates the order again, with each account's grant on one of its codes.
@@ -220,11 +232,13 @@ func (a *account) grantTo(p *Part, grant owed.Grant, byTerms pricedOffer) *grant
 		return granted
 	}
 
-	if grant.Total() != byTerms.Total() && held.remaining > 0 {
+	// A grant has amounts only. Where the terms do not account for it, its units follow its amount.
+	growsByTerms := grant.Total() > held.remaining && byTerms.units > held.units
+	if grant.Total() != byTerms.Total() && !growsByTerms && held.remaining > 0 {
 		granted.units = owed.Prorate(held.units, min(grant.Total(), held.peak.total), held.remaining)
 	}
 
-	if !a.CanGrow && a.Held == held.remaining {
+	if !a.CanGrow && a.Held <= held.remaining {
 		granted.units = min(granted.units, held.units)
 	}
 
