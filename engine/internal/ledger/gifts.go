@@ -260,13 +260,18 @@ func (l *Ledger) showGifts() {
 		joinsOrder := request.IsActive() && discount != nil && discount.OfGoods
 
 		if gift.Placement == Omitted && joinsOrder && gift.Cost > 0 {
-			l.show(gift, l.lineOfProduct(gift.Item))
+			l.show(gift, l.lineOf(gift))
 		}
 	}
 }
 
-func (l *Ledger) lineOfProduct(item *wire.OrderItem) int {
-	product := domain.ToItem(item)
+// lineOf returns the line to which a gift was added, or else the first of its product, or None.
+func (l *Ledger) lineOf(gift *Gift) int {
+	if own := slices.IndexFunc(l.Lines, func(line Line) bool { return line.hasPosition(gift.Position) }); own != None {
+		return own
+	}
+
+	product := domain.ToItem(gift.Item)
 
 	return slices.IndexFunc(l.Lines, func(line Line) bool {
 		other := domain.ToItem(line.Item)

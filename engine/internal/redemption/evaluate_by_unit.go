@@ -136,7 +136,10 @@ func (ev *Evaluation) alignPriorSteps() {
 
 	for i := range ev.paid.steps {
 		prior := &ev.paid.steps[i]
-		if prior.items == nil || orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items) {
+
+		// A step also lists the lines that earlier offers of its request added, which the cart lacks.
+		hasOnlyOrderedLines := orderstate.AddsNothing(&prior.Step) && len(prior.Lines) <= len(prior.items)
+		if prior.items == nil || hasOnlyOrderedLines && ev.sameLines(prior.items) {
 			continue
 		}
 

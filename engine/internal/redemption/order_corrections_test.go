@@ -43,3 +43,25 @@ func TestReturnAfterADiscountWasReplaced(t *testing.T) {
 	s.takeBack(2000, sale, "b", wire.PolicyKeep)
 	s.takeBack(6000, sale, "a", wire.PolicyKeep)
 }
+
+func TestGiftStaysOnItsLineAfterAFurtherRequest(t *testing.T) {
+	t.Parallel()
+
+	s, cart := newGiftShop(t), orderOf("o", "3*mug@800 2*mug@800")
+	sale := s.sell(4000, withCodes(s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`)), cart)
+	s.sell(3900, withCodes(s.offer(amountOffOrder(100))), cart)
+
+	for line, item := range s.order("o").Items {
+		if got, want := item.Quantity.Value, sale.Order.Items[line].Quantity.Value; got != want {
+			t.Errorf("line %d: quantity = %d, want %d", line, got, want)
+		}
+	}
+}
+
+func TestFurtherCodeSeesItemDiscountsThatFollowAGift(t *testing.T) {
+	t.Parallel()
+
+	s, cart := newGiftShop(t), orderOf("o", "1*a@4000 1*b@4000")
+	s.sell(6000, withCodes(s.offer(oneFree("mug")), s.offer(percentOffItems(50, "a"))), cart)
+	s.sell(4000, withCodes(s.offer(percentOffItems(50, "b"))), cart)
+}
