@@ -183,3 +183,17 @@ func TestReturnOfAFreeUnitLeavesThePointsOfTheAmountPaid(t *testing.T) {
 		}
 	}
 }
+
+func TestGiftEarnsNoPointsBySubtotal(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	w.club("[" + itemsRule("SUBTOTAL_AMOUNT", "subtotal_amount", `"every":100,"points":1`) + "]")
+	w.Create("POT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"pot","effect":"ADD_NEW_ITEMS"}}`)
+
+	sale := w.Redeem("POT", potAndSofa)
+	w.points(100)
+
+	w.returnOne(sale.ID, "sofa")
+	w.points(10)
+}
