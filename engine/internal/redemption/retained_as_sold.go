@@ -278,7 +278,9 @@ func (ev *Evaluation) applyGranted(p *Part) {
 // account falls back to its retained code, then to its peak, and then to what it holds.
 func narrowUnfunded(accounts []*account, isFull bool) (narrowed bool) {
 	isDeclined := func(p *Part) bool {
-		return p != nil && p.granted != nil && (p.granted.isUnfunded || isFull && p.isAlternative())
+		isCarrier := p != nil && p.granted != nil
+
+		return isCarrier && (p.granted.isUnfunded || isFull && p.isAlternative())
 	}
 
 	for _, a := range accounts {

@@ -26,7 +26,9 @@ func (co *checkout) recordTerms(ctx context.Context) error {
 	ev := co.Evaluation
 
 	storesPrice := !co.readOnly && (!co.quote || ev.storesQuote())
-	if !storesPrice || !ev.Cart.HasOrder || ev.followsQuote || !ev.hasTerms() || !ev.Applies() {
+	storesNewOrderPrice := storesPrice && ev.Cart.HasOrder && !ev.followsQuote
+
+	if !storesNewOrderPrice || !ev.hasTerms() || !ev.Applies() {
 		return nil
 	}
 
