@@ -11376,6 +11376,8 @@ components:
         currency: {type: string}
         data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'Sorted by cost, highest first. A final row without a campaign covers standalone codes and deleted campaigns.'}
         total: {$ref: '#/components/schemas/DiscountSums'}
+        row_count: {type: integer, description: 'With `limit`, the number of rows on all pages. Omitted if there are none.'}
+        has_more: {type: boolean, description: 'With `limit`, whether another page follows. Omitted on the last page.'}
         as_of: {type: string, format: date-time}
     CampaignCost:
       description: The discount cost of one campaign.

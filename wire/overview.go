@@ -9,6 +9,8 @@ const (
 	StateEnded     = "ended"
 	// StateOpen is a filter for all states except StateEnded.
 	StateOpen = "open"
+	// StateActive is a filter for StateRunning and StateScheduled.
+	StateActive = "active"
 	// StateArchived is a filter for archived campaigns, whose state is paused or ended.
 	StateArchived = "archived"
 )

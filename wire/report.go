@@ -79,6 +79,10 @@ type DiscountCosts struct {
 	Data  []CampaignCost `json:"data"`
 	Total DiscountSums   `json:"total"`
 	AsOf  Time           `json:"as_of"`
+	// RowCount is the number of rows on all pages. It and HasMore are set only if the request has a
+	// limit. Total always covers the whole project.
+	RowCount int64 `json:"row_count,omitempty"`
+	HasMore  bool  `json:"has_more,omitempty"`
 }
 
 // CampaignCost is one campaign's discount cost.
