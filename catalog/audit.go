@@ -90,7 +90,7 @@ func (b *Note) apply(x *txn) Reply {
 
 // recorded returns a record of this command, which is unpublished and may be modified.
 func (x *txn) recorded(seq uint64) *Record {
-	r, _ := x.next.journal.at(key64(seq))
+	r, _ := x.next.journal.Get(seq)
 	return r
 }
 
@@ -98,7 +98,7 @@ func (x *txn) recorded(seq uint64) *Record {
 func (x *txn) seal(before *root) {
 	for seq := before.lastSeq + 1; seq <= x.next.lastSeq; seq++ {
 		r := x.recorded(seq)
-		if d, ok := x.next.documentIDs.get(r.Object); ok && d.Kind == DocumentStaffSession {
+		if d, ok := x.next.documentIDs.Get(r.Object); ok && d.Kind == DocumentStaffSession {
 			r.Actor = d.Parent | ActorStaff // a sign-in has no actor beforehand
 		}
 		if r.By = x.next.actorName(r.Actor, before); r.Changes == nil {
@@ -109,7 +109,7 @@ func (x *txn) seal(before *root) {
 			}
 			r.Changes = changesBetween(old, now, x.version >= membersVersion)
 		}
-		last, _ := x.next.journal.at(key64(seq - 1))
+		last, _ := x.next.journal.Get(seq - 1)
 		r.Chain = r.chainHash(last)
 	}
 }
@@ -118,13 +118,13 @@ func (x *txn) seal(before *root) {
 func (r *root) actorName(actor uint32, before *root) string {
 	if actor&ActorStaff != 0 {
 		for _, state := range []*root{r, before} { // a member may have deleted their own account
-			if d, ok := state.documents.at(key32(actor &^ ActorStaff)); ok {
+			if d, ok := state.documents.Get(key32(actor &^ ActorStaff)); ok {
 				return d.Key
 			}
 		}
 		return ""
 	}
-	if k, ok := r.keys.at(key32(actor)); ok {
+	if k, ok := r.keys.Get(key32(actor)); ok {
 		if k.Name != "" {
 			return k.Name
 		}
@@ -137,17 +137,17 @@ func (r *root) actorName(actor uint32, before *root) string {
 func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 	var object any
 	recorded := true
-	if p, ok := r.projectIDs.get(id); ok {
+	if p, ok := r.projectIDs.Get(id); ok {
 		object = p
-	} else if k, ok := r.keyIDs.get(id); ok {
+	} else if k, ok := r.keyIDs.Get(id); ok {
 		object = k
-	} else if m, ok := r.campaignIDs.get(id); ok && m.Deleted == 0 {
+	} else if m, ok := r.campaignIDs.Get(id); ok && m.Deleted == 0 {
 		object = m
-	} else if rule, ok := r.ruleIDs.get(id); ok {
+	} else if rule, ok := r.ruleIDs.Get(id); ok {
 		now := *rule
 		now.Earlier = nil // already recorded as changes
 		object = &now
-	} else if d, ok := r.documentIDs.get(id); ok && d.Kind != DocumentStaffSession {
+	} else if d, ok := r.documentIDs.Get(id); ok && d.Kind != DocumentStaffSession {
 		object, recorded = d, slices.Contains(auditedDocuments[:], d.Kind)
 	} else {
 		return nil
@@ -272,5 +272,5 @@ func (v View) JournalBefore(before uint64, visit func(*Record) bool) {
 	if before == 0 || before > v.r.lastSeq {
 		before = v.r.lastSeq + 1
 	}
-	v.r.journal.descend(key64(before-1), func(_ []byte, r *Record) bool { return visit(r) })
+	v.r.journal.Descend(before-1, func(_ uint64, r *Record) bool { return visit(r) })
 }

@@ -152,10 +152,10 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	if x.project(b.Project) == nil {
 		return nil, coupon.ResourceNotFound
 	}
-	if _, taken := x.next.campaignNames.at(keyName(b.Project, b.Name)); taken {
+	if _, taken := x.next.campaignNames.Get(keyName(b.Project, b.Name)); taken {
 		return nil, coupon.DuplicateFound
 	}
-	if x.next.campaigns.size() >= CampaignsMax {
+	if x.next.campaigns.Len() >= CampaignsMax {
 		return nil, coupon.CapacityExceeded
 	}
 	for _, rule := range b.rules() {
@@ -163,7 +163,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 			return nil, coupon.ResourceNotFound
 		}
 	}
-	ordinal := uint32(x.next.campaigns.size()) + 1
+	ordinal := uint32(x.next.campaigns.Len()) + 1
 	m := b.Campaign()
 	m.ID, m.Ordinal = mint(coupon.PrefixCampaign, ordinal), ordinal
 	m.Created, m.Updated = x.next.now, x.next.now

@@ -126,7 +126,7 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 		return reject(coupon.Reevaluate)
 	}
 	if name, ok := b.Name.Get(); ok && name != old.Name {
-		if _, taken := x.next.campaignNames.at(keyName(b.Project, name)); taken {
+		if _, taken := x.next.campaignNames.Get(keyName(b.Project, name)); taken {
 			return reject(coupon.DuplicateFound)
 		}
 	}

@@ -121,10 +121,10 @@ func execute(r *root, h Header, body Body, version uint32) Reply {
 // hasActor reports whether the actor is an unrevoked key or an existing team member.
 func (r *root) hasActor(actor uint32) bool {
 	if actor&ActorStaff != 0 {
-		d, ok := r.documents.at(key32(actor &^ ActorStaff))
+		d, ok := r.documents.Get(key32(actor &^ ActorStaff))
 		return ok && d.Kind == DocumentStaff
 	}
-	k, ok := r.keys.at(key32(actor))
+	k, ok := r.keys.Get(key32(actor))
 	return ok && k.Revoked == 0
 }
 
@@ -154,21 +154,21 @@ func (x *txn) mint(prefix string) string {
 // Command lookups are restricted to one project (C6).
 
 func (x *txn) project(ordinal uint32) *Project {
-	p, _ := x.next.projects.at(key32(ordinal))
+	p, _ := x.next.projects.Get(key32(ordinal))
 	return p
 }
 
 func (x *txn) key(project, ordinal uint32) *Key {
-	k, _ := x.next.projectKeys.at(keyPair(project, ordinal))
+	k, _ := x.next.projectKeys.Get(keyPair(project, ordinal))
 	return k
 }
 
 func (x *txn) campaign(project, ordinal uint32) *Campaign {
-	m, _ := x.next.liveCampaigns.at(keyPair(project, ordinal))
+	m, _ := x.next.projectCampaigns.Get(keyPair(project, ordinal))
 	return m
 }
 
 func (x *txn) job(project, ordinal uint32) *Job {
-	j, _ := x.next.projectJobs.at(keyPair(project, ordinal))
+	j, _ := x.next.projectJobs.Get(keyPair(project, ordinal))
 	return j
 }

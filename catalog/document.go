@@ -225,7 +225,7 @@ func (b *PutDocument) apply(x *txn) Reply {
 }
 
 func (x *txn) prepareDocument(b *PutDocument) (d, old *Document, outcome coupon.Outcome) {
-	holder, taken := x.next.documentKeys.at(documentKey(b.Project, b.Kind, b.Key))
+	holder, taken := x.next.documentKeys.Get(documentKey(b.Project, b.Kind, b.Key))
 	if taken && b.Key != "" && holder.Ordinal != b.Document {
 		return nil, nil, coupon.DuplicateFound
 	}
@@ -250,10 +250,10 @@ func (x *txn) newDocument(b *PutDocument) (d, old *Document, outcome coupon.Outc
 	if b.Campaign != 0 && x.campaign(b.Project, b.Campaign) == nil {
 		return nil, nil, coupon.ResourceNotFound
 	}
-	if parent, ok := x.next.documents.at(key32(b.Parent)); b.Parent != 0 && (!ok || parent.Project != b.Project) {
+	if parent, ok := x.next.documents.Get(key32(b.Parent)); b.Parent != 0 && (!ok || parent.Project != b.Project) {
 		return nil, nil, coupon.ResourceNotFound
 	}
-	if x.next.documents.size() >= DocumentsMax || x.next.lastDocument == math.MaxUint32 {
+	if x.next.documents.Len() >= DocumentsMax || x.next.lastDocument == math.MaxUint32 {
 		return nil, nil, coupon.CapacityExceeded
 	}
 	x.next.lastDocument++
@@ -291,7 +291,7 @@ func (x *txn) recordDocument(d *Document, change string) {
 }
 
 func (x *txn) document(project uint32, kind DocumentKind, ordinal uint32) *Document {
-	d, ok := x.next.documents.at(key32(ordinal))
+	d, ok := x.next.documents.Get(key32(ordinal))
 	if !ok || d.Project != project || d.Kind != kind {
 		return nil
 	}

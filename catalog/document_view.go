@@ -6,7 +6,7 @@ const campaignBit = 1 << 31
 // documentGroup packs project and kind into the key of lists and counts.
 func documentGroup(project uint32, kind DocumentKind) uint32 { return project<<8 | uint32(kind) }
 
-func documentKey(project uint32, kind DocumentKind, key string) []byte {
+func documentKey(project uint32, kind DocumentKind, key string) string {
 	return keyName(documentGroup(project, kind), key)
 }
 
@@ -26,30 +26,30 @@ func (r *root) putDocument(old, d *Document) {
 	}
 	r.bytes += encodedSize(d)
 	group := documentGroup(d.Project, d.Kind)
-	r.documents = r.documents.put(key32(d.Ordinal), d)
-	r.documentIDs = r.documentIDs.put([]byte(d.ID), d)
-	r.documentLists = r.documentLists.put(keyPair(group, d.Ordinal), d)
+	r.documents = r.documents.Put(key32(d.Ordinal), d)
+	r.documentIDs = r.documentIDs.Put(d.ID, d)
+	r.documentLists = r.documentLists.Put(keyPair(group, d.Ordinal), d)
 	r.documentCount = tally(r.documentCount, group, 1)
 	if d.Key != "" {
-		r.documentKeys = r.documentKeys.put(documentKey(d.Project, d.Kind, d.Key), d)
+		r.documentKeys = r.documentKeys.Put(documentKey(d.Project, d.Kind, d.Key), d)
 	}
 	for _, parent := range d.parents() {
-		r.documentChildren = r.documentChildren.put(keyPair(parent, d.Ordinal), d)
+		r.documentChildren = r.documentChildren.Put(keyPair(parent, d.Ordinal), d)
 	}
 }
 
 func (r *root) unindexDocument(d *Document) {
 	r.bytes -= encodedSize(d)
 	group := documentGroup(d.Project, d.Kind)
-	r.documents = r.documents.drop(key32(d.Ordinal))
-	r.documentIDs = r.documentIDs.drop([]byte(d.ID))
-	r.documentLists = r.documentLists.drop(keyPair(group, d.Ordinal))
+	r.documents = r.documents.Delete(key32(d.Ordinal))
+	r.documentIDs = r.documentIDs.Delete(d.ID)
+	r.documentLists = r.documentLists.Delete(keyPair(group, d.Ordinal))
 	r.documentCount = tally(r.documentCount, group, -1)
 	if d.Key != "" {
-		r.documentKeys = r.documentKeys.drop(documentKey(d.Project, d.Kind, d.Key))
+		r.documentKeys = r.documentKeys.Delete(documentKey(d.Project, d.Kind, d.Key))
 	}
 	for _, parent := range d.parents() {
-		r.documentChildren = r.documentChildren.drop(keyPair(parent, d.Ordinal))
+		r.documentChildren = r.documentChildren.Delete(keyPair(parent, d.Ordinal))
 	}
 }
 
@@ -63,29 +63,32 @@ func (r *root) dropDocument(d *Document) {
 }
 
 func childrenOf(children tree[Document], parent uint32) (found []*Document) {
-	children.walkPrefix(key32(parent), func(d *Document) { found = append(found, d) })
+	for d := range inGroup(children, parent) {
+		found = append(found, d)
+	}
+
 	return found
 }
 
 // HasDocuments reports whether any project has a document.
-func (v View) HasDocuments() bool { return v.r.documents.size() > 0 }
+func (v View) HasDocuments() bool { return v.r.documents.Len() > 0 }
 
 // Document returns a document by ordinal, or nil.
 func (v View) Document(ordinal uint32) *Document {
-	d, _ := v.r.documents.at(key32(ordinal))
+	d, _ := v.r.documents.Get(key32(ordinal))
 	return d
 }
 
 // DocumentByRef finds a document of a kind by its id or its key; an id wins over a key of
 // the same text.
 func (v View) DocumentByRef(project uint32, kind DocumentKind, ref string) (*Document, bool) {
-	if d, ok := v.r.documentIDs.get(ref); ok && d.Project == project && d.Kind == kind {
+	if d, ok := v.r.documentIDs.Get(ref); ok && d.Project == project && d.Kind == kind {
 		return d, true
 	}
 	if ref == "" {
 		return nil, false
 	}
-	return v.r.documentKeys.at(documentKey(project, kind, ref))
+	return v.r.documentKeys.Get(documentKey(project, kind, ref))
 }
 
 // ListDocuments lists the documents of a kind in the order of their creation.
@@ -96,12 +99,14 @@ func (v View) ListDocuments(kind DocumentKind, q Query[Document]) Page[Document]
 
 // EachDocument calls visit for the documents of a kind in the order of their creation.
 func (v View) EachDocument(project uint32, kind DocumentKind, visit func(*Document)) {
-	v.r.documentLists.walkPrefix(key32(documentGroup(project, kind)), visit)
+	for object := range inGroup(v.r.documentLists, documentGroup(project, kind)) {
+		visit(object)
+	}
 }
 
 // CountDocuments counts the documents of a kind.
 func (v View) CountDocuments(project uint32, kind DocumentKind) int {
-	n, ok := v.r.documentCount.at(key32(documentGroup(project, kind)))
+	n, ok := v.r.documentCount.Get(key32(documentGroup(project, kind)))
 	if !ok {
 		return 0
 	}

@@ -131,13 +131,13 @@ func TestObjectBounds(t *testing.T) {
 	next := *m.c.state.Load()
 	err := next.inBulk(func() error {
 		for i := uint32(2); i < ProjectsMax; i++ {
-			next.projects = next.projects.put(key32(i), &Project{})
+			next.projects = next.projects.Put(key32(i), &Project{})
 		}
 		for i := uint32(1); i < KeysMax; i++ {
-			next.keys = next.keys.put(key32(i), &Key{})
+			next.keys = next.keys.Put(key32(i), &Key{})
 		}
 		for i := uint32(1); i < CampaignsMax; i++ {
-			next.campaigns = next.campaigns.put(key32(i), &Campaign{})
+			next.campaigns = next.campaigns.Put(key32(i), &Campaign{})
 		}
 		return nil
 	})
@@ -198,8 +198,8 @@ func TestJournalIsBoundedAndShowsItsGap(t *testing.T) {
 	if first != 4 || len(records) != 2 || records[0].Seq != 4 || records[1].Seq != 5 {
 		t.Fatalf("first %d, records %v", first, records)
 	}
-	if v.r.journal.size() != JournalMax || v.JournalLast() != JournalMax+3 {
-		t.Fatalf("%d records up to %d", v.r.journal.size(), v.JournalLast())
+	if v.r.journal.Len() != JournalMax || v.JournalLast() != JournalMax+3 {
+		t.Fatalf("%d records up to %d", v.r.journal.Len(), v.JournalLast())
 	}
 	if records, _ = v.JournalAfter(v.JournalLast()-PageMax-5, PageMax*2); len(records) != PageMax {
 		t.Fatalf("a page of %d", len(records))

@@ -19,8 +19,8 @@ func (b *FenceDone) check() error {
 
 func (b *FenceDone) apply(x *txn) Reply {
 	key := b.target()
-	if pending, ok := x.next.fences.at(key); ok && pending.Index <= b.Index {
-		x.next.fences = x.next.fences.drop(key)
+	if pending, ok := x.next.fences.Get(key); ok && pending.Index <= b.Index {
+		x.next.fences = x.next.fences.Delete(key)
 	}
 	return x.done("", b.Ordinal)
 }
@@ -29,9 +29,9 @@ func (b *FenceDone) apply(x *txn) Reply {
 // which bounds their number.
 func (x *txn) raiseFence(scope FenceScope, ordinal uint32) {
 	f := Fence{Scope: scope, Ordinal: ordinal, Index: x.next.index}
-	x.next.fences = x.next.fences.put(f.target(), &f)
+	x.next.fences = x.next.fences.Put(f.target(), &f)
 	x.reply.Fence = f
 }
 
 // target is the key of a fence among the pending raises.
-func (f Fence) target() []byte { return keyPair(uint32(f.Scope), f.Ordinal) }
+func (f Fence) target() uint64 { return keyPair(uint32(f.Scope), f.Ordinal) }

@@ -16,12 +16,12 @@ type softFence struct {
 // SoftFence returns the index of a project's soft fence, or 0. While importing is true, later changes
 // do not raise it.
 func (v View) SoftFence(project uint32) (index uint64, importing bool) {
-	fence, ok := v.r.softFences.at(key32(project))
+	fence, ok := v.r.softFences.Get(key32(project))
 	if !ok {
 		return 0, false
 	}
 
-	_, importing = v.r.activeJobs.at(key32(fence.Import))
+	_, importing = v.r.activeJobs.Get(key32(fence.Import))
 
 	return fence.Index, importing
 }
@@ -50,7 +50,7 @@ func (x *txn) raiseSoftFence(d *Document) {
 }
 
 func (r *root) putSoftFence(fence *softFence) {
-	r.softFences = r.softFences.put(key32(fence.Project), fence)
+	r.softFences = r.softFences.Put(key32(fence.Project), fence)
 }
 
 func (j *Job) writesProducts() bool {

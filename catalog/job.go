@@ -135,10 +135,10 @@ func (*JobFinish) kind() Kind   { return KindJobFinish }
 func (*CancelJob) kind() Kind   { return KindCancelJob }
 
 // scope anchors generate and import at their campaign.
-func (b *PutJob) scope() (uint32, string)      { return b.Project, b.Kind + string(key32(b.Campaign)) }
+func (b *PutJob) scope() (uint32, string)      { return b.Project, jobAnchor(b.Kind, b.Campaign) }
 func (b *JobProgress) scope() (uint32, string) { return b.Project, "" }
 func (b *JobFinish) scope() (uint32, string)   { return b.Project, "" }
-func (b *CancelJob) scope() (uint32, string)   { return b.Project, string(key32(b.Job)) }
+func (b *CancelJob) scope() (uint32, string)   { return b.Project, keyName(b.Job, "") }
 
 func (b *PutJob) check() error {
 	var c checker
@@ -292,11 +292,11 @@ func (x *txn) addJobWith(project, campaign uint32, n *NewJob, created []uint32) 
 	if n == nil {
 		return true
 	}
-	if x.next.activeJobs.size() >= JobsActiveMax {
+	if x.next.activeJobs.Len() >= JobsActiveMax {
 		return false
 	}
-	if x.next.jobs.size() >= JobsMax {
-		oldest, ok := x.next.finishedJobs.first()
+	if x.next.jobs.Len() >= JobsMax {
+		oldest, ok := x.next.finishedJobs.First()
 		if !ok {
 			return false
 		}

@@ -97,14 +97,14 @@ func TestJobLimits(t *testing.T) {
 	fillJobs(m, JobsMax-JobsActiveMax)
 	m.ok(b)
 	v := m.c.View()
-	if v.Job(2) != nil || v.Job(1) == nil || v.Job(3) == nil || v.r.jobs.size() != JobsMax {
+	if v.Job(2) != nil || v.Job(1) == nil || v.Job(3) == nil || v.r.jobs.Len() != JobsMax {
 		t.Fatal("not the oldest finished job was forgotten")
 	}
 	if page := v.ListJobs(Query[Job]{Project: 1, Limit: 1}); page.Total != JobsMax {
 		t.Fatalf("%d jobs listed", page.Total)
 	}
 	m.ok(&PutJob{Project: 1, NewJob: newJob("IMPORT")})
-	if v = m.c.View(); v.Job(3) != nil || v.Job(1) == nil || v.r.jobs.size() != JobsMax {
+	if v = m.c.View(); v.Job(3) != nil || v.Job(1) == nil || v.r.jobs.Len() != JobsMax {
 		t.Fatal("a forgotten job stands in the way of the next")
 	}
 	restored(t, m.c)

@@ -18,10 +18,10 @@ func (x *txn) record(kind string, project uint32, object string, s summary) {
 		Seq: x.next.lastSeq, Index: x.next.index, Generation: x.next.cluster.Generation, Stamp: x.next.now, Kind: kind,
 		Actor: x.header.Actor, Project: project, Object: object, Summary: mustMarshal(s),
 	}
-	x.next.journal = x.next.journal.put(key64(r.Seq), r)
-	if x.next.journal.size() > JournalMax {
-		oldest, _ := x.next.journal.first()
-		x.next.journal = x.next.journal.drop(key64(oldest.Seq))
+	x.next.journal = x.next.journal.Put(r.Seq, r)
+	if x.next.journal.Len() > JournalMax {
+		oldest, _ := x.next.journal.First()
+		x.next.journal = x.next.journal.Delete(oldest.Seq)
 	}
 }
 

@@ -161,14 +161,14 @@ func (b *CreateKey) apply(x *txn) Reply {
 	if appID == "" {
 		appID = id
 	}
-	if _, taken := x.next.appIDs.get(appID); taken {
+	if _, taken := x.next.appIDs.Get(appID); taken {
 		return reject(coupon.DuplicateFound)
 	}
-	if x.next.keys.size() >= KeysMax {
+	if x.next.keys.Len() >= KeysMax {
 		return reject(coupon.CapacityExceeded)
 	}
 	k := &Key{
-		ID: id, Ordinal: uint32(x.next.keys.size()) + 1, Project: b.Project, AppID: appID, Name: b.Name,
+		ID: id, Ordinal: uint32(x.next.keys.Len()) + 1, Project: b.Project, AppID: appID, Name: b.Name,
 		Class: b.Class, Role: b.Role, Scopes: b.Scopes, Networks: b.Networks, Token: b.Token, Expires: b.Expires, Maker: b.Maker,
 		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
@@ -218,11 +218,14 @@ func (b *RevokeKey) apply(x *txn) Reply {
 	return x.changeKey(old, &k, "key.revoked")
 }
 
-func (x *txn) hasOtherPermanentKey(k *Key) (found bool) {
-	x.next.projectKeys.walkPrefix(keyPair(k.Project, 0)[:4], func(other *Key) {
-		found = found || other.Ordinal != k.Ordinal && other.isPermanent(k.Role)
-	})
-	return found
+func (x *txn) hasOtherPermanentKey(k *Key) bool {
+	for other := range inGroup(x.next.projectKeys, k.Project) {
+		if other.Ordinal != k.Ordinal && other.isPermanent(k.Role) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // changeKey stores k and raises the project's fence, making earlier evaluations stale.

@@ -31,14 +31,12 @@ type Page[T any] struct {
 
 // ListCampaigns lists campaigns, excluding deleted ones.
 func (v View) ListCampaigns(q Query[Campaign]) Page[Campaign] {
-	return list(v.r.liveCampaigns, v.r.campaignCount, q, func(m *Campaign) (uint32, uint32) { return m.Project, m.Ordinal })
+	return list(v.r.projectCampaigns, v.r.campaignCount, q, func(m *Campaign) (uint32, uint32) { return m.Project, m.Ordinal })
 }
 
 // Campaigns iterates over a project's undeleted campaigns, oldest first.
 func (v View) Campaigns(project uint32) iter.Seq[*Campaign] {
-	return func(yield func(*Campaign) bool) {
-		v.r.liveCampaigns.ascend(keyPair(project, 0), func(_ []byte, m *Campaign) bool { return m.Project == project && yield(m) })
-	}
+	return inGroup(v.r.projectCampaigns, project)
 }
 
 // ListJobs lists retained jobs.
@@ -72,7 +70,7 @@ func list[T any](objects tree[T], counts tree[int], q Query[T], place func(*T) (
 	})
 	if q.Match == nil {
 		page.Total = 0
-		if n, ok := counts.at(key32(q.Project)); ok {
+		if n, ok := counts.Get(key32(q.Project)); ok {
 			page.Total = *n
 		}
 	}
@@ -82,7 +80,7 @@ func list[T any](objects tree[T], counts tree[int], q Query[T], place func(*T) (
 // walk visits the project's objects until visit returns false. Those behind the cursor are visited
 // only with Match, which must count them.
 func (q *Query[T]) walk(objects tree[T], place func(*T) (project, ordinal uint32), visit func(object *T, behind bool) bool) {
-	step := func(_ []byte, object *T) bool {
+	step := func(_ uint64, object *T) bool {
 		project, ordinal := place(object)
 		behind := q.After != 0 && ordinal <= q.After
 		if q.Descending {
@@ -94,12 +92,12 @@ func (q *Query[T]) walk(objects tree[T], place func(*T) (project, ordinal uint32
 	case !q.Descending && q.Match == nil && q.After == math.MaxUint32:
 		return // nothing can follow
 	case !q.Descending && q.Match == nil && q.After != 0:
-		objects.ascend(keyPair(q.Project, q.After+1), step)
+		objects.Ascend(keyPair(q.Project, q.After+1), step)
 	case !q.Descending:
-		objects.ascend(keyPair(q.Project, 0), step)
+		objects.Ascend(keyPair(q.Project, 0), step)
 	case q.Match == nil && q.After != 0:
-		objects.descend(keyPair(q.Project, q.After-1), step)
+		objects.Descend(keyPair(q.Project, q.After-1), step)
 	default:
-		objects.descend(keyPair(q.Project, math.MaxUint32), step)
+		objects.Descend(keyPair(q.Project, math.MaxUint32), step)
 	}
 }

@@ -13,7 +13,7 @@ func (v View) WithOneLog(revise func(*Document) (json.RawMessage, error)) (_ *Sn
 	next, cluster := *v.r, *v.r.cluster
 	cluster.Shards, cluster.FormerShards = 1, cluster.Shards
 	next.cluster = &cluster
-	v.r.documents.ascend(nil, func(_ []byte, d *Document) bool {
+	v.r.documents.Ascend(0, func(_ uint64, d *Document) bool {
 		revised := *d
 		if revised.Body, err = revise(d); revised.Body != nil {
 			next.putDocument(d, &revised)

@@ -135,14 +135,14 @@ func (b *CreateProject) apply(x *txn) Reply {
 	if x.next.cluster == nil {
 		return reject(coupon.ResourceNotFound)
 	}
-	if _, taken := x.next.projectNames.get(b.Name); taken {
+	if _, taken := x.next.projectNames.Get(b.Name); taken {
 		return reject(coupon.DuplicateFound)
 	}
-	if x.next.projects.size() >= ProjectsMax {
+	if x.next.projects.Len() >= ProjectsMax {
 		return reject(coupon.CapacityExceeded)
 	}
 	p := &Project{
-		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.size()) + 1, Name: b.Name,
+		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.Len()) + 1, Name: b.Name,
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
 		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards, Conflict: b.Conflict}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
@@ -160,7 +160,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 		return reject(coupon.ResourceNotFound)
 	}
 	if name, ok := b.Name.Get(); ok && name != old.Name {
-		if _, taken := x.next.projectNames.get(name); taken {
+		if _, taken := x.next.projectNames.Get(name); taken {
 			return reject(coupon.DuplicateFound)
 		}
 	}

@@ -21,24 +21,22 @@ type receipt struct {
 }
 
 // receiptKey concatenates the scope instead of hashing it, so scopes cannot collide.
-func receiptKey(project uint32, kind Kind, anchor []byte, key coupon.Hash) []byte {
+func receiptKey(project uint32, kind Kind, anchor []byte, key coupon.Hash) string {
 	be := binary.BigEndian
 	out := make([]byte, 0, 4+2+16+len(anchor))
 	out = be.AppendUint32(out, project)
 	out = be.AppendUint16(out, uint16(kind))
 	out = be.AppendUint64(out, key.Hi)
 	out = be.AppendUint64(out, key.Lo)
-	return append(out, anchor...)
+	return string(append(out, anchor...))
 }
 
-func (r *receipt) key() []byte {
+func (r *receipt) key() string {
 	return receiptKey(r.Project, r.Kind, r.Anchor, coupon.Hash{Hi: r.KeyHi, Lo: r.KeyLo})
 }
 
 // expiryKey orders receipts by expiration, then by their unique log index.
-func (r *receipt) expiryKey() []byte {
-	return binary.BigEndian.AppendUint64(key64(uint64(r.Expires)), r.Reply.Index)
-}
+func (r *receipt) expiryKey() string { return keyTime(r.Expires, r.Reply.Index) }
 
 // replay looks up the command's receipt. Fingerprints of different versions are not compared, so
 // that retries across an upgrade still replay.
@@ -47,7 +45,7 @@ func (r *root) replay(h *Header, b Body) (reply Reply, found bool) {
 		return Reply{}, false
 	}
 	project, anchor := b.scope()
-	stored, ok := r.receipts.at(receiptKey(project, b.kind(), []byte(anchor), h.Key))
+	stored, ok := r.receipts.Get(receiptKey(project, b.kind(), []byte(anchor), h.Key))
 	if !ok || r.now >= stored.Expires {
 		return Reply{}, false
 	}
@@ -71,16 +69,16 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 		return nil, false
 	}
 	var found *Campaign
-	v.r.receipts.walkPrefix(receiptKey(project, KindPutJob, []byte(jobKind), key), func(stored *receipt) {
+	for stored := range withPrefix(v.r.receipts, receiptKey(project, KindPutJob, []byte(jobKind), key)) {
 		ordinal := stored.Anchor[len(jobKind):]
 		if len(ordinal) != 4 || v.r.now >= stored.Expires {
-			return // another kind with this prefix, or expired
+			continue // another kind with this prefix, or expired
 		}
 		m := v.Campaign(binary.BigEndian.Uint32(ordinal))
 		if m != nil && (m.ID == ref || m.Name == ref) && (found == nil || m.Ordinal > found.Ordinal) {
 			found = m
 		}
-	})
+	}
 	return found, found != nil
 }
 
@@ -100,14 +98,14 @@ func (x *txn) storeReceipt(b Body) bool {
 	if minted {
 		r.Expires = x.next.now + MintedReceiptMillis
 	}
-	if old, ok := x.next.receipts.at(r.key()); ok {
+	if old, ok := x.next.receipts.Get(r.key()); ok {
 		x.next.dropReceipt(old) // expired and not swept yet
 	}
 	switch {
-	case minted && x.next.mintedExpiries.size() >= MintedReceiptsMax:
-		oldest, _ := x.next.mintedExpiries.first()
+	case minted && x.next.mintedExpiries.Len() >= MintedReceiptsMax:
+		oldest, _ := x.next.mintedExpiries.First()
 		x.next.dropReceipt(oldest)
-	case !minted && x.next.expiries.size() >= ReceiptsMax:
+	case !minted && x.next.expiries.Len() >= ReceiptsMax:
 		return false
 	}
 	x.next.putReceipt(r)
@@ -115,20 +113,20 @@ func (x *txn) storeReceipt(b Body) bool {
 }
 
 func (r *root) putReceipt(stored *receipt) {
-	r.receipts = r.receipts.put(stored.key(), stored)
+	r.receipts = r.receipts.Put(stored.key(), stored)
 	if stored.Minted {
-		r.mintedExpiries = r.mintedExpiries.put(stored.expiryKey(), stored)
+		r.mintedExpiries = r.mintedExpiries.Put(stored.expiryKey(), stored)
 	} else {
-		r.expiries = r.expiries.put(stored.expiryKey(), stored)
+		r.expiries = r.expiries.Put(stored.expiryKey(), stored)
 	}
 }
 
 func (r *root) dropReceipt(stored *receipt) {
-	r.receipts = r.receipts.drop(stored.key())
+	r.receipts = r.receipts.Delete(stored.key())
 	if stored.Minted {
-		r.mintedExpiries = r.mintedExpiries.drop(stored.expiryKey())
+		r.mintedExpiries = r.mintedExpiries.Delete(stored.expiryKey())
 	} else {
-		r.expiries = r.expiries.drop(stored.expiryKey())
+		r.expiries = r.expiries.Delete(stored.expiryKey())
 	}
 }
 
@@ -136,9 +134,9 @@ func (r *root) dropReceipt(stored *receipt) {
 // limit rejects commands.
 func (r *root) sweepReceipts() {
 	for range receiptsSweptPerCommand {
-		oldest, ok := r.expiries.first()
+		oldest, ok := r.expiries.First()
 		if !ok || r.now < oldest.Expires {
-			oldest, ok = r.mintedExpiries.first()
+			oldest, ok = r.mintedExpiries.First()
 		}
 		if !ok || r.now < oldest.Expires {
 			return
@@ -150,11 +148,11 @@ func (r *root) sweepReceipts() {
 // KeyOfJob returns the idempotency key that created a job, if it is still retained.
 func (v View) KeyOfJob(j *Job) (key coupon.Hash, ok bool) {
 	be := binary.BigEndian
-	v.r.receipts.walkPrefix(be.AppendUint16(be.AppendUint32(nil, j.Project), uint16(KindPutJob)), func(stored *receipt) {
+	for stored := range withPrefix(v.r.receipts, string(be.AppendUint16(be.AppendUint32(nil, j.Project), uint16(KindPutJob)))) {
 		if stored.Reply.Job == j.Ordinal {
 			key, ok = coupon.Hash{Hi: stored.KeyHi, Lo: stored.KeyLo}, true
 		}
-	})
+	}
 	return key, ok
 }
 
@@ -164,9 +162,14 @@ func (x *txn) freeKeyOf(b *PutJob) {
 	if undone == nil {
 		return
 	}
-	anchor := undone.Kind + string(key32(undone.Campaign))
-	stored, ok := x.next.receipts.at(receiptKey(b.Project, KindPutJob, []byte(anchor), coupon.Hash{Hi: b.FreesHi, Lo: b.FreesLo}))
+	anchor := jobAnchor(undone.Kind, undone.Campaign)
+	stored, ok := x.next.receipts.Get(receiptKey(b.Project, KindPutJob, []byte(anchor), coupon.Hash{Hi: b.FreesHi, Lo: b.FreesLo}))
 	if ok && stored.Reply.Job == undone.Ordinal {
 		x.next.dropReceipt(stored)
 	}
+}
+
+// jobAnchor scopes the key of a job to its kind and campaign.
+func jobAnchor(kind string, campaign uint32) string {
+	return string(binary.BigEndian.AppendUint32([]byte(kind), campaign))
 }

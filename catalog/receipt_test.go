@@ -117,7 +117,7 @@ func TestReceiptsExpire(t *testing.T) {
 		}
 		m.now++
 		m.wants(coupon.DuplicateFound, h, newCampaign("summer"))
-		if v := m.c.View(); v.r.receipts.size()+v.r.expiries.size()+v.r.mintedExpiries.size() != 0 {
+		if v := m.c.View(); v.r.receipts.Len()+v.r.expiries.Len()+v.r.mintedExpiries.Len() != 0 {
 			t.Fatal("an expired receipt was not swept")
 		}
 	}
@@ -138,7 +138,7 @@ func TestSweepIsBounded(t *testing.T) {
 	m.now += ReceiptMillis
 	for _, left := range []int{5, 3, 1, 0, 0} {
 		m.ok(&FenceDone{Fence{Scope: ProjectFence, Ordinal: 1, Index: 1}})
-		if got := m.c.View().r.receipts.size(); got != left {
+		if got := m.c.View().r.receipts.Len(); got != left {
 			t.Fatalf("%d receipts left, want %d", got, left)
 		}
 	}
@@ -158,8 +158,8 @@ func TestExpiredReceiptIsReplaced(t *testing.T) {
 		t.Fatalf("got %+v", r)
 	}
 	v := m.c.View()
-	if v.r.receipts.size() != 1 || v.r.expiries.size() != 1 {
-		t.Fatalf("%d receipts, %d ages", v.r.receipts.size(), v.r.expiries.size())
+	if v.r.receipts.Len() != 1 || v.r.expiries.Len() != 1 {
+		t.Fatalf("%d receipts, %d ages", v.r.receipts.Len(), v.r.expiries.Len())
 	}
 	m.wants(coupon.KeyConflict, keyed(5, 7), newCampaign("e"))
 }
@@ -202,7 +202,7 @@ func TestReceiptBounds(t *testing.T) {
 	fillReceipts(m, MintedReceiptsMax-1, true, m.now+2000)
 	minted.Key.Hi++
 	m.wants(coupon.OK, minted, newCampaign("minted too"))
-	if got := m.c.View().r.mintedExpiries.size(); got != MintedReceiptsMax {
+	if got := m.c.View().r.mintedExpiries.Len(); got != MintedReceiptsMax {
 		t.Fatalf("%d minted receipts", got)
 	}
 	m.now += 1000

@@ -41,18 +41,18 @@ type retainedPage struct {
 	Versions []byte `json:"versions"`
 }
 
-func retainedKey(kind retainedKind, bucket, number uint32) []byte {
-	return append([]byte{byte(kind)}, keyPair(bucket, number)...)
+func retainedKey(kind retainedKind, bucket, number uint32) string {
+	return string(binary.BigEndian.AppendUint64([]byte{byte(kind)}, keyPair(bucket, number)))
 }
 
 func (r *root) putRetainedPage(page *retainedPage) {
 	key := retainedKey(page.Kind, page.Bucket, page.Number)
-	if old, ok := r.retained.at(key); ok {
+	if old, ok := r.retained.Get(key); ok {
 		r.retainedBytes -= int64(len(old.Versions))
 	}
 
 	r.retainedBytes += int64(len(page.Versions))
-	r.retained = r.retained.put(key, page)
+	r.retained = r.retained.Put(key, page)
 }
 
 func (r *root) readRetainedPage(payload []byte) error {
@@ -87,7 +87,7 @@ func (x *txn) retain(kind retainedKind, ordinal uint32, content []byte) {
 
 	page := retainedPage{Kind: kind, Bucket: ordinal / ordinalsPerBucket}
 
-	x.next.retained.descend(retainedKey(kind, page.Bucket, math.MaxUint32), func(_ []byte, last *retainedPage) bool {
+	x.next.retained.Descend(retainedKey(kind, page.Bucket, math.MaxUint32), func(_ string, last *retainedPage) bool {
 		if last.Kind == kind && last.Bucket == page.Bucket {
 			page = *last
 		}
@@ -153,7 +153,7 @@ func (x *txn) retainProject(old, next *Project) {
 // supersededAfter returns the first version of an object that was superseded after an index.
 func (r *root) supersededAfter(kind retainedKind, ordinal uint32, index uint64) ([]byte, bool) {
 	for number := uint32(0); ; number++ {
-		page, ok := r.retained.at(retainedKey(kind, ordinal/ordinalsPerBucket, number))
+		page, ok := r.retained.Get(retainedKey(kind, ordinal/ordinalsPerBucket, number))
 		if !ok {
 			return nil, false
 		}

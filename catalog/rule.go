@@ -151,11 +151,11 @@ func (b *CreateRule) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
 		return reject(coupon.ResourceNotFound)
 	}
-	if x.next.rules.size() >= RulesMax {
+	if x.next.rules.Len() >= RulesMax {
 		return reject(coupon.CapacityExceeded)
 	}
 	r := &ValidationRule{
-		ID: x.mint(coupon.PrefixValidationRule), Ordinal: uint32(x.next.rules.size()) + 1, Project: b.Project,
+		ID: x.mint(coupon.PrefixValidationRule), Ordinal: uint32(x.next.rules.Len()) + 1, Project: b.Project,
 		Name: b.Name, Definition: b.Definition, Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putRule(nil, r)
@@ -205,13 +205,13 @@ func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment,
 // only one fence.
 func (x *txn) raiseForRule(r *ValidationRule) {
 	var campaigns []uint32
-	x.next.assignments.ascend(keyPair(r.Ordinal, 0), func(_ []byte, a *RuleAssignment) bool {
+	x.next.assignments.Ascend(keyPair(r.Ordinal, 0), func(_ uint64, a *RuleAssignment) bool {
 		if a.Rule == r.Ordinal {
 			campaigns = append(campaigns, a.Campaign)
 		}
 		return a.Rule == r.Ordinal && len(campaigns) < 2
 	})
-	codes, _ := x.next.documentCount.at(key32(documentGroup(r.Project, DocumentTerms)))
+	codes, _ := x.next.documentCount.Get(key32(documentGroup(r.Project, DocumentTerms)))
 	switch {
 	case codes != nil && *codes > 0: // individual codes may use the rule
 		x.raiseFence(ProjectFence, r.Project)
@@ -289,6 +289,6 @@ func (b *UnassignRule) apply(x *txn) Reply {
 }
 
 func (x *txn) rule(project, ordinal uint32) *ValidationRule {
-	r, _ := x.next.liveRules.at(keyPair(project, ordinal))
+	r, _ := x.next.projectRules.Get(keyPair(project, ordinal))
 	return r
 }

@@ -5,38 +5,38 @@ func (r *root) putRule(old, rule *ValidationRule) {
 		r.bytes -= encodedSize(old)
 	}
 	r.bytes += encodedSize(rule)
-	r.rules = r.rules.put(key32(rule.Ordinal), rule)
+	r.rules = r.rules.Put(key32(rule.Ordinal), rule)
 	if rule.Deleted != 0 {
 		if old != nil {
 			r.ruleCount = tally(r.ruleCount, rule.Project, -1)
 		}
-		r.ruleIDs = r.ruleIDs.drop([]byte(rule.ID))
-		r.liveRules = r.liveRules.drop(keyPair(rule.Project, rule.Ordinal))
+		r.ruleIDs = r.ruleIDs.Delete(rule.ID)
+		r.projectRules = r.projectRules.Delete(keyPair(rule.Project, rule.Ordinal))
 		return
 	}
 	if old == nil {
 		r.ruleCount = tally(r.ruleCount, rule.Project, 1)
 	}
-	r.ruleIDs = r.ruleIDs.put([]byte(rule.ID), rule)
-	r.liveRules = r.liveRules.put(keyPair(rule.Project, rule.Ordinal), rule)
+	r.ruleIDs = r.ruleIDs.Put(rule.ID, rule)
+	r.projectRules = r.projectRules.Put(keyPair(rule.Project, rule.Ordinal), rule)
 }
 
 // putAssignments updates the index from rules to campaigns.
 func (r *root) putAssignments(old, m *Campaign) {
 	if old != nil {
 		for i := range old.Rules {
-			r.assignments = r.assignments.drop(keyPair(old.Rules[i].Rule, old.Ordinal))
+			r.assignments = r.assignments.Delete(keyPair(old.Rules[i].Rule, old.Ordinal))
 			r.assignmentCount = tally(r.assignmentCount, old.Rules[i].Rule, -1)
 		}
 	}
 	for i := range m.Rules {
-		r.assignments = r.assignments.put(keyPair(m.Rules[i].Rule, m.Ordinal), &m.Rules[i])
+		r.assignments = r.assignments.Put(keyPair(m.Rules[i].Rule, m.Ordinal), &m.Rules[i])
 		r.assignmentCount = tally(r.assignmentCount, m.Rules[i].Rule, 1)
 	}
 }
 
 func (r *root) assignmentsOf(rule uint32) int {
-	if n, ok := r.assignmentCount.at(key32(rule)); ok {
+	if n, ok := r.assignmentCount.Get(key32(rule)); ok {
 		return *n
 	}
 	return 0
@@ -44,13 +44,13 @@ func (r *root) assignmentsOf(rule uint32) int {
 
 // ValidationRule returns a rule or tombstone by ordinal, or nil. It is on the redemption hot path.
 func (v View) ValidationRule(ordinal uint32) *ValidationRule {
-	r, _ := v.r.rules.at(key32(ordinal))
+	r, _ := v.r.rules.Get(key32(ordinal))
 	return r
 }
 
 // ValidationRuleByID finds an undeleted rule by public ID.
 func (v View) ValidationRuleByID(project uint32, id string) (*ValidationRule, bool) {
-	r, ok := v.r.ruleIDs.get(id)
+	r, ok := v.r.ruleIDs.Get(id)
 	if !ok || r.Project != project {
 		return nil, false
 	}
@@ -59,22 +59,26 @@ func (v View) ValidationRuleByID(project uint32, id string) (*ValidationRule, bo
 
 // ListValidationRules lists undeleted rules.
 func (v View) ListValidationRules(q Query[ValidationRule]) Page[ValidationRule] {
-	return list(v.r.liveRules, v.r.ruleCount, q, func(r *ValidationRule) (uint32, uint32) { return r.Project, r.Ordinal })
+	return list(v.r.projectRules, v.r.ruleCount, q, func(r *ValidationRule) (uint32, uint32) { return r.Project, r.Ordinal })
 }
 
 // EachValidationRule visits a project's undeleted rules in creation order.
 func (v View) EachValidationRule(project uint32, visit func(*ValidationRule)) {
-	v.r.liveRules.walkPrefix(key32(project), visit)
+	for object := range inGroup(v.r.projectRules, project) {
+		visit(object)
+	}
 }
 
 // EachAssignment visits a rule's assignments in campaign order.
 func (v View) EachAssignment(rule uint32, visit func(*RuleAssignment)) {
-	v.r.assignments.walkPrefix(key32(rule), visit)
+	for object := range inGroup(v.r.assignments, rule) {
+		visit(object)
+	}
 }
 
 // Assignment finds an assignment of a rule by its public id.
 func (v View) Assignment(rule uint32, id string) (found *RuleAssignment, ok bool) {
-	v.r.assignments.ascend(keyPair(rule, 0), func(_ []byte, a *RuleAssignment) bool {
+	v.r.assignments.Ascend(keyPair(rule, 0), func(_ uint64, a *RuleAssignment) bool {
 		if a.Rule == rule && a.ID == id {
 			found = a
 		}

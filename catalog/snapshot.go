@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"bufio"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -9,6 +10,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/btree"
 )
 
 // A snapshot is a magic string, a version and a sequence of frames: kind u8, length u32
@@ -88,11 +90,14 @@ func (f *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	return out.written, out.err
 }
 
-func writeTable[V any](out *frameWriter, kind byte, t tree[V]) {
-	t.ascend(nil, func(_ []byte, value *V) bool {
+func writeTable[K cmp.Ordered, V any](out *frameWriter, kind byte, t btree.Map[K, V]) {
+	for value := range t.Values() {
+		if out.err != nil {
+			return
+		}
+
 		out.frame(kind, value)
-		return out.err == nil
-	})
+	}
 }
 
 // frameWriter keeps the first error and does nothing after it.
@@ -230,7 +235,7 @@ func (r *root) readObject(kind byte, payload []byte) error {
 	case frameJob:
 		return readInto(payload, func(j *Job) { r.putJob(nil, j) })
 	case frameFence:
-		return readInto(payload, func(f *Fence) { r.fences = r.fences.put(f.target(), f) })
+		return readInto(payload, func(f *Fence) { r.fences = r.fences.Put(f.target(), f) })
 	case frameSoftFence:
 		return readInto(payload, r.putSoftFence)
 	case frameRetained:
@@ -238,7 +243,7 @@ func (r *root) readObject(kind byte, payload []byte) error {
 	case frameReceipt:
 		return readInto(payload, r.putReceipt)
 	case frameRecord:
-		return readInto(payload, func(rec *Record) { r.journal = r.journal.put(key64(rec.Seq), rec) })
+		return readInto(payload, func(rec *Record) { r.journal = r.journal.Put(rec.Seq, rec) })
 	case frameDocument:
 		return readInto(payload, func(d *Document) { r.putDocument(nil, d) })
 	case frameRule:

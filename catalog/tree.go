@@ -2,120 +2,55 @@ package catalog
 
 import (
 	"encoding/binary"
+	"iter"
+	"strings"
 
-	iradix "github.com/hashicorp/go-immutable-radix"
+	"github.com/scrip-engine/scrip/internal/btree"
 )
 
-// tree is a persistent ordered map. Views and snapshots are therefore a single pointer, and
+// The tables are persistent ordered maps. Views and snapshots are therefore a single pointer, and
 // iteration is deterministic.
-type tree[V any] struct {
-	t *iradix.Tree
-	// bulk mutates in place during Restore. Only point operations work while it is set.
-	bulk *iradix.Txn
-}
+type (
+	tree[V any]     = btree.Map[uint64, V]
+	nameTree[V any] = btree.Map[string, V]
+)
 
-func (t *tree[V]) init() { t.t = iradix.New() }
+func key32(n uint32) uint64 { return uint64(n) }
 
-func (t *tree[V]) beginBulk() { t.bulk = t.t.Txn() }
-
-func (t *tree[V]) endBulk() { t.t, t.bulk = t.bulk.CommitOnly(), nil }
-
-func (t tree[V]) size() int { return t.t.Len() }
-
-// get looks up a key given as a string.
-func (t tree[V]) get(key string) (*V, bool) { return t.at([]byte(key)) }
-
-// at looks up key without allocating or retaining it.
-func (t tree[V]) at(key []byte) (*V, bool) {
-	var found any
-	var ok bool
-	if t.bulk != nil {
-		found, ok = t.bulk.Get(key)
-	} else {
-		found, ok = t.t.Get(key)
-	}
-	if !ok {
-		return nil, false
-	}
-	return found.(*V), true
-}
-
-// put takes ownership of key.
-func (t tree[V]) put(key []byte, value *V) tree[V] {
-	if t.bulk != nil {
-		t.bulk.Insert(key, value)
-		return t
-	}
-	next, _, _ := t.t.Insert(key, value)
-	return tree[V]{t: next}
-}
-
-func (t tree[V]) drop(key []byte) tree[V] {
-	if t.bulk != nil {
-		t.bulk.Delete(key)
-		return t
-	}
-	next, _, _ := t.t.Delete(key)
-	return tree[V]{t: next}
-}
-
-// first returns the entry with the smallest key.
-func (t tree[V]) first() (*V, bool) {
-	_, found, ok := t.t.Root().Minimum()
-	if !ok {
-		return nil, false
-	}
-	return found.(*V), true
-}
-
-// ascend calls visit for every entry with key ≥ from in ascending order, until visit
-// returns false. All keys of a tree that is walked from the middle have one length.
-func (t tree[V]) ascend(from []byte, visit func(key []byte, value *V) bool) {
-	it := t.t.Root().Iterator()
-	if len(from) > 0 {
-		it.SeekLowerBound(from)
-	}
-	for key, value, ok := it.Next(); ok; key, value, ok = it.Next() {
-		if !visit(key, value.(*V)) {
-			return
-		}
-	}
-}
-
-// walkPrefix calls visit for every entry whose key begins with prefix, in order.
-func (t tree[V]) walkPrefix(prefix []byte, visit func(value *V)) {
-	it := t.t.Root().Iterator()
-	it.SeekPrefix(prefix)
-	for _, value, ok := it.Next(); ok; _, value, ok = it.Next() {
-		visit(value.(*V))
-	}
-}
-
-// descend visits keys ≤ from in descending order.
-func (t tree[V]) descend(from []byte, visit func(key []byte, value *V) bool) {
-	it := t.t.Root().ReverseIterator()
-	it.SeekReverseLowerBound(from)
-	for key, value, ok := it.Previous(); ok; key, value, ok = it.Previous() {
-		if !visit(key, value.(*V)) {
-			return
-		}
-	}
-}
-
-// Keys are big endian, so that their byte order is their number's order.
-
-func key32(n uint32) []byte { return binary.BigEndian.AppendUint32(make([]byte, 0, 4), n) }
-
-func key64(n uint64) []byte { return binary.BigEndian.AppendUint64(make([]byte, 0, 8), n) }
-
-func keyPair(a, b uint32) []byte {
-	key := binary.BigEndian.AppendUint32(make([]byte, 0, 8), a)
-	return binary.BigEndian.AppendUint32(key, b)
-}
+// keyPair orders by group, such as a project, and then by ordinal.
+func keyPair(group, ordinal uint32) uint64 { return uint64(group)<<32 | uint64(ordinal) }
 
 // keyName is a project and a name in it. The fixed-length prefix comes first, so
 // no name of one project can equal one of another.
-func keyName(project uint32, name string) []byte {
-	key := binary.BigEndian.AppendUint32(make([]byte, 0, 4+len(name)), project)
-	return append(key, name...)
+func keyName(project uint32, name string) string {
+	var prefix [4]byte
+
+	binary.BigEndian.PutUint32(prefix[:], project)
+
+	return string(prefix[:]) + name
+}
+
+// keyTime orders by time, and then by a number that makes the key unique.
+func keyTime(at int64, number uint64) string {
+	key := binary.BigEndian.AppendUint64(make([]byte, 0, 16), uint64(at))
+
+	return string(binary.BigEndian.AppendUint64(key, number))
+}
+
+// inGroup iterates over one group of a tree whose keys come from keyPair.
+func inGroup[V any](t tree[V], group uint32) iter.Seq[*V] {
+	return func(yield func(*V) bool) {
+		t.Ascend(keyPair(group, 0), func(key uint64, value *V) bool {
+			return uint32(key>>32) == group && yield(value)
+		})
+	}
+}
+
+// withPrefix iterates over the entries whose keys begin with prefix.
+func withPrefix[V any](t nameTree[V], prefix string) iter.Seq[*V] {
+	return func(yield func(*V) bool) {
+		t.Ascend(prefix, func(key string, value *V) bool {
+			return strings.HasPrefix(key, prefix) && yield(value)
+		})
+	}
 }

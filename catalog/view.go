@@ -1,6 +1,9 @@
 package catalog
 
-import "math"
+import (
+	"math"
+	"unsafe"
+)
 
 // View is an immutable state of the catalog at one index (P7). It costs one atomic load and is safe
 // for concurrent use. Take a new one for each request, and do not modify the objects it returns.
@@ -24,23 +27,23 @@ func (v View) Cluster() *Cluster { return v.r.cluster }
 
 // Project returns a project by ordinal, or nil.
 func (v View) Project(ordinal uint32) *Project {
-	p, _ := v.r.projects.at(key32(ordinal))
+	p, _ := v.r.projects.Get(key32(ordinal))
 	return p
 }
 
 // ProjectByRef finds a project by name or id; a name wins over an id of the same
 // text.
 func (v View) ProjectByRef(ref string) (*Project, bool) {
-	if p, ok := v.r.projectNames.get(ref); ok {
+	if p, ok := v.r.projectNames.Get(ref); ok {
 		return p, true
 	}
-	return v.r.projectIDs.get(ref)
+	return v.r.projectIDs.Get(ref)
 }
 
 // Projects lists projects by ordinal.
 func (v View) Projects() []*Project {
-	out := make([]*Project, 0, v.r.projects.size())
-	v.r.projects.ascend(nil, func(_ []byte, p *Project) bool {
+	out := make([]*Project, 0, v.r.projects.Len())
+	v.r.projects.Ascend(0, func(_ uint64, p *Project) bool {
 		out = append(out, p)
 		return true
 	})
@@ -49,21 +52,23 @@ func (v View) Projects() []*Project {
 
 // Key returns a key by ordinal, also a revoked one, or nil.
 func (v View) Key(ordinal uint32) *Key {
-	k, _ := v.r.keys.at(key32(ordinal))
+	k, _ := v.r.keys.Get(key32(ordinal))
 	return k
 }
 
 // KeyByAppID finds a key, even if revoked; use Key.Accepts to authenticate. It does not allocate or
 // retain appID.
-func (v View) KeyByAppID(appID []byte) (*Key, bool) { return v.r.appIDs.at(appID) }
+func (v View) KeyByAppID(appID []byte) (*Key, bool) {
+	return v.r.appIDs.Get(unsafe.String(unsafe.SliceData(appID), len(appID)))
+}
 
 // KeyByID finds a key, revoked or not, by its public id.
-func (v View) KeyByID(id string) (*Key, bool) { return v.r.keyIDs.get(id) }
+func (v View) KeyByID(id string) (*Key, bool) { return v.r.keyIDs.Get(id) }
 
 // Keys lists the keys of a project by ordinal, revoked ones too.
 func (v View) Keys(project uint32) []*Key {
 	var out []*Key
-	v.r.projectKeys.ascend(keyPair(project, 0), func(_ []byte, k *Key) bool {
+	v.r.projectKeys.Ascend(keyPair(project, 0), func(_ uint64, k *Key) bool {
 		if k.Project == project {
 			out = append(out, k)
 		}
@@ -75,13 +80,13 @@ func (v View) Keys(project uint32) []*Key {
 // Campaign returns a campaign by ordinal, or nil. It finds tombstones too, for
 // redemptions that refer to them: check Deleted.
 func (v View) Campaign(ordinal uint32) *Campaign {
-	m, _ := v.r.campaigns.at(key32(ordinal))
+	m, _ := v.r.campaigns.Get(key32(ordinal))
 	return m
 }
 
 // CampaignByRef finds an undeleted campaign by name or, failing that, by ID.
 func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
-	if m, ok := v.r.campaignNames.at(keyName(project, ref)); ok {
+	if m, ok := v.r.campaignNames.Get(keyName(project, ref)); ok {
 		return m, true
 	}
 	m, ok := v.CampaignByID(project, ref)
@@ -93,7 +98,7 @@ func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 
 // CampaignByID finds a campaign, which may be deleted.
 func (v View) CampaignByID(project uint32, id string) (*Campaign, bool) {
-	m, ok := v.r.campaignIDs.get(id)
+	m, ok := v.r.campaignIDs.Get(id)
 	if !ok || m.Project != project {
 		return nil, false
 	}
@@ -102,13 +107,13 @@ func (v View) CampaignByID(project uint32, id string) (*Campaign, bool) {
 
 // Job returns a job by ordinal, or nil if it is unknown or evicted.
 func (v View) Job(ordinal uint32) *Job {
-	j, _ := v.r.jobs.at(key32(ordinal))
+	j, _ := v.r.jobs.Get(key32(ordinal))
 	return j
 }
 
 // JobByID finds a job of a project by its public id.
 func (v View) JobByID(project uint32, id string) (*Job, bool) {
-	j, ok := v.r.jobIDs.get(id)
+	j, ok := v.r.jobIDs.Get(id)
 	if !ok || j.Project != project {
 		return nil, false
 	}
@@ -117,8 +122,8 @@ func (v View) JobByID(project uint32, id string) (*Job, bool) {
 
 // ActiveJobs returns the unfinished jobs of all projects, oldest first: at most JobsActiveMax.
 func (v View) ActiveJobs() []*Job {
-	out := make([]*Job, 0, v.r.activeJobs.size())
-	v.r.activeJobs.ascend(nil, func(_ []byte, j *Job) bool {
+	out := make([]*Job, 0, v.r.activeJobs.Len())
+	v.r.activeJobs.Ascend(0, func(_ uint64, j *Job) bool {
 		out = append(out, j)
 		return true
 	})
@@ -127,7 +132,7 @@ func (v View) ActiveJobs() []*Job {
 
 // FinishedJobs lists the newest finished jobs of a kind, of all projects, newest first.
 func (v View) FinishedJobs(kind string, limit int) (out []*Job) {
-	v.r.finishedJobs.descend(key32(math.MaxUint32), func(_ []byte, j *Job) bool {
+	v.r.finishedJobs.Descend(key32(math.MaxUint32), func(_ uint64, j *Job) bool {
 		if j.Kind == kind {
 			out = append(out, j)
 		}
@@ -139,8 +144,8 @@ func (v View) FinishedJobs(kind string, limit int) (out []*Job) {
 // PendingFences returns the fences that the catalog leader must still raise, projects first, then
 // by ordinal.
 func (v View) PendingFences() []Fence {
-	out := make([]Fence, 0, v.r.fences.size())
-	v.r.fences.ascend(nil, func(_ []byte, f *Fence) bool {
+	out := make([]Fence, 0, v.r.fences.Len())
+	v.r.fences.Ascend(0, func(_ uint64, f *Fence) bool {
 		out = append(out, *f)
 		return true
 	})
@@ -149,10 +154,10 @@ func (v View) PendingFences() []Fence {
 
 // FenceOwed returns the pending fence of a project or campaign.
 func (v View) FenceOwed(scope FenceScope, ordinal uint32) (Fence, bool) {
-	if v.r.fences.size() == 0 {
+	if v.r.fences.Len() == 0 {
 		return Fence{}, false
 	}
-	f, ok := v.r.fences.at(Fence{Scope: scope, Ordinal: ordinal}.target())
+	f, ok := v.r.fences.Get(Fence{Scope: scope, Ordinal: ordinal}.target())
 	if !ok {
 		return Fence{}, false
 	}
@@ -169,7 +174,7 @@ func (v View) FencePending(f Fence) bool {
 // above after, in order. first is the oldest sequence still kept: when it is
 // above after+1, the records between were dropped and the reader has a gap (C8).
 func (v View) JournalAfter(after uint64, limit int) (records []*Record, first uint64) {
-	oldest, ok := v.r.journal.first()
+	oldest, ok := v.r.journal.First()
 	if !ok {
 		return nil, v.r.lastSeq + 1
 	}
@@ -177,7 +182,7 @@ func (v View) JournalAfter(after uint64, limit int) (records []*Record, first ui
 	if after >= v.r.lastSeq || limit <= 0 {
 		return nil, oldest.Seq
 	}
-	v.r.journal.ascend(key64(after+1), func(_ []byte, r *Record) bool {
+	v.r.journal.Ascend(after+1, func(_ uint64, r *Record) bool {
 		records = append(records, r)
 		return len(records) < limit
 	})

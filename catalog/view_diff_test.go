@@ -14,7 +14,7 @@ func TestChangedDocumentsEqualsComparison(t *testing.T) {
 	views := []View{{}}
 
 	tierIn := func(v View, ordinal uint32) *Document {
-		d, _ := v.orEmpty().documentLists.at(keyPair(documentGroup(1, DocumentTier), ordinal))
+		d, _ := v.orEmpty().documentLists.Get(keyPair(documentGroup(1, DocumentTier), ordinal))
 		return d
 	}
 
