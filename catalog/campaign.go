@@ -141,9 +141,7 @@ func (b *CreateCampaign) apply(x *txn) Reply {
 	if outcome != coupon.OK {
 		return reject(outcome)
 	}
-	if !x.addJob(b.Project, m.Ordinal, b.Job) {
-		return reject(coupon.CapacityExceeded)
-	}
+	x.addJob(b.Project, m.Ordinal, b.Job)
 	return x.doneIfFits(m.ID, m.Ordinal)
 }
 
@@ -154,9 +152,6 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	}
 	if _, taken := x.next.campaignNames.Get(keyName(b.Project, b.Name)); taken {
 		return nil, coupon.DuplicateFound
-	}
-	if x.next.campaigns.Len() >= CampaignsMax {
-		return nil, coupon.CapacityExceeded
 	}
 	for _, rule := range b.rules() {
 		if x.rule(b.Project, rule) == nil {
@@ -243,8 +238,6 @@ func (b *DeleteCampaign) apply(x *txn) Reply {
 	}
 	x.raiseFence(CampaignFence, m.Ordinal)
 	x.record("campaign.deleted", m.Project, m.ID, summary{Name: m.Name})
-	if !x.addJob(b.Project, m.Ordinal, b.Job) {
-		return reject(coupon.CapacityExceeded)
-	}
+	x.addJob(b.Project, m.Ordinal, b.Job)
 	return x.done(m.ID, m.Ordinal)
 }

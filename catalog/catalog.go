@@ -35,6 +35,8 @@ type Reply struct {
 	Job   uint32 `json:"job,omitempty"`
 	// Fence, if nonzero, must be raised on all shards before acknowledging, even for a replay.
 	Fence Fence `json:"fence,omitzero"`
+	// Exceeded is the quota that caused CapacityExceeded, if any. Its usage includes the command.
+	Exceeded QuotaUsage `json:"-"`
 }
 
 func reject(outcome coupon.Outcome) Reply { return Reply{Outcome: outcome} }
@@ -55,7 +57,8 @@ func (c *Catalog) Apply(index uint64, stamp int64, version uint32, commands [][]
 		return fmt.Errorf("%w: %d commands in entry %d, at most one", ErrUnreadable, len(commands), index)
 	}
 	next := *before
-	next.index, next.now = index, max(before.now, stamp)
+	next.index = index
+	next.advanceTo(stamp)
 	if len(commands) == 1 {
 		h, body, err := Decode(commands[0])
 		if err != nil {
@@ -78,6 +81,7 @@ func (c *Catalog) TurnBack(index uint64, stamp int64) error {
 	}
 	next := *before
 	next.index, next.now = index, min(before.now, stamp)
+	next.classifyAll()
 	c.state.Store(&next)
 	return nil
 }
@@ -88,6 +92,7 @@ type txn struct {
 	header  Header
 	version uint32 // active log version
 	reply   Reply  // filled incrementally
+	adds    bool   // the command is subject to the quotas on objects and bytes
 }
 
 // execute checks the receipt, deadline and actor, then applies the command. A rejection changes
@@ -108,8 +113,9 @@ func execute(r *root, h Header, body Body, version uint32) Reply {
 	if reply.Outcome != coupon.OK {
 		return reply
 	}
-	if !x.storeReceipt(body) {
-		return reject(coupon.CapacityExceeded)
+	x.storeReceipt(body)
+	if rejection, exceeded := x.checkQuotas(r, body); exceeded {
+		return rejection
 	}
 	if version >= auditVersion {
 		x.seal(r)
@@ -138,13 +144,12 @@ func (x *txn) done(id string, ordinal uint32) Reply {
 // doneIfFits is txn.done for commands that grow the state. Disabling, revoking, deleting and
 // finishing must work even when it is full.
 func (x *txn) doneIfFits(id string, ordinal uint32) Reply {
-	if x.full() {
-		return reject(coupon.CapacityExceeded)
-	}
+	x.adds = true
+
 	return x.done(id, ordinal)
 }
 
-func (x *txn) full() bool { return x.next.bytes > StateBytesMax }
+func (x *txn) full() bool { return x.next.limitedBytes(x.version) > StateBytesMax }
 
 // mint returns the public ID of the object that this command creates.
 func (x *txn) mint(prefix string) string {

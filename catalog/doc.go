@@ -1,4 +1,4 @@
-// Package catalog holds the small, slowly changing state replicated to every node: cluster
+// Package catalog holds the slowly changing state replicated to every node: cluster
 // identity, projects, API keys, campaigns, validation rules, jobs, pending fences and the audit
 // journal.
 //
@@ -28,6 +28,7 @@
 //     of evicting early. Undoing a job releases its key.
 //   - C10 A change that redemptions must observe atomically adds a pending fence, which remains
 //     until FenceDone (P7). Disabling, revoking, deleting and finishing never fail on the state
-//     size limit, but may on the receipt limit (C9). Other changes that redemptions read raise
+//     size limit, and have reserved receipts (C9). Other changes that redemptions read raise
 //     the project's soft fence; see View.SoftFence.
+//   - C11 What is live, and the usage of each Quota, depend only on the objects and the time.
 package catalog

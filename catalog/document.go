@@ -253,7 +253,7 @@ func (x *txn) newDocument(b *PutDocument) (d, old *Document, outcome coupon.Outc
 	if parent, ok := x.next.documents.Get(key32(b.Parent)); b.Parent != 0 && (!ok || parent.Project != b.Project) {
 		return nil, nil, coupon.ResourceNotFound
 	}
-	if x.next.documents.Len() >= DocumentsMax || x.next.lastDocument == math.MaxUint32 {
+	if x.next.lastDocument == math.MaxUint32 {
 		return nil, nil, coupon.CapacityExceeded
 	}
 	x.next.lastDocument++

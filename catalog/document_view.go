@@ -24,7 +24,16 @@ func (r *root) putDocument(old, d *Document) {
 	if old != nil {
 		r.unindexDocument(old)
 	}
-	r.bytes += encodedSize(d)
+	r.indexDocument(d)
+	r.classifyOwner(d)
+}
+
+func (r *root) indexDocument(d *Document) {
+	r.countDocument(d, added)
+	if rule, ok := r.ruleOfTerms(d); ok {
+		r.ruleTerms = r.ruleTerms.Put(keyPair(rule.Ordinal, d.Ordinal), d)
+	}
+
 	group := documentGroup(d.Project, d.Kind)
 	r.documents = r.documents.Put(key32(d.Ordinal), d)
 	r.documentIDs = r.documentIDs.Put(d.ID, d)
@@ -39,7 +48,12 @@ func (r *root) putDocument(old, d *Document) {
 }
 
 func (r *root) unindexDocument(d *Document) {
-	r.bytes -= encodedSize(d)
+	r.countDocument(d, removed)
+	r.setTierLive(d, false)
+	if rule, ok := r.ruleOfTerms(d); ok {
+		r.ruleTerms = r.ruleTerms.Delete(keyPair(rule.Ordinal, d.Ordinal))
+	}
+
 	group := documentGroup(d.Project, d.Kind)
 	r.documents = r.documents.Delete(key32(d.Ordinal))
 	r.documentIDs = r.documentIDs.Delete(d.ID)
@@ -60,6 +74,7 @@ func (r *root) dropDocument(d *Document) {
 	for _, child := range childrenOf(r.documentChildren, d.Ordinal) {
 		r.dropDocument(child)
 	}
+	r.classifyOwner(d)
 }
 
 func childrenOf(children tree[Document], parent uint32) (found []*Document) {
@@ -106,11 +121,7 @@ func (v View) EachDocument(project uint32, kind DocumentKind, visit func(*Docume
 
 // CountDocuments counts the documents of a kind.
 func (v View) CountDocuments(project uint32, kind DocumentKind) int {
-	n, ok := v.r.documentCount.Get(key32(documentGroup(project, kind)))
-	if !ok {
-		return 0
-	}
-	return *n
+	return countOf(v.r.documentCount, documentGroup(project, kind))
 }
 
 // DocumentsOfParent returns a document's children in creation order.

@@ -213,9 +213,7 @@ func (b *PutJob) apply(x *txn) Reply {
 		}
 		created = append(created, m.Ordinal)
 	}
-	if !x.addJobWith(b.Project, b.Campaign, &b.NewJob, created) {
-		return reject(coupon.CapacityExceeded)
-	}
+	x.addJobWith(b.Project, b.Campaign, &b.NewJob, created)
 	x.freeKeyOf(b)
 	return x.doneIfFits(x.reply.JobID, x.reply.Job)
 }
@@ -281,25 +279,17 @@ func (j *Job) count(total, created, failed int64) {
 	j.Failed = max(j.Failed, failed)
 }
 
-// addJob enqueues n, if non-nil, evicting the oldest finished job when necessary. It returns false
-// at capacity.
-func (x *txn) addJob(project, campaign uint32, n *NewJob) bool {
-	return x.addJobWith(project, campaign, n, nil)
+// addJob enqueues n, if non-nil, evicting the oldest finished job when necessary.
+func (x *txn) addJob(project, campaign uint32, n *NewJob) {
+	x.addJobWith(project, campaign, n, nil)
 }
 
 // addJobWith is addJob for a job that comes with campaigns.
-func (x *txn) addJobWith(project, campaign uint32, n *NewJob, created []uint32) bool {
+func (x *txn) addJobWith(project, campaign uint32, n *NewJob, created []uint32) {
 	if n == nil {
-		return true
+		return
 	}
-	if x.next.activeJobs.Len() >= JobsActiveMax {
-		return false
-	}
-	if x.next.jobs.Len() >= JobsMax {
-		oldest, ok := x.next.finishedJobs.First()
-		if !ok {
-			return false
-		}
+	if oldest, ok := x.next.finishedJobs.First(); ok && x.next.jobs.Len() >= JobsMax {
 		x.next.dropJob(oldest)
 	}
 	x.next.lastJob++
@@ -310,5 +300,4 @@ func (x *txn) addJobWith(project, campaign uint32, n *NewJob, created []uint32) 
 	x.next.putJob(nil, j)
 	x.record("job.created", project, j.ID, summary{Name: j.Kind})
 	x.reply.JobID, x.reply.Job = j.ID, j.Ordinal
-	return true
 }

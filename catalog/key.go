@@ -164,9 +164,6 @@ func (b *CreateKey) apply(x *txn) Reply {
 	if _, taken := x.next.appIDs.Get(appID); taken {
 		return reject(coupon.DuplicateFound)
 	}
-	if x.next.keys.Len() >= KeysMax {
-		return reject(coupon.CapacityExceeded)
-	}
 	k := &Key{
 		ID: id, Ordinal: uint32(x.next.keys.Len()) + 1, Project: b.Project, AppID: appID, Name: b.Name,
 		Class: b.Class, Role: b.Role, Scopes: b.Scopes, Networks: b.Networks, Token: b.Token, Expires: b.Expires, Maker: b.Maker,

@@ -5,36 +5,50 @@ import "github.com/scrip-engine/scrip/coupon"
 // Catalog limits (P10). Counts are checked in Apply, where replicas agree. Lengths are checked by
 // Encode and Decode. Lowering a limit would make committed commands unreadable, so limits may only
 // grow, with a new command version.
+//
+// From format 6, the counts exclude products and the history; see usage.go.
 const (
 	// ProjectsMax bounds the tenants and environments of one organization.
 	ProjectsMax = 1_000
-	// KeysMax includes revoked keys, since the journal references them by ordinal.
+	// KeysMax bounds the unrevoked keys.
 	KeysMax = 10_000
-	// CampaignsMax includes deleted campaigns, since redemptions reference them. At 1 KiB each,
-	// they total 100 MB and take a second to snapshot.
+	// CampaignsMax bounds the live campaigns. At 1 KiB each, they total 100 MB and take a second to
+	// snapshot.
 	CampaignsMax = 100_000
-	// RulesMax counts deleted validation rules as well. One for each campaign is enough.
+	// LiveTiersMax bounds a project's running and scheduled promotion tiers, and thus the offer index
+	// and the work for a cart that matches every tier.
+	LiveTiersMax = 10_000
+	// ProductsMax bounds the products and SKUs together, and ProductBytesMax their encoded size.
+	ProductsMax     = 1_000_000
+	ProductBytesMax = 1 << 30
+	// historyBytesMax is enough for 30 years of 2,000 promotions a week. It also keeps campaign
+	// ordinals within the 24 bits that the shards store.
+	historyBytesMax = 4 << 30
+	// RulesMax bounds the live validation rules. One for each campaign is enough.
 	RulesMax = CampaignsMax
 	// RuleVersionsMax bounds a rule's earlier versions: enough for weekly changes during a return
 	// period.
 	RuleVersionsMax = 8
-	// DocumentsMax bounds the documents, which take 1 to 2 KiB each on every node.
+	// DocumentsMax bounds the live documents.
 	DocumentsMax = 100_000
+	// documentIDsMax and its reserve keep document ordinals below campaignBit and ActorStaff.
+	documentIDsMax = 1_750_000_000
 	// CampaignRulesMax bounds a campaign's validation rules, all of which run on every redemption.
 	CampaignRulesMax = 5
 	// JobsMax bounds retained jobs; the oldest finished one is evicted. JobsActiveMax bounds
 	// unfinished jobs, which each hold a spool file and share one low-priority lane.
 	JobsMax       = 10_000
 	JobsActiveMax = 256
-	// StateBytesMax bounds all objects together, in encoded bytes: every
+	// StateBytesMax bounds all live objects together, in encoded bytes: every
 	// node holds them in memory and a snapshot writes them whole.
 	StateBytesMax = 256 << 20
 	// JournalMax is how many records stay readable; the oldest is dropped after
 	// that and a reader sees the gap (C8). At about 300 bytes each: 6 MB.
 	JournalMax = 20_000
-	// ReceiptsMax bounds client idempotency keys: over one change per second for a day. Beyond it,
-	// commands return CapacityExceeded.
+	// ReceiptsMax bounds client idempotency keys before format 6: over one change per second for a day.
 	ReceiptsMax = 100_000
+	// dailyReceiptsMax replaces it from format 6, so that every product can be written once a day.
+	dailyReceiptsMax = ProductsMax
 	// MintedReceiptsMax bounds generated keys. They serve only internal retries, so the oldest is
 	// evicted.
 	MintedReceiptsMax = 10_000

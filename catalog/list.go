@@ -39,6 +39,16 @@ func (v View) Campaigns(project uint32) iter.Seq[*Campaign] {
 	return inGroup(v.r.projectCampaigns, project)
 }
 
+// CodeCampaigns iterates over a project's undeleted campaigns other than promotions, oldest first.
+func (v View) CodeCampaigns(project uint32) iter.Seq[*Campaign] {
+	return inGroup(v.r.codeCampaigns, project)
+}
+
+// HasExclusiveCampaign reports whether any undeleted campaign of a project is exclusive.
+func (v View) HasExclusiveCampaign(project uint32) bool {
+	return countOf(v.r.exclusiveCount, project) > 0
+}
+
 // ListJobs lists retained jobs.
 func (v View) ListJobs(q Query[Job]) Page[Job] {
 	return list(v.r.projectJobs, v.r.jobCount, q, func(j *Job) (uint32, uint32) { return j.Project, j.Ordinal })

@@ -138,9 +138,6 @@ func (b *CreateProject) apply(x *txn) Reply {
 	if _, taken := x.next.projectNames.Get(b.Name); taken {
 		return reject(coupon.DuplicateFound)
 	}
-	if x.next.projects.Len() >= ProjectsMax {
-		return reject(coupon.CapacityExceeded)
-	}
 	p := &Project{
 		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.Len()) + 1, Name: b.Name,
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,

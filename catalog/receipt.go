@@ -82,11 +82,11 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 	return found, found != nil
 }
 
-// storeReceipt stores the receipt of a success. It returns false at ReceiptsMax, since evicting a live
-// key would violate P3.
-func (x *txn) storeReceipt(b Body) bool {
+// storeReceipt stores the receipt of a success. Client keys have a quota instead of being evicted,
+// which would violate P3.
+func (x *txn) storeReceipt(b Body) {
 	if x.header.Key.IsZero() {
-		return true
+		return
 	}
 	minted := x.header.Flags&FlagMinted != 0
 	project, anchor := b.scope()
@@ -101,15 +101,11 @@ func (x *txn) storeReceipt(b Body) bool {
 	if old, ok := x.next.receipts.Get(r.key()); ok {
 		x.next.dropReceipt(old) // expired and not swept yet
 	}
-	switch {
-	case minted && x.next.mintedExpiries.Len() >= MintedReceiptsMax:
+	if minted && x.next.mintedExpiries.Len() >= MintedReceiptsMax {
 		oldest, _ := x.next.mintedExpiries.First()
 		x.next.dropReceipt(oldest)
-	case !minted && x.next.expiries.Len() >= ReceiptsMax:
-		return false
 	}
 	x.next.putReceipt(r)
-	return true
 }
 
 func (r *root) putReceipt(stored *receipt) {

@@ -151,9 +151,6 @@ func (b *CreateRule) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
 		return reject(coupon.ResourceNotFound)
 	}
-	if x.next.rules.Len() >= RulesMax {
-		return reject(coupon.CapacityExceeded)
-	}
 	r := &ValidationRule{
 		ID: x.mint(coupon.PrefixValidationRule), Ordinal: uint32(x.next.rules.Len()) + 1, Project: b.Project,
 		Name: b.Name, Definition: b.Definition, Created: x.next.now, Updated: x.next.now, Version: x.next.index,

@@ -1,14 +1,19 @@
 package catalog
 
+import "iter"
+
 func (r *root) putRule(old, rule *ValidationRule) {
 	if old != nil {
-		r.bytes -= encodedSize(old)
+		r.countRule(old, removed)
 	}
-	r.bytes += encodedSize(rule)
+	r.countRule(rule, added)
 	r.rules = r.rules.Put(key32(rule.Ordinal), rule)
 	if rule.Deleted != 0 {
 		if old != nil {
 			r.ruleCount = tally(r.ruleCount, rule.Project, -1)
+		}
+		for _, terms := range childrenOf(r.ruleTerms, rule.Ordinal) {
+			r.ruleTerms = r.ruleTerms.Delete(keyPair(rule.Ordinal, terms.Ordinal))
 		}
 		r.ruleIDs = r.ruleIDs.Delete(rule.ID)
 		r.projectRules = r.projectRules.Delete(keyPair(rule.Project, rule.Ordinal))
@@ -35,12 +40,7 @@ func (r *root) putAssignments(old, m *Campaign) {
 	}
 }
 
-func (r *root) assignmentsOf(rule uint32) int {
-	if n, ok := r.assignmentCount.Get(key32(rule)); ok {
-		return *n
-	}
-	return 0
-}
+func (r *root) assignmentsOf(rule uint32) int { return countOf(r.assignmentCount, rule) }
 
 // ValidationRule returns a rule or tombstone by ordinal, or nil. It is on the redemption hot path.
 func (v View) ValidationRule(ordinal uint32) *ValidationRule {
@@ -89,3 +89,6 @@ func (v View) Assignment(rule uint32, id string) (found *RuleAssignment, ok bool
 
 // AssignmentsOf returns the number of campaigns assigned to a rule.
 func (v View) AssignmentsOf(rule uint32) int { return v.r.assignmentsOf(rule) }
+
+// TermsOfRule iterates over the documents that assign a rule to a code or tier, oldest first.
+func (v View) TermsOfRule(rule uint32) iter.Seq[*Document] { return inGroup(v.r.ruleTerms, rule) }

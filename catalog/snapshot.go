@@ -173,6 +173,7 @@ func (r *root) readFrames(in *bufio.Reader) error {
 			return fmt.Errorf("frame %d after %d", kind, last)
 		}
 		if kind == frameEnd {
+			r.classifyAll()
 			return checkEnd(in, payload, frames)
 		}
 		if err := r.readObject(kind, payload); err != nil {
@@ -231,7 +232,7 @@ func (r *root) readObject(kind byte, payload []byte) error {
 	case frameKey:
 		return readInto(payload, func(k *Key) { r.putKey(nil, k) })
 	case frameCampaign:
-		return readInto(payload, func(m *Campaign) { r.putCampaign(nil, m) })
+		return readInto(payload, func(m *Campaign) { r.indexCampaign(nil, m) })
 	case frameJob:
 		return readInto(payload, func(j *Job) { r.putJob(nil, j) })
 	case frameFence:
@@ -245,7 +246,7 @@ func (r *root) readObject(kind byte, payload []byte) error {
 	case frameRecord:
 		return readInto(payload, func(rec *Record) { r.journal = r.journal.Put(rec.Seq, rec) })
 	case frameDocument:
-		return readInto(payload, func(d *Document) { r.putDocument(nil, d) })
+		return readInto(payload, r.indexDocument)
 	case frameRule:
 		return readInto(payload, func(rule *ValidationRule) { r.putRule(nil, rule) })
 	}

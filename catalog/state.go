@@ -1,5 +1,7 @@
 package catalog
 
+import "github.com/scrip-engine/scrip/wire"
+
 // root is the entire state at one index. Commands modify a copy, so readers may hold it
 // indefinitely (C5).
 type root struct {
@@ -9,6 +11,7 @@ type root struct {
 	lastJob      uint32 // last job ordinal
 	lastDocument uint32
 	bytes        int64 // encoded size of all objects
+	usage        usage
 
 	cluster *Cluster
 
@@ -58,6 +61,18 @@ type root struct {
 	documentLists    tree[Document]     // by project, kind and ordinal
 	documentCount    tree[int]          // by project and kind
 	documentChildren tree[Document]     // by parent and ordinal
+
+	codeCampaigns  tree[Campaign] // projectCampaigns without promotions
+	exclusiveCount tree[int]      // of campaigns, by project; no tombstones
+	ruleTerms      tree[Document] // by undeleted rule and ordinal
+
+	// See live.go and usage.go.
+	liveCampaigns     tree[Campaign]     // by project and ordinal
+	liveTiers         tree[Document]     // by project and ordinal
+	liveTierCount     tree[int]          // by project
+	deadlines         nameTree[deadline] // by time and campaign
+	campaignDeadlines tree[deadline]     // by campaign
+	ruleUsers         tree[ruleUsers]    // by rule
 }
 
 func newRoot() *root { return &root{now: 1} }
@@ -77,6 +92,8 @@ func (r *root) trees() []anyTree {
 		&r.jobIDs, &r.projectJobs, &r.jobCount, &r.activeJobs, &r.finishedJobs,
 		&r.rules, &r.ruleIDs, &r.projectRules, &r.ruleCount, &r.assignments, &r.assignmentCount,
 		&r.documents, &r.documentIDs, &r.documentKeys, &r.documentLists, &r.documentCount, &r.documentChildren,
+		&r.codeCampaigns, &r.exclusiveCount, &r.ruleTerms,
+		&r.liveCampaigns, &r.liveTiers, &r.liveTierCount, &r.deadlines, &r.campaignDeadlines, &r.ruleUsers,
 	}
 }
 
@@ -113,6 +130,9 @@ func (r *root) putKey(old, k *Key) {
 		r.bytes -= encodedSize(old)
 	}
 	r.bytes += encodedSize(k)
+	if wasValid := old == nil || old.Revoked == 0; wasValid && k.Revoked != 0 {
+		r.usage.revokedKeys++
+	}
 	r.keys = r.keys.Put(key32(k.Ordinal), k)
 	r.appIDs = r.appIDs.Put(k.AppID, k)
 	r.keyIDs = r.keyIDs.Put(k.ID, k)
@@ -120,26 +140,59 @@ func (r *root) putKey(old, k *Key) {
 }
 
 func (r *root) putCampaign(old, m *Campaign) {
+	r.indexCampaign(old, m)
+	r.classify(m)
+}
+
+// indexCampaign is putCampaign, except that the campaign stays live or not as it was.
+func (r *root) indexCampaign(old, m *Campaign) {
 	if old != nil {
-		r.bytes -= encodedSize(old)
-		r.campaignNames = r.campaignNames.Delete(keyName(old.Project, old.Name))
+		r.countCampaign(old, removed)
+		r.unlistCampaign(old)
 	}
-	r.bytes += encodedSize(m)
+
+	r.countCampaign(m, added)
 	r.campaigns = r.campaigns.Put(key32(m.Ordinal), m)
 	r.campaignIDs = r.campaignIDs.Put(m.ID, m)
 	r.putAssignments(old, m)
-	if m.Deleted != 0 {
-		if old != nil {
-			r.campaignCount = tally(r.campaignCount, m.Project, -1)
-		}
-		r.projectCampaigns = r.projectCampaigns.Delete(keyPair(m.Project, m.Ordinal))
-		return
+
+	if r.isLive(m.Project, m.Ordinal) {
+		r.liveCampaigns = r.liveCampaigns.Put(keyPair(m.Project, m.Ordinal), m)
 	}
-	if old == nil {
-		r.campaignCount = tally(r.campaignCount, m.Project, 1)
+
+	if m.Deleted == 0 {
+		r.listCampaign(m)
 	}
+}
+
+// listCampaign adds a campaign to the indexes that have no tombstones.
+func (r *root) listCampaign(m *Campaign) {
+	key := keyPair(m.Project, m.Ordinal)
+
+	r.campaignCount = tally(r.campaignCount, m.Project, 1)
 	r.campaignNames = r.campaignNames.Put(keyName(m.Project, m.Name), m)
-	r.projectCampaigns = r.projectCampaigns.Put(keyPair(m.Project, m.Ordinal), m)
+	r.projectCampaigns = r.projectCampaigns.Put(key, m)
+
+	if m.CampaignType != wire.CampaignPromotion {
+		r.codeCampaigns = r.codeCampaigns.Put(key, m)
+	}
+
+	if m.Exclusive {
+		r.exclusiveCount = tally(r.exclusiveCount, m.Project, 1)
+	}
+}
+
+func (r *root) unlistCampaign(m *Campaign) {
+	key := keyPair(m.Project, m.Ordinal)
+
+	r.campaignCount = tally(r.campaignCount, m.Project, -1)
+	r.campaignNames = r.campaignNames.Delete(keyName(m.Project, m.Name))
+	r.projectCampaigns = r.projectCampaigns.Delete(key)
+	r.codeCampaigns = r.codeCampaigns.Delete(key)
+
+	if m.Exclusive {
+		r.exclusiveCount = tally(r.exclusiveCount, m.Project, -1)
+	}
 }
 
 func (r *root) putJob(old, j *Job) {
@@ -172,10 +225,15 @@ func (r *root) dropJob(j *Job) {
 
 // tally returns counts with one entry adjusted.
 func tally(counts tree[int], ordinal uint32, by int) tree[int] {
+	return counts.Put(key32(ordinal), new(countOf(counts, ordinal)+by))
+}
+
+func countOf(counts tree[int], ordinal uint32) int {
 	if n, ok := counts.Get(key32(ordinal)); ok {
-		by += *n
+		return *n
 	}
-	return counts.Put(key32(ordinal), &by)
+
+	return 0
 }
 
 // encodedSize returns an object's snapshot size, for StateBytesMax. Encoding is cheap at the

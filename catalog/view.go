@@ -19,7 +19,7 @@ func (v View) Index() uint64 { return v.r.index }
 // Time is replicated time in unix milliseconds (P9), at least 1.
 func (v View) Time() int64 { return v.r.now }
 
-// Bytes returns the size counted against StateBytesMax.
+// Bytes returns the encoded size of all objects. Quotas divides it among the limits.
 func (v View) Bytes() int64 { return v.r.bytes }
 
 // Cluster is nil before Init was applied.
@@ -120,7 +120,7 @@ func (v View) JobByID(project uint32, id string) (*Job, bool) {
 	return j, true
 }
 
-// ActiveJobs returns the unfinished jobs of all projects, oldest first: at most JobsActiveMax.
+// ActiveJobs returns the unfinished jobs of all projects, oldest first.
 func (v View) ActiveJobs() []*Job {
 	out := make([]*Job, 0, v.r.activeJobs.Len())
 	v.r.activeJobs.Ascend(0, func(_ uint64, j *Job) bool {

@@ -13,6 +13,16 @@ func (v View) ChangedCampaigns(other View, project uint32) []uint32 {
 	return changedIn(v.orEmpty().projectCampaigns, other.orEmpty().projectCampaigns, project)
 }
 
+// ChangedLiveCampaigns returns the ordinals of the LiveCampaigns that differ between v and other.
+func (v View) ChangedLiveCampaigns(other View, project uint32) []uint32 {
+	return changedIn(v.orEmpty().liveCampaigns, other.orEmpty().liveCampaigns, project)
+}
+
+// ChangedLiveTiers returns the ordinals of the LiveTiers that differ between v and other.
+func (v View) ChangedLiveTiers(other View, project uint32) []uint32 {
+	return changedIn(v.orEmpty().liveTiers, other.orEmpty().liveTiers, project)
+}
+
 // ChangedRules returns the ordinals of the validation rules that differ between v and other.
 func (v View) ChangedRules(other View, project uint32) []uint32 {
 	return changedIn(v.orEmpty().projectRules, other.orEmpty().projectRules, project)

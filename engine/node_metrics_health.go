@@ -138,18 +138,20 @@ type campaignUsage struct {
 func (e *Engine) campaignsNearLimit(v catalog.View) []campaignUsage {
 	all := []campaignUsage{{}}
 	for _, p := range v.Projects() {
-		limited := func(c *catalog.Campaign) bool { return len(c.Limits) > 0 && c.Active }
-		q := catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: limited, Limit: limitedCampaignsMax}
-		for _, c := range v.ListCampaigns(q).Items {
-			all = append(all, campaignUsage{c.ID, e.maxLimitUsage(p, c)})
+		end := len(all) + limitedCampaignsMax
+
+		for c := range v.LiveCampaigns(p.Ordinal) {
+			if len(c.Limits) > 0 && c.Active && len(all) < end {
+				all = append(all, campaignUsage{c.ID, e.maxLimitUsage(p, c)})
+			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b campaignUsage) int { return cmp.Compare(b.used, a.used) })
 	return all[:min(len(all), access.TopSeriesMax)]
 }
 
-// limitedCampaignsMax keeps a scrape to a few milliseconds.
-const limitedCampaignsMax = 5000
+// limitedCampaignsMax keeps a scrape to some milliseconds per project.
+const limitedCampaignsMax = 2 * catalog.LiveTiersMax
 
 // maxLimitUsage returns the highest usage ratio of any campaign-wide limit, including reservations.
 func (e *Engine) maxLimitUsage(p *catalog.Project, c *catalog.Campaign) (highest float64) {

@@ -188,6 +188,9 @@ type GroupConfig struct {
 	MaxQueueCommands int
 	MaxQueueBytes    int
 	MaxQueueAge      time.Duration
+
+	// SlowReplay takes snapshots after less log, for a machine that applies only a few MiB per second.
+	SlowReplay bool
 }
 
 // Group defaults and limits.

@@ -170,5 +170,9 @@ func (g *Group[R]) maybeTriggerSnapshot() {
 // for a large state, which takes long to load anyway, by half its snapshot.
 func (g *Group[R]) snapshotThreshold() int64 {
 	minimum, snapshot := g.host.cfg.SnapshotLogBytes, g.snapshots.bytes.Load()
+	if g.cfg.SlowReplay {
+		return max(minimum/2, snapshot/16)
+	}
+
 	return min(max(snapshot, minimum), max(snapshotLogFactorMax*minimum, snapshot/2))
 }

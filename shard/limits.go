@@ -10,7 +10,8 @@ const (
 	// customerBytesMax bounds an encrypted profile: metadata, address and encryption overhead.
 	customerBytesMax = 8 << 10
 	// campaignsMax bounds the campaigns, at 150 bytes each.
-	campaignsMax = 1 << 20
+	campaignsMax = 1 << campaignBits
+	campaignBits = 24
 	// projectsMax bounds the projects of a cluster.
 	projectsMax = 1 << 16
 	// jobsMax bounds the tracked jobs. Finished ones are evicted; far fewer are ever active.

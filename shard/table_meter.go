@@ -108,15 +108,31 @@ type meterCursor struct {
 // campaignLifetime encodes the campaign in the until field of a meter without a period. First-version meters
 // have AlwaysUntil and are never collected. Publications also encode a code location; see
 // table_publication.go.
-func campaignLifetime(campaign uint32) int64 { return AlwaysUntil - int64(campaign) }
+//
+// The distance from AlwaysUntil has the ordinal's low bits, then the location, then its high bits, which
+// are zero before format 6.
+func campaignLifetime(campaign uint32) int64 {
+	low, high := int64(campaign)%(1<<publicationBits), int64(campaign)>>publicationBits
+
+	return AlwaysUntil - (high<<campaignHighShift | low)
+}
+
+// campaignOfLifetime returns the campaign that a distance from AlwaysUntil encodes.
+func campaignOfLifetime(distance int64) uint32 {
+	low, high := distance%(1<<publicationBits), distance>>campaignHighShift
+
+	return uint32(high<<publicationBits | low)
+}
+
+const campaignHighShift = publicationBits + 32
 
 // lifetimeSpan is the range below AlwaysUntil that encodes a campaign and location.
-const lifetimeSpan = 1 << (publicationBits + 32)
+const lifetimeSpan = 1 << (campaignBits + 32)
 
 // meterExpired reports whether the meter's period or campaign has ended.
 func (s *Shard) meterExpired(row meterRow) bool {
 	if of := AlwaysUntil - row.until(); of < lifetimeSpan {
-		c := s.campaignOf(uint32(of % campaignsMax))
+		c := s.campaignOf(campaignOfLifetime(of))
 		return c != nil && c.Ended
 	}
 	return row.until() <= s.now

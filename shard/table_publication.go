@@ -13,7 +13,7 @@ type publication struct {
 	code CodePlace // the first code, or the one looked up
 }
 
-// publicationBits is the width of the campaign ordinal in a meter's until field.
+// publicationBits is the position of the code's location in a meter's until field.
 const publicationBits = 20
 
 // publicationsMax bounds the indexed codes per customer and campaign.

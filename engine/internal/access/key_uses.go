@@ -3,7 +3,7 @@ package access
 import (
 	"context"
 	"encoding/json"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -20,17 +20,25 @@ var keyUseKind = core.DocumentKind{Kind: catalog.DocumentKeyUse, Name: "key use"
 // keyUseFlushInterval is the flush interval, and the most a crash can lose.
 const keyUseFlushInterval = 10 * time.Minute
 
-// keyUses holds the Unix hour of last use by key ordinal; 0 means unknown on this node.
-type keyUses [catalog.KeysMax + 1]atomic.Uint32
+// keyUses holds the Unix hour in which this node last saw each key.
+type keyUses struct {
+	hours sync.Map // uint32 by key ordinal
+}
+
+// hour returns 0 for a key that this node has not seen.
+func (u *keyUses) hour(key uint32) uint32 {
+	if last, ok := u.hours.Load(key); ok {
+		return last.(uint32)
+	}
+
+	return 0
+}
 
 func hourOf(millis int64) uint32 { return uint32(millis / time.Hour.Milliseconds()) }
 
 func (u *keyUses) record(key uint32, now int64) {
-	if int(key) >= len(u) {
-		return
-	}
-	if hour := hourOf(now); u[key].Load() < hour { // avoid cache line contention
-		u[key].Store(hour)
+	if hour := hourOf(now); u.hour(key) < hour { // avoid cache line contention
+		u.hours.Store(key, hour)
 	}
 }
 
@@ -48,10 +56,7 @@ func storedUseHour(v catalog.View, k *catalog.Key) uint32 {
 
 // lastUsed returns the start of the hour of last use, or zero.
 func (p *Service) lastUsed(v catalog.View, k *catalog.Key) wire.Time {
-	hour := storedUseHour(v, k)
-	if int(k.Ordinal) < len(p.keyUses) {
-		hour = max(hour, p.keyUses[k.Ordinal].Load())
-	}
+	hour := max(storedUseHour(v, k), p.keyUses.hour(k.Ordinal))
 	return wire.Time(int64(hour) * time.Hour.Milliseconds())
 }
 
@@ -72,12 +77,8 @@ func (p *Service) writeKeyUses(ctx context.Context) {
 
 func (p *Service) storeKeyUses(ctx context.Context) error {
 	v := p.core.Catalog.View()
-	for ordinal := range p.keyUses {
-		hour := p.keyUses[ordinal].Load()
-		if hour == 0 {
-			continue
-		}
-		k := v.Key(uint32(ordinal))
+	for ordinal, last := range p.keyUses.hours.Range {
+		k, hour := v.Key(ordinal.(uint32)), last.(uint32)
 		if k == nil || storedUseHour(v, k) >= hour {
 			continue
 		}

@@ -63,28 +63,24 @@ func measureOf(l *wire.LimitUsage) (measure string, limit int64) {
 	return measure, cmp.Or(l.Redemptions.Value, l.DiscountAmount.Value, l.GiftAmount.Value, l.OrderAmount.Value, l.Units.Value, l.Customers.Value)
 }
 
-// eachBudget visits the budgets with an unreported threshold, passing the action name.
+// eachBudget visits the budgets of live campaigns with an unreported threshold, passing the action name.
 func (p *project) eachBudget(ctx context.Context, visit func(name string, m *catalog.Campaign, l *wire.LimitUsage) error) error {
-	v := p.core.Catalog.View()
-	q := catalog.Query[catalog.Campaign]{Project: p.ordinal, Limit: catalog.PageMax, Match: func(m *catalog.Campaign) bool {
-		return slices.ContainsFunc(m.Limits, func(l catalog.Limit) bool { return l.Scope == wire.ScopePerCampaign })
-	}}
-	for more := true; more; {
-		page := v.ListCampaigns(q)
-		for _, m := range page.Items {
-			for _, l := range p.redemption.LimitsUsed(ctx, &p.call, p.settings(), m) {
-				name, err := p.unreportedThreshold(m, &l)
-				if name != "" {
-					err = visit(name, m, &l)
-				}
-				if err != nil {
-					return err
-				}
-			}
-			q.After = m.Ordinal
+	for m := range p.core.Catalog.View().LiveCampaigns(p.ordinal) {
+		if !slices.ContainsFunc(m.Limits, func(l catalog.Limit) bool { return l.Scope == wire.ScopePerCampaign }) {
+			continue
 		}
-		more = page.More
+
+		for _, l := range p.redemption.LimitsUsed(ctx, &p.call, p.settings(), m) {
+			name, err := p.unreportedThreshold(m, &l)
+			if name != "" {
+				err = visit(name, m, &l)
+			}
+			if err != nil {
+				return err
+			}
+		}
 	}
+
 	return nil
 }
 

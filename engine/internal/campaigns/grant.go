@@ -110,10 +110,10 @@ func (svc *Service) authorizeRuleChange(c *core.Call, v catalog.View, b *catalog
 		r, ok := svc.domain.Earnings.Of(d)
 		grants = grants || ok && r.Rule == rule.ID
 	})
-	v.EachDocument(rule.Project, catalog.DocumentTerms, func(d *catalog.Document) {
+	for d := range v.TermsOfRule(rule.Ordinal) {
 		t, ok := svc.domain.Terms.Of(d)
-		grants = grants || ok && t.Rule == rule.ID && svc.vouchers.HasBalance(v.Project(rule.Project), t.Code)
-	})
+		grants = grants || ok && svc.vouchers.HasBalance(v.Project(rule.Project), t.Code)
+	}
 	if !grants {
 		return nil
 	}

@@ -130,9 +130,10 @@ func (o *offer) usesRule(rule *catalog.ValidationRule) bool {
 	return slices.Contains(o.rules, rule) || slices.ContainsFunc(o.tiers, ofTier)
 }
 
-// activeCampaigns returns the active campaigns whose offers match, oldest first.
+// activeCampaigns returns the running and scheduled campaigns whose offers match, oldest first. Resuming
+// or extending any other needs its own approval.
 func (svc *Service) activeCampaigns(v catalog.View, project uint32, matches func(*offer) bool) (found []*catalog.Campaign) {
-	for m := range v.Campaigns(project) {
+	for m := range v.LiveCampaigns(project) {
 		if m.Active && matches(svc.offerOf(v, m)) {
 			found = append(found, m)
 		}

@@ -19,8 +19,6 @@ import (
 const (
 	// tiersMax bounds the tiers of a campaign, which are listed on one page.
 	tiersMax = 200
-	// projectTiersMax bounds the offer index, and the work for a cart that matches every tier.
-	projectTiersMax = 10_000
 	// tierLimitsMax leaves capacity for the campaign's limits, which also apply.
 	tierLimitsMax      = 6
 	promotionLimitsMax = shard.TakesMax - len(domain.TierCounters) - tierLimitsMax
@@ -64,7 +62,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	others := svc.domain.TiersOf(svc.core.Catalog.View(), campaign.Ordinal)
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
-		rejection = cmp.Or(svc.checkTierCapacity(c, len(others), 1), checkTierDiscount(c, campaign, nil, t.Discount))
+		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -102,17 +100,6 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 		return d, nil // no rule, or an earlier attempt assigned it
 	}
 	return svc.AssignTierRule(ctx, c, d, rule, live)
-}
-
-// checkTierCapacity enforces the tier limits of the campaign and project.
-func (svc *Service) checkTierCapacity(c *core.Call, has, more int) error {
-	if has+more > tiersMax {
-		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d tiers", tiersMax))
-	}
-	if int(svc.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier))+more > projectTiersMax {
-		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d tiers; delete expired ones", projectTiersMax))
-	}
-	return nil
 }
 
 // AssignTierRule assigns a validation rule to a new tier, then enables it if live is set.

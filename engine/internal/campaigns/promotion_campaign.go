@@ -54,7 +54,7 @@ func checkTierBytes(c *core.Call, t *domain.TierBody) error {
 }
 
 // checkFirstTiers checks the initial tiers' rules and count before anything is written.
-func (svc *Service) checkFirstTiers(ctx context.Context, c *core.Call, req *wire.CampaignCreate) error {
+func (svc *Service) checkFirstTiers(ctx context.Context, c *core.Call, planned *catalog.Campaign, req *wire.CampaignCreate) error {
 	if req.Promotion == nil || len(req.Promotion.Tiers) == 0 {
 		return nil
 	}
@@ -63,7 +63,7 @@ func (svc *Service) checkFirstTiers(ctx context.Context, c *core.Call, req *wire
 			return FieldWithin(err, fmt.Sprintf("promotion.tiers[%d].", i))
 		}
 	}
-	return svc.checkTierCapacity(c, 0, len(req.Promotion.Tiers))
+	return svc.checkTierCapacity(ctx, c, planned, 0, req.Promotion.Tiers...)
 }
 
 // FieldWithin prefixes an error's field with path.
@@ -94,7 +94,9 @@ func (svc *Service) createInitialTiers(ctx context.Context, c *core.Call, campai
 	}
 	for i := range req.Promotion.Tiers {
 		call := *c
-		call.Key = "\x00tier\x00" + strconv.Itoa(i) + "\x00" + campaign.ID
+		if c.Key != "" { // otherwise there is no retry
+			call.Key = "\x00tier\x00" + strconv.Itoa(i) + "\x00" + campaign.ID
+		}
 		if _, err := svc.createTier(ctx, &call, campaign, initialTier(req, i)); err != nil {
 			return err
 		}

@@ -64,7 +64,7 @@ func (svc *Service) createdRuleResponse(before catalog.View, ordinal uint32) *wi
 		return svc.ruleResponse(ordinal)
 	}
 
-	return renderRule(svc.core.Catalog.View(), ordinal, nil)
+	return renderRule(svc.core.Catalog.View(), ordinal)
 }
 
 // DefineRule returns the stored form of a new rule.
@@ -200,7 +200,7 @@ func (svc *Service) DeleteValidationRule(ctx context.Context, c core.Call, id st
 			return err
 		}
 		v := svc.core.Catalog.View()
-		if n := v.AssignmentsOf(rule.Ordinal) + codesByRule(v, rule.Project)[rule.ID]; n > 0 {
+		if n := countAssignments(v, rule.Ordinal); n > 0 {
 			return core.Fail(&c, wire.KeyInvalidValidationRules, "Campaigns, vouchers and tiers that use this rule: "+strconv.Itoa(n)+
 				". Delete its assignments first")
 		}
@@ -218,25 +218,22 @@ func (svc *Service) ValidationRules(ctx context.Context, c core.Call, p lists.Pa
 	if err != nil {
 		return nil, err
 	}
-	codes := codesByRule(v, project.Ordinal)
 	return lists.ListCatalog(svc.lists, &c, project, p, &lists.CatalogList[catalog.ValidationRule, wire.ValidationRule]{
 		Shape: lists.ShapeOf[wire.ValidationRule]("validation rule", wire.ListData), Query: catalog.Query[catalog.ValidationRule]{Project: project.Ordinal},
 		List: v.ListValidationRules, Ordinal: func(o *catalog.ValidationRule) uint32 { return o.Ordinal },
-		Render: func(o *catalog.ValidationRule) wire.ValidationRule { return *renderRule(v, o.Ordinal, codes) }})
+		Render: func(o *catalog.ValidationRule) wire.ValidationRule { return *renderRule(v, o.Ordinal) }})
 }
 
 func (svc *Service) ruleResponse(ordinal uint32) *wire.ValidationRule {
-	v := svc.core.Catalog.View()
-	return renderRule(v, ordinal, codesByRule(v, v.ValidationRule(ordinal).Project))
+	return renderRule(svc.core.Catalog.View(), ordinal)
 }
 
-// renderRule renders a rule. codes is the result of codesByRule.
-func renderRule(v catalog.View, ordinal uint32, codes map[string]int) *wire.ValidationRule {
+func renderRule(v catalog.View, ordinal uint32) *wire.ValidationRule {
 	rule := v.ValidationRule(ordinal)
 	d := domain.ReadDefinition(rule)
 	rules, scope := splitRules(d.Rules)
 	out := &wire.ValidationRule{ID: rule.ID, Name: wire.Nullable(rule.Name), Rules: domain.MetadataOr(rules), Error: d.Error, ApplicableTo: renderScope(scope),
-		Type: cmp.Or(d.Type, wire.RuleExpression), ContextType: d.ContextType, AssignmentsCount: int64(v.AssignmentsOf(ordinal) + codes[rule.ID]),
+		Type: cmp.Or(d.Type, wire.RuleExpression), ContextType: d.ContextType, AssignmentsCount: int64(countAssignments(v, ordinal)),
 		CreatedAt: wire.Time(rule.Created), UpdatedAt: ruleUpdatedAt(rule), Object: "validation_rules"}
 	if out.ContextType == "" {
 		out.ContextType = wire.RuleContextGlobal

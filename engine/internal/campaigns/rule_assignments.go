@@ -125,16 +125,12 @@ func ruleOfTerms(d *catalog.Document) string {
 	return string(id)
 }
 
-// codesByRule counts the codes and tiers assigned to each rule.
-func codesByRule(v catalog.View, project uint32) map[string]int {
-	if v.CountDocuments(project, catalog.DocumentTerms) == 0 {
-		return nil
+// countAssignments counts the campaigns, codes and tiers that use a rule.
+func countAssignments(v catalog.View, rule uint32) int {
+	count := v.AssignmentsOf(rule)
+	for range v.TermsOfRule(rule) {
+		count++
 	}
-	counts := map[string]int{}
-	v.EachDocument(project, catalog.DocumentTerms, func(d *catalog.Document) {
-		if rule := ruleOfTerms(d); rule != "" {
-			counts[rule]++
-		}
-	})
-	return counts
+
+	return count
 }

@@ -13,8 +13,20 @@ import (
 )
 
 // Change replicates a catalog command. An outcome other than OK is returned both in the reply and
-// as an error.
+// as an error. A single server moves to format 6 if the command needs its room.
 func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
+	reply, err := co.changeIn(ctx, catalog.Since(b), h, b)
+
+	rejected, ok := errors.AsType[*OutcomeError](err)
+	if ok && rejected.quota != nil && rejected.quota.isRaisedByFormat6() && co.AllowsVersion(catalog.Format6) {
+		return co.changeIn(ctx, catalog.Format6, h, b)
+	}
+
+	return reply, err
+}
+
+// changeIn replicates a command in at least the given log version.
+func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
 	cmd, err := catalog.Encode(h, b)
 	if err != nil {
 		return catalog.Reply{}, err
@@ -22,29 +34,42 @@ func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (c
 	if err := co.CheckLeaderTerm(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.VersionFor(ctx, catalog.Since(b)); err != nil {
+	if err := co.VersionFor(ctx, version); err != nil {
 		return catalog.Reply{}, err
 	}
 	if err := co.Gate.Enter(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
 	defer co.Gate.Leave()
+	beforeFormat6 := co.CatLog.ActiveVersion() < catalog.Format6
 	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := co.CatLog.Propose(ctx, cmd)
 	tracing.End(span, err)
 	if err != nil {
 		return r, err
 	}
+	if r.Exceeded.Quota != "" {
+		return r, &OutcomeError{Outcome: r.Outcome, quota: &exceededQuota{r.Exceeded, beforeFormat6}}
+	}
 	if r.Outcome != coupon.OK {
-		return r, &OutcomeError{r.Outcome}
+		return r, &OutcomeError{Outcome: r.Outcome}
 	}
 	return r, nil
 }
 
 // OutcomeError wraps a state machine outcome as an internal error.
-type OutcomeError struct{ Outcome coupon.Outcome }
+type OutcomeError struct {
+	Outcome coupon.Outcome
+	quota   *exceededQuota // nil unless a catalog quota caused it
+}
 
-func (r *OutcomeError) Error() string { return fmt.Sprintf("refused: %s", r.Outcome) }
+func (r *OutcomeError) Error() string {
+	if r.quota != nil {
+		return r.quota.wireError(new(Call)).Details
+	}
+
+	return fmt.Sprintf("refused: %s", r.Outcome)
+}
 
 // IsDuplicate reports whether err is a DuplicateFound outcome.
 func IsDuplicate(err error) bool {
@@ -108,6 +133,9 @@ func CatalogError(c *Call, err error) error {
 	if errors.As(err, &r) {
 		if r.Outcome == coupon.Reevaluate {
 			return ConcurrentModification(c)
+		}
+		if r.quota != nil {
+			return r.quota.wireError(c)
 		}
 		return Declined(c, r.Outcome, "")
 	}

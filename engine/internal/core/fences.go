@@ -66,17 +66,17 @@ func (co *Core) raiseShard(ctx context.Context, c *Call, g *ShardGroup, q *shard
 		case reply.Outcome == coupon.OK:
 			return nil
 		case reply.Outcome != coupon.ResourceNotFound:
-			return &OutcomeError{reply.Outcome}
+			return &OutcomeError{Outcome: reply.Outcome}
 		}
 		campaign := co.Catalog.View().Campaign(q.Ordinal)
 		if campaign == nil {
-			return &OutcomeError{reply.Outcome}
+			return &OutcomeError{Outcome: reply.Outcome}
 		}
 		if err := co.RegisterCampaign(ctx, c, g, campaign); err != nil {
 			return err
 		}
 	}
-	return &OutcomeError{coupon.ResourceNotFound}
+	return &OutcomeError{Outcome: coupon.ResourceNotFound}
 }
 
 func (co *Core) KickFences() {

@@ -68,7 +68,7 @@ func (co *Core) fenceAll(ctx context.Context) error {
 		}
 		for _, r := range replies {
 			if r.Outcome != coupon.OK {
-				return &OutcomeError{r.Outcome}
+				return &OutcomeError{Outcome: r.Outcome}
 			}
 		}
 	}

@@ -55,12 +55,11 @@ func (ly *Loyalty) runReferrals(ctx context.Context) {
 // referralPrograms returns the campaigns with referral rewards.
 func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	for _, p := range v.Projects() {
-		v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: func(c *catalog.Campaign) bool {
+		for c := range v.CodeCampaigns(p.Ordinal) {
 			if program := domain.ReferralProgramOf(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
 				all = append(all, c)
 			}
-			return false // bypass the page limit
-		}})
+		}
 	}
 	return all
 }

@@ -35,7 +35,6 @@ type Entry struct {
 	id        uint32
 	kind      Kind
 	hierarchy int64 // of a tier
-	end       int64 // of a tier; 0 means never
 
 	discountNeeds []postings.Need // of the discount, within the scopes of the rules
 	ruleNeeds     []postings.Need // of the rules' conditions
@@ -52,13 +51,15 @@ func IsOffered(c *catalog.Campaign) bool {
 	return c.Voucher.Type == wire.VoucherDiscount || c.Voucher.Type == wire.VoucherGift && c.Claimable
 }
 
-func isEnabled(c *catalog.Campaign) bool { return c != nil && c.Active && c.Deleted == 0 }
+func (ix *Index) isEnabled(c *catalog.Campaign) bool {
+	return c != nil && c.Active && ix.view.IsLive(c)
+}
 
 // newEntry returns nil if there is no such offer. Stacks and cards have no discount.
 func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	if id&campaignBit != 0 {
 		c := ix.view.Campaign(id &^ campaignBit)
-		if !isEnabled(c) || domain.IsPromotion(c) || !IsOffered(c) {
+		if !ix.isEnabled(c) || domain.IsPromotion(c) || !IsOffered(c) {
 			return nil, nil
 		}
 
@@ -68,7 +69,7 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	}
 
 	d := ix.view.Document(id)
-	if d == nil || !isEnabled(ix.view.Campaign(d.Campaign)) {
+	if d == nil || !ix.isEnabled(ix.view.Campaign(d.Campaign)) {
 		return nil, nil
 	}
 
@@ -78,11 +79,11 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	}
 
 	tier, ok := ix.domain.Tiers.Of(d)
-	if !ok || tier.Off {
+	if !ok || !ix.view.IsLiveTier(d) {
 		return nil, nil
 	}
 
-	e.kind, e.hierarchy, e.end = ManualTier, tier.Hierarchy, tier.End
+	e.kind, e.hierarchy = ManualTier, tier.Hierarchy
 	if e.Campaign.Automatic {
 		e.kind = AutomaticTier
 	}
@@ -167,10 +168,6 @@ func (t *tables) admit(dst []postings.Need, needs ...postings.Need) []postings.N
 	}
 
 	return dst
-}
-
-func (e *Entry) isExpired(now int64) bool {
-	return e.end != 0 && e.end <= now || e.Campaign.End != 0 && e.Campaign.End <= now
 }
 
 // identity returns the offer's public ID and creation time.

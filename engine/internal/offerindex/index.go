@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 )
 
-// Index holds the enabled offers of a project in one catalog view. It is safe for concurrent use.
+// Index holds the running and scheduled offers of a project in one catalog view. It is safe for concurrent use.
 type Index struct {
 	*tables
 	domain  *domain.Service
@@ -88,9 +88,9 @@ type changes struct {
 
 func (ix *Index) changesTo(v catalog.View) changes {
 	return changes{
-		campaigns: v.ChangedCampaigns(ix.view, ix.project),
+		campaigns: v.ChangedLiveCampaigns(ix.view, ix.project),
 		rules:     v.ChangedRules(ix.view, ix.project),
-		tiers:     v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTier),
+		tiers:     v.ChangedLiveTiers(ix.view, ix.project),
 		stacks:    v.ChangedDocuments(ix.view, ix.project, catalog.DocumentStack),
 		terms:     v.ChangedDocuments(ix.view, ix.project, catalog.DocumentTerms),
 	}
@@ -154,7 +154,7 @@ func (ix *Index) affectedEntries(v catalog.View, changed changes) []uint32 {
 	return postings.Distinct(ids)
 }
 
-// add indexes an offer if it exists and is enabled.
+// add indexes an offer if it is enabled and has not ended.
 func (ix *Index) add(id uint32) {
 	e, discount := ix.newEntry(id)
 	if e == nil {

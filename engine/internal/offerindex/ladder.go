@@ -55,7 +55,7 @@ func (ix *Index) Above(ladder Ladder, amount int64) iter.Seq[*Entry] {
 				return
 			}
 
-			if !e.isExpired(ix.view.Time()) && !yield(e) {
+			if !yield(e) {
 				return
 			}
 		}

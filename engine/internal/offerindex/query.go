@@ -79,9 +79,7 @@ func (ix *Index) appendPosted(found []*Entry, table *postings.Table, s *Search) 
 }
 
 func (ix *Index) arrange(found []*Entry, wanted []Kind) []*Entry {
-	found = slices.DeleteFunc(found, func(e *Entry) bool {
-		return e.isExpired(ix.view.Time()) || !slices.Contains(wanted, e.kind)
-	})
+	found = slices.DeleteFunc(found, func(e *Entry) bool { return !slices.Contains(wanted, e.kind) })
 	slices.SortFunc(found, compareEntries)
 
 	return slices.Compact(found)

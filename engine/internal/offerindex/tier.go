@@ -72,7 +72,7 @@ func withSharedNames(limits []catalog.Limit) []catalog.Limit {
 	return limits
 }
 
-// FindTiers returns the entry of each tier, or nil for one that is not enabled.
+// FindTiers returns the entry of each tier, or nil for one that is disabled or has ended.
 func (ix *Index) FindTiers(ids []string) []*Entry {
 	const typicalTiersMax = 32
 

@@ -1,7 +1,7 @@
 package redemption
 
 import (
-	"strings"
+	"bytes"
 	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -27,15 +27,7 @@ func (k *typoDetector) isMistyped(v catalog.View, p *catalog.Project, text strin
 	defer k.mu.Unlock()
 	l, ok := k.lists[p.Ordinal]
 	if !ok || l.index != v.Index() {
-		l = typoList{index: v.Index()}
-		checked := func(m *catalog.Campaign) bool {
-			return strings.Contains(string(m.Voucher.CodeConfig), "check_character")
-		}
-		for _, m := range v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: checked, Descending: true, Limit: catalog.PageMax}).Items {
-			if pattern := domain.PatternOf(p, m); pattern != nil {
-				l.patterns = append(l.patterns, pattern)
-			}
-		}
+		l = typoList{index: v.Index(), patterns: checkedPatterns(v, p)}
 		if k.lists == nil {
 			k.lists = map[uint32]typoList{}
 		}
@@ -50,3 +42,22 @@ func (k *typoDetector) isMistyped(v catalog.View, p *catalog.Project, text strin
 }
 
 const typoMessage = "The code contains a typo: its check character does not match"
+
+// checkedPatterns returns the patterns of the newest campaigns whose codes have a check character.
+func checkedPatterns(v catalog.View, p *catalog.Project) (patterns []*coupon.CodePattern) {
+	var checked []*catalog.Campaign
+
+	for m := range v.CodeCampaigns(p.Ordinal) {
+		if bytes.Contains(m.Voucher.CodeConfig, []byte("check_character")) {
+			checked = append(checked, m)
+		}
+	}
+
+	for _, m := range checked[max(0, len(checked)-catalog.PageMax):] {
+		if pattern := domain.PatternOf(p, m); pattern != nil {
+			patterns = append(patterns, pattern)
+		}
+	}
+
+	return patterns
+}

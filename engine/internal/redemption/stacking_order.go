@@ -3,7 +3,6 @@ package redemption
 import (
 	"context"
 	"slices"
-	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -110,33 +109,7 @@ func (ev *Evaluation) isOnOrder(p *Part) bool {
 // evaluation 1 redeem without reading the order.
 func (ld *loader) restrictsStacking() bool {
 	return min(ld.rules.ApplicableLimit, ld.rules.ApplicablePerCategory) < wire.RedeemablesMax ||
-		len(ld.rules.ExclusiveCategories) > 0 || ld.Service.exclusives.exist(ld.View, ld.Project.Ordinal)
-}
-
-// exclusiveCampaigns caches whether a project has an exclusive campaign, with one entry per project.
-type exclusiveCampaigns struct{ byProject sync.Map }
-
-func (x *exclusiveCampaigns) exist(v catalog.View, project uint32) bool {
-	type entry struct {
-		index uint64
-		exist bool
-	}
-	cached, _ := x.byProject.Load(project)
-	if e, ok := cached.(entry); ok && e.index == v.Index() {
-		return e.exist
-	}
-	exist := hasExclusiveCampaign(v, project)
-	x.byProject.Store(project, entry{v.Index(), exist})
-	return exist
-}
-
-func hasExclusiveCampaign(v catalog.View, project uint32) bool {
-	for campaign := range v.Campaigns(project) {
-		if campaign.Exclusive {
-			return true
-		}
-	}
-	return false
+		len(ld.rules.ExclusiveCategories) > 0 || ld.View.HasExclusiveCampaign(ld.Project.Ordinal)
 }
 
 // notStackable explains why a request is declined when the stacking rules skip all of its codes.

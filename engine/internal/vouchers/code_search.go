@@ -79,7 +79,7 @@ func spellings(v catalog.View, p *catalog.Project, typed string) []string {
 		all = append(all, string(form))
 	}
 	seen := map[string]bool{}
-	for m := range v.Campaigns(p.Ordinal) {
+	for m := range v.CodeCampaigns(p.Ordinal) {
 		if config := m.Voucher.CodeConfig; !seen[string(config)] {
 			seen[string(config)] = true
 			shape := render.CodeConfig(config)

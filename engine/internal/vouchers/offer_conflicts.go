@@ -60,11 +60,11 @@ func (svc *Service) RuleConflicts(rule uint32) (notices []string) {
 	v := svc.core.Catalog.View()
 
 	v.EachAssignment(rule, func(a *catalog.RuleAssignment) {
-		if len(notices) >= conflictsMax {
+		m := v.Campaign(a.Campaign)
+		if len(notices) >= conflictsMax || !v.IsLive(m) {
 			return
 		}
 
-		m := v.Campaign(a.Campaign)
 		for _, notice := range svc.CampaignConflicts(m) {
 			notices = append(notices, fmt.Sprintf("Campaign %q: %s", m.Name, notice))
 		}
