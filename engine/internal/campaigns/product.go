@@ -51,7 +51,15 @@ func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req
 	if err != nil {
 		return nil, err
 	}
-	d, err := svc.domain.UpsertDocument(ctx, &c, productKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Request: req,
+	d, err := svc.domain.UpsertDocument(ctx, &c, productKind, svc.productUpsert(&c, ref, req, card))
+	if err != nil {
+		return nil, err
+	}
+	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+}
+
+func (svc *Service) productUpsert(c *core.Call, ref string, req *wire.ProductPut, card *wire.ProductGiftCard) domain.Upsert {
+	return domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var g productindex.Content
 			if err := domain.ReadContent(body, &g); err != nil {
@@ -64,11 +72,11 @@ func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req
 				g.GiftCard = card
 			}
 			if g.Price != nil {
-				if err := CheckPriceCurrency(&c, req.Currency, domain.ProjectOf(&c, svc.core.Catalog.View()).Currency); err != nil {
+				if err := CheckPriceCurrency(c, req.Currency, domain.ProjectOf(c, svc.core.Catalog.View()).Currency); err != nil {
 					return nil, err
 				}
 			}
-			if err := svc.checkProduct(&c, domain.SchemaProduct, before, &g); err != nil {
+			if err := svc.checkProduct(c, domain.SchemaProduct, before, &g); err != nil {
 				return nil, err
 			}
 			if req.Attributes.Set {
@@ -79,11 +87,7 @@ func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req
 				g.Attributes = text
 			}
 			return json.Marshal(&g)
-		}})
-	if err != nil {
-		return nil, err
-	}
-	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+		}}
 }
 
 // CheckPriceCurrency rejects a product price that is not in the project's currency, home.
@@ -100,7 +104,15 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 	if err != nil {
 		return nil, err
 	}
-	d, err := svc.domain.UpsertDocument(ctx, &c, SkuKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Parent: parent, Request: req,
+	d, err := svc.domain.UpsertDocument(ctx, &c, SkuKind, svc.skuUpsert(&c, parent, ref, req))
+	if err != nil {
+		return nil, err
+	}
+	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+}
+
+func (svc *Service) skuUpsert(c *core.Call, parent *catalog.Document, ref string, req *wire.SKUPut) domain.Upsert {
+	return domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Parent: parent, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var g productindex.Content
 			if err := domain.ReadContent(body, &g); err != nil {
@@ -109,7 +121,7 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 			before := g.Metadata
 			g.SKU, g.ImageURL, g.Currency = EditedText(g.SKU, &req.SKU), EditedText(g.ImageURL, &req.ImageURL), EditedText(g.Currency, &req.Currency)
 			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
-			if err := svc.checkProduct(&c, domain.SchemaSKU, before, &g); err != nil {
+			if err := svc.checkProduct(c, domain.SchemaSKU, before, &g); err != nil {
 				return nil, err
 			}
 			if req.Attributes.Set {
@@ -117,15 +129,11 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 			}
 			if g.Currency != "" {
 				if _, err := coupon.ParseCurrency(g.Currency); err != nil {
-					return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
+					return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 				}
 			}
 			return json.Marshal(&g)
-		}})
-	if err != nil {
-		return nil, err
-	}
-	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+		}}
 }
 
 func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g *productindex.Content) error {

@@ -33,17 +33,9 @@ func (svc *Service) UpsertDocument(ctx context.Context, c *core.Call, k core.Doc
 		named.Parent = u.Parent.Ordinal
 	}
 	for range core.EditAttemptsMax {
-		old, err := u.find(svc.core.Catalog.View(), c, k)
+		put, old, err := u.Plan(svc.core.Catalog.View(), c, k)
 		if err != nil {
 			return nil, err
-		}
-		// Another system's ID may be the product's only name.
-		put, body := &catalog.PutDocument{Key: cmp.Or(u.Key, u.ID), Parent: named.Parent}, []byte(nil)
-		if old != nil {
-			put.Document, put.Basis, put.Key, put.Parent, body = old.Ordinal, old.Version, cmp.Or(u.Key, old.Key), 0, old.Body
-		}
-		if put.Body, err = u.Edit(body); err != nil {
-			return nil, core.AsWire(c, err)
 		}
 		d, err := svc.core.PutDocument(ctx, c, k, named, put)
 		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // created concurrently
@@ -52,6 +44,31 @@ func (svc *Service) UpsertDocument(ctx context.Context, c *core.Call, k core.Doc
 		return d, err
 	}
 	return nil, core.Fail(c, wire.KeyUnavailable, "The "+k.Name+" was modified concurrently; try again")
+}
+
+// Plan returns the write that u needs in v, and the document that it replaces, if any.
+func (u *Upsert) Plan(v catalog.View, c *core.Call, k core.DocumentKind) (put *catalog.PutDocument, old *catalog.Document, err error) {
+	if old, err = u.find(v, c, k); err != nil {
+		return nil, nil, err
+	}
+
+	// Another system's ID may be the product's only name.
+	put = &catalog.PutDocument{Kind: k.Kind, Key: cmp.Or(u.Key, u.ID)}
+
+	var body []byte
+	switch {
+	case old != nil:
+		put.Document, put.Basis, put.Key = old.Ordinal, old.Version, cmp.Or(u.Key, old.Key)
+		body = old.Body
+	case u.Parent != nil:
+		put.Parent = u.Parent.Ordinal
+	}
+
+	if put.Body, err = u.Edit(body); err != nil {
+		return nil, nil, core.AsWire(c, err)
+	}
+
+	return put, old, nil
 }
 
 // find returns the document to update, or nil to create one.
