@@ -30,12 +30,11 @@ type Row struct {
 func isRowJob(kind string) bool {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata,
-		wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata, wire.AsyncSKUsImport,
 		wire.AsyncOrdersImport, wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata, wire.AsyncVouchersUndo,
 		wire.AsyncVouchersMatching, wire.AsyncVouchersMatchingDelete, wire.AsyncHistoryImport:
 		return true
 	}
-	return false
+	return isProductJob(kind)
 }
 
 // openRows counts the rows and opens the reject list.
@@ -54,7 +53,7 @@ func (w *jobRun) openRows(ctx context.Context) (src *source, rows int64, err err
 	if p.Rows > 0 { // otherwise a legacy job, which uses the plain parser
 		src.key = func(header []string) int { return w.r.cfg.Host.RowKey(w.job.Kind, header) }
 	}
-	if _, err := src.rows(func(*Row, *csvrows.Error) error { rows++; return nil }); err != nil {
+	if _, err := w.r.scanRows(src, func(*Row, *csvrows.Error) { rows++ }); err != nil {
 		return nil, 0, err
 	}
 	if w.total = rows; rows > RowsMax {
@@ -84,7 +83,7 @@ func (w *jobRun) doRows(ctx context.Context) error {
 			return err
 		}
 	}
-	pool := newKeyedPool(rowConcurrency)
+	writer := w.newRowWriter()
 	_, err = src.rows(func(r *Row, bad *csvrows.Error) error {
 		row++
 		r.Number = row
@@ -95,20 +94,18 @@ func (w *jobRun) doRows(ctx context.Context) error {
 			w.done.Add(1)
 		case bad != nil:
 			err = w.fail(Reject{Row: row, Code: bad.Code, Reason: wire.KeyInvalidPayload, Details: bad.Error()})
+		case row > unclear && w.isCancelled():
+			object, _, _ := w.r.cfg.Host.Row(w.job, r)
+			err = w.skipRow(row, object)
 		default:
 			r.Cells = slices.Clone(r.Cells) // the reader reuses them
-			object, names, do := w.r.cfg.Host.Row(w.job, r)
-			if row > unclear && w.isCancelled() {
-				err = w.skipRow(row, object)
-			} else {
-				err = pool.add(names, func() error { return w.doRow(ctx, r.Number, object, do) })
-			}
+			err = writer.add(ctx, r)
 		}
 		if err != nil || row < known || row%reportRows != 0 || !w.due() && row < recorded+checkpointRowsMax {
 			return err
 		}
 		// A checkpoint asserts that all earlier rows are done.
-		if err := errors.Join(pool.wait(), w.syncRejects(ctx)); err != nil {
+		if err := errors.Join(writer.flush(ctx), w.syncRejects(ctx)); err != nil {
 			return err
 		}
 		recorded = row
@@ -117,7 +114,7 @@ func (w *jobRun) doRows(ctx context.Context) error {
 		w.mu.Unlock()
 		return w.checkpoint(ctx)
 	})
-	if failed := pool.wait(); err == nil {
+	if failed := writer.flush(ctx); err == nil {
 		err = failed
 	}
 	return errors.Join(err, w.syncRejects(ctx))
@@ -166,12 +163,11 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string, visit func
 func (r *Runner) RowsWith(ctx context.Context, name, kind string, p *ImportParams, visit func(*Row)) (f RowsFile, err error) {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading, variants: p.Variants}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
-	f.Notes, err = src.rows(func(row *Row, bad *csvrows.Error) error {
+	f.Notes, err = r.scanRows(src, func(row *Row, bad *csvrows.Error) {
 		f.Header = row.Header
 		if f.Rows++; bad == nil {
 			visit(row)
 		}
-		return nil
 	})
 	var unreadable *failure
 	if errors.As(err, &unreadable) {
@@ -185,14 +181,9 @@ func (r *Runner) RowsWith(ctx context.Context, name, kind string, p *ImportParam
 func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading, variants: p.Variants}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
-	rejects, row, before := make(rejectKinds), int64(0), r.written()
-	_, err := src.rows(func(entry *Row, unreadable *csvrows.Error) error {
-		if row++; row%throttleRows == 0 {
-			if err := throttle(ctx, r.written()-before, rowThrottleMax); err != nil {
-				return err
-			}
-			before = r.written()
-		}
+	rejects, row := make(rejectKinds), int64(0)
+	_, err := r.scanRows(src, func(entry *Row, unreadable *csvrows.Error) {
+		row++
 		entry.Number = row
 		var object string
 		var bad *wire.Error
@@ -205,7 +196,6 @@ func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams
 			report.Rejected++
 			rejects.add(row, 0, object, bad.Key, Sentence(bad))
 		}
-		return nil
 	})
 	report.Rows, report.Rejects = row, rejects.list()
 	return err

@@ -3,6 +3,8 @@ package jobs
 import (
 	"context"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // Jobs can saturate the CPUs, so they pause in proportion to other writers' activity to keep
@@ -22,15 +24,39 @@ func throttleDelay(others uint64, limit time.Duration) time.Duration {
 
 // throttled wraps each with throttling.
 func (r *Runner) throttled(ctx context.Context, each func(record) error) func(record) error {
-	rows, before := 0, r.written()
+	step := r.rowThrottle(ctx)
 	return func(row record) error {
-		if rows++; rows%throttleRows == 0 {
-			if err := throttle(ctx, r.written()-before, rowThrottleMax); err != nil {
-				return err
-			}
-			before = r.written()
+		if err := step(); err != nil {
+			return err
 		}
 		return each(row)
+	}
+}
+
+// scanRows visits the rows of a row job's file, with throttling.
+func (r *Runner) scanRows(src *source, visit func(*Row, *csvrows.Error)) (notes []string, err error) {
+	step := r.rowThrottle(src.ctx)
+
+	return src.rows(func(row *Row, bad *csvrows.Error) error {
+		visit(row, bad)
+		return step()
+	})
+}
+
+// rowThrottle returns a function to call once per row.
+func (r *Runner) rowThrottle(ctx context.Context) func() error {
+	rows, before := 0, r.written()
+
+	return func() error {
+		rows++
+		if rows%throttleRows != 0 {
+			return nil
+		}
+
+		err := throttle(ctx, r.written()-before, rowThrottleMax)
+		before = r.written()
+
+		return err
 	}
 }
 

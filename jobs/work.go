@@ -202,7 +202,7 @@ func (w *jobRun) result(err error) *catalog.JobFinish {
 	if !errors.As(err, &reason) {
 		reason = &failure{wire.KeyInternalError, err.Error()}
 	}
-	if reason.key == wire.KeyCapacity {
+	if reason.key == wire.KeyCapacity && !isProductJob(w.job.Kind) { // products have their own limit
 		reason = outOfMemory(w.job.Kind, f)
 	}
 	f.Status, f.Error = catalog.JobFailed, truncate(reason.Error(), catalog.RefBytesMax)

@@ -305,7 +305,7 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 		return r, core.AsWire(c, err)
 	}
 	c.Key = ""
-	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
+	return parsedRow{object: row.Code, names: orderingKey(row.ID), do: func(ctx context.Context, c core.Call) error {
 		if err := b.core.Barrier(ctx, &c); err != nil {
 			return err
 		}
@@ -332,7 +332,7 @@ func (b *Bulk) matchingDeletion(c *core.Call, text []byte) (r parsedRow, err err
 		return r, err
 	}
 	c.Key = ""
-	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
+	return parsedRow{object: row.Code, names: orderingKey(row.ID), do: func(ctx context.Context, c core.Call) error {
 		if err := b.deleteUnused(ctx, &c, row.ID); !core.IsKey(err, wire.KeyVoucherInUse) {
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -33,6 +34,17 @@ type rowKind struct {
 	schema  string   // metadata schema
 	persons bool
 	list    string // namespace for saved answers
+
+	resolved []headers.Column // see columnsOf
+}
+
+// columnsOf resolves the header on its first call, so a rowKind serves only one file.
+func (k *rowKind) columnsOf(header []string) []headers.Column {
+	if k.resolved == nil {
+		k.resolved = k.columns.Of(header)
+	}
+
+	return k.resolved
 }
 
 func rowKindOf(kind string) rowKind {
@@ -63,11 +75,11 @@ func rowKindOf(kind string) rowKind {
 func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names []coupon.Hash, do func(context.Context) error) {
 	c := j.callOf(job.Project, job.Ordinal)
 	c.RequestID = job.ID
-	k, text, err := rowKindOf(job.Kind), row.Object, error(nil)
+	k, text, err := rowKindOf(job.Kind), []byte(nil), error(nil)
 	if k.read == nil {
 		err = core.Fail(&c, wire.KeyNotSupported, "This version does not support the job type "+job.Kind)
-	} else if text == nil {
-		text, err = j.e.objectOfCells(&c, &k, row)
+	} else {
+		text, err = j.e.objectOf(&c, &k, row)
 	}
 	var r parsedRow
 	if err == nil {
@@ -81,6 +93,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 			return err
 		}
 		switch {
+		case k.isProduct(): // not in the memory budget
 		case deletes && j.e.isFullForDeletions():
 			return deletionStalledError(&c, job)
 		case !deletes && j.e.isMemoryExhausted(), k.persons && j.e.isFullForBulk():
@@ -93,6 +106,8 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 		switch {
 		case failed == nil:
 			return nil
+		case core.IsKey(failed, wire.KeyCapacity) && k.isProduct():
+			return jobs.Failed(wire.KeyCapacity, jobs.Sentence(core.AsWire(&c, failed)))
 		case core.IsKey(failed, wire.KeyCapacity) && !deletes:
 			return memoryFullError()
 		}
@@ -106,6 +121,8 @@ type parsedRow struct {
 	// share one.
 	names []coupon.Hash
 	do    func(context.Context, core.Call) error
+	// product is set for products and SKUs.
+	product productRequest
 }
 
 func orderingKey(parts ...string) []coupon.Hash {
@@ -149,10 +166,16 @@ func (b *Bulk) productRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		return parsedRow{object: req.ID}, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required")
 	}
 	c.Key = ""
-	return parsedRow{req.SourceID, orderingKey(req.SourceID), func(ctx context.Context, c core.Call) error {
+
+	r.object, r.names = req.SourceID, orderingKey(req.SourceID)
+	r.do = func(ctx context.Context, c core.Call) error {
 		_, err := b.campaigns.PutProduct(ctx, c, "", req)
 		return err
-	}}, nil
+	}
+	r.product.refs = refsOf(req.SourceID, req.ID)
+	r.product.plan = func(v catalog.View) (campaigns.ProductWrite, bool) { return b.campaigns.PlanProduct(v, c, req) }
+
+	return r, nil
 }
 
 func (b *Bulk) skuRow(c *core.Call, row []byte) (r parsedRow, err error) {
@@ -168,10 +191,19 @@ func (b *Bulk) skuRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "and product_id are required")
 	}
 	c.Key = ""
-	return parsedRow{of.SourceID, orderingKey(of.SourceID), func(ctx context.Context, c core.Call) error {
-		_, err := b.campaigns.PutSKU(ctx, c, cmp.Or(of.ProductSourceID, of.ProductID), "", &of.SKUPut)
+
+	parent := cmp.Or(of.ProductSourceID, of.ProductID)
+	r.names = orderingKey(of.SourceID)
+	r.do = func(ctx context.Context, c core.Call) error {
+		_, err := b.campaigns.PutSKU(ctx, c, parent, "", &of.SKUPut)
 		return err
-	}}, nil
+	}
+	r.product.refs = refsOf(of.SourceID, of.ID)
+	r.product.plan = func(v catalog.View) (campaigns.ProductWrite, bool) {
+		return b.campaigns.PlanSKU(v, c, parent, &of.SKUPut)
+	}
+
+	return r, nil
 }
 
 func (b *Bulk) orderRow(c *core.Call, row []byte) (r parsedRow, err error) {
@@ -182,7 +214,7 @@ func (b *Bulk) orderRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	if req.SourceID != "" {
 		c.Key = ""
 	}
-	return parsedRow{req.SourceID, orderingKey(), func(ctx context.Context, c core.Call) error {
+	return parsedRow{object: req.SourceID, names: orderingKey(), do: func(ctx context.Context, c core.Call) error {
 		_, err := b.orders.PutOrder(ctx, c, req)
 		return err
 	}}, nil
@@ -200,7 +232,7 @@ func (b *Bulk) voucherRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		return parsedRow{object: req.Code}, drawPINError(c)
 	}
 	c.Key = ""
-	return parsedRow{req.Code, orderingKey(), func(ctx context.Context, c core.Call) error {
+	return parsedRow{object: req.Code, names: orderingKey(), do: func(ctx context.Context, c core.Call) error {
 		_, err := b.vouchers.UpdateVoucher(ctx, c, req.Code, req)
 		return err
 	}}, nil

@@ -60,6 +60,15 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 	return metadata, secret, nil
 }
 
+// objectOf returns a row's JSON request.
+func (b *Bulk) objectOf(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
+	if row.Object != nil {
+		return row.Object, nil
+	}
+
+	return b.objectOfCells(c, k, row)
+}
+
 // objectOfCells converts a CSV row to a JSON request, omitting empty cells.
 func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
 	v, header, cells := b.core.Catalog.View(), row.Header, row.Cells
@@ -67,7 +76,7 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentSchema, k.schema); ok {
 		schema, _ = b.domain.Schemas.Of(d)
 	}
-	columns := k.columns.Of(header)
+	columns := k.columnsOf(header)
 	currency, err := currencyOfPrices(c, domain.ProjectOf(c, v).Currency, columns, cells)
 	if err != nil {
 		return nil, err

@@ -85,10 +85,8 @@ func (b *Bulk) previewObject(c *core.Call, name string, text []byte) []wire.Impo
 
 func (b *Bulk) dryRunRow(ctx context.Context, c core.Call, k *rowKind, row *jobs.Row) (object string, text []byte, err error) {
 	core.CallerState(&c.Caller).DryRun, c.Key = true, ""
-	if text = row.Object; text == nil {
-		if text, err = b.objectOfCells(&c, k, row); err != nil {
-			return "", nil, err
-		}
+	if text, err = b.objectOf(&c, k, row); err != nil {
+		return "", nil, err
 	}
 	r, err := k.read(b, &c, text)
 	if err == nil {

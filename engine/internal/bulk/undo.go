@@ -158,7 +158,7 @@ func (b *Bulk) undoRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		return r, err
 	}
 	c.Key = ""
-	return parsedRow{stored.Code, orderingKey(stored.ID), func(ctx context.Context, c core.Call) error { return b.deleteUnused(ctx, &c, stored.ID) }}, nil
+	return parsedRow{object: stored.Code, names: orderingKey(stored.ID), do: func(ctx context.Context, c core.Call) error { return b.deleteUnused(ctx, &c, stored.ID) }}, nil
 }
 
 // deleteUnused deletes an unused code, ignoring missing codes.
