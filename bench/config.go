@@ -32,7 +32,11 @@ type Target struct {
 }
 
 func (t *Target) newClient() (*client.Client, error) {
-	return client.New(client.Config{URL: "http://" + t.Address, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"})
+	return client.New(t.clientConfig())
+}
+
+func (t *Target) clientConfig() client.Config {
+	return client.Config{URL: "http://" + t.Address, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"}
 }
 
 // Config configures a benchmark.
@@ -66,7 +70,7 @@ type Config struct {
 	Promotions int
 	// Retailer makes the shop scenario use the reference retailer, and ignore Promotions.
 	Retailer bool
-	// Scale is the retailer's fraction of its full size; 0 selects the largest that fits a server.
+	// Scale is the retailer's fraction of its full size; 0 selects 0.18.
 	Scale float64
 	// Weeks is the length of the retailer's history.
 	Weeks int

@@ -26,7 +26,7 @@ func (s *shopScenario) prepareRetailer(ctx context.Context, b *bench) error {
 		return errNeedsAdmin
 	}
 
-	api, err := b.Target.newClient()
+	api, err := retailer.NewClient(b.Target.clientConfig())
 	if err != nil {
 		return err
 	}

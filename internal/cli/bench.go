@@ -54,7 +54,7 @@ type benchCmd struct {
 	Map        []string           `help:"Map the columns of --orders as in a backtest: COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE. Repeatable." placeholder:"NAME=MEANING" sep:"none"`
 	Promotions int                `help:"Number of automatic promotions in shop, up to 10000." default:"1000"`
 	Retailer   bool               `help:"Run shop on the reference retailer, with a stored catalog, weekly promotions and permanent offers instead of --promotions."`
-	Scale      float64            `help:"Size of --retailer, from 0.002 to 1 (100000 products). 0 uses the largest that fits an empty server." placeholder:"FRACTION"`
+	Scale      float64            `help:"Size of --retailer, from 0.002 to 1 (100000 products). 0 uses 0.18." placeholder:"FRACTION"`
 	Weeks      int                `help:"Weeks of ended promotions and paid orders that --retailer creates first, up to 156." placeholder:"N"`
 	BatchSize  uint64             `help:"Redemptions per batch." default:"100"`
 	Balance    int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`

@@ -77,7 +77,7 @@ func TestBenchFails(t *testing.T) {
 	}
 	empty(t, args)
 	for _, bad := range [][]string{{"nothing"}, {"shop", "--promotions", "10001"},
-		{"--retailer"}, {"shop", "--weeks", "1"}, {"shop", "--retailer", "--scale", "1"}, {"shop", "--retailer", "--customers", "5"},
+		{"--retailer"}, {"shop", "--weeks", "1"}, {"shop", "--retailer", "--scale", "1.5"}, {"shop", "--retailer", "--customers", "5"},
 		{"--map", "a=b"}, {"--orders", "missing.csv"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
 		if r := call(t, append([]string{"bench"}, bad...)...); r.code != exitUsage || r.out != "" {
 			t.Errorf("%q: %+v", bad, r)

@@ -24,15 +24,15 @@ type step struct {
 	run  func(context.Context) error
 }
 
-// Build creates the retailer in the client's project, and reports each step to progress. It writes
-// nothing if the retailer does not fit beside the project's other objects.
+// Build creates the retailer in the client's project, and reports each step to progress.
+// For a long history, use NewClient.
 //
 // Build resumes an earlier build with the same prefix, seed and scale, also to add weeks.
 func (r *Retailer) Build(ctx context.Context, api *client.Client, progress func(format string, args ...any)) (CodeTerms, error) {
 	b := &builder{Retailer: r, api: api}
 
 	steps := []step{
-		{"checking the project's capacity", b.checkCapacity},
+		{"looking for an earlier build", b.findExisting},
 		{"creating the member segment", b.createSegment}, // the first write; see FindInventory
 		{fmt.Sprintf("importing %d products and %d SKUs", r.size.Products, r.size.SKUs()), b.importProducts},
 		{"creating collections", b.createCollections},
@@ -56,18 +56,10 @@ func (r *Retailer) Build(ctx context.Context, api *client.Client, progress func(
 	return b.codeTerms, nil
 }
 
-// checkCapacity cannot count other projects or deleted campaigns, which the API does not list.
-func (b *builder) checkCapacity(ctx context.Context) (err error) {
-	if b.existing, err = listInventory(ctx, b.api, b.config.Prefix); err != nil {
-		return err
-	}
+func (b *builder) findExisting(ctx context.Context) (err error) {
+	b.existing, err = listDefinitions(ctx, b.api, b.config.Prefix)
 
-	others, err := b.existing.otherUsage(ctx, b.api)
-	if err != nil {
-		return err
-	}
-
-	return b.size.checkFit(others)
+	return err
 }
 
 // decode formats the JSON of a request, and decodes it as the server would.

@@ -17,9 +17,8 @@ const pageSize = 100
 // Inventory lists a retailer's objects on a server, except for its campaigns, customers and orders.
 type Inventory struct {
 	prefix             string
-	skus               map[string]int    // the number of SKUs, by the product's source ID
+	products           []string          // source IDs
 	collections, rules map[string]string // IDs, by name
-	otherDocuments     int               // products, SKUs and collections without the prefix
 }
 
 // FindInventory lists the objects of a whole or partial build. The segment is created first and
@@ -34,15 +33,21 @@ func FindInventory(ctx context.Context, api *client.Client, prefix string) (*Inv
 		return nil, fmt.Errorf("read the retailer's segment: %w", err)
 	}
 
-	return listInventory(ctx, api, prefix)
-}
-
-func listInventory(ctx context.Context, api *client.Client, prefix string) (*Inventory, error) {
-	v := &Inventory{prefix: prefix, skus: map[string]int{}, collections: map[string]string{}, rules: map[string]string{}}
-
+	v, err := listDefinitions(ctx, api, prefix)
+	if err != nil {
+		return nil, err
+	}
 	if err := each(ctx, api.Products, v.addProduct); err != nil {
 		return nil, fmt.Errorf("list products: %w", err)
 	}
+
+	return v, nil
+}
+
+// listDefinitions returns an inventory of only the collections and rules.
+func listDefinitions(ctx context.Context, api *client.Client, prefix string) (*Inventory, error) {
+	v := &Inventory{prefix: prefix, collections: map[string]string{}, rules: map[string]string{}}
+
 	if err := each(ctx, api.ProductCollections, v.addCollection); err != nil {
 		return nil, fmt.Errorf("list collections: %w", err)
 	}
@@ -56,23 +61,14 @@ func listInventory(ctx context.Context, api *client.Client, prefix string) (*Inv
 func (v *Inventory) owns(name string) bool { return strings.HasPrefix(name, v.prefix) }
 
 func (v *Inventory) addProduct(p *wire.Product) {
-	skus := 0
-	if p.SKUs != nil {
-		skus = int(p.SKUs.Total)
-	}
-
 	if id := string(p.SourceID); v.owns(id) {
-		v.skus[id] = skus
-	} else {
-		v.otherDocuments += 1 + skus
+		v.products = append(v.products, id)
 	}
 }
 
 func (v *Inventory) addCollection(c *wire.ProductCollection) {
 	if v.owns(c.Name) {
 		v.collections[c.Name] = c.ID
-	} else {
-		v.otherDocuments++
 	}
 }
 
@@ -82,40 +78,8 @@ func (v *Inventory) addRule(rule *wire.ValidationRule) {
 	}
 }
 
-// otherUsage counts the project's objects that are not the retailer's.
-func (v *Inventory) otherUsage(ctx context.Context, api *client.Client) (usage, error) {
-	others := usage{documents: v.otherDocuments}
-
-	tiers := func(ctx context.Context, p client.Page) (*wire.List[wire.PromotionTier], error) {
-		return api.PromotionTiers(ctx, client.TierQuery{Page: p})
-	}
-	err := each(ctx, tiers, func(t *wire.PromotionTier) {
-		if !v.owns(t.Name) {
-			others.tiers++
-			others.documents++
-		}
-	})
-	if err != nil {
-		return usage{}, fmt.Errorf("list tiers: %w", err)
-	}
-
-	campaigns := func(ctx context.Context, p client.Page) (*wire.List[wire.Campaign], error) {
-		return api.Campaigns(ctx, client.CampaignQuery{Page: p})
-	}
-	err = each(ctx, campaigns, func(c *wire.Campaign) {
-		if !v.owns(c.Name) {
-			others.campaigns++
-		}
-	})
-	if err != nil {
-		return usage{}, fmt.Errorf("list campaigns: %w", err)
-	}
-
-	return others, nil
-}
-
 // Len returns the number of products, collections, rules and segments.
-func (v *Inventory) Len() int { return len(v.skus) + len(v.collections) + len(v.rules) + 1 }
+func (v *Inventory) Len() int { return len(v.products) + len(v.collections) + len(v.rules) + 1 }
 
 // Remove deletes the objects. Delete the retailer's campaigns first: the server keeps a rule that is in
 // use, so an offer cannot lose its restriction.
@@ -127,7 +91,7 @@ func (v *Inventory) Remove(ctx context.Context, api *client.Client) error {
 	}{
 		{"validation rule", slices.Sorted(maps.Values(v.rules)), api.DeleteValidationRule},
 		{"collection", slices.Sorted(maps.Values(v.collections)), api.DeleteProductCollection},
-		{"product", slices.Sorted(maps.Keys(v.skus)), api.DeleteProduct},
+		{"product", v.products, api.DeleteProduct},
 		{"segment", []string{segmentName(v.prefix)}, api.DeleteSegment},
 	} {
 		err := shopload.InParallel(len(kind.refs), func(i int) error {

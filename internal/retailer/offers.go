@@ -16,8 +16,8 @@ const (
 	// storeKey is the key of Config.Store in an order's metadata.
 	storeKey = "bench_store"
 
-	// The spend ladder has three tiers. The first-order discount and free shipping have one each.
-	orderCampaigns, orderTiers = 3, 5
+	// The spend ladder, the first-order discount and free shipping have a campaign each.
+	orderCampaigns = 3
 )
 
 // tier is the JSON of a discount, and the ID of its rule, if any.

@@ -14,9 +14,7 @@ import (
 )
 
 const (
-	// productsPerImport bounds the work that an interrupted build waits for.
-	productsPerImport = 500
-	importTimeout     = 5 * time.Minute
+	importTimeout = 20 * time.Minute
 	// importPoll replaces the backoff of Client.Wait, which would dominate short imports.
 	importPoll = 50 * time.Millisecond
 )
@@ -72,13 +70,14 @@ func (r *Retailer) collectionName(number int) string {
 	return r.name(r.collectionField(number)+"-", number)
 }
 
-// catalogFiles returns the import files for the products from first to end-1.
-func (r *Retailer) catalogFiles(first, end int) (products, skus []byte) {
+// catalogFiles returns the import files, with surcharge added to every price.
+func (r *Retailer) catalogFiles(surcharge int) (products, skus []byte) {
 	products = []byte("source_id,name,price,price_unit,category,brand\n")
 	skus = []byte("product_id,source_id,sku,price,price_unit,barcode\n")
 
-	for number := first; number < end; number++ {
+	for number := range r.size.Products {
 		p, id := r.product(number), r.ProductID(number)
+		p.price += surcharge
 		products = fmt.Appendf(products, "%s,Product %d,%d,minor,%s,%s\n",
 			id, number, p.price, r.collectionName(p.category), r.collectionName(p.brand))
 
@@ -91,30 +90,30 @@ func (r *Retailer) catalogFiles(first, end int) (products, skus []byte) {
 	return products, skus
 }
 
-// importProducts starts at the first product that lacks a SKU.
+// importProducts does nothing if there are collections, which are created after it.
 func (b *builder) importProducts(ctx context.Context) error {
-	first := 0
-	for b.existing.skus[b.ProductID(first)] == skusPerProduct {
-		first++
+	if len(b.existing.collections) > 0 {
+		return nil
 	}
 
-	for ; first < b.size.Products; first += productsPerImport {
-		products, skus := b.catalogFiles(first, min(first+productsPerImport, b.size.Products))
-		if err := b.importFile(ctx, b.api.ImportProductsCSV, products); err != nil {
-			return err
-		}
-		if err := b.importFile(ctx, b.api.ImportSKUsCSV, skus); err != nil {
-			return err
-		}
+	return b.ImportCatalog(ctx, b.api, 0)
+}
+
+// ImportCatalog imports all products and SKUs, with surcharge added to every stored price. Carts state
+// their own prices, so their totals do not change.
+func (r *Retailer) ImportCatalog(ctx context.Context, api *client.Client, surcharge int) error {
+	products, skus := r.catalogFiles(surcharge)
+	if err := importFile(ctx, api, api.ImportProductsCSV, products); err != nil {
+		return err
 	}
 
-	return nil
+	return importFile(ctx, api, api.ImportSKUsCSV, skus)
 }
 
 type importCall func(context.Context, io.Reader, ...client.Option) (*wire.Accepted, error)
 
 // importFile waits for a started import even if ctx ends, so that it adds nothing after a cleanup.
-func (b *builder) importFile(ctx context.Context, start importCall, file []byte) error {
+func importFile(ctx context.Context, api *client.Client, start importCall, file []byte) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -128,7 +127,7 @@ func (b *builder) importFile(ctx context.Context, start importCall, file []byte)
 	}
 
 	for poll := time.Tick(importPoll); ; <-poll {
-		job, err := b.api.AsyncAction(ctx, accepted.AsyncActionID)
+		job, err := api.AsyncAction(ctx, accepted.AsyncActionID)
 
 		switch {
 		case err != nil:

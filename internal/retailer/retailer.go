@@ -17,7 +17,7 @@ type Config struct {
 	// prefix. On a server with real orders, use a random value.
 	Store string
 	Seed  uint64
-	// Scale is a fraction of the full size. Zero selects the largest that fits an empty server.
+	// Scale is a fraction of the full size. Zero selects 0.18.
 	Scale float64
 	// Weeks is the length of the history. With 0, the retailer is in its first week.
 	Weeks int
@@ -30,7 +30,7 @@ type Retailer struct {
 	carts  []string // the lines of visits, rendered in advance
 }
 
-// New returns a retailer, or an error that names the limit if it cannot fit an empty server.
+// New returns a retailer, or an error if its scale or age is out of range.
 func New(c Config) (*Retailer, error) {
 	if c.Weeks < 0 || c.Weeks > WeeksMax {
 		return nil, fmt.Errorf("weeks: %d is not between 0 and %d", c.Weeks, WeeksMax)
@@ -38,16 +38,12 @@ func New(c Config) (*Retailer, error) {
 
 	c.Prefix = cmp.Or(c.Prefix, "retailer-")
 	c.Store = cmp.Or(c.Store, c.Prefix)
-	c.Scale = cmp.Or(c.Scale, largestScale(c.Weeks, usage{}))
+	c.Scale = cmp.Or(c.Scale, scaleDefault)
 	if inRange := c.Scale >= ScaleMin && c.Scale <= 1; !inRange {
 		return nil, fmt.Errorf("scale: %g is not between %g and 1", c.Scale, ScaleMin)
 	}
 
 	r := &Retailer{config: c, size: SizeAt(c.Scale, c.Weeks)}
-	if err := r.size.checkFit(usage{}); err != nil {
-		return nil, fmt.Errorf("scale: %w", err)
-	}
-
 	for i := range visitCarts {
 		r.carts = append(r.carts, r.cartLines(r.random(streamCarts, i)))
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,13 +27,11 @@ func TestInvalidSizes(t *testing.T) {
 	t.Parallel()
 
 	for want, c := range map[string]Config{
-		"100000 documents":      {Scale: 1},
-		"10000 promotion tiers": {Scale: 0.05, Weeks: WeeksMax},
-		"scale: 0.001":          {Scale: 0.001},
-		"scale: 1.5":            {Scale: 1.5},
-		"scale: NaN":            {Scale: math.NaN()},
-		"weeks: -1":             {Weeks: -1},
-		"weeks: 157":            {Weeks: WeeksMax + 1},
+		"scale: 0.001": {Scale: 0.001},
+		"scale: 1.5":   {Scale: 1.5},
+		"scale: NaN":   {Scale: math.NaN()},
+		"weeks: -1":    {Weeks: -1},
+		"weeks: 157":   {Weeks: WeeksMax + 1},
 	} {
 		if _, err := New(c); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error = %v, want one with %q", err, want)
@@ -42,30 +39,12 @@ func TestInvalidSizes(t *testing.T) {
 	}
 }
 
-func TestDefaultIsTheLargestScaleThatFits(t *testing.T) {
+func TestFullSize(t *testing.T) {
 	t.Parallel()
 
-	for _, weeks := range []int{0, 52, WeeksMax} {
-		scale := generate(t, Config{Weeks: weeks}).config.Scale
-		t.Logf("%d weeks: scale %g", weeks, scale)
-
-		if _, err := New(Config{Scale: scale + 0.01, Weeks: weeks}); err == nil {
-			t.Errorf("%d weeks: a scale above %g fits", weeks, scale)
-		}
-	}
-}
-
-func TestOtherObjectsCountTowardLimits(t *testing.T) {
-	t.Parallel()
-
-	size := SizeAt(ScaleMin, 1)
-	room := shopload.PromotionsMax - size.usage().tiers
-
-	if err := size.checkFit(usage{tiers: room}); err != nil {
-		t.Errorf("at the limit: %v", err)
-	}
-	if size.checkFit(usage{tiers: room + 1}) == nil {
-		t.Error("one tier above the limit fits")
+	size := generate(t, Config{Scale: 1, Weeks: WeeksMax}).Size()
+	if products, ended := size.Products+size.SKUs(), size.Weeks*size.Promotions(); products != 500_000 || ended != 312_000 {
+		t.Errorf("%d products and SKUs and %d ended promotions, want 500000 and 312000", products, ended)
 	}
 }
 

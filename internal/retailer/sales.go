@@ -26,6 +26,10 @@ func (r *Retailer) OrderID(week, number int) string {
 
 // createRegulars gives each regular a paid order, so that none gets the first-order discount.
 func (b *builder) createRegulars(ctx context.Context) error {
+	if _, err := b.api.Campaign(ctx, b.WeeklyPromotion(0, 0)); !client.IsNotFound(err) {
+		return err // nil if an earlier build got past this step
+	}
+
 	return shopload.InParallel(b.size.Regulars, func(i int) error {
 		_, err := send(ctx, b.api.PutOrder, `{"source_id":%q,"status":"PAID","amount":5000,%s}`,
 			b.name("first-order-", i), b.appendNumberedCustomer(nil, i))
@@ -40,7 +44,7 @@ func (b *builder) sell(ctx context.Context, week, number int) error {
 
 	_, err := b.api.Order(ctx, id)
 	if client.IsNotFound(err) {
-		err = b.redeem(ctx, b.saleBody(week, number))
+		err = b.redeem(ctx, b.SaleBody(week, number))
 	}
 	if err == nil {
 		_, err = b.api.UpdateOrder(ctx, id, &wire.OrderPut{Order: wire.Order{Status: wire.OrderPaid}})
@@ -79,7 +83,8 @@ func (b *builder) redeem(ctx context.Context, body []byte) error {
 	return err
 }
 
-func (r *Retailer) saleBody(week, number int) []byte {
+// SaleBody returns the redemption request of an order in the history.
+func (r *Retailer) SaleBody(week, number int) []byte {
 	sale := week*r.size.Orders + number
 	rng := r.random(streamSales, sale)
 

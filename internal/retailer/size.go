@@ -1,16 +1,14 @@
 package retailer
 
 import (
-	"fmt"
 	"math"
-
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
 const (
 	// ScaleMin is the smallest scale, with 200 products. The full retailer has scale 1.
 	ScaleMin = 0.002
+	// scaleDefault has 90,000 products and SKUs, which fit a server in any data format.
+	scaleDefault = 0.18
 	// WeeksMax is the age of the full retailer: three years.
 	WeeksMax = 156
 
@@ -21,8 +19,6 @@ const (
 	skusPerProduct = 4
 	// One in deleteEvery promotions is deleted when its week ends.
 	deleteEvery = 10
-	// reservedDocuments stay free for sign-in sessions, approvals, emails and cluster nodes.
-	reservedDocuments = catalog.DocumentsMax / 20
 )
 
 // Size counts a retailer's objects.
@@ -40,7 +36,7 @@ type Size struct {
 	Weeks int
 }
 
-// SizeAt returns the size at a scale and age, whether or not it fits a server.
+// SizeAt returns the size at a scale and age.
 func SizeAt(scale float64, weeks int) Size {
 	scaled := func(full float64) int { return int(math.Round(full * scale)) }
 	floored := func(full float64) int { return int(math.Round(full * max(scale, collectionScaleMin))) }
@@ -78,67 +74,3 @@ func (s Size) Codes() int { return s.GiftCards + 1 }
 
 // GiftBalance returns the initial balance of all gift cards, in minor units.
 func (s Size) GiftBalance() int64 { return int64(s.GiftCards) * giftBalance }
-
-// usage counts objects by the server limit that applies to them.
-type usage struct {
-	documents, tiers, campaigns int
-}
-
-func (s Size) usage() usage {
-	const segments = 1
-
-	keptPerWeek := s.Promotions() - s.Promotions()/deleteEvery
-	tiers := s.Weeks*keptPerWeek + s.Promotions() + s.MemberPrices + orderTiers
-
-	return usage{
-		documents: s.Products + s.SKUs() + s.Collections() + tiers + segments,
-		tiers:     tiers,
-		campaigns: s.Campaigns(),
-	}
-}
-
-// exceededLimit describes the first limit that s exceeds on a server with other objects, or returns "".
-func (s Size) exceededLimit(others usage) string {
-	own := s.usage()
-
-	for _, limit := range []struct {
-		name                string
-		needed, taken, most int
-	}{
-		{"documents per server (products, SKUs, collections and tiers)", own.documents, others.documents + reservedDocuments, catalog.DocumentsMax},
-		{"promotion tiers per project", own.tiers, others.tiers, shopload.PromotionsMax},
-		{"campaigns per server", own.campaigns, others.campaigns, catalog.CampaignsMax},
-	} {
-		if available := max(0, limit.most-limit.taken); limit.needed > available {
-			return fmt.Sprintf("%d %s: it needs %d, and %d are available", limit.most, limit.name, limit.needed, available)
-		}
-	}
-
-	return ""
-}
-
-// largestScale returns the largest scale that fits, in hundredths, or 0 if none does.
-func largestScale(weeks int, others usage) float64 {
-	for percent := 100; percent > 0; percent-- {
-		scale := float64(percent) / 100
-		if SizeAt(scale, weeks).exceededLimit(others) == "" {
-			return scale
-		}
-	}
-
-	return 0
-}
-
-func (s Size) checkFit(others usage) error {
-	limit := s.exceededLimit(others)
-	if limit == "" {
-		return nil
-	}
-
-	remedy := "use a smaller scale or an empty server"
-	if scale := largestScale(s.Weeks, others); scale > 0 {
-		remedy = fmt.Sprintf("use a scale of %g or less", scale)
-	}
-
-	return fmt.Errorf("the retailer exceeds the limit of %s; %s", limit, remedy)
-}
