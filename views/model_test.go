@@ -206,6 +206,8 @@ func checkCounts(t *rapid.T, v *Views, n *naive) {
 			same("campaign", got, err, n.counts(project, &campaign, coupon.ID{}))
 			checkRollup(t, v, n, project, campaign)
 		}
+		minute := n.w.now - n.w.now%minuteMillis
+		checkCampaignSums(t, v, project, testCampaigns, minute-300*minuteMillis, minute)
 		for _, id := range n.w.customers {
 			got, _, err := v.CustomerCounts(project, id)
 			same("customer", got.Counts, err, n.counts(project, nil, id))

@@ -184,30 +184,3 @@ func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, 
 	})
 	return spans, asOf, err
 }
-
-// ByCampaign sums one interval for the project and each given campaign, in one snapshot. from and
-// until are like the edges of Spans.
-func (v *Views) ByCampaign(project uint32, campaigns []uint32, from, until int64) (whole Bucket, each []Bucket, asOf int64, err error) {
-	if from < 0 || until <= from {
-		return whole, nil, 0, fmt.Errorf("%w: sums from %d until %d", ErrQuery, from, until)
-	}
-	each = make([]Bucket, len(campaigns))
-	err = v.read(func(sn *snapshot) error {
-		sum := func(s scope, to *Bucket) error {
-			for i := range v.followers {
-				if err := sn.minutes(i, s, from, until, func(_ int64, m *Bucket) { to.add(m) }); err != nil {
-					return err
-				}
-			}
-			return nil
-		}
-		for i, campaign := range campaigns {
-			if err := sum(campaignScope(project, campaign), &each[i]); err != nil {
-				return err
-			}
-		}
-		asOf = sn.asOf
-		return sum(projectScope(project), &whole)
-	})
-	return whole, each, asOf, err
-}

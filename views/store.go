@@ -106,6 +106,7 @@ func (v *Views) pebbleOptions() *pebble.Options {
 		FS:                          v.cfg.FS,
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
+		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},
 		MemTableSize:                memTableBytes,
 		MemTableStopWritesThreshold: memTables,
 		CacheSize:                   cacheBytes,
