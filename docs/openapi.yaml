@@ -1061,10 +1061,14 @@ paths:
       operationId: getDiscountCosts
       tags: [Reports]
       summary: List discount costs by campaign
-      description: 'Covers up to 400 days, in the project''s time zone. *Scrip extension.*'
+      description: 'Covers up to 400 days, in the project''s time zone. `total` covers the whole project, regardless of the page or search. *Scrip extension.*'
       parameters:
         - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day. Defaults to 29 days before the last.'}
         - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day. Defaults to today.'}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100}, description: 'The page size. Without it, the response has all rows.'}
+        - $ref: '#/components/parameters/Page'
+        - {name: search, in: query, schema: {type: string}, description: 'Matches a campaign''s ID or part of its name.'}
+        - {name: order, in: query, schema: {type: string, enum: [-cost_amount, cost_amount, -discount_amount, -discount_returned_amount, campaign]}, description: 'The field to sort by, with `-` for descending order. Defaults to `-cost_amount`.'}
       responses:
         '200':
           description: Success.
@@ -1403,9 +1407,15 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
-        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open, archived]}, description: '`open` matches every state except `ended`. Archived campaigns are listed only with `archived`, or by a `search` without a state.'}
+        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open, archived, active]}, description: '`open` matches every state except `ended`, and `active` matches `running` and `scheduled`. Archived campaigns are listed only with `archived`, or by a `search` without a state.'}
         - {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
         - {name: search, in: query, schema: {type: string}, description: 'Matches the ID, or part of the name, description or category. With permission to list codes, also matches a complete code.'}
+        - {name: campaign_id, in: query, schema: {type: string}, description: 'Selects one campaign.'}
+        - {name: limit_scope, in: query, schema: {type: string, enum: [per_campaign, per_branch]}, description: 'Selects campaigns that have a limit with this scope.'}
+        - {name: dated, in: query, schema: {type: boolean}, description: 'Selects campaigns with a start or expiration date, or those with neither.'}
+        - {name: valid_after, in: query, schema: {type: string, format: date-time}, description: 'Excludes campaigns that have expired by this time.'}
+        - {name: valid_before, in: query, schema: {type: string, format: date-time}, description: 'Excludes campaigns that start at this time or later.'}
+        - {name: order, in: query, schema: {type: string, enum: [-this_week, start_date, -updated_at]}, description: 'The field to sort by, with `-` for descending order. Ties keep the default order.'}
       responses:
         '200':
           description: Success.
@@ -11374,7 +11384,7 @@ components:
         to: {type: string, format: date}
         time_zone: {type: string}
         currency: {type: string}
-        data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'Sorted by cost, highest first. A final row without a campaign covers standalone codes and deleted campaigns.'}
+        data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'By default, sorted by cost, highest first. A final row without a campaign covers standalone codes and deleted campaigns.'}
         total: {$ref: '#/components/schemas/DiscountSums'}
         row_count: {type: integer, description: 'With `limit`, the number of rows on all pages. Omitted if there are none.'}
         has_more: {type: boolean, description: 'With `limit`, whether another page follows. Omitted on the last page.'}

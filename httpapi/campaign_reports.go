@@ -17,12 +17,21 @@ func campaignReport(x *exchange) error {
 func campaignOverview(x *exchange) error {
 	q := x.query()
 	filter := engine.OverviewQuery{
-		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen, wire.StateArchived),
+		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen, wire.StateActive, wire.StateArchived),
 		CampaignType: q.campaignType(),
 		Search:       q.text("search"),
 		Limit:        int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Number:       int(q.number("page", 1, pageNumberMax, 1)),
+		CampaignID:   q.text("campaign_id"),
+		LimitScope:   q.oneOf("limit_scope", wire.ScopePerCampaign, wire.ScopePerBranch),
+		ValidAfter:   q.instant("valid_after"),
+		ValidBefore:  q.instant("valid_before"),
+		Order:        q.text("order"),
 	}
+	if dated := q.oneOf("dated", "true", "false"); dated != "" {
+		filter.Dated = wire.Some(dated == "true")
+	}
+
 	return handleQuery(x, q, filter, x.server.engine.CampaignOverview)
 }
 

@@ -71,7 +71,14 @@ func exportOwedCards(x *exchange) error {
 // getDiscountCosts handles GET /v1/discount-costs.
 func getDiscountCosts(x *exchange) error {
 	q := x.query()
-	return handleQuery(x, q, engine.ReportQuery{From: q.text("from"), To: q.text("to")}, x.server.engine.DiscountCosts)
+	report := engine.ReportQuery{From: q.text("from"), To: q.text("to"), Search: q.text("search"), Order: q.text("order")}
+
+	if q.args.Has("limit") { // reading it makes the request a list, which rejects unknown filters
+		report.Limit = int(q.number("limit", 1, coupon.ListLimitMax, 0))
+		report.Number = int(q.number("page", 1, pageNumberMax, 1))
+	}
+
+	return handleQuery(x, q, report, x.server.engine.DiscountCosts)
 }
 
 // listOrderChanges handles GET /v1/orders/{orderId}/changes.

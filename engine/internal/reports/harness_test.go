@@ -9,6 +9,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	suite.SeedProperties()
 	suite.Configure(m)
 	m.Run()
 }

@@ -25,6 +25,15 @@ type ReportQuery struct {
 	// Interval is the row length of a campaign report: minute, hour, day (the default) or month.
 	// For minutes and hours, From and To may be RFC 3339 timestamps; To is then exclusive.
 	Interval string
+
+	// The remaining fields select rows of DiscountCosts.
+
+	Search string // a campaign's ID or part of its name
+	// Order is -cost_amount (the default), cost_amount, -discount_amount,
+	// -discount_returned_amount or campaign.
+	Order  string
+	Limit  int // the page size; 0 returns all rows
+	Number int // of the page, from 1
 }
 
 // CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.

@@ -1,35 +1,32 @@
 package reports
 
 import (
-	"cmp"
 	"context"
-	"math"
-	"slices"
-	"strings"
+	"iter"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // OverviewQuery selects a page of the campaign overview. Empty fields match everything.
 type OverviewQuery struct {
-	State        string // one of wire's, wire.StateOpen or wire.StateArchived
+	State        string // one of wire's, wire.StateOpen, wire.StateActive or wire.StateArchived
 	CampaignType string
 	Search       string // an ID, a full code, or part of the name, description or category
 	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
 	Number       int    // of the page, from 1
-}
 
-// Sort orders of the overview.
-var (
-	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
-	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
-		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
-)
+	CampaignID string
+	LimitScope string         // the scope of one of the campaign's limits
+	Dated      wire.Opt[bool] // whether the campaign has a start or expiration date
+	// ValidAfter and ValidBefore bound a period that the campaign's dates must overlap.
+	ValidAfter, ValidBefore wire.Time
+	// Order is -this_week, start_date or -updated_at. Ties keep the default order.
+	Order string
+}
 
 // CampaignOverview reports campaign progress, listing running campaigns that need attention first.
 // It reads counters for all running campaigns, but per-minute totals only for those on the page or
@@ -40,96 +37,93 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 		return nil, err
 	}
 	svc.redemption.ExpireReservations(ctx, &c)
-	wants, err := svc.overviewFilter(&c, v, p, &q)
+
+	matching, err := svc.matchingCampaigns(&c, v, p, &q)
 	if err != nil {
 		return nil, err
 	}
-	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli()}
+
+	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli(), running: map[uint32]*progress{}}
 	out := &wire.CampaignOverview{Object: "campaign_overview", Data: []wire.CampaignProgress{}}
 	if out.RefusalsIncomplete, err = s.countDeclines(ctx); err != nil {
 		return nil, err
 	}
-	var rows []*progress
-	for m := range v.Campaigns(p.Ordinal) {
-		if !wants(m) {
-			continue
-		}
-		row := &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: campaigns.StateOf(m, s.now)}}
-		if row.State == wire.StateRunning {
-			if err := s.setAttention(ctx, row); err != nil {
-				return nil, err
-			}
-		}
-		row.countIn(&out.Counts)
-		if row.isListed(&q) {
-			row.sortKey = row.computeSortKey()
-			rows = append(rows, row)
-		}
+
+	entries, err := s.survey(ctx, matching, &q, &out.Counts)
+	if err != nil {
+		return nil, err
 	}
-	slices.SortFunc(rows, func(a, b *progress) int { return slices.Compare(a.sortKey[:], b.sortKey[:]) })
-	size := lists.SizeOf(lists.Page{Limit: q.Limit})
-	from := min(max(q.Number-1, 0)*size, len(rows))
-	until := min(from+size, len(rows))
-	out.Total, out.HasMore = int64(len(rows)), until < len(rows)
-	for _, row := range rows[from:until] {
+	if err := s.applyOrder(v, entries, q.Order); err != nil {
+		return nil, err
+	}
+
+	from, until := pageBounds(q.Number, lists.SizeOf(lists.Page{Limit: q.Limit}), len(entries))
+	out.Total, out.HasMore = int64(len(entries)), until < len(entries)
+
+	for _, entry := range firstSorted(entries, until, compareEntries)[from:] {
+		row := s.progressOf(v.Campaign(entry.ordinal))
 		if err := s.complete(ctx, row); err != nil {
 			return nil, err
 		}
+
 		row.Campaign = svc.render.Campaign(v, row.campaign)
 		out.Data = append(out.Data, row.CampaignProgress)
 	}
 	svc.findPauses(&c, v, out.Data)
+
 	return out, nil
 }
 
-// overviewFilter matches campaigns by type and text. Searching by code requires permission to list
-// codes.
-func (svc *Service) overviewFilter(c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (func(*catalog.Campaign) bool, error) {
-	text := strings.TrimSpace(q.Search)
-	var codes []wire.Voucher
-	if text != "" && c.Caller.May(staff.Codes, staff.Read) {
-		var err error
-		if codes, err = svc.vouchers.SearchSpellings(c, v, p, text); err != nil {
-			return nil, err
+// survey counts the campaigns by state, and returns those that q lists.
+func (s *overviewBuilder) survey(ctx context.Context, matching iter.Seq[*catalog.Campaign], q *OverviewQuery, counts *wire.CampaignStates) ([]overviewEntry, error) {
+	var entries []overviewEntry
+
+	for m := range matching {
+		state, attention := campaigns.StateOf(m, s.now), ""
+		if state == wire.StateRunning {
+			row := s.progressOf(m)
+			if err := s.setAttention(ctx, row); err != nil {
+				return nil, err
+			}
+
+			s.running[m.Ordinal] = row
+			attention = row.Attention
+		}
+
+		countCampaign(counts, m, state, attention)
+		if q.listsState(m, state) {
+			entries = append(entries, newOverviewEntry(m, state, attention))
 		}
 	}
-	has := lists.FoldAccents(text).IsIn
-	return func(m *catalog.Campaign) bool {
-		return (q.CampaignType == "" || q.CampaignType == m.CampaignType) && (text == "" || text == m.ID || has(m.Name) || has(m.Description) || has(m.Category) ||
-			slices.ContainsFunc(codes, func(o wire.Voucher) bool { return o.CampaignID == m.ID }))
-	}, nil
+
+	return entries, nil
 }
 
-// computeSortKey sorts by state, urgency, the state's relevant date, and then newest first.
-func (r *progress) computeSortKey() [4]int64 {
-	var date int64
-	switch r.State {
-	case wire.StateRunning:
-		date = cmp.Or(r.campaign.End, math.MaxInt64)
-	case wire.StateScheduled:
-		date = r.campaign.Start
-	case wire.StateEnded:
-		date = -r.campaign.End
+func (s *overviewBuilder) progressOf(m *catalog.Campaign) *progress {
+	if row := s.running[m.Ordinal]; row != nil {
+		return row
 	}
-	return [...]int64{int64(slices.Index(statesInOrder, r.State)), int64(slices.Index(attentionInOrder, r.Attention)), date, -int64(r.campaign.Ordinal)}
+
+	return &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: campaigns.StateOf(m, s.now)}}
 }
 
-// isListed applies the state filter. Archived campaigns are listed only on request or by a search.
-func (r *progress) isListed(q *OverviewQuery) bool {
-	if r.campaign.Archived {
-		return q.State == wire.StateArchived || q.State == "" && q.Search != ""
-	}
-	return q.State == "" || q.State == r.State || q.State == wire.StateOpen && r.State != wire.StateEnded
-}
-
-func (r *progress) countIn(n *wire.CampaignStates) {
-	if r.campaign.Archived {
+func countCampaign(n *wire.CampaignStates, m *catalog.Campaign, state, attention string) {
+	switch {
+	case m.Archived:
 		n.Archived++
-		return
-	}
-	*[...]*int64{&n.Running, &n.Scheduled, &n.Paused, &n.Draft, &n.Ended}[slices.Index(statesInOrder, r.State)]++
-	if r.Attention != "" {
+	case state == wire.StateEnded:
+		n.Ended++
+	case state == wire.StateScheduled:
+		n.Scheduled++
+	case state == wire.StatePaused:
+		n.Paused++
+	case state == wire.StateDraft:
+		n.Draft++
+	case attention != "":
+		n.Running++
 		n.Attention++
+	default:
+		n.Running++
 	}
 }
 

@@ -50,13 +50,13 @@ type overviewBuilder struct {
 	now      int64
 	declines map[uint32]map[string]int64 // last seven days, by campaign and reason
 	changes  map[uint64]int64            // see changedAt
+	running  map[uint32]*progress        // by campaign
 }
 
 // progress is an overview row under construction.
 type progress struct {
 	wire.CampaignProgress
 	campaign    *catalog.Campaign
-	sortKey     [4]int64
 	codes       int64
 	limits      []measuredLimit // campaign-wide
 	measure     string          // of Budget
@@ -177,11 +177,7 @@ func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
 		return nil
 	}
 	m := r.campaign
-	n, _, err := s.e.domain.Views.CampaignCounts(m.Project, m.Ordinal)
-	if err != nil {
-		return domain.ViewError(s.c, err)
-	}
-	r.counted, r.Used, r.codes, r.CodesOff = true, n.Redemptions-n.RolledBack, s.e.domain.CountCodes(m), n.Disabled
+	r.counted, r.codes = true, s.e.domain.CountCodes(m)
 	for _, l := range s.e.redemption.LimitsUsed(ctx, s.c, s.p, m) {
 		for _, measure := range render.LimitMeasures(&l.CampaignLimit) {
 			if maximum, ok := measure.Most.Get(); ok {
@@ -192,7 +188,17 @@ func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
 			}
 		}
 	}
-	s.countCodes(r, &n)
+
+	if r.codes > 0 { // saves a query for each running promotion
+		n, _, err := s.e.domain.Views.CampaignCounts(m.Project, m.Ordinal)
+		if err != nil {
+			return domain.ViewError(s.c, err)
+		}
+
+		r.CodesOff = n.Disabled
+		s.countCodes(r, &n)
+	}
+
 	mostly := ""                                    // key and cause
 	for key, times := range s.declines[m.Ordinal] { // order: ties go to the alphabetically first key
 		r.Refused += times
@@ -245,6 +251,13 @@ func (s *overviewBuilder) complete(ctx context.Context, r *progress) error {
 			return err
 		}
 	}
+
+	n, _, err := s.e.domain.Views.CampaignCounts(r.campaign.Project, r.campaign.Ordinal)
+	if err != nil {
+		return domain.ViewError(s.c, err)
+	}
+	r.Used = n.Redemptions - n.RolledBack
+
 	w := s.e.weeksAt(s.p, s.now)
 	sums, _, err := s.e.domain.Views.Spans(r.campaign.Project, r.campaign.Ordinal, []int64{w.last.From, w.last.Until, w.this.From, w.this.Until})
 	if err != nil {

@@ -1,0 +1,98 @@
+package reports
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The default order of the overview.
+var (
+	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
+	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
+		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
+)
+
+// overviewEntry holds a campaign's sort keys. It is small and has no pointers, because a request may
+// list years of campaigns.
+type overviewEntry struct {
+	requestedKey int64 // see applyOrder
+	dateKey      int64
+	ordinal      uint32
+	state        int8 // index in statesInOrder
+	attention    int8 // index in attentionInOrder
+}
+
+func newOverviewEntry(m *catalog.Campaign, state, attention string) overviewEntry {
+	entry := overviewEntry{ordinal: m.Ordinal, state: int8(slices.Index(statesInOrder, state))}
+
+	switch state {
+	case wire.StateRunning:
+		entry.attention = int8(slices.Index(attentionInOrder, attention))
+		entry.dateKey = cmp.Or(m.End, math.MaxInt64)
+	case wire.StateScheduled:
+		entry.dateKey = m.Start
+	case wire.StateEnded:
+		entry.dateKey = -m.End
+	}
+
+	return entry
+}
+
+// compareEntries sorts by the requested order, state, urgency, the state's relevant date, and then
+// newest first.
+func compareEntries(a, b overviewEntry) int {
+	return cmp.Or(
+		cmp.Compare(a.requestedKey, b.requestedKey),
+		cmp.Compare(a.state, b.state),
+		cmp.Compare(a.attention, b.attention),
+		cmp.Compare(a.dateKey, b.dateKey),
+		cmp.Compare(b.ordinal, a.ordinal),
+	)
+}
+
+// applyOrder sets each entry's key for OverviewQuery.Order.
+func (s *overviewBuilder) applyOrder(v catalog.View, entries []overviewEntry, order string) error {
+	switch order {
+	case "":
+	case "-this_week":
+		return s.orderByUses(entries)
+	case "start_date":
+		for i := range entries {
+			entries[i].requestedKey = v.Campaign(entries[i].ordinal).Start
+		}
+	case "-updated_at":
+		for i := range entries {
+			m := v.Campaign(entries[i].ordinal)
+			entries[i].requestedKey = -max(m.Updated, m.Created)
+		}
+	default:
+		return core.Field(s.c, wire.KeyInvalidQueryParams, "order", "must be one of -this_week, start_date, -updated_at")
+	}
+
+	return nil
+}
+
+func (s *overviewBuilder) orderByUses(entries []overviewEntry) error {
+	ordinals := make([]uint32, len(entries))
+	for i := range entries {
+		ordinals[i] = entries[i].ordinal
+	}
+
+	week := s.e.weeksAt(s.p, s.now).this
+	_, sums, _, err := s.e.domain.Views.ByCampaign(s.p.Ordinal, ordinals, week.From, week.Until)
+	if err != nil {
+		return domain.ViewError(s.c, err)
+	}
+
+	for i := range entries {
+		entries[i].requestedKey = -sums[i].Redemptions
+	}
+
+	return nil
+}
