@@ -1232,6 +1232,8 @@ paths:
         - $ref: '#/components/parameters/CampaignStatusFilter'
         - $ref: '#/components/parameters/VoucherTypeFilter'
         - $ref: '#/components/parameters/CampaignTypeFilter'
+        - {name: valid_after, in: query, schema: {type: string}, description: 'A date or timestamp. Lists campaigns that expire after it, or never. *Scrip extension.*'}
+        - {name: valid_before, in: query, schema: {type: string}, description: 'A date or timestamp. Lists campaigns that start before it, or have no start date. *Scrip extension.*'}
       responses:
         '200':
           description: Success.
@@ -1885,7 +1887,7 @@ paths:
       operationId: find
       tags: [Search]
       summary: Search across resources
-      description: 'Searches codes, customers, orders, redemptions, campaigns and declined requests. Returns up to 8 of each type, best match first. Users see only what their role can read. *Scrip extension.*'
+      description: 'Searches codes, customers, orders, redemptions, campaigns, products and declined requests. Returns up to 8 of each type, best match first. Users see only what their role can read. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -5130,6 +5132,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
         - $ref: '#/components/parameters/EndDate'
         - $ref: '#/components/parameters/StartDate'
+        - {name: identifier, in: query, schema: {type: array, items: {type: string}}, description: 'The ID, source ID or barcode of a product or one of its SKUs, ignoring case. Repeat it to look up several products. Barcodes are the metadata fields `barcode`, `ean`, `gtin` and `upc`. *Scrip extension.*'}
       responses:
         '200':
           description: Success.
@@ -8258,7 +8261,7 @@ components:
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 10}}
     Page: {name: page, in: query, schema: {type: integer, minimum: 1, default: 1}, description: 'The page number, with no depth limit. Pages past the end are empty.'}
     Cursor: {name: cursor, in: query, schema: {type: string}, description: 'The `next_cursor` value from the previous page.'}
-    Order: {name: order, in: query, schema: {type: string, default: '-created_at'}, description: 'The field to sort by. Prefix it with `-` for descending order. `created_at` works for lists of any size. Lists of up to 5,000 objects can also be sorted by `updated_at`, `id` and, where present, `name`, `code`, `voucher_code`, `tracking_id`, `customer_id`, `source_id`, `email`, `type` or `category`. Longer lists fail with `query_too_large`.'}
+    Order: {name: order, in: query, schema: {type: string, default: '-created_at'}, description: 'The field to sort by. Prefix it with `-` for descending order. `created_at` works for lists of any size. Catalog lists, and other lists of up to 5,000 objects, can also be sorted by `updated_at`, `id` and, where present, `name`, `code`, `voucher_code`, `tracking_id`, `customer_id`, `source_id`, `email`, `type` or `category`. Longer lists fail with `query_too_large`. Campaigns also sort by `start_date` and `expiration_date`. For products and campaigns, `relevance` puts the exact matches of `search` first.'}
     Filters:
       name: filters
       in: query
@@ -14063,9 +14066,9 @@ components:
       type: object
       required: [object, by]
       properties:
-        object: {type: string, enum: [campaign, customer, order, redemption, redemption_rollback, refusal, voucher]}
+        object: {type: string, enum: [campaign, customer, order, product, redemption, redemption_rollback, refusal, voucher]}
         id: {type: string, description: 'The resource ID. For a decline, the voucher ID.'}
-        by: {type: string, enum: [id, code, last_four, source_id, email, phone, name, customer, request_id], description: 'The attribute that matched. For a code, `customer` means that its owner matched.'}
+        by: {type: string, enum: [id, code, last_four, source_id, email, phone, name, customer, request_id, barcode], description: 'The attribute that matched. For a code, `customer` means that its owner matched.'}
         code: {type: string}
         campaign: {type: string}
         name: {type: string}

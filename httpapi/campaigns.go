@@ -36,8 +36,10 @@ func listCampaigns(x *exchange) error {
 	q := x.query()
 	q.unsupported("access_settings_assigned_to_areas_and_stores", "ids")
 	filter := engine.CampaignQuery{
-		Page:         q.page("updated_at", "name", "id").Match("campaign_status", q.text("campaign_status")).Match("voucher_type", q.text("voucher_type")),
+		Page:         q.page("updated_at", "name", "id", "start_date", "expiration_date", "relevance").Match("campaign_status", q.text("campaign_status")).Match("voucher_type", q.text("voucher_type")),
 		CampaignType: q.campaignType(),
+		ValidAfter:   q.instant("valid_after"),
+		ValidBefore:  q.instant("valid_before"),
 	}
 	return handleQuery(x, q, filter, x.server.engine.Campaigns)
 }

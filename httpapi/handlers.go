@@ -105,7 +105,8 @@ func listWithin[T any](x *exchange, list func(context.Context, engine.Call, stri
 	return handleNestedQuery(x, q, page, list)
 }
 
-func (x *exchange) catalogPage() (*query, engine.Page) {
+func (x *exchange) catalogPage(orders ...string) (*query, engine.Page) {
 	q := x.query()
-	return q, q.page("updated_at", "name", "source_id", "price", "sku").Between(q.instant("start_date"), q.instant("end_date"))
+	orders = append([]string{"updated_at", "name", "source_id", "price", "sku"}, orders...)
+	return q, q.page(orders...).Between(q.instant("start_date"), q.instant("end_date"))
 }

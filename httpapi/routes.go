@@ -156,7 +156,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/customers/{customerId}/merge", name: "customers.merge", access: accessChange, area: staff.Customers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.MergeCustomers)},
 
 		{method: post, path: "/v1/products", name: "products.put", access: accessChange, area: staff.Products, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutProduct)},
-		{method: get, path: "/v1/products", name: "products.list", access: accessRead, area: staff.Products, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(Engine.Products)},
+		{method: get, path: "/v1/products", name: "products.list", access: accessRead, area: staff.Products, data: dataNone, priority: priorityReport, body: bodyNone, handle: listProducts, repeatable: []string{"identifier"}},
 		{method: get, path: "/v1/products/{productId}", name: "products.get", access: accessRead, area: staff.Products, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Product)},
 		{method: put, path: "/v1/products/{productId}", name: "products.update", access: accessChange, area: staff.Products, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutProduct)},
 		{method: del, path: "/v1/products/{productId}", name: "products.delete", access: accessChange, area: staff.Products, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.DeleteProduct)},

@@ -23,7 +23,7 @@ var layers = [][]string{
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages"},
-	{"engine/internal/core", "engine/internal/selection", "engine/internal/postings", "engine/internal/viewcache", "web"},
+	{"engine/internal/core", "engine/internal/selection", "engine/internal/postings", "engine/internal/viewcache", "engine/internal/listindex", "web"},
 	{"engine/internal/node", "engine/internal/productindex"},
 	{"engine/internal/domain"},
 	{"engine/internal/ledger", "engine/internal/render", "engine/internal/offerindex"},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -63,7 +64,10 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 	var product string
 	var terms *wire.ProductGiftCard
 	if m != nil {
-		product, terms = p.campaigns.ProductOfCard(m, amount)
+		var err error
+		if product, terms, err = p.campaigns.ProductOfCard(ctx, m, amount); err != nil {
+			return domain.ViewError(&c, err)
+		}
 	}
 	if terms == nil {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")

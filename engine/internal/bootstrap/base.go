@@ -119,6 +119,7 @@ func (b *Base) Open() error {
 		return err
 	}
 	b.logLegacyProjects()
+	b.Core.GoWork(b.Lists.RunIndexer)
 	return b.openViews()
 }
 

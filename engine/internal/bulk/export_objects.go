@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -132,7 +133,7 @@ func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *expor
 			defaultColumns: []string{"id", "sku", "product_id", "currency", "price", "image_url", "source_id", "attributes", "created_at", productSourceColumn},
 			columns:        map[string]string{productSourceColumn: productSourceMember},
 			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
-				l, err := lists.ListDocuments(ctx, b.lists, &c, campaigns.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *b.campaigns.RenderSKU(v, d) })
+				l, err := lists.ListDocuments(ctx, b.lists, &c, campaigns.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *render.SKU(v, d) })
 				return eachObject(l, err, inCurrency(b.encodeSKU(p), func(s *wire.SKU) string { return cmp.Or(string(s.Currency), p.Currency) }), visit)
 			}}
 	}

@@ -95,7 +95,11 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	}
 	put.Spool, put.Digest = name, digest
 	request := b.analysisRequest(ctx, &c, req, found)
-	products := b.resolveProducts(&c, &request.Reading.ImportHints)
+	products, err := b.resolveProducts(ctx, &c, &request.Reading.ImportHints)
+	if err != nil {
+		b.Jobs.Runner.Discard(name)
+		return nil, nil, err
+	}
 	analysis, err := b.Jobs.Runner.Study(ctx, name, request)
 	if err != nil {
 		b.Jobs.Runner.Discard(name)
@@ -104,7 +108,12 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	products.addToReport(analysis.Report)
 	analysis.Params.File.Name = strings.ToValidUTF8(req.Name[:min(len(req.Name), wire.IDBytesMax)], "")
 	b.stopAtQuestions(&c, analysis.Report)
-	i := &fileImport{req: req, found: found, put: put, Studied: analysis, size: size, collections: b.planCollections(&c, analysis), segments: b.planSegments(&c, analysis)}
+	collections, err := b.planCollections(ctx, &c, analysis)
+	if err != nil {
+		b.Jobs.Runner.Discard(name)
+		return nil, nil, err
+	}
+	i := &fileImport{req: req, found: found, put: put, Studied: analysis, size: size, collections: collections, segments: b.planSegments(&c, analysis)}
 	if err := b.checkFileCapacity(ctx, &c, i); err != nil {
 		b.Jobs.Runner.Discard(name)
 		return nil, nil, core.AsWire(&c, err)

@@ -9,26 +9,30 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // planCollections returns the referenced collections that must be created, and notes them in the
 // report.
-func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []campaigns.ProductCategory {
+func (b *Bulk) planCollections(ctx context.Context, c *core.Call, found *jobs.Studied) ([]campaigns.ProductCategory, error) {
 	r := found.Report
 	if len(found.Collections) > wire.CollectionsNamedMax {
 		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", wire.CollectionsNamedMax))
-		return nil
+		return nil, nil
 	}
 	missing := slices.DeleteFunc(slices.Clone(found.Collections), func(name string) bool {
 		_, exists := b.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name)
 		return exists
 	})
 	if len(missing) == 0 {
-		return nil
+		return nil, nil
 	}
-	plan := b.campaigns.ProductCategories(c.Caller.Project, missing)
+	plan, err := b.campaigns.ProductCategories(ctx, c.Caller.Project, missing)
+	if err != nil {
+		return nil, domain.ViewError(c, err)
+	}
 	for _, item := range plan {
 		note := fmt.Sprintf("the import creates the collection %s, with the products that have this value in %s: %d so far", item.Name, strings.Join(item.Keys, ", "), item.Products)
 		if item.Products == 0 {
@@ -37,7 +41,7 @@ func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []campaigns.Pr
 		}
 		r.Notes = append(r.Notes, note)
 	}
-	return plan
+	return plan, nil
 }
 
 // planSegments is planCollections for segments.

@@ -1,13 +1,14 @@
 package bulk
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,21 +20,29 @@ type productResolution struct {
 }
 
 // resolveProducts replaces product names with IDs, so later renames do not affect the job.
-func (b *Bulk) resolveProducts(c *core.Call, opts *wire.ImportHints) *productResolution {
+func (b *Bulk) resolveProducts(ctx context.Context, c *core.Call, opts *wire.ImportHints) (*productResolution, error) {
 	out := &productResolution{warnings: map[string]string{}}
-	index := sync.OnceValue(func() campaigns.ProductNames { return b.campaigns.ProductNames(c.Caller.Project) })
+	if len(opts.Fix) == 0 {
+		return out, nil
+	}
+
+	names, err := b.campaigns.ProductNames(ctx, c.Caller.Project)
+	if err != nil {
+		return nil, domain.ViewError(c, err)
+	}
+
 	id := func(input string) string {
-		ids, known := index().Find(input)
+		ids, known := names.Find(input)
 		note := ""
 		switch {
-		case known, index().None() && looksLikeID(input):
+		case known, names.None() && looksLikeID(input):
 			return input
 		case len(ids) == 1:
 			input, note = ids[0], fmt.Sprintf("%q is the product with ID %s", input, ids[0])
 		case len(ids) > 1:
 			note = fmt.Sprintf("several products are named %q: use a product ID, such as %s", input, ids[0])
 			out.warnings[input] = note
-		case index().None():
+		case names.None():
 			note = fmt.Sprintf("the project has no products yet, so %q only matches order items with this ID. If it is a name, import the products first", input)
 			out.warnings[input] = note
 		default:
@@ -46,7 +55,7 @@ func (b *Bulk) resolveProducts(c *core.Call, opts *wire.ImportHints) *productRes
 		return input
 	}
 	ids := func(input string) string {
-		all := splitProducts(input, index())
+		all := splitProducts(input, names)
 		for i, item := range all {
 			all[i] = id(item)
 		}
@@ -56,7 +65,7 @@ func (b *Bulk) resolveProducts(c *core.Call, opts *wire.ImportHints) *productRes
 	for i, fix := range opts.Fix[:min(len(opts.Fix), wire.FixesMax)] {
 		opts.Fix[i] = wire.FixWithProducts(fix, ids)
 	}
-	return out
+	return out, nil
 }
 
 // looksLikeID is a heuristic for projects without products.

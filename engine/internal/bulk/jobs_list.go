@@ -62,7 +62,7 @@ func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page lists.Page) (
 	if err != nil {
 		return nil, err
 	}
-	return lists.ListCatalog(b.lists, &c, p, page, &lists.CatalogList[catalog.Job, wire.AsyncAction]{
+	return lists.ListCatalog(ctx, b.lists, &c, p, page, &lists.CatalogList[catalog.Job, wire.AsyncAction]{
 		Shape: lists.ShapeOf[wire.AsyncAction]("job", wire.ListAsyncActions), Query: catalog.Query[catalog.Job]{Project: p.Ordinal},
 		List: v.ListJobs, Ordinal: func(o *catalog.Job) uint32 { return o.Ordinal },
 		Render: func(o *catalog.Job) wire.AsyncAction { return *b.renderJob(o) }})

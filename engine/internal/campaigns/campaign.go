@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -223,19 +222,17 @@ func (svc *Service) Campaigns(ctx context.Context, c core.Call, q lists.Campaign
 	l := lists.CatalogList[catalog.Campaign, wire.Campaign]{Shape: lists.CampaignShape(), Query: catalog.Query[catalog.Campaign]{Project: p.Ordinal},
 		List: v.ListCampaigns, Ordinal: func(o *catalog.Campaign) uint32 { return o.Ordinal },
 		Render: func(o *catalog.Campaign) wire.Campaign { return *svc.render.Campaign(v, o) },
-		Encode: func(dst []byte, o *wire.Campaign) ([]byte, error) {
-			dst, err := wire.AppendObject(dst, o)
-			var more []string
-			switch o.CreationStatus {
-			case wire.GenerationFailed:
-				more = []string{"failed"}
-			case wire.GenerationInProgress:
-				more = []string{"in_progress"}
-			}
-			return vouchers.AppendStates(dst, o.Active, o.StartDate, o.ExpirationDate, svc.core.Clock.Now().UnixMilli(), more...), err
-		}}
-	if q.CampaignType != "" {
-		l.Query.Match = func(c *catalog.Campaign) bool { return c.CampaignType == q.CampaignType }
+		Table:  svc.lists.CampaignTable(v, p.Ordinal)}
+	if q.CampaignType != "" || q.ValidAfter != 0 || q.ValidBefore != 0 {
+		l.Query.Match = func(m *catalog.Campaign) bool { return isSelected(m, &q) }
 	}
-	return lists.ListCatalog(svc.lists, &c, p, q.Page, &l)
+	return lists.ListCatalog(ctx, svc.lists, &c, p, q.Page, &l)
+}
+
+func isSelected(m *catalog.Campaign, q *lists.CampaignQuery) bool {
+	hasType := q.CampaignType == "" || m.CampaignType == q.CampaignType
+	endsAfter := q.ValidAfter == 0 || m.End == 0 || m.End > int64(q.ValidAfter)
+	startsBefore := q.ValidBefore == 0 || m.Start == 0 || m.Start < int64(q.ValidBefore)
+
+	return hasType && endsAfter && startsBefore
 }

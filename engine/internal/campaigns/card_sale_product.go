@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -55,14 +56,23 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 
 // ProductOfCard returns a product that sells the campaign's cards, preferring one that allows
 // amount.
-func (svc *Service) ProductOfCard(m *catalog.Campaign, amount int64) (id string, card *wire.ProductGiftCard) {
-	fits := func(card *wire.ProductGiftCard) bool {
-		return card != nil && card.MinAmount <= amount && amount <= card.MaxAmount
+func (svc *Service) ProductOfCard(ctx context.Context, m *catalog.Campaign, amount int64) (id string, card *wire.ProductGiftCard, err error) {
+	lookup, err := svc.lists.ProductLookup(ctx, svc.core.Catalog.View(), m.Project)
+	if err != nil {
+		return "", nil, err
 	}
-	svc.core.Catalog.View().EachDocument(m.Project, catalog.DocumentProduct, func(d *catalog.Document) {
-		if g, ok := svc.domain.Products.Of(d); ok && g.GiftCard != nil && g.GiftCard.Campaign == m.ID && !fits(card) {
-			id, card = d.ID, g.Card()
+
+	for _, d := range lookup.Mentioning(m.ID) {
+		sold := render.Product(d).GiftCard
+		if sold == nil || sold.Campaign != m.ID {
+			continue
 		}
-	})
-	return id, card
+
+		id, card = d.ID, sold
+		if card.MinAmount <= amount && amount <= card.MaxAmount {
+			break
+		}
+	}
+
+	return id, card, nil
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -150,69 +150,25 @@ func (svc *Service) CollectionProducts(ctx context.Context, c core.Call, ref str
 	if !ok {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "The collection's filter was written by a newer version and cannot be read")
 	}
-	project, now := domain.ProjectOf(&c, v), svc.core.Clock.UnixMilli()
-	has := func(d *catalog.Document) bool {
-		if set.Filter == nil {
-			return set.Members.Has(uint64(d.Ordinal))
-		}
-		g := productindex.Item{Product: d}
-		if d.Kind == catalog.DocumentSKU {
-			g = productindex.Item{Product: v.Document(d.Parent), Sku: d}
-		}
-		g = svc.domain.DecodeProduct(g)
-		return svc.redemption.InSet(project, set, &g, now)
+
+	project := domain.ProjectOf(&c, v)
+
+	members, err := svc.lists.CollectionMembers(ctx, v, project, set)
+	if err != nil {
+		return nil, domain.ViewError(&c, err)
 	}
-	return svc.listProducts(&c, p, v, has)
+
+	return lists.ListCatalog(ctx, svc.lists, &c, project, p, &lists.CatalogList[catalog.Document, wire.CollectionProduct]{
+		Shape:   lists.ShapeOf[productOrSKU]("product", wire.ListData),
+		Objects: members,
+		Ordinal: func(d *catalog.Document) uint32 { return d.Ordinal },
+		Render:  func(d *catalog.Document) wire.CollectionProduct { return *render.CollectionProduct(v, d) },
+		Table:   svc.lists.ItemTable(v, project.Ordinal),
+	})
 }
 
 // productOrSKU has the filterable fields of both products and SKUs.
 type productOrSKU struct {
 	wire.SKU
 	Name string `json:"name"`
-}
-
-// listProducts lists matching products and SKUs in creation order.
-func (svc *Service) listProducts(c *core.Call, p lists.Page, v catalog.View, has func(*catalog.Document) bool) (*wire.List[wire.CollectionProduct], error) {
-	shape := lists.ShapeOf[productOrSKU]("product", wire.ListData)
-	return lists.ListCatalog(svc.lists, c, domain.ProjectOf(c, v), p, &lists.CatalogList[catalog.Document, wire.CollectionProduct]{Shape: shape,
-		Query:   catalog.Query[catalog.Document]{Project: c.Caller.Project, Match: has},
-		List:    func(q catalog.Query[catalog.Document]) catalog.Page[catalog.Document] { return pageOfProducts(v, &q) },
-		Ordinal: func(d *catalog.Document) uint32 { return d.Ordinal },
-		Render:  func(d *catalog.Document) wire.CollectionProduct { return svc.renderCollectionProduct(v, d) }})
-}
-
-func pageOfProducts(v catalog.View, q *catalog.Query[catalog.Document]) (page catalog.Page[catalog.Document]) {
-	var found []*catalog.Document
-	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
-		v.EachDocument(q.Project, kind, func(d *catalog.Document) {
-			if q.Match(d) {
-				found = append(found, d)
-			}
-		})
-	}
-	page.Total = len(found)
-	found = slices.DeleteFunc(found, func(d *catalog.Document) bool {
-		return q.After != 0 && (!q.Descending && d.Ordinal <= q.After || q.Descending && d.Ordinal >= q.After)
-	})
-	slices.SortFunc(found, func(a, b *catalog.Document) int {
-		if q.Descending {
-			a, b = b, a
-		}
-		return cmp.Compare(a.Ordinal, b.Ordinal)
-	})
-	found = found[min(q.Offset, len(found)):]
-	page.More = len(found) > q.Limit
-	page.Items = found[:min(q.Limit, len(found))]
-	return page
-}
-
-func (svc *Service) renderCollectionProduct(v catalog.View, d *catalog.Document) wire.CollectionProduct {
-	if d.Kind == catalog.DocumentProduct {
-		return wire.CollectionProduct{Product: svc.renderProduct(v, d, false)}
-	}
-	sku := svc.RenderSKU(v, d)
-	if parent := v.Document(d.Parent); parent != nil {
-		sku.Product = svc.renderProduct(v, parent, false)
-	}
-	return wire.CollectionProduct{SKU: sku}
 }

@@ -1,14 +1,14 @@
 package campaigns
 
 import (
+	"context"
 	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,37 +23,52 @@ type ProductCategory struct {
 const categoryKeysMax = 16
 
 // ProductCategories searches product metadata for names, ignoring case.
-func (svc *Service) ProductCategories(project uint32, names []string) []ProductCategory {
-	all := make([]ProductCategory, len(names))
-	spelt := make([]map[string][]string, len(names)) // by key
-	for i := range names {
-		spelt[i] = map[string][]string{}
+func (svc *Service) ProductCategories(ctx context.Context, project uint32, names []string) ([]ProductCategory, error) {
+	lookup, err := svc.lists.ProductLookup(ctx, svc.core.Catalog.View(), project)
+	if err != nil {
+		return nil, err
 	}
-	svc.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
-		g := svc.domain.DecodeProduct(productindex.Item{Product: d})
-		var metadata map[string]any
-		if json.Unmarshal(g.Metadata(), &metadata) != nil { // no metadata
-			return
-		}
-		for i, name := range names {
-			has := false
-			for _, key := range slices.Sorted(maps.Keys(metadata)) {
-				if text, _ := metadata[key].(string); strings.EqualFold(strings.TrimSpace(text), name) && (spelt[i][key] != nil || len(spelt[i]) < categoryKeysMax) {
-					if has = true; !slices.Contains(spelt[i][key], text) {
-						spelt[i][key] = append(spelt[i][key], text)
-					}
-				}
-			}
-			if has {
+
+	all := make([]ProductCategory, len(names))
+
+	for i, name := range names {
+		spellings := map[string][]string{} // by key
+
+		for _, d := range lookup.Labeled(name) {
+			if addSpellings(spellings, name, render.Product(d).Metadata) {
 				all[i].Products++
 			}
 		}
-	})
-	for i, name := range names {
-		all[i].Keys = slices.Sorted(maps.Keys(spelt[i]))
-		all[i].ProductCollectionCreate = wire.ProductCollectionCreate{Name: name, Type: wire.CollectionAutoUpdate, Filter: namedFilter(name, spelt[i], "category", "Category")}
+
+		all[i].Keys = slices.Sorted(maps.Keys(spellings))
+		all[i].ProductCollectionCreate = wire.ProductCollectionCreate{Name: name, Type: wire.CollectionAutoUpdate, Filter: namedFilter(name, spellings, "category", "Category")}
 	}
-	return all
+
+	return all, nil
+}
+
+// addSpellings records the values of metadata that spell name, and reports whether there are any.
+func addSpellings(spellings map[string][]string, name string, metadata wire.Raw) (found bool) {
+	var members map[string]any
+	if json.Unmarshal(metadata, &members) != nil { // not an object
+		return false
+	}
+
+	for _, key := range slices.Sorted(maps.Keys(members)) {
+		text, _ := members[key].(string)
+
+		hasRoom := spellings[key] != nil || len(spellings) < categoryKeysMax
+		if !hasRoom || !strings.EqualFold(strings.TrimSpace(text), name) {
+			continue
+		}
+
+		found = true
+		if !slices.Contains(spellings[key], text) {
+			spellings[key] = append(spellings[key], text)
+		}
+	}
+
+	return found
 }
 
 // SegmentOfGroup returns a segment of the customers whose metadata has name as their group.

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -55,7 +56,7 @@ func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req
 	if err != nil {
 		return nil, err
 	}
-	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+	return render.ProductWithSKUs(svc.core.Catalog.View(), d), nil
 }
 
 func (svc *Service) productUpsert(c *core.Call, ref string, req *wire.ProductPut, card *wire.ProductGiftCard) domain.Upsert {
@@ -108,7 +109,7 @@ func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string
 	if err != nil {
 		return nil, err
 	}
-	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+	return render.SKU(svc.core.Catalog.View(), d), nil
 }
 
 func (svc *Service) skuUpsert(c *core.Call, parent *catalog.Document, ref string, req *wire.SKUPut) domain.Upsert {
@@ -148,19 +149,19 @@ func (svc *Service) Product(ctx context.Context, c core.Call, ref string) (*wire
 	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
 	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
 		createdAt := domain.ProjectOf(&c, svc.core.Catalog.View()).Created
-		return svc.renderProduct(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: createdAt, Updated: createdAt,
-			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}, true), nil
+		return render.ProductWithSKUs(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: createdAt, Updated: createdAt,
+			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}), nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+	return render.ProductWithSKUs(svc.core.Catalog.View(), d), nil
 }
 
 // Products lists products.
 func (svc *Service) Products(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Product], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, productKind, p, wire.ListProducts, nil,
-		func(v catalog.View, d *catalog.Document) wire.Product { return *svc.renderProduct(v, d, true) })
+		func(v catalog.View, d *catalog.Document) wire.Product { return *render.ProductWithSKUs(v, d) })
 }
 
 // DeleteProduct deletes a product with its SKUs.
@@ -174,7 +175,7 @@ func (svc *Service) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU
 	if err != nil {
 		return nil, err
 	}
-	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+	return render.SKU(svc.core.Catalog.View(), d), nil
 }
 
 // SKUs lists the SKUs of a product.
@@ -183,8 +184,17 @@ func (svc *Service) SKUs(ctx context.Context, c core.Call, product string, p lis
 	if err != nil {
 		return nil, err
 	}
-	return lists.ListDocuments(ctx, svc.lists, &c, SkuKind, p, wire.ListSKUs, func(d *catalog.Document) bool { return d.Parent == parent.Ordinal },
-		func(v catalog.View, d *catalog.Document) wire.SKU { return *svc.RenderSKU(v, d) })
+
+	v, project, err := svc.lists.BeginList(ctx, &c)
+	if err != nil {
+		return nil, err
+	}
+
+	l := lists.DocumentList(svc.lists, v, project.Ordinal, SkuKind, wire.ListSKUs,
+		func(v catalog.View, d *catalog.Document) wire.SKU { return *render.SKU(v, d) })
+	l.Only(v.DocumentsOfParent(parent.Ordinal))
+
+	return lists.ListCatalog(ctx, svc.lists, &c, project, p, l)
 }
 
 // DeleteSKU deletes a SKU of a product.
@@ -201,56 +211,4 @@ func (svc *Service) DeleteSKU(ctx context.Context, c core.Call, product, ref str
 		return core.Missing(&c, SkuKind.Name, ref)
 	}
 	return svc.core.DeleteDocument(ctx, &c, SkuKind, d.ID)
-}
-
-func (svc *Service) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
-	g, ok := svc.domain.Products.Of(d)
-	if !ok { // written by a newer version
-		g = new(productindex.Content)
-	}
-	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
-		Metadata: domain.MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.Card()}
-	if err := domain.ReadContent(g.Attributes, &out.Attributes); err != nil || out.Attributes == nil {
-		out.Attributes = []string{}
-	}
-	out.UpdatedAt = domain.ChangedAt(d)
-	if !skus {
-		return out
-	}
-	out.SKUs = &wire.SKUsOfProduct{Object: "list", DataRef: wire.ListData, Data: []wire.SKU{}}
-	for _, child := range v.DocumentsOfParent(d.Ordinal) {
-		out.SKUs.Total++
-		if len(out.SKUs.Data) < skusShown {
-			out.SKUs.Data = append(out.SKUs.Data, *svc.RenderSKU(v, child))
-		}
-	}
-	return out
-}
-
-// skusShown bounds the SKUs embedded in a product.
-const skusShown = 500
-
-func (svc *Service) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
-	g, ok := svc.domain.Products.Of(d)
-	if !ok {
-		g = new(productindex.Content)
-	}
-	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
-		Attributes: domain.MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: domain.MetadataOr(g.Metadata),
-		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
-	// Scrip's released format always has updated_at
-	if domain.DefaultsOf(v.Project(d.Project)).VoucherifyFormat {
-		out.UpdatedAt = domain.ChangedAt(d)
-	}
-	if parent := v.Document(d.Parent); parent != nil {
-		out.ProductID = parent.ID
-	}
-	return out
-}
-
-func optPrice(g *productindex.Content) wire.Opt[int64] {
-	if g.Price == nil {
-		return wire.Opt[int64]{}
-	}
-	return wire.Some(*g.Price)
 }

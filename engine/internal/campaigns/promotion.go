@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
@@ -356,13 +357,40 @@ type TierQuery struct {
 
 // PromotionTiers lists the tiers of all campaigns in the order of creation.
 func (svc *Service) PromotionTiers(ctx context.Context, c core.Call, q TierQuery) (*wire.List[wire.PromotionTier], error) {
-	var match func(*catalog.Document) bool
-	if want, ok := q.Available.Get(); ok {
-		v, now := svc.core.Catalog.View(), svc.core.Clock.UnixMilli()
-		match = func(d *catalog.Document) bool { return svc.isAvailable(v, d, now) == want }
+	v, project, err := svc.lists.BeginList(ctx, &c)
+	if err != nil {
+		return nil, err
 	}
-	return lists.ListDocuments(ctx, svc.lists, &c, redemption.TierKind, q.Page, wire.ListTiers, match,
+
+	l := lists.DocumentList(svc.lists, v, project.Ordinal, redemption.TierKind, wire.ListTiers,
 		func(v catalog.View, d *catalog.Document) wire.PromotionTier { return *svc.render.Tier(v, d) })
+
+	switch wantsAvailable, isFiltered := q.Available.Get(); {
+	case !isFiltered:
+	case wantsAvailable:
+		l.Only(svc.availableTiers(v, project.Ordinal))
+	default:
+		var available listindex.Set
+		for _, d := range svc.availableTiers(v, project.Ordinal) {
+			available.Add(d.Ordinal)
+		}
+
+		l.Query.Match = func(d *catalog.Document) bool { return !available.Has(d.Ordinal) }
+	}
+
+	return lists.ListCatalog(ctx, svc.lists, &c, project, q.Page, l)
+}
+
+func (svc *Service) availableTiers(v catalog.View, project uint32) (tiers []*catalog.Document) {
+	now := svc.core.Clock.UnixMilli()
+
+	for d := range v.LiveTiers(project) {
+		if svc.isAvailable(v, d, now) {
+			tiers = append(tiers, d)
+		}
+	}
+
+	return tiers
 }
 
 func (svc *Service) isAvailable(v catalog.View, d *catalog.Document, now int64) bool {

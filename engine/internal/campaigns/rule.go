@@ -218,8 +218,11 @@ func (svc *Service) ValidationRules(ctx context.Context, c core.Call, p lists.Pa
 	if err != nil {
 		return nil, err
 	}
-	return lists.ListCatalog(svc.lists, &c, project, p, &lists.CatalogList[catalog.ValidationRule, wire.ValidationRule]{
+	return lists.ListCatalog(ctx, svc.lists, &c, project, p, &lists.CatalogList[catalog.ValidationRule, wire.ValidationRule]{
 		Shape: lists.ShapeOf[wire.ValidationRule]("validation rule", wire.ListData), Query: catalog.Query[catalog.ValidationRule]{Project: project.Ordinal},
+		Table: svc.lists.RuleTable(v, project.Ordinal, func(v catalog.View, o *catalog.ValidationRule) *wire.ValidationRule {
+			return renderRule(v, o.Ordinal)
+		}),
 		List: v.ListValidationRules, Ordinal: func(o *catalog.ValidationRule) uint32 { return o.Ordinal },
 		Render: func(o *catalog.ValidationRule) wire.ValidationRule { return *renderRule(v, o.Ordinal) }})
 }

@@ -51,25 +51,10 @@ func (svc *Service) RuleAssignments(ctx context.Context, c core.Call, query Assi
 	for i, a := range all {
 		a.place = uint32(i + 1)
 	}
-	return lists.ListCatalog(svc.lists, &c, project, query.Page, &lists.CatalogList[assignmentEntry, wire.RuleAssignment]{
+	return lists.ListCatalog(ctx, svc.lists, &c, project, query.Page, &lists.CatalogList[assignmentEntry, wire.RuleAssignment]{
 		Shape: lists.ShapeOf[wire.RuleAssignment]("assignment", wire.ListData), Ordinal: func(a *assignmentEntry) uint32 { return a.place },
-		List:   func(q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] { return pageOf(all, q) },
-		Render: func(a *assignmentEntry) wire.RuleAssignment { return *svc.renderAssigned(v, project, a) }})
-}
-
-// pageOf paginates an in-memory list by position.
-func pageOf(all []*assignmentEntry, q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] {
-	first := int(q.After)
-	if q.Descending {
-		all = slices.Clone(all)
-		slices.Reverse(all)
-		if first = 0; q.After != 0 {
-			first = len(all) - int(q.After) + 1
-		}
-	}
-	first = min(max(first+q.Offset, 0), len(all))
-	last := min(first+q.Limit, len(all))
-	return catalog.Page[assignmentEntry]{Items: all[first:last], Total: len(all), More: last < len(all)}
+		Objects: all,
+		Render:  func(a *assignmentEntry) wire.RuleAssignment { return *svc.renderAssigned(v, project, a) }})
 }
 
 // allAssigned lists the assignments of a rule, or of all if it is "", oldest first.

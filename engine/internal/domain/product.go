@@ -126,15 +126,3 @@ func (svc *Service) readCollection(v catalog.View, d *catalog.Document) (product
 func (svc *Service) CalendarOf(p *catalog.Project) productindex.Calendar {
 	return productindex.Calendar{Zone: svc.zoneOrUTC(p.TimeZone), UTCBounds: svc.core.IsLegacy(p)}
 }
-
-// DecodeProduct decodes g's documents, treating unreadable ones as absent.
-func (svc *Service) DecodeProduct(g productindex.Item) productindex.Item {
-	var ok bool
-	if g.Content, ok = svc.Products.Of(g.Product); !ok {
-		g.Product = nil
-	}
-	if g.SKU, ok = svc.Products.Of(g.Sku); !ok {
-		g.Sku = nil
-	}
-	return g
-}

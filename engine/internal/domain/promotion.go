@@ -78,17 +78,20 @@ type tierCache struct {
 
 // Of decodes a tier. It returns false if a newer version wrote it.
 func (k *tierCache) Of(d *catalog.Document) (*Tier, bool) {
-	return k.Find(d, func() (t Tier, err error) {
-		if err = json.Unmarshal(d.Body, &t.TierBody); err != nil {
-			return t, err
-		}
-		if t.CompiledDiscount, _, err = promo.DecodeDiscount(t.Discount); err != nil {
-			return t, err
-		}
-		t.CompiledSchedule, err = ReadSchedule(t.Schedule)
-		t.Counted = joinLimits(TierCounters[:], t.Limits)
+	return k.Find(d, func() (Tier, error) { return DecodeTier(d) })
+}
+
+// DecodeTier decodes a tier without caching it.
+func DecodeTier(d *catalog.Document) (t Tier, err error) {
+	if err = json.Unmarshal(d.Body, &t.TierBody); err != nil {
 		return t, err
-	})
+	}
+	if t.CompiledDiscount, _, err = promo.DecodeDiscount(t.Discount); err != nil {
+		return t, err
+	}
+	t.CompiledSchedule, err = ReadSchedule(t.Schedule)
+	t.Counted = joinLimits(TierCounters[:], t.Limits)
+	return t, err
 }
 
 func ReadSchedule(text json.RawMessage) (*promo.Schedule, error) {

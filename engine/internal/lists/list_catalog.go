@@ -3,66 +3,82 @@ package lists
 import (
 	"context"
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // CatalogList describes a list of catalog objects O, rendered as T.
 type CatalogList[O, T any] struct {
-	Shape   *Shape
-	Query   catalog.Query[O]
+	Shape *Shape
+	Query catalog.Query[O]
+
+	// List pages through the objects. If it is nil, Objects holds them all, oldest first.
 	List    func(catalog.Query[O]) catalog.Page[O]
+	Objects []*O
+
 	Ordinal func(*O) uint32
 	Render  func(*O) T
-	Encode  func(dst []byte, object *T) ([]byte, error) // nil uses the response encoding
+
+	// Table must describe the objects as Render returns them. Without it, a filtered or sorted list
+	// renders every object.
+	Table *Table[O]
+}
+
+// Only narrows the list to some of its objects, oldest first.
+func (l *CatalogList[O, T]) Only(objects []*O) { l.List, l.Objects = nil, objects }
+
+func (l *CatalogList[O, T]) page(q catalog.Query[O]) catalog.Page[O] {
+	if l.List != nil {
+		return l.List(q)
+	}
+
+	objects := slices.All(l.Objects)
+	if q.Descending {
+		objects = slices.Backward(l.Objects)
+	}
+
+	cutter := pageCutter[O]{query: q, ordinal: l.Ordinal}
+	for _, object := range objects {
+		if q.Match == nil || q.Match(object) {
+			cutter.add(object)
+		}
+	}
+
+	return cutter.page
+}
+
+func (l *CatalogList[O, T]) render(page catalog.Page[O]) *wire.List[T] {
+	out := EmptyList[T](l.Shape.list)
+	out.Total, out.HasMore = int64(page.Total), page.More
+
+	for _, item := range page.Items {
+		out.Data = append(out.Data, l.Render(item))
+	}
+
+	return out
 }
 
 // ListCatalog returns a page of l.
-func ListCatalog[O, T any](e *Service, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
+func ListCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
 	if !IsPlain(&p) {
-		return selectCatalog(e, c, project, p, l)
+		return selectCatalog(ctx, e, c, project, p, l)
 	}
+
 	q := l.Query
 	if err := e.catalogPage(c, p, &q.Descending, &q.After, &q.Offset, &q.Limit); err != nil {
 		return nil, err
 	}
-	page := l.List(q)
-	out := EmptyList[T](l.Shape.list)
-	for _, item := range page.Items {
-		out.Data = append(out.Data, l.Render(item))
-	}
-	out.Total, out.HasMore = int64(page.Total), page.More
+
+	page := l.page(q)
+	out := l.render(page)
 	if page.More {
 		out.NextCursor = e.catalogCursor(l.Ordinal(page.Items[len(page.Items)-1]))
 	}
-	return out, nil
-}
 
-func selectCatalog[O, T any](e *Service, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
-	w, err := e.ReadFilters(c, project, l.Shape, p.Filters)
-	if err != nil {
-		return nil, err
-	}
-	s := &Listing[T]{Shape: l.Shape, Cursor: CursorCatalog, Filter: w, Encode: l.Encode}
-	if s.Encode == nil {
-		s.Encode = func(dst []byte, o *T) ([]byte, error) { return wire.AppendObject(dst, o) }
-	}
-	s.Read = func(after views.Position, limit int, descending bool) (found []Entry[T], info views.PageInfo, err error) {
-		q := l.Query
-		q.After, q.Limit, q.Descending = binary.BigEndian.Uint32(after[:]), limit, descending
-		page := l.List(q)
-		for _, item := range page.Items {
-			entry := Entry[T]{Object: l.Render(item)}
-			binary.BigEndian.PutUint32(entry.At[:], l.Ordinal(item))
-			found, info.Next = append(found, entry), entry.At
-		}
-		info.Total, info.More = int64(page.Total), page.More
-		return found, info, nil
-	}
-	return SelectPage(e, c, p, s)
+	return out, nil
 }
 
 func (svc *Service) catalogPage(c *core.Call, p Page, desc *bool, after *uint32, offset, limit *int) (err error) {
@@ -94,11 +110,33 @@ func ListDocuments[T any](ctx context.Context, e *Service, c *core.Call, k core.
 	if err != nil {
 		return nil, err
 	}
-	return ListCatalog(e, c, project, p, &CatalogList[catalog.Document, T]{Shape: ShapeOf[T](k.Name, ref),
-		Query: catalog.Query[catalog.Document]{Project: project.Ordinal, Match: match},
+
+	l := DocumentList(e, v, project.Ordinal, k, ref, show)
+	l.Query.Match = match
+
+	return ListCatalog(ctx, e, c, project, p, l)
+}
+
+// DocumentList describes the list of all documents of a kind.
+func DocumentList[T any](e *Service, v catalog.View, project uint32, k core.DocumentKind, ref string, show func(catalog.View, *catalog.Document) T) *CatalogList[catalog.Document, T] {
+	l := &CatalogList[catalog.Document, T]{
+		Shape: ShapeOf[T](k.Name, ref),
+		Query: catalog.Query[catalog.Document]{Project: project},
 		List: func(q catalog.Query[catalog.Document]) catalog.Page[catalog.Document] {
 			return v.ListDocuments(k.Kind, q)
 		},
 		Ordinal: func(d *catalog.Document) uint32 { return d.Ordinal },
-		Render:  func(d *catalog.Document) T { return show(v, d) }})
+		Render:  func(d *catalog.Document) T { return show(v, d) },
+	}
+
+	switch s := (scope{e, v, project}); k.Kind {
+	case catalog.DocumentProduct:
+		l.Table, l.Shape.hasIdentifiers = s.productTable(), true
+	case catalog.DocumentSKU:
+		l.Table = s.skuTable()
+	case catalog.DocumentTier:
+		l.Table = s.tierTable()
+	}
+
+	return l
 }

@@ -95,6 +95,9 @@ type VoucherQuery struct {
 type CampaignQuery struct {
 	Page
 	CampaignType string
+	// ValidAfter and ValidBefore select the campaigns whose validity overlaps [ValidAfter,
+	// ValidBefore); 0 is unbounded.
+	ValidAfter, ValidBefore wire.Time
 }
 
 // CustomerQuery filters customers.

@@ -3,7 +3,6 @@ package lists
 import (
 	"bytes"
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -30,9 +29,14 @@ func readSearch(filter []byte) (search, bool) {
 	if json.Unmarshal(filter, &requested) != nil || len(requested) != 1 || requested[SearchField] == "" {
 		return search{}, false
 	}
-	text := strings.ToLower(requested[SearchField])
+	return newSearch(requested[SearchField]), true
+}
+
+func newSearch(raw string) search {
+	text := strings.ToLower(raw)
 	encoded := wire.AppendText(nil, text)
-	return search{requested[SearchField], text, encoded[1 : len(encoded)-1], FoldAccents(text)}, true
+
+	return search{raw, text, encoded[1 : len(encoded)-1], FoldAccents(text)}
 }
 
 // matches tests an object's JSON. A substring check rejects most objects without decoding.
@@ -59,11 +63,44 @@ func (s search) isInName(object []byte) bool {
 type foldedText [2]string
 
 func (h foldedText) IsIn(name string) bool {
+	if isASCII(name) {
+		return h[0] != "" && (containsLowered(name, h[0]) || h[1] != h[0] && containsLowered(name, h[1]))
+	}
+
 	has := FoldAccents(name)
 	return h[0] != "" && (strings.Contains(has[0], h[0]) || strings.Contains(has[1], h[1]))
 }
 
+func isASCII(text string) bool {
+	for i := range len(text) {
+		if text[i] >= utf8.RuneSelf {
+			return false
+		}
+	}
+
+	return true
+}
+
+// containsLowered reports whether ASCII text contains a lowercase, non-empty part, ignoring case. It does
+// not allocate.
+func containsLowered(text, part string) bool {
+	const caseBit = 'a' - 'A'
+
+	for i := 0; i+len(part) <= len(text); i++ {
+		if text[i]|caseBit == part[0]|caseBit && strings.EqualFold(text[i:i+len(part)], part) {
+			return true
+		}
+	}
+
+	return false
+}
+
 func FoldAccents(text string) foldedText {
+	if isASCII(text) {
+		lower := strings.ToLower(text)
+		return foldedText{lower, lower}
+	}
+
 	parted := strings.ReplaceAll(norm.NFD.String(strings.ToLower(text)), "ß", "ss")
 	bare := func(r rune) rune {
 		if r >= '\u0300' && r <= '\u036f' { // combining diacritical marks
@@ -93,8 +130,23 @@ func (s search) isIn(value any) bool {
 	return false
 }
 
-// generatedID matches a lowercased Scrip ID.
-var generatedID = regexp.MustCompile(`^[a-z_]+_[0-9a-z]{16,}$`)
+// isGeneratedID reports whether text has the form of a lowercased Scrip ID.
+func isGeneratedID(text string) bool {
+	const letters, randomCharsMin = "abcdefghijklmnopqrstuvwxyz", 16
+
+	split := strings.LastIndexByte(text, '_')
+	if split < 1 {
+		return false
+	}
+
+	prefix, random := text[:split], text[split+1:]
+
+	return len(random) >= randomCharsMin && strings.TrimLeft(prefix, letters+"_") == "" && strings.TrimLeft(random, letters+"0123456789") == ""
+}
+
+func isIDField(key string) bool {
+	return key == "id" || strings.HasSuffix(key, "_id") && key != "source_id"
+}
 
 // idPartMin is the shortest text matched inside IDs. Four characters occur by chance in about one
 // ID in 10,000.
@@ -103,9 +155,11 @@ const idPartMin = 6
 // isAccidentalMatch reports whether a match is likely a coincidence inside a random ID.
 func (s search) isAccidentalMatch(key string, member any) bool {
 	id, _ := member.(string)
-	isID := key == "id" || strings.HasSuffix(key, "_id") && key != "source_id"
-	return isID && len(s.text) < idPartMin && !strings.Contains(s.text, "_") && generatedID.MatchString(strings.ToLower(id))
+	return isIDField(key) && !s.coversIDs() && isGeneratedID(strings.ToLower(id))
 }
+
+// coversIDs reports whether the text is specific enough to be matched inside generated IDs.
+func (s search) coversIDs() bool { return len(s.text) >= idPartMin || strings.Contains(s.text, "_") }
 
 // Global search looks up a text in the index of each object type that the caller may read.
 

@@ -1,13 +1,10 @@
 package lists
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -38,12 +35,15 @@ func IsPlain(p *Page) bool {
 // ListFilter applies a request's filters. A nil value matches everything.
 type ListFilter struct {
 	filters []*promo.Filter
+	sources []wire.Raw // JSON of filters
 	search  []search
 	paths   map[string]string // by field name
 	now     int64
 	zone    *time.Location
 	members wire.Members
 	at      MemberReader
+
+	identifiers [][]string // only a Table applies them
 }
 
 // ReadFilters parses filters, all of which must match. Unknown fields are rejected, since ignoring
@@ -62,6 +62,10 @@ func (svc *Service) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, requ
 			w.search = append(w.search, search)
 			continue
 		}
+		if identifiers, ok := readIdentifiers(text); ok && s.hasIdentifiers {
+			w.identifiers = append(w.identifiers, identifiers)
+			continue
+		}
 		f, err := promo.ReadFilter("filters", wire.Raw(text))
 		if err != nil {
 			return nil, core.AsWire(c, err)
@@ -77,6 +81,7 @@ func (svc *Service) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, requ
 		}
 		f.UTCBounds = svc.domain.QueriesInUTC(c, p)
 		w.filters = append(w.filters, f)
+		w.sources = append(w.sources, wire.Raw(text))
 	}
 	return w, nil
 }
@@ -146,19 +151,19 @@ type Listing[T any] struct {
 // SelectPage returns a page of matching objects. A list of up to SelectMax objects is read in full,
 // so it supports any order and has an exact total.
 func SelectPage[T any](e *Service, c *core.Call, p Page, l *Listing[T]) (*wire.List[T], error) {
-	s := &selection[T]{Listing: l, out: EmptyList[T](l.Shape.list), limit: SizeOf(p)}
-	field := strings.TrimPrefix(p.Order, "-")
-	s.descending = field != p.Order || p.Order == ""
-	if field != "" && field != "created_at" {
-		path, ok := l.Shape.Path(field)
-		if !ok {
-			return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "does not refer to a field of "+l.Shape.Object+l.Shape.Suggest(field))
-		}
-		s.order, s.at = path, e.MemberReader(domain.ProjectOf(c, e.core.Catalog.View()))
-	}
-	if err := s.start(e, c, p); err != nil {
+	order, err := readOrder(c, l.Shape, p.Order)
+	if err != nil {
 		return nil, err
 	}
+
+	s := &selection[T]{Listing: l, out: EmptyList[T](l.Shape.list), limit: SizeOf(p), order: order.path, descending: order.descending}
+	if s.after, s.offset, err = e.startIn(c, p, l.Cursor, order); err != nil {
+		return nil, err
+	}
+
+	s.at = e.MemberReader(domain.ProjectOf(c, e.core.Catalog.View()))
+	s.best = ranking[T]{size: int(s.offset) + s.limit, descending: s.descending}
+
 	batch, info, err := l.Read(views.Position{}, selectBatch, s.descending)
 	if err != nil {
 		return nil, err
@@ -170,7 +175,7 @@ func SelectPage[T any](e *Service, c *core.Call, p Page, l *Listing[T]) (*wire.L
 	case complete:
 	case s.order != "":
 		return nil, core.Field(c, wire.KeyQueryTooLarge, "order", fmt.Sprintf(
-			"Only lists of up to %d objects can be sorted by %s; this one has %d. Filter by campaign, customer or date", SelectMax, field, info.Total))
+			"Only lists of up to %d objects can be sorted by %s; this one has %d. Filter by campaign, customer or date", SelectMax, strings.TrimPrefix(p.Order, "-"), info.Total))
 	case !s.after.IsZero():
 		batch, info, err = l.Read(s.after, selectBatch, s.descending)
 	case s.offset == 0:
@@ -203,26 +208,10 @@ type selection[T any] struct {
 	seen    int64 // scanned
 	found   int64 // matched
 	next    views.Position
-	more    bool     // a match follows the page
-	keys    [][]byte // sort keys of out
-	first   [][]byte // JSON of the exact matches
+	more    bool       // a match follows the page
+	best    ranking[T] // if order is set
+	first   [][]byte   // JSON of the exact matches
 	encoded []byte
-}
-
-// start decodes the start of the page. With a custom order, the cursor is an offset.
-func (s *selection[T]) start(e *Service, c *core.Call, p Page) (err error) {
-	if s.order == "" || p.Cursor == "" {
-		s.after, s.offset, err = e.StartOf(c, p, s.Cursor)
-		return err
-	}
-	b, err := e.OpenCursor(c, s.Cursor, p.Cursor)
-	if err == nil && len(b) != 8 {
-		err = core.Field(c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor returned by this list")
-	}
-	if err == nil {
-		s.offset = int64(binary.BigEndian.Uint64(b))
-	}
-	return err
 }
 
 // scan scans a batch and reports whether the page is complete.
@@ -251,8 +240,7 @@ func (s *selection[T]) scan(batch []Entry[T], complete bool) (done bool, err err
 		case s.order != "":
 			var members wire.Members
 			members.Read(s.encoded)
-			s.keys = append(s.keys, bytes.Clone(s.at(&members, s.order)))
-			s.out.Data = append(s.out.Data, entry.Object)
+			s.best.add(s.at(&members, s.order), entry.Object)
 		case !follows:
 		case s.offset > 0:
 			s.offset--
@@ -270,7 +258,10 @@ func (s *selection[T]) finish(e *Service, complete, more bool) {
 	s.out.Total, s.out.HasMore = s.found, s.more
 	switch {
 	case s.order != "":
-		s.sort(e)
+		s.out.Data, s.out.HasMore = s.best.from(int(s.offset)), s.found > int64(s.best.size)
+		if s.out.HasMore {
+			s.out.NextCursor = e.offsetCursor(s.Cursor, int64(s.best.size))
+		}
 		return
 	case !complete:
 		s.out.HasMore, s.out.TotalIsEstimate = more, true
@@ -279,55 +270,6 @@ func (s *selection[T]) finish(e *Service, complete, more bool) {
 	if s.out.HasMore {
 		s.out.NextCursor = e.SignCursor(s.Cursor, s.next[:])
 	}
-}
-
-// sort sorts all matches and cuts out the page.
-func (s *selection[T]) sort(e *Service) {
-	positions := make([]int, len(s.keys))
-	for i := range positions {
-		positions[i] = i
-	}
-	slices.SortStableFunc(positions, func(a, b int) int {
-		order := compareValues(s.keys[a], s.keys[b])
-		if s.descending {
-			return -order
-		}
-		return order
-	})
-	positions = positions[min(s.offset, int64(len(positions))):]
-	page := make([]T, 0, min(s.limit, len(positions)))
-	for _, at := range positions[:cap(page)] {
-		page = append(page, s.out.Data[at])
-	}
-	s.out.Data = page
-	if s.out.HasMore = len(positions) > len(page); s.out.HasMore {
-		s.out.NextCursor = e.SignCursor(s.Cursor, binary.BigEndian.AppendUint64(nil, uint64(s.offset)+uint64(len(page))))
-	}
-}
-
-// compareValues orders JSON values: missing, then numbers, then strings.
-func compareValues(a, b []byte) int {
-	rank := func(v []byte) int {
-		switch {
-		case len(v) == 0 || v[0] == 'n':
-			return 0
-		case v[0] == '"':
-			return 2
-		}
-		return 1
-	}
-	if order := cmp.Compare(rank(a), rank(b)); order != 0 || rank(a) == 0 {
-		return order
-	}
-	if rank(a) == 2 {
-		return bytes.Compare(a[1:len(a)-1], b[1:len(b)-1])
-	}
-	x, errX := strconv.ParseFloat(string(a), 64)
-	y, errY := strconv.ParseFloat(string(b), 64)
-	if errX != nil || errY != nil { // booleans
-		return bytes.Compare(a, b)
-	}
-	return cmp.Compare(x, y)
 }
 
 // ExportPage is how many codes an export reads at a time.

@@ -18,6 +18,8 @@ type Shape struct {
 	like   reflect.Type // the rendered type
 	// aliases maps aliases to paths.
 	aliases map[string]string
+	// hasIdentifiers allows the filter identifierField.
+	hasIdentifiers bool
 }
 
 // ShapeOf returns the shape of T without aliases.

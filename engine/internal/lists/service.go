@@ -3,6 +3,7 @@ package lists
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 )
 
@@ -11,6 +12,8 @@ type Service struct {
 	core   *core.Core
 	domain *domain.Service
 	render *render.Service
+
+	indexes listindex.Store
 }
 
 // New returns the service of one engine.

@@ -214,7 +214,7 @@ func (l *Line) storedCollections() *membership {
 		return known
 	}
 
-	found := l.collectionsWhere(func(c *collection) bool { return c.Contains(&l.Item, cart.epoch.Calendar, cart.now) })
+	found := l.collectionsWhere(func(c *collection) bool { return c.contains(&l.Item, cart.epoch.Calendar, cart.now) })
 	l.compiled.collections.Store(found)
 
 	return found

@@ -19,9 +19,9 @@ type Definition struct {
 // CollectionReader decodes a collection. It returns false if a newer version wrote it.
 type CollectionReader func(catalog.View, *catalog.Document) (Definition, bool)
 
-// Contains reports whether a stored item is a member. A listed product includes its SKUs; a filter
+// contains reports whether a stored item is a member. A listed product includes its SKUs; a filter
 // tests the item itself.
-func (d *Definition) Contains(item *Item, calendar Calendar, now int64) bool {
+func (d *Definition) contains(item *Item, calendar Calendar, now int64) bool {
 	isListed := func(member *catalog.Document) bool {
 		if member == nil {
 			return false

@@ -2,6 +2,7 @@ package productindex_test
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,7 +62,14 @@ func (s *randomShop) find(v catalog.View, product, sku, source, object string) (
 		found.Product = v.Document(found.Sku.Parent)
 	}
 
-	return s.Domain.DecodeProduct(found)
+	if found.Product != nil {
+		s.OK(json.Unmarshal(found.Product.Body, &found.Content))
+	}
+	if found.Sku != nil {
+		s.OK(json.Unmarshal(found.Sku.Body, &found.SKU))
+	}
+
+	return found
 }
 
 func (l *interpretedLine) Is(sku bool, id string) bool {

@@ -99,13 +99,6 @@ func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
 	k.Line.AddNames(to, collections)
 }
 
-// InSet reports whether a product or SKU is in a collection.
-func (svc *Service) InSet(p *catalog.Project, set *domain.MemberSet, g *productindex.Item, now int64) bool {
-	definition := productindex.Definition{Filter: set.Filter, Members: set.Members}
-
-	return definition.Contains(g, svc.domain.CalendarOf(p), now)
-}
-
 // Is satisfies promo.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
 	return k.Line.Is(sku, id) || k.sold != nil && k.sold.Is(sku, id)

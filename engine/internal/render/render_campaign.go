@@ -12,41 +12,87 @@ import (
 )
 
 func (svc *Service) Campaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
+	out := svc.StoredCampaign(v, c)
+	if domain.IsPromotion(c) {
+		out.Promotion = svc.Tiers(v, c)
+	}
+
+	codes := svc.CodeStatus(v, c)
+	out.VouchersCount, out.CodesWarning = codes.Count, codes.Warning
+	out.VouchersGenerationStatus, out.AsyncActionID = codes.Generation, codes.JobID
+
+	return out
+}
+
+// StoredCampaign renders a campaign without its tiers and its CodeStatus.
+func (svc *Service) StoredCampaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
 	out := &wire.Campaign{
 		ID: c.ID, Name: c.Name, Description: c.Description, CampaignType: c.CampaignType, Type: c.Type,
 		Category: c.Category, CategoryID: wire.Nullable(domain.CategoryID(v, c.Project, c.Category)), StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Active: c.Active, Archived: c.Archived,
-		Metadata: domain.MetadataOr(c.Metadata), Voucher: svc.CampaignVoucher(c), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
-		CreationStatus: wire.GenerationDone, VouchersGenerationStatus: wire.GenerationDone,
+		Metadata: domain.MetadataOr(c.Metadata), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
+		CreationStatus: CreationStatus(c), VouchersGenerationStatus: wire.GenerationDone,
 		ValidationAssignment: Assignments(v, c), CampaignTerms: renderTerms(c), Schedule: domain.RenderSchedule(c.Schedule),
 		AutoJoin: c.AutoJoin, TiersExpiration: domain.ReadTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: domain.ReferralProgramOf(c),
-		Categories: domain.CategoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(c.Updated), Object: "campaign",
+		Categories: domain.CategoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(CampaignChangedAt(c)), Object: "campaign",
 	}
 	if c.InStore {
 		out.InStore = wire.Some(true)
 	}
-	if c.Draft {
-		out.CreationStatus = wire.GenerationDraft
-	}
-	if c.Updated == c.Created {
-		out.UpdatedAt = 0
-	}
 	if domain.IsPromotion(c) {
-		out.Voucher, out.Promotion = nil, svc.Tiers(v, c)
 		return out
 	}
+	out.Voucher = svc.CampaignVoucher(c)
 	domain.OmitImplicitEffect(c, out.Voucher.Discount)
 	out.Voucher.IsReferralCode = wire.Some(len(c.Referral) > 0)
+	return out
+}
+
+// CreationStatus returns a campaign's creation_status.
+func CreationStatus(c *catalog.Campaign) string {
+	if c.Draft {
+		return wire.GenerationDraft
+	}
+
+	return wire.GenerationDone
+}
+
+// CampaignChangedAt returns the time of a campaign's last update, or 0 if it had none.
+func CampaignChangedAt(c *catalog.Campaign) int64 {
+	if c.Updated == c.Created {
+		return 0
+	}
+
+	return c.Updated
+}
+
+// CodeStatus holds the fields of a campaign that change as its codes are created.
+type CodeStatus struct {
+	Count      int64
+	Warning    string
+	Generation string
+	JobID      string
+}
+
+// CodeStatus returns the current status of a campaign's codes.
+func (svc *Service) CodeStatus(v catalog.View, c *catalog.Campaign) CodeStatus {
+	status := CodeStatus{Generation: wire.GenerationDone}
+	if domain.IsPromotion(c) {
+		return status
+	}
+
 	for _, g := range svc.core.Shards {
 		info, _ := g.State.Campaign(c.Ordinal)
-		out.VouchersCount += info.Codes
+		status.Count += info.Codes
 	}
-	out.CodesWarning = svc.domain.CodesWarning(v.Project(c.Project), c, out.VouchersCount)
+	status.Warning = svc.domain.CodesWarning(v.Project(c.Project), c, status.Count)
+
 	for _, j := range v.ActiveJobs() {
 		if j.Campaign == c.Ordinal && j.Kind == wire.AsyncGenerate {
-			out.VouchersGenerationStatus, out.AsyncActionID = wire.GenerationInProgress, j.ID
+			status.Generation, status.JobID = wire.GenerationInProgress, j.ID
 		}
 	}
-	return out
+
+	return status
 }
 
 func (svc *Service) CampaignVoucher(c *catalog.Campaign) *wire.CampaignVoucher {

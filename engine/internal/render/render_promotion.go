@@ -23,6 +23,16 @@ func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.Prom
 	return svc.describeTier(nil, v, &LoadedTier{Document: d, Campaign: v.Campaign(d.Campaign)})
 }
 
+// StoredTier is DescribeTier for bulk reads. It bypasses the cache of decoded tiers, which checkouts need.
+func (svc *Service) StoredTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
+	loaded := &LoadedTier{Document: d, Campaign: v.Campaign(d.Campaign)}
+	if tier, err := domain.DecodeTier(d); err == nil {
+		loaded.Decoded = &tier
+	}
+
+	return svc.describeTier(nil, v, loaded)
+}
+
 // describeTier is DescribeTier with what the caller has already loaded.
 func (svc *Service) describeTier(b *Buffer, v catalog.View, loaded *LoadedTier) *wire.PromotionTier {
 	d, c := loaded.Document, loaded.Campaign

@@ -65,8 +65,14 @@ func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req 
 	started.Active, started.Draft, started.Schedule, started.Voucher.HolderOnly = true, false, nil, false
 	for i := range orders {
 		cart, err := svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
-		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && svc.addRequiredItems(p, &orders[i], cart.Lacks, i) {
-			cart, err = svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
+		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) {
+			var added bool
+			if added, err = svc.addRequiredItems(ctx, p, &orders[i], cart.Lacks, i); err != nil {
+				return nil, domain.ViewError(&c, err)
+			}
+			if added {
+				cart, err = svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
+			}
 		}
 		if err == nil && len(req.Orders) == 0 && lacksOnlyShipping(cart) {
 			addShipping(p, &orders[i], orders)

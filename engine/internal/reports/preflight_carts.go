@@ -2,6 +2,7 @@ package reports
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -13,37 +14,48 @@ import (
 // preflightProducts bounds the products used for sample carts.
 const preflightProducts = 100
 
-// pricedProducts returns one-unit lines for the first matching products with a price, cheapest
-// first.
-func (svc *Service) pricedProducts(p *catalog.Project, is func(*productindex.Item) bool) (lines []wire.OrderItem) {
-	v := svc.core.Catalog.View()
-	if !svc.domain.HasProducts(v, p.Ordinal) {
-		return nil
-	}
+// preflightCandidates bounds the products, and the SKUs, that are examined to find them.
+const preflightCandidates = catalog.PageMax
+
+// pricedProducts returns one-unit lines for the first candidates with a price, cheapest first. It
+// prefers products to SKUs.
+func pricedProducts(v catalog.View, p *catalog.Project, candidates []*catalog.Document) (lines []wire.OrderItem) {
+	var decoder productindex.Decoder
+
 	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
-		v.EachDocument(p.Ordinal, kind, func(d *catalog.Document) {
-			if len(lines) == preflightProducts {
-				return
+		examined := 0
+
+		for _, d := range candidates {
+			if len(lines) == preflightProducts || examined == preflightCandidates {
+				break
 			}
-			g := productindex.Item{Product: d}
-			if kind == catalog.DocumentSKU {
-				g = productindex.Item{Product: v.Document(d.Parent), Sku: d}
+			if d.Kind != kind {
+				continue
 			}
-			g = svc.domain.DecodeProduct(g)
-			if price, ok := g.Price(p, p.Currency); ok && price > 0 && !g.IsCard() && is(&g) {
+
+			examined++
+			item := decoder.Decode(v, d)
+
+			if price, ok := item.Price(p, p.Currency); ok && price > 0 && !item.IsCard() {
 				line := wire.OrderItem{Quantity: wire.Some[int64](1), Price: wire.Some(price)}
-				g.FillIDs(&line)
+				item.FillIDs(&line)
 				lines = append(lines, line)
 			}
-		})
+		}
 	}
+
 	slices.SortStableFunc(lines, func(a, b wire.OrderItem) int { return cmp.Compare(a.Price.Value, b.Price.Value) })
+
 	return lines
 }
 
 // productCarts returns carts of increasing size across the price range.
 func (svc *Service) productCarts(p *catalog.Project) (carts []wire.Order) {
-	lines := svc.pricedProducts(p, func(*productindex.Item) bool { return true })
+	v := svc.core.Catalog.View()
+	oldest := catalog.Query[catalog.Document]{Project: p.Ordinal, Limit: preflightCandidates}
+	products, skus := v.ListDocuments(catalog.DocumentProduct, oldest), v.ListDocuments(catalog.DocumentSKU, oldest)
+
+	lines := pricedProducts(v, p, slices.Concat(products.Items, skus.Items))
 	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
 		var o wire.Order
 		for i := range n {
@@ -56,15 +68,20 @@ func (svc *Service) productCarts(p *catalog.Project) (carts []wire.Order) {
 
 // addRequiredItems adds the products that a campaign requires to the n-th sample, and reports whether it
 // did.
-func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfall *wire.Lacks, n int) (added bool) {
+func (svc *Service) addRequiredItems(ctx context.Context, p *catalog.Project, o *wire.Order, shortfall *wire.Lacks, n int) (added bool, _ error) {
 	if shortfall == nil || !shortfall.NotYet {
-		return false
+		return false, nil
 	}
+	v := svc.core.Catalog.View()
 	for _, need := range shortfall.Needs {
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}
-		lines := svc.pricedProducts(p, func(g *productindex.Item) bool { return svc.vouchers.IsOneOf(p, g, need.Of) })
+		items, err := svc.lists.ItemsOf(ctx, v, p, need.Of)
+		if err != nil {
+			return false, err
+		}
+		lines := pricedProducts(v, p, items)
 		if len(lines) == 0 {
 			continue
 		}
@@ -75,7 +92,7 @@ func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, shortfal
 		line.Quantity = wire.Some(missing)
 		o.Items, o.Amount, added = append(o.Items, line), wire.Opt[int64]{}, true
 	}
-	return added
+	return added, nil
 }
 
 // exampleShipping is the shipping cost, in major units, if no sample order has one.

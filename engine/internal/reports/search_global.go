@@ -41,7 +41,7 @@ func (svc *Service) Find(ctx context.Context, c core.Call, text string) (*wire.L
 		find func(context.Context) error
 	}{
 		{staff.Code, f.code}, {staff.Codes, f.spellings}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
-		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines},
+		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines}, {staff.Products, f.products},
 	} {
 		if !f.canRead(kind.area) {
 			continue
@@ -195,23 +195,6 @@ func (f *finder) redemption(ctx context.Context) error {
 	case entry.Rollback != nil:
 		r := entry.Rollback
 		f.out = append(f.out, wire.Found{Object: r.Object, ID: r.ID, By: wire.FoundByID, Status: r.Status, CreatedAt: r.Date})
-	}
-	return nil
-}
-
-// campaigns scans all campaigns, which are few and in memory.
-func (f *finder) campaigns(context.Context) error {
-	text := lists.FoldAccents(f.text)
-	found := f.v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: f.p.Ordinal, Descending: true, Limit: lists.FoundMax,
-		Match: func(m *catalog.Campaign) bool {
-			return m.ID == f.text || text.IsIn(m.Name)
-		}})
-	for _, m := range found.Items {
-		by := wire.FoundByName
-		if m.ID == f.text {
-			by = wire.FoundByID
-		}
-		f.out = append(f.out, wire.Found{Object: "campaign", ID: m.ID, By: by, Name: m.Name, CreatedAt: wire.Time(m.Created)})
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package vouchers
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -112,36 +111,36 @@ func (o *offerTerms) discountedProducts() []wire.NamedGoods {
 	return products
 }
 
+// pricedItemsMax bounds the products and SKUs whose prices are compared for one offer.
+const pricedItemsMax = 100_000
+
 // highestPrice returns the highest catalog price of the named products and their SKUs. It is
-// unbounded if one of them has no price.
+// unbounded if one of them has no price, or if they cannot all be compared.
 func (svc *Service) highestPrice(v catalog.View, p *catalog.Project, named []wire.NamedGoods) bound {
 	if len(named) == 0 || !svc.resolveProducts(v, p, named) {
 		return bound{}
 	}
 
-	var highest int64
-	allPriced, withSKUs := true, map[uint32]bool{}
-
-	consider := func(item productindex.Item, needsPrice bool) {
-		item = svc.domain.DecodeProduct(item)
-		if !svc.IsOneOf(p, &item, named) {
-			return
-		}
-
-		price, priced := item.Price(p, p.Currency)
-		highest = max(highest, price)
-		allPriced = allPriced && (priced || !needsPrice)
+	items, err := svc.lists.ItemsOf(svc.core.Running, v, p, named)
+	if err != nil || len(items) > pricedItemsMax { // it fails only during shutdown
+		return bound{}
 	}
 
-	v.EachDocument(p.Ordinal, catalog.DocumentSKU, func(d *catalog.Document) {
-		withSKUs[d.Parent] = true
-		consider(productindex.Item{Product: v.Document(d.Parent), Sku: d}, true)
-	})
-	v.EachDocument(p.Ordinal, catalog.DocumentProduct, func(d *catalog.Document) {
-		consider(productindex.Item{Product: d}, !withSKUs[d.Ordinal])
-	})
+	var highest int64
+	var decoder productindex.Decoder
 
-	return bound{highest, allPriced && highest > 0}
+	for _, d := range items {
+		item := decoder.Decode(v, d)
+
+		price, isPriced := item.Price(p, p.Currency)
+		if !isPriced && len(v.DocumentsOfParent(d.Ordinal)) == 0 { // a product with SKUs needs no price
+			return bound{}
+		}
+
+		highest = max(highest, price)
+	}
+
+	return bound{highest, highest > 0}
 }
 
 // resolveProducts replaces source IDs with catalog IDs, and reports whether all products exist.
@@ -161,20 +160,4 @@ func (svc *Service) resolveProducts(v catalog.View, p *catalog.Project, named []
 	}
 
 	return true
-}
-
-// IsOneOf reports whether an item is among products, SKUs and collections, named by catalog ID.
-func (svc *Service) IsOneOf(p *catalog.Project, g *productindex.Item, named []wire.NamedGoods) bool {
-	v := svc.core.Catalog.View()
-	return slices.ContainsFunc(named, func(goods wire.NamedGoods) bool {
-		if goods.Object != redemption.ObjectCollection {
-			return g.Product != nil && g.Product.ID == goods.ID || g.Sku != nil && g.Sku.ID == goods.ID
-		}
-		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, goods.ID)
-		if !ok {
-			return false
-		}
-		set, ok := svc.domain.Sets.Of(v, d)
-		return ok && svc.redemption.InSet(p, set, g, svc.core.Clock.UnixMilli())
-	})
 }

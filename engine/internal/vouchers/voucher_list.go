@@ -2,7 +2,6 @@ package vouchers
 
 import (
 	"context"
-	"strconv"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -106,7 +105,7 @@ func (svc *Service) listOneMatching(v catalog.View, p *catalog.Project, code str
 
 // encodeVoucher appends the JSON that filters see.
 func (svc *Service) encodeVoucher(dst []byte, o *wire.Voucher) []byte {
-	return AppendStates(o.AppendJSON(dst), o.Active, o.StartDate, o.ExpirationDate, svc.core.Clock.Now().UnixMilli())
+	return appendStates(o.AppendJSON(dst), o.Active, o.StartDate, o.ExpirationDate, svc.core.Clock.Now().UnixMilli())
 }
 
 // NarrowCodes restricts cq to a campaign and owner, unless they are "". It returns false if nothing
@@ -149,26 +148,11 @@ func (svc *Service) codeListing(v catalog.View, p *catalog.Project, c *core.Call
 	return l
 }
 
-// AppendStates adds StateMember to an object's JSON. Its first element is the value of active.
-func AppendStates(object []byte, active bool, start, end wire.Time, now int64, more ...string) []byte {
-	states := append(more, "disabled")
-	if active {
-		states[len(states)-1] = "enabled"
-	}
-	switch {
-	case end != 0 && int64(end) <= now:
-		states = append(states, "expired")
-	case int64(start) > now:
-		states = append(states, "before_start")
-	case active:
-		states = append(states, "active")
-	}
-	object = append(object[:len(object)-1], `,"`+lists.StateMember+`":[`...)
-	object = strconv.AppendBool(object, active)
-	for _, state := range states {
-		object = append(append(append(object, `,"`...), state...), '"')
-	}
-	return append(object, "]}"...)
+// appendStates adds StateMember to an object's JSON.
+func appendStates(object []byte, active bool, start, end wire.Time, now int64) []byte {
+	object = append(object[:len(object)-1], `,"`+lists.StateMember+`":`...)
+
+	return append(lists.AppendStates(object, active, start, end, now), '}')
 }
 
 func (svc *Service) OneVoucher(v catalog.View, p *catalog.Project, code string) *wire.List[wire.Voucher] {
