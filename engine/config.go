@@ -46,6 +46,9 @@ type Config struct {
 	MemoryBudgetBytes int64
 	// DiskLowBytes is the free space below which writes are rejected.
 	DiskLowBytes uint64
+	// PurgeInterval is the shortest time between two purges of erased data from logs and snapshots. Values
+	// below 10 seconds act as 10 seconds.
+	PurgeInterval time.Duration
 
 	// EndRecovery takes a restored directory out of recovery mode.
 	EndRecovery bool
@@ -164,6 +167,7 @@ func (c *Config) withDefaults() error {
 	c.EndRecovery = c.EndRecovery || c.Reconcile
 	n.Dir, n.FS, n.Version, n.Cluster, n.Backup, n.Waits = c.Dir, c.FS, c.Version, c.Cluster, c.Backup, c.Waits
 	n.MemoryBudgetBytes, n.DiskLowBytes = c.MemoryBudgetBytes, c.DiskLowBytes
+	n.PurgeInterval = c.PurgeInterval
 	n.EndRecovery, n.Reconcile, n.AcceptDataLoss = c.EndRecovery, c.Reconcile, c.AcceptDataLoss
 	return errors.Join(errs...)
 }

@@ -22,7 +22,7 @@ var forTests = map[string]string{
 	"engine/internal/core": "ErrInvalidCommand",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Listed MemberRecord MayVote MemberIn Named " +
-		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased ReadErasures ReportBackup ScanArchive WriteHistory",
+		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup ScanArchive WriteHistory",
 	"engine/internal/campaigns":  "AssignTierRule",
 	"engine/internal/domain":     "CustomerName FindCustomer RefByText Slot",
 	"engine/internal/orders":     "Command FindPendingRollbacks ItemReturn OrderToChange Redemption",

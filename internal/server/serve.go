@@ -193,7 +193,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 	e, err := engine.Open(engine.Config{
 		Dir: s.Data, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken,
-		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow),
+		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow), PurgeInterval: s.PurgeInterval,
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: s.Version,
 		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
 	})

@@ -32,6 +32,7 @@ type Settings struct {
 	AppToken        Secret        `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
 	MemoryBudget    BudgetSize    `help:"Memory limit for records across all shards. With auto, it is derived from machine or container memory, up to 12GiB." default:"auto" env:"SCRIP_MEMORY_BUDGET"`
 	DiskLow         ByteSize      `help:"Reject writes while free disk space is below this size." default:"512MiB" env:"SCRIP_DISK_LOW"`
+	PurgeInterval   time.Duration `help:"Shortest time between purges of erased customers from logs and snapshots, up to 168h. Each purge rewrites the state three times. Until then, the data stays in those files." default:"10s" env:"SCRIP_PURGE_INTERVAL"`
 	PublicURL       string        `name:"public-url" help:"Public base URL, such as https://codes.shop.example. If omitted, QR code and barcode URLs are relative." placeholder:"URL" env:"SCRIP_PUBLIC_URL"`
 	Languages       string        `help:"Directory of translation files, such as fr.json. English and German are built in. See scrip language." placeholder:"DIR" env:"SCRIP_LANGUAGES"`
 	TrustedProxies  proxyList     `help:"Comma-separated addresses or networks of proxies whose X-Forwarded-For header is trusted to identify the client." placeholder:"CIDR,…" env:"SCRIP_TRUSTED_PROXIES"`
@@ -92,9 +93,20 @@ func (s *Settings) Check() error {
 	if given := s.OpsCert != ""; given != (s.OpsKey != "") || !given && s.OpsClientCA != "" {
 		errs = append(errs, errors.New("--ops-cert and --ops-key must be set together, and --ops-client-ca requires both"))
 	}
-	errs = append(errs, s.checkCluster())
+	errs = append(errs, s.checkCluster(), s.checkPurgeInterval())
 	errs = append(errs, s.backupSettings.check(), s.mailSettings.check(s.PublicURL), s.signInSettings.check(s.PublicURL))
 	return Usage(errors.Join(errs...))
+}
+
+// checkPurgeInterval keeps an erasure well within the month that the GDPR allows.
+func (s *Settings) checkPurgeInterval() error {
+	const week = 7 * 24 * time.Hour
+
+	if s.PurgeInterval < 0 || s.PurgeInterval > week {
+		return errors.New("--purge-interval must be between 0 and 168h")
+	}
+
+	return nil
 }
 
 // AutoToken makes --ops-token use the credentials file.

@@ -19,6 +19,7 @@ type Config struct {
 
 	MemoryBudgetBytes int64
 	DiskLowBytes      uint64
+	PurgeInterval     time.Duration
 
 	EndRecovery, Reconcile, AcceptDataLoss bool
 

@@ -90,8 +90,23 @@ func (n *Node) DriveErasures(ctx context.Context) {
 		case <-time.After(cmp.Or(n.Settings.PurgeDelay, eraseAfter)):
 		}
 		n.Encryption.EnableMetadataEncryption(ctx)
-		n.PurgeErased(ctx)
+		n.PurgeIfDue(ctx)
 	}
+}
+
+// PurgeIfDue is PurgeErased, except that it leaves the logs and snapshots alone within PurgeInterval of the
+// last purge. A restart forgets that time, so that frequent restarts cannot postpone a purge.
+func (n *Node) PurgeIfDue(ctx context.Context) {
+	elapsed := n.Clock.UnixMilli() - n.purgedAt.Load()
+
+	if 0 <= elapsed && elapsed < n.Settings.PurgeInterval.Milliseconds() {
+		n.updateErasureList(ctx)
+		n.purgeDeclines()
+
+		return
+	}
+
+	n.PurgeErased(ctx)
 }
 
 // WaitsForOperator reports whether recovery mode suspends automatic writes.
@@ -112,15 +127,9 @@ func (n *Node) PurgePending() bool {
 // PurgeErased runs pending purges and schedules retries. It also updates the erasure list, since an
 // erasure can commit after its caller has gone.
 func (n *Node) PurgeErased(ctx context.Context) {
-	if err := errors.Join(n.Erasures.CatchUp(n.Shards), n.Erasures.addRevocations(n.allRevocations())); err != nil && ctx.Err() == nil {
-		n.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
-	}
-	erased, failed := n.erasedCount(), false
-	if err := n.eraseDeclines(); err != nil {
-		n.Log.Warn("an erased customer's declines are not purged yet", "error", err)
-		n.EraseSoon()
-		failed = true
-	}
+	n.updateErasureList(ctx)
+	erased := n.erasedCount()
+	failed := !n.purgeDeclines()
 	for _, g := range n.Shards {
 		if !NeedsPurge(g) {
 			continue
@@ -149,13 +158,37 @@ func (n *Node) PurgeErased(ctx context.Context) {
 		return
 	}
 	n.logErased.Store(erased)
+	n.purgedAt.Store(n.Clock.UnixMilli())
+}
+
+func (n *Node) updateErasureList(ctx context.Context) {
+	if err := errors.Join(n.Erasures.CatchUp(n.Shards), n.Erasures.addRevocations(n.allRevocations())); err != nil && ctx.Err() == nil {
+		n.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
+	}
+}
+
+// purgeDeclines reports whether the decline log is free of erased customers, and otherwise schedules a
+// retry.
+func (n *Node) purgeDeclines() bool {
+	erased := n.erasedCount()
+	if n.declinesErased.Load() == erased {
+		return true
+	}
+
+	if err := n.eraseDeclines(); err != nil {
+		n.Log.Warn("an erased customer's declines are not purged yet", "error", err)
+		n.EraseSoon()
+
+		return false
+	}
+
+	n.declinesErased.Store(erased)
+
+	return true
 }
 
 // eraseDeclines removes erased customers from this node's decline log.
 func (n *Node) eraseDeclines() error {
-	if n.logErased.Load() == n.erasedCount() {
-		return nil
-	}
 	erased := map[coupon.ID]bool{}
 	for _, g := range n.Shards {
 		for i := range g.State.ForgottenCount() {

@@ -237,6 +237,14 @@ func (l *erasureList) open() error {
 	return err
 }
 
+// Usage returns the number of entries and its limit.
+func (l *erasureList) Usage() (used, limit int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	return int64(l.count), erasuresMax
+}
+
 // HasCapacity reports whether the list has space for another customer and all their merged IDs.
 func (l *erasureList) HasCapacity() (bool, error) {
 	l.mu.Lock()

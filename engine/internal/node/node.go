@@ -43,11 +43,13 @@ type Node struct {
 	archiveHealth *archiveHealth
 	openArchives  atomic.Int32 // shards whose History is set
 
-	archiveKick chan struct{} // wakes the archiver under memory pressure
-	eraseKick   chan struct{} // wakes the eraser
-	historyKick chan struct{} // wakes runHistory
-	logErased   atomic.Int64  // erasures purged from the log's files
-	compared    atomic.Pointer[comparedNodes]
+	archiveKick    chan struct{} // wakes the archiver under memory pressure
+	eraseKick      chan struct{} // wakes the eraser
+	historyKick    chan struct{} // wakes runHistory
+	logErased      atomic.Int64  // erasures purged from the log's files
+	declinesErased atomic.Int64  // erasures purged from the decline log
+	purgedAt       atomic.Int64  // end of the last complete purge, in Unix milliseconds
+	compared       atomic.Pointer[comparedNodes]
 }
 
 // New constructs a Node without opening anything.
