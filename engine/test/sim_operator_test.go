@@ -62,7 +62,16 @@ func (s *simulation) checkReplicas() {
 		return err
 	})
 
-	for node := range s.cluster.nodes {
+	for node, n := range s.cluster.nodes {
+		s.eventually(func() error {
+			p := n.process.Load()
+			if p == nil {
+				return fmt.Errorf("node %d is not running", node)
+			}
+
+			return compareQuotas(p.core.Catalog)
+		})
+
 		for _, read := range s.plan.workload.Audit {
 			s.activity = fmt.Sprintf("audit of node %d: %s", node, read)
 			s.compare(read, node, nil, s.cluster)
