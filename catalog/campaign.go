@@ -217,6 +217,9 @@ func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	m.Archived = m.Archived && !b.Enabled
 	x.next.putCampaign(old, &m)
 	x.record(toggleEvent("campaign", b.Enabled), m.Project, m.ID, summary{Name: m.Name})
+	if leavesHistory := old.Archived && b.Enabled; leavesHistory && x.version >= Format6 {
+		return x.doneIfFits(m.ID, m.Ordinal)
+	}
 	return x.done(m.ID, m.Ordinal)
 }
 

@@ -29,6 +29,7 @@ type collector struct {
 	history                                       historyDescs
 	health                                        healthDescs
 	cluster                                       clusterDescs
+	limits                                        limitDescs
 }
 
 func newCollector(e *Engine) *collector {
@@ -65,6 +66,7 @@ func newCollector(e *Engine) *collector {
 		history:  describeHistory(desc),
 		health:   describeHealth(desc),
 		cluster:  describeCluster(desc),
+		limits:   describeLimits(desc),
 	}
 }
 
@@ -84,7 +86,8 @@ func (c *collector) close() {
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{c.codes, c.records, c.logical, c.live, c.budget, c.tables, c.bloomKeys,
-		c.filterFill, c.filterRate, c.lag, c.queue, c.diskFree, c.diskMark, c.fences, c.jobs, c.catalog, c.retained, c.clock, c.timeAhead, c.timeLeapt} {
+		c.filterFill, c.filterRate, c.lag, c.queue, c.diskFree, c.diskMark, c.fences, c.jobs, c.catalog, c.retained, c.clock, c.timeAhead, c.timeLeapt,
+		c.limits.used, c.limits.max} {
 		ch <- d
 	}
 	c.history.describe(ch)
@@ -123,7 +126,8 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	_, last, leapt := c.e.node.ReplicatedTime()
 	gauge(c.timeAhead, float64(max(0, last-now))/1000)
 	gauge(c.timeLeapt, float64(leapt)/1000)
-	v := c.e.core.Catalog.View()
+	v := c.e.core.Catalog.View().At(now)
+	c.limits.collect(gauge, c.e, v)
 	gauge(c.fences, float64(len(v.PendingFences())))
 	gauge(c.jobs, float64(len(v.ActiveJobs())))
 	gauge(c.catalog, float64(v.Bytes()))

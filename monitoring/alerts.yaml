@@ -58,6 +58,14 @@ groups:
           summary: The memory budget is nearly full
           action: Raise the memory budget
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
+      - alert: ScripLimitNear
+        expr: scrip_limit_used / scrip_limit_max >= 0.8
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A limit is at least 80% used
+          action: Free room for the limit in the label
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriplimitnear
       - alert: ScripArchiveDamaged
         expr: scrip_engine_archive_damaged_segments > 0
         for: 5m

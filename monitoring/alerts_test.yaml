@@ -577,3 +577,18 @@ tests:
               summary: Records cannot be archived, so memory is filling up
               action: Read the error in the server log, and check the disk
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivingfails
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_limit_used{instance="a", limit="promotion_tiers", project="shop"}', values: '8000x20'}
+      - {series: 'scrip_limit_max{instance="a", limit="promotion_tiers", project="shop"}', values: '10000x20'}
+      - {series: 'scrip_limit_used{instance="a", limit="products"}', values: '799999x20'}
+      - {series: 'scrip_limit_max{instance="a", limit="products"}', values: '1000000x20'}
+    alert_rule_test:
+      - alertname: ScripLimitNear
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {instance: a, limit: promotion_tiers, project: shop, severity: ticket}
+            exp_annotations:
+              summary: A limit is at least 80% used
+              action: Free room for the limit in the label
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriplimitnear

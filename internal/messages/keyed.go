@@ -37,7 +37,6 @@ const (
 	LimitActiveJobs     Key = "limit_active_jobs"
 	LimitReceipts       Key = "limit_catalog_idempotency_keys"
 	LimitBeforeFinalize Key = "limit_before_finalize"
-	LimitErasures       Key = "limit_erasures"
 )
 
 // english holds each message, with {1}, {2}, … for its parameters.
@@ -68,7 +67,6 @@ var english = map[Key]string{
 	LimitActiveJobs:     "A server can have at most {1} unfinished jobs. Wait for some to finish, or cancel them",
 	LimitReceipts:       "Changes to campaigns, products and settings can use at most {1} idempotency keys a day. Wait, omit the key, or use an import",
 	LimitBeforeFinalize: "Until the upgrade is finalized, the limit on {1} is {2}, including products and ended campaigns. Upgrade all nodes, then run: scrip cluster finalize",
-	LimitErasures:       "A server can record at most {1} erasures. Export your data, and import it into a new server",
 }
 
 // English returns the message with its parameters filled in.

@@ -47,24 +47,13 @@ func (svc *Service) CreateValidationRule(ctx context.Context, c core.Call, req *
 	if review.Err != nil {
 		return nil, review.Err
 	}
-	before := svc.core.Catalog.View()
 	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpRule, req, &catalog.CreateRule{Project: c.Caller.Project, Name: req.Name, Definition: text})
 	if err != nil {
 		return nil, err
 	}
-	out := svc.createdRuleResponse(before, reply.Ordinal)
+	out := svc.ruleResponse(reply.Ordinal)
 	out.Notices = review.Notices
 	return out, nil
-}
-
-// createdRuleResponse counts a rule's codes only for a retry. A new rule has none, and counting scans
-// the terms of every code and tier.
-func (svc *Service) createdRuleResponse(before catalog.View, ordinal uint32) *wire.ValidationRule {
-	if isRetry := before.ValidationRule(ordinal) != nil; isRetry {
-		return svc.ruleResponse(ordinal)
-	}
-
-	return renderRule(svc.core.Catalog.View(), ordinal)
 }
 
 // DefineRule returns the stored form of a new rule.

@@ -276,7 +276,7 @@ func (svc *Service) checkErasable(c *core.Call) error {
 	case err != nil:
 		return core.Fail(c, wire.KeyUnavailable, "The erasure list cannot be written; restart the server")
 	case !hasCapacity:
-		return core.Fail(c, wire.KeyCapacity, "The erasure list is full")
+		return core.Fail(c, wire.KeyCapacity, "The erasure list is full. Export your data, and import it into a new server")
 	}
 	return nil
 }

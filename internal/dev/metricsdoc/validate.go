@@ -22,6 +22,8 @@ var allowedLabels = map[string]string{
 	"reason":    "`same_disk`, `other_place`, `other_server`, `lost_pieces`, `check_failed`, `not_kept`",
 	"role":      "`voter`, `learner`",
 	"route":     "route names, and `other`",
+	"limit":     "a name from [Limits](limits.md)",
+	"project":   "the project's name, or empty for a limit of the whole server",
 	"shard":     "the shard's number, from 0",
 	"stage":     "`evaluate`, `commit`, `reply`",
 	"state":     "`starting`, `ready`, `not_ready`, `recovery`, `draining`",

@@ -21,6 +21,34 @@ export const en: Messages = {
     'Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead',
   unexpected_total: (total: string, expected: string) =>
     `The total is now ${total}, not ${expected}. Nothing was redeemed`,
+  limit_projects: (max: string) =>
+    `A server can have at most ${max} projects. Reuse a project, or start another server`,
+  limit_api_keys: (max: string) =>
+    `A server can have at most ${max} API keys. Revoke unused and expired keys`,
+  limit_campaigns: (max: string) =>
+    `A server can have at most ${max} campaigns that have not ended. End, archive or delete some`,
+  limit_promotion_tiers: (max: string) =>
+    `A project can have at most ${max} running and scheduled promotion tiers. End, pause or delete some promotions`,
+  limit_validation_rules: (max: string) =>
+    `A server can have at most ${max} validation rules, apart from those of ended campaigns. Delete unused rules`,
+  limit_documents: (max: string) =>
+    `A server can have at most ${max} tiers, collections, segments, code rules and similar documents. End or archive campaigns, or delete unused collections and segments`,
+  limit_catalog_bytes: (max: string) =>
+    `Campaigns, rules, collections and segments can take at most ${max} MiB. End or archive campaigns, or delete large collections and segments`,
+  limit_products: (max: string, used: string) =>
+    `A server can have at most ${max} products and SKUs, and this would make ${used}. Delete discontinued products, or add fewer`,
+  limit_product_bytes: (max: string, used: string) =>
+    `Products and SKUs can take at most ${max} MiB, and this would make ${used} MiB. Delete discontinued products, or store less metadata`,
+  limit_history_bytes: (max: string) =>
+    `Ended campaigns can take at most ${max} MiB. Delete old campaigns; their orders can still be returned`,
+  limit_document_ids: (max: string) =>
+    `The server has used all ${max} IDs for products, tiers and similar documents. Export your data, and import it into a new server`,
+  limit_active_jobs: (max: string) =>
+    `A server can have at most ${max} unfinished jobs. Wait for some to finish, or cancel them`,
+  limit_catalog_idempotency_keys: (max: string) =>
+    `Changes to campaigns, products and settings can use at most ${max} idempotency keys a day. Wait, omit the key, or use an import`,
+  limit_before_finalize: (limit: string, max: string) =>
+    `Until the upgrade is finalized, the limit on ${limit} is ${max}, including products and ended campaigns. Upgrade all nodes, then run: scrip cluster finalize`,
 }
 
 export const de: Messages = {
@@ -44,4 +72,32 @@ export const de: Messages = {
     'Für eine Bestellung mit einem Rabatt aus einer älteren Version oder Berechnung gibt es keine automatischen Aktionen. Geben Sie die Aktionen einzeln an',
   unexpected_total: (total: string, expected: string) =>
     `Die Summe beträgt jetzt ${total} statt ${expected}. Es wurde nichts eingelöst`,
+  limit_projects: (max: string) =>
+    `Ein Server hat höchstens ${max} Projekte. Verwenden Sie ein bestehendes Projekt oder starten Sie einen weiteren Server`,
+  limit_api_keys: (max: string) =>
+    `Ein Server hat höchstens ${max} API-Schlüssel. Widerrufen Sie ungenutzte und abgelaufene Schlüssel`,
+  limit_campaigns: (max: string) =>
+    `Ein Server hat höchstens ${max} nicht beendete Kampagnen. Beenden, archivieren oder löschen Sie einige`,
+  limit_promotion_tiers: (max: string) =>
+    `Ein Projekt hat höchstens ${max} laufende und geplante Aktionsstufen. Beenden, pausieren oder löschen Sie einige Aktionen`,
+  limit_validation_rules: (max: string) =>
+    `Ein Server hat höchstens ${max} Regeln, ohne die beendeter Kampagnen. Löschen Sie ungenutzte Regeln`,
+  limit_documents: (max: string) =>
+    `Ein Server hat höchstens ${max} Stufen, Sammlungen, Segmente, Code-Regeln und ähnliche Dokumente. Beenden oder archivieren Sie Kampagnen oder löschen Sie ungenutzte Sammlungen und Segmente`,
+  limit_catalog_bytes: (max: string) =>
+    `Kampagnen, Regeln, Sammlungen und Segmente dürfen höchstens ${max} MiB belegen. Beenden oder archivieren Sie Kampagnen oder löschen Sie große Sammlungen und Segmente`,
+  limit_products: (max: string, used: string) =>
+    `Ein Server hat höchstens ${max} Produkte und SKUs; damit wären es ${used}. Löschen Sie ausgelistete Produkte oder fügen Sie weniger hinzu`,
+  limit_product_bytes: (max: string, used: string) =>
+    `Produkte und SKUs dürfen höchstens ${max} MiB belegen; damit wären es ${used} MiB. Löschen Sie ausgelistete Produkte oder speichern Sie weniger Metadaten`,
+  limit_history_bytes: (max: string) =>
+    `Beendete Kampagnen dürfen höchstens ${max} MiB belegen. Löschen Sie alte Kampagnen; Retouren ihrer Bestellungen bleiben möglich`,
+  limit_document_ids: (max: string) =>
+    `Der Server hat alle ${max} IDs für Produkte, Stufen und ähnliche Dokumente vergeben. Exportieren Sie Ihre Daten und importieren Sie sie in einen neuen Server`,
+  limit_active_jobs: (max: string) =>
+    `Ein Server hat höchstens ${max} offene Aufträge. Warten Sie, bis einige fertig sind, oder brechen Sie sie ab`,
+  limit_catalog_idempotency_keys: (max: string) =>
+    `Änderungen an Kampagnen, Produkten und Einstellungen dürfen höchstens ${max} Idempotenzschlüssel pro Tag verwenden. Warten Sie, lassen Sie den Schlüssel weg oder nutzen Sie einen Import`,
+  limit_before_finalize: (limit: string, max: string) =>
+    `Bis zum Abschluss des Upgrades gilt für ${limit} das Limit ${max}, einschließlich Produkten und beendeten Kampagnen. Aktualisieren Sie alle Knoten und führen Sie dann aus: scrip cluster finalize`,
 }

@@ -92,7 +92,8 @@ export const counter: Record<string, string> = {
   'would exceed the limit of {} IDs per customer': 'wären mehr als {1} Nummern für einen Kunden',
   'The customer was erased but is not on the erasure list yet; retry the request': 'Der Kunde ist gelöscht, steht aber noch nicht in der Liste der Löschungen; versuchen Sie es erneut',
   'The erasure list cannot be written; restart the server': 'Die Liste der Löschungen lässt sich nicht schreiben; der Server muss neu gestartet werden',
-  'The erasure list is full': 'Die Liste der Löschungen ist voll',
+  'The erasure list is full. Export your data, and import it into a new server':
+    'Die Liste der Löschungen ist voll. Exportieren Sie Ihre Daten und importieren Sie sie in einen neuen Server',
   'This field identifies the customer, so changing it requires a server-side API key': 'Daran werden Kunden erkannt, deshalb kann nur der Shop es ändern',
   'Too many incorrect attempts. Request a new code': 'Der Code war zu oft falsch. Lassen Sie sich einen neuen schicken',
   'The customer token has expired': 'Ihre Anmeldung ist abgelaufen',
