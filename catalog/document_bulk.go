@@ -58,6 +58,10 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
 		return reject(coupon.ResourceNotFound)
 	}
+
+	x.next.beginBulk()
+	defer x.next.endBulk()
+
 	put := make([]*Document, len(b.Documents))
 	created := int64(0)
 	for i := range b.Documents {

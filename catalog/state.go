@@ -100,14 +100,22 @@ func (r *root) trees() []anyTree {
 // inBulk runs build on an unpublished root without path copying, which saves seconds at startup.
 // build must not update a tree while it iterates over it.
 func (r *root) inBulk(build func() error) error {
+	r.beginBulk()
+	defer r.endBulk()
+
+	return build()
+}
+
+func (r *root) beginBulk() {
 	for _, t := range r.trees() {
 		t.BeginBulk()
 	}
-	err := build()
+}
+
+func (r *root) endBulk() {
 	for _, t := range r.trees() {
 		t.EndBulk()
 	}
-	return err
 }
 
 // The put functions publish a new state of one object in every index it belongs
