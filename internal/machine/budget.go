@@ -35,11 +35,25 @@ func (m Memory) Fits(budget int64) bool {
 // has pointers. It follows the budget, but leaves room for garbage so that the collector does not
 // thrash. Caches and filters without pointers are cheap to collect and need less room.
 func (m Memory) HeapLimit(budget, live, scannable int64) int64 {
-	limit := max(heapBaseBytes+budget, live+max(live/8, scannable/2)+runtimeBytes)
-	if ceiling := m.ForGo(budget); ceiling > 0 {
-		return min(limit, ceiling)
+	return m.BorrowingHeapLimit(budget, budget, live, scannable)
+}
+
+// BorrowingHeapLimit is HeapLimit while only part of the budget is used. A catalog that does not fit
+// beside the budget borrows up to half of the rest, and returns it as the budget fills.
+func (m Memory) BorrowingHeapLimit(budget, used, live, scannable int64) int64 {
+	needed := live + max(live/8, 2*scannable) + runtimeBytes
+	limit := max(heapBaseBytes+budget, needed)
+
+	if m.Bytes == 0 {
+		return limit
 	}
-	return limit
+
+	ceiling := m.ForGo(budget)
+	if needed > ceiling {
+		ceiling = min(needed, m.ForGo((budget+min(budget, used))/2))
+	}
+
+	return min(limit, ceiling)
 }
 
 // ForGo returns the memory left for the Go heap after budget, or 0 if unlimited.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"runtime/metrics"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/prometheus/procfs"
@@ -62,4 +63,23 @@ func cgroupLimit() (int64, error) {
 		return 0, err
 	}
 	return int64(min(bytes, 1<<62)), nil
+}
+
+// OffHeapBytes estimates the resident memory that the Go runtime does not manage, which is mostly the
+// used part of the budget. It returns false if the system does not report resident memory.
+func OffHeapBytes() (int64, bool) {
+	self, err := procfs.Self()
+	if err != nil {
+		return 0, false
+	}
+
+	status, err := self.NewStatus()
+	if err != nil || status.RssAnon == 0 {
+		return 0, false
+	}
+
+	managed := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(managed)
+
+	return max(0, int64(status.RssAnon)-int64(managed[0].Value.Uint64()-managed[1].Value.Uint64())), true
 }

@@ -43,6 +43,12 @@ func tuneRuntime(given BudgetSize, log *slog.Logger) machine.Memory {
 func limitHeap(memory machine.Memory, budget int64) {
 	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}}
 	metrics.Read(heap)
-	debug.SetMemoryLimit(memory.HeapLimit(budget, int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())))
+
+	used, known := machine.OffHeapBytes()
+	if !known {
+		used = budget
+	}
+
+	debug.SetMemoryLimit(memory.BorrowingHeapLimit(budget, used, int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())))
 	runtime.AddCleanup(new(*byte), func(budget int64) { limitHeap(memory, budget) }, budget)
 }
