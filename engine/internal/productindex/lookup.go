@@ -55,7 +55,8 @@ func (ix *Index) compileOnce(d *catalog.Document) *compiled {
 }
 
 // editsMax is the number of changed items above which it is faster to start with an empty table.
-const editsMax = 10_000
+// Each item has a page copied for each of its names, while a cart waits.
+const editsMax = 64
 
 // namesIn returns the table for another view.
 func (ix *Index) namesIn(v catalog.View) *names {
