@@ -2,6 +2,7 @@ package retailer
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/client"
@@ -62,11 +63,11 @@ func (b *builder) findExisting(ctx context.Context) (err error) {
 	return err
 }
 
-// decode formats the JSON of a request, and decodes it as the server would.
+// decode formats the JSON of a request, and decodes it.
 func decode[Request any](format string, args ...any) (*Request, error) {
 	req := new(Request)
 
-	return req, wire.Decode(fmt.Appendf(nil, format, args...), req)
+	return req, json.Unmarshal(fmt.Appendf(nil, format, args...), req)
 }
 
 // send passes formatted JSON to a method of the client.

@@ -21,6 +21,8 @@ type Config struct {
 	Scale float64
 	// Weeks is the length of the history. With 0, the retailer is in its first week.
 	Weeks int
+	// OwnsProject is set if the project has no other promotions, so that sales need not check for them.
+	OwnsProject bool
 }
 
 // Retailer generates the objects and carts for a Config. It is immutable.

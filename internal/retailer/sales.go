@@ -38,19 +38,34 @@ func (b *builder) createRegulars(ctx context.Context) error {
 	})
 }
 
-// sell completes an order of the history, from wherever an earlier build left it.
+// sell redeems and pays an order of the history.
 func (b *builder) sell(ctx context.Context, week, number int) error {
+	id := b.OrderID(week, number)
+	if err := b.redeem(ctx, b.SaleBody(week, number)); err != nil {
+		return fmt.Errorf("redeem order %s: %w", id, err)
+	}
+
+	return b.markPaid(ctx, id)
+}
+
+// resumeSale completes an order from wherever an earlier build left it.
+func (b *builder) resumeSale(ctx context.Context, week, number int) error {
 	id := b.OrderID(week, number)
 
 	_, err := b.api.Order(ctx, id)
-	if client.IsNotFound(err) {
-		err = b.redeem(ctx, b.SaleBody(week, number))
+	switch {
+	case client.IsNotFound(err):
+		return b.sell(ctx, week, number)
+	case err != nil:
+		return fmt.Errorf("read order %s: %w", id, err)
 	}
-	if err == nil {
-		_, err = b.api.UpdateOrder(ctx, id, &wire.OrderPut{Order: wire.Order{Status: wire.OrderPaid}})
-	}
-	if err != nil {
-		return fmt.Errorf("order %s: %w", id, err)
+
+	return b.markPaid(ctx, id)
+}
+
+func (b *builder) markPaid(ctx context.Context, id string) error {
+	if _, err := b.api.UpdateOrder(ctx, id, &wire.OrderPut{Order: wire.Order{Status: wire.OrderPaid}}); err != nil {
+		return fmt.Errorf("pay order %s: %w", id, err)
 	}
 
 	return nil
@@ -62,7 +77,18 @@ func (b *builder) redeem(ctx context.Context, body []byte) error {
 		return err
 	}
 
-	priced, err := b.api.Validate(ctx, &req)
+	if !b.config.OwnsProject {
+		if err := b.excludeForeignPromotions(ctx, &req); err != nil {
+			return err
+		}
+	}
+	_, err := b.api.Redeem(ctx, &req, client.Minimal())
+
+	return err
+}
+
+func (b *builder) excludeForeignPromotions(ctx context.Context, req *wire.RedeemRequest) error {
+	priced, err := b.api.Validate(ctx, req)
 	if err != nil {
 		return err
 	}
@@ -78,9 +104,8 @@ func (b *builder) redeem(ctx context.Context, body []byte) error {
 
 	// The redemption fails if another promotion has started since the check.
 	req.ExpectedTotal = wire.Some(priced.Order.TotalAmount)
-	_, err = b.api.Redeem(ctx, &req, client.Minimal())
 
-	return err
+	return nil
 }
 
 // SaleBody returns the redemption request of an order in the history.

@@ -32,7 +32,8 @@ func (b *builder) buildWeek(ctx context.Context, week int) error {
 		return err
 	}
 
-	ended := err == nil && first.Description == endedDescription
+	resumed := err == nil
+	ended := resumed && first.Description == endedDescription
 	current := week == b.size.Weeks
 
 	switch {
@@ -42,10 +43,15 @@ func (b *builder) buildWeek(ctx context.Context, week int) error {
 		return nil
 	}
 
+	sell := b.sell
+	if resumed {
+		sell = b.resumeSale
+	}
+
 	if err := b.startWeek(ctx, week); err != nil || current {
 		return err
 	}
-	if err := shopload.InParallel(b.size.Orders, func(i int) error { return b.sell(ctx, week, i) }); err != nil {
+	if err := shopload.InParallel(b.size.Orders, func(i int) error { return sell(ctx, week, i) }); err != nil {
 		return err
 	}
 
