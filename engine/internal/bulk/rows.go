@@ -13,7 +13,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -121,8 +120,6 @@ type parsedRow struct {
 	// share one.
 	names []coupon.Hash
 	do    func(context.Context, core.Call) error
-	// product is set for products and SKUs.
-	product productRequest
 }
 
 func orderingKey(parts ...string) []coupon.Hash {
@@ -172,35 +169,35 @@ func (b *Bulk) productRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		_, err := b.campaigns.PutProduct(ctx, c, "", req)
 		return err
 	}
-	r.product.refs = refsOf(req.SourceID, req.ID)
-	r.product.plan = func(v catalog.View) (campaigns.ProductWrite, bool) { return b.campaigns.PlanProduct(v, c, req) }
 
 	return r, nil
 }
 
+type skuRequest struct {
+	ProductID       string `json:"product_id"`
+	ProductSourceID string `json:"product_source_id"`
+	wire.SKUPut
+}
+
+func (s *skuRequest) isIdentified() bool { return s.SourceID != "" && s.ProductID != "" }
+
+// parent prefers the source ID, since exported IDs may be from another server.
+func (s *skuRequest) parent() string { return cmp.Or(s.ProductSourceID, s.ProductID) }
+
 func (b *Bulk) skuRow(c *core.Call, row []byte) (r parsedRow, err error) {
-	of := new(struct {
-		ProductID       string `json:"product_id"`
-		ProductSourceID string `json:"product_source_id"` // preferred, since exported IDs may be from another server
-		wire.SKUPut
-	})
+	of := new(skuRequest)
 	if err := wire.Decode(row, of); err != nil {
 		return r, err
 	}
-	if r.object = of.SourceID; of.SourceID == "" || of.ProductID == "" {
+	if r.object = of.SourceID; !of.isIdentified() {
 		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "and product_id are required")
 	}
 	c.Key = ""
 
-	parent := cmp.Or(of.ProductSourceID, of.ProductID)
 	r.names = orderingKey(of.SourceID)
 	r.do = func(ctx context.Context, c core.Call) error {
-		_, err := b.campaigns.PutSKU(ctx, c, parent, "", &of.SKUPut)
+		_, err := b.campaigns.PutSKU(ctx, c, of.parent(), "", &of.SKUPut)
 		return err
-	}
-	r.product.refs = refsOf(of.SourceID, of.ID)
-	r.product.plan = func(v catalog.View) (campaigns.ProductWrite, bool) {
-		return b.campaigns.PlanSKU(v, c, parent, &of.SKUPut)
 	}
 
 	return r, nil

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,32 +16,6 @@ const (
 	// escapedBytesMax is the length of the longest JSON escape of one byte.
 	escapedBytesMax = len(`\u0000`)
 )
-
-// productRequest is the request of a product or SKU row.
-type productRequest struct {
-	refs []string // the IDs by which it finds its document
-	plan func(catalog.View) (campaigns.ProductWrite, bool)
-}
-
-func refsOf(sourceID, id string) []string {
-	if id == "" {
-		return []string{sourceID}
-	}
-
-	return []string{sourceID, id}
-}
-
-// readProduct returns false for a malformed row.
-func (b *Bulk) readProduct(c *core.Call, k *rowKind, row *jobs.Row) (productRequest, bool) {
-	text, err := b.objectOf(c, k, row)
-	if err != nil {
-		return productRequest{}, false
-	}
-
-	parsed, err := k.read(b, c, text)
-
-	return parsed.product, err == nil
-}
 
 // rowWrite is the write of the row at an index of its batch.
 type rowWrite struct {
@@ -90,23 +63,11 @@ func fitsAuditLog(changes, batchRows int, fileRows int64) bool {
 // planBatch returns independent writes, and marks the rows that need none. It leaves out invalid rows,
 // and rows that must follow an earlier one.
 func (b *Bulk) planBatch(c *core.Call, k rowKind, rows []*jobs.Row) (writes []rowWrite, unchanged []bool) {
-	v := b.core.Catalog.View()
 	unchanged = make([]bool, len(rows))
 	pending := make(map[string]bool, 2*len(rows)) // the names of documents that earlier rows may change
 
-	for i, row := range rows {
-		req, ok := b.readProduct(c, &k, row)
-		if !ok {
-			continue
-		}
-
-		write, isValid := req.plan(v)
-		names := req.refs
-		if write.Old != nil {
-			names = append(names, write.Old.ID, write.Old.Key)
-		}
-
-		isReady := isValid && !slices.ContainsFunc(names, func(name string) bool { return pending[name] })
+	for i, write := range b.planRows(c, &k, rows) {
+		isReady := write.isValid && !slices.ContainsFunc(write.names, func(name string) bool { return pending[name] })
 		if isReady && write.IsUnchanged() {
 			unchanged[i] = true
 			continue
@@ -115,7 +76,7 @@ func (b *Bulk) planBatch(c *core.Call, k rowKind, rows []*jobs.Row) (writes []ro
 		if isReady {
 			writes = append(writes, rowWrite{row: i, entry: write.Entry})
 		}
-		for _, name := range names {
+		for _, name := range write.names {
 			pending[name] = true
 		}
 	}

@@ -26,6 +26,7 @@ func (w *world) productRecords(after uint64) map[string]int {
 	return counts
 }
 
+//test:norace
 func TestLargeProductImportSharesCommands(t *testing.T) {
 	w := newWorld(t, 1)
 

@@ -47,6 +47,9 @@ func (b *Bulk) dryRunRows(ctx context.Context, c core.Call, req *ImportRequest, 
 	if err := b.checkParamsFormat(ctx, c, file.params); err != nil {
 		return nil, err
 	}
+	if err := b.checkProductRoom(ctx, c, kind, name, file); err != nil {
+		return nil, err
+	}
 	return b.dryRunEach(ctx, c, name, kind, &file.params, file.report)
 }
 

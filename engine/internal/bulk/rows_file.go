@@ -69,6 +69,9 @@ func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 	if rejected := file.report.Refused; len(rejected) > 0 {
 		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(rejected, ". "))
 	}
+	if err := b.checkProductRoom(ctx, *c, put.Kind, put.Spool, file); err != nil {
+		return err
+	}
 	if err := b.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
 		return err
 	}
@@ -93,6 +96,8 @@ type rowsFile struct {
 	header  []string // before mapping
 	report  *wire.ImportReport
 	learned map[string]wire.ImportAnswer
+	// storedBytesMax bounds the size of all rows as new products.
+	storedBytesMax int64
 }
 
 func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
@@ -112,6 +117,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	}
 	f.params.Variants = req.Kind == wire.AsyncProductsImport && b.core.AllowsVersion(catalog.Format6)
 	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {
+		f.storedBytesMax += storedBytesMax(row)
 		if req.Format != FormatCSV {
 			return
 		}

@@ -1,0 +1,47 @@
+package bulk
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Format 5 has the smaller limit, which is quicker to reach.
+//
+//test:norace
+func TestProductImportNeedsRoomOnlyForNewRows(t *testing.T) {
+	w := newWorld(t, 1, bootstraptest.Older(catalog.Format5))
+	w.Product(`{"source_id":"existing"}`)
+
+	file := []byte("source_id,price\nexisting,1.00\ninvalid,many\np0,2.00\n")
+	for i := range catalog.DocumentsMax - 1 {
+		file = fmt.Appendf(file, "p%d,\n", i)
+	}
+
+	before := w.Core.Catalog.View().JournalLast()
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader(string(file)+"extra,\n"))
+	w.Wants(err, wire.KeyCapacity)
+	if written := w.Core.Catalog.View().JournalLast() - before; written != 0 {
+		t.Errorf("the rejected import made %d changes, want 0", written)
+	}
+
+	_, err = w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, bytes.NewReader(file))
+	w.OK(err)
+}
+
+func TestProductImportIgnoresTheMemoryBudget(t *testing.T) {
+	w := newWorld(t, 1, func(c *bootstrap.Config) { c.MemoryBudgetBytes = 1 })
+	if !w.isMemoryExhausted() {
+		t.Fatal("the memory budget is not full")
+	}
+
+	if done := w.rows(wire.AsyncProductsImport, FormatCSV, "source_id\ntea\n").Result.DoneCount; done != 1 {
+		t.Errorf("imported products = %d, want 1", done)
+	}
+}
