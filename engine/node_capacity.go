@@ -20,6 +20,11 @@ type CapacityQuestion struct {
 	Days      float64 // of history on disk
 	Lines     float64 // line items per order
 	LineBytes int     // JSON size of a line item; 0 means one with an ID, quantity and price
+
+	Products           int64   // products and SKUs
+	LivePromotions     int64   // running or scheduled
+	EndedPromotions    int64   // after Days, including deleted ones
+	MatchingPromotions float64 // automatic promotions per checkout, whether or not they win
 }
 
 // CapacityAnswer lists a workload's resource requirements, in bytes.
@@ -45,6 +50,8 @@ type CapacityAnswer struct {
 	DiskUsed int64 `json:"disk_used_bytes"`
 	// Disk is the volume size. It adds the larger snapshots of Budget, and the free space that jobs need.
 	Disk int64 `json:"disk_bytes"`
+	// Catalog is the memory of products, promotions and their indexes. It is outside the budget.
+	Catalog int64 `json:"catalog_bytes,omitempty"`
 }
 
 const (
@@ -57,6 +64,8 @@ const (
 	journalBytesMin = 64 << 20
 	// lineBytes is the size of a line item with an ID, quantity and price.
 	lineBytes = 80
+	// promotionBytes is what a matching promotion adds to the records of a checkout.
+	promotionBytes = 520
 	// Line items above compressThreshold bytes are compressed by a factor of at least compressRatio.
 	compressThreshold, compressRatio = 1 << 10, 4
 )
@@ -69,7 +78,7 @@ func linesBytes(lines float64, bytesEach int) int {
 
 // Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
-	record := shard.AverageRecordBytes + linesBytes(q.Lines, q.LineBytes)
+	record := shard.AverageRecordBytes + linesBytes(q.Lines, q.LineBytes) + int(q.MatchingPromotions*promotionBytes)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,
 		ProfileBytes: shard.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
 	l.Records = int64(q.Rate * max(q.Hours, 24) * 3600)
@@ -86,6 +95,8 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.HistoryDay = int64(q.Rate * secondsPerDay * float64(record+historyRecordOverhead+2*historyLookupBytes))
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
+	a.Catalog = catalogBytes(&q).heap
+	a.Resident += a.Catalog + a.Catalog*catalogHeadroomPercent/100
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.estimateDisk(&q, need)
 	return a

@@ -9,6 +9,8 @@ import (
 const (
 	// viewsRecordBytes covers the index entries of a redemption or customer.
 	viewsRecordBytes = 190
+	// viewsPromotionBytes is added for each promotion that matches a checkout.
+	viewsPromotionBytes = 20
 	// snapshotsOnDisk counts two retained snapshots and the spare.
 	snapshotsOnDisk = 3
 	// The log between snapshots is as large as a snapshot, within these bounds.
@@ -22,20 +24,27 @@ const (
 
 // estimateDisk sets the disk figures of an answer that has its budgets and HistoryDay.
 func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
-	a.ViewsDay = int64(q.Rate * secondsPerDay * viewsRecordBytes)
+	a.ViewsDay = int64(q.Rate * secondsPerDay * (viewsRecordBytes + q.MatchingPromotions*viewsPromotionBytes))
 	history := int64(float64(a.HistoryDay) * q.Days)
 	views := int64(float64(a.ViewsDay)*q.Days) + q.Customers*viewsRecordBytes
+
+	catalogSnapshot := catalogBytes(q).snapshot
+	catalog := snapshotsOnDisk*catalogSnapshot + min(logBytes(catalogSnapshot), catalogSnapshot)
 
 	permanent := need.Codes + need.Customers + need.Limits
 	usedWith := func(records int64) int64 {
 		snapshot := permanent + records
-		interval := max(logIntervalMin, min(snapshot, logIntervalMax), snapshot/2)
-		log := min(2*interval, permanent+history) + walBytes
+		log := min(logBytes(snapshot), permanent+history) + walBytes
 
-		return history + views + snapshotsOnDisk*snapshot + log + reserveBytes
+		return history + views + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
 	}
 
 	// Records are archived once they fill half of the unused budget.
 	a.DiskUsed = usedWith(min(need.Records, (a.MinBudget-permanent)/2))
 	a.Disk = usedWith(need.Records) + jobs.RejectsBytesMax + freeBytesMin
+}
+
+// logBytes returns the length of a log, which reaches back to the older of two snapshots.
+func logBytes(snapshot int64) int64 {
+	return 2 * max(logIntervalMin, min(snapshot, logIntervalMax), snapshot/2)
 }

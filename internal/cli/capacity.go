@@ -23,11 +23,16 @@ type capacityCmd struct {
 	LineBytes uint16        `help:"JSON size of a line item: about ${default} bytes with an ID, quantity and price, or 380 with names and metadata." default:"80" placeholder:"N"`
 	Hours     float64       `help:"Hours of redemptions to retain in memory, at least ${default}." default:"24" placeholder:"H"`
 	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
+
+	Products           int64   `help:"Products and SKUs." placeholder:"N"`
+	LivePromotions     int64   `help:"Running and scheduled promotions." placeholder:"N"`
+	EndedPromotions    int64   `help:"Promotions that have ended or been deleted after --days." placeholder:"N"`
+	MatchingPromotions float64 `help:"Average automatic promotions that match a checkout, whether or not they win. With these, --rate counts checkouts." placeholder:"N"`
 }
 
 // Run estimates memory and disk requirements offline.
 func (c *capacityCmd) Run(a *app) error {
-	if c.Rate != nil && *c.Rate < 0 || c.Codes < 0 || c.Cards < 0 || c.Customers < 0 || c.Limits < 0 || c.Sessions < 0 || c.Days < 0 || c.Lines < 0 || c.Hours < 24 {
+	if c.hasNegative() || c.Hours < 24 {
 		return usage(errors.New("values must not be negative, and --hours must be at least 24, the retention of idempotency keys"))
 	}
 	if (c.People > 0) == (c.Rate != nil) {
@@ -37,7 +42,8 @@ func (c *capacityCmd) Run(a *app) error {
 		c.modelSale()
 	}
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
-		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes)})
+		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes),
+		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
@@ -50,12 +56,21 @@ func (c *capacityCmd) Run(a *app) error {
 		if need.Shards > 1 {
 			t.field("Servers to partition the codes across", need.Shards)
 		}
+		if need.Catalog > 0 {
+			t.field("Products and promotions", formatEstimate(need.Catalog))
+		}
 		t.field("Process memory", formatEstimate(need.MinResident))
 		t.field("History per day", formatEstimate(need.HistoryDay))
 		t.field("Lists and counts per day", formatEstimate(need.ViewsDay))
 		t.field(c.diskLabel(), formatEstimate(need.DiskUsed))
 		t.field("Volume size", formatEstimate(need.Disk))
 	})
+}
+
+func (c *capacityCmd) hasNegative() bool {
+	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions)
+
+	return counts < 0 || min(c.Days, c.Lines, c.MatchingPromotions) < 0 || c.Rate != nil && *c.Rate < 0
 }
 
 // formatEstimate rounds a size up, by at most a tenth, to a form that size flags accept.
