@@ -270,6 +270,10 @@ bench-archive: build bin/measure ## a checkout with up to 5 million archived ord
 bench-zones: build bin/measure ## three nodes 1 ms and 10 ms apart, and their failover, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' adds another build (three minutes each)
 	bin/measure zones $(BENCH_FLAGS)
 
+.PHONY: bench-retailer
+bench-retailer: build bin/measure ## the full retailer in its third year, into docs/concepts/benchmarks.md (ten minutes; at first twenty more; 20 GB of disk)
+	bin/measure retailer $(BENCH_FLAGS)
+
 .PHONY: bench-backtest
 bench-backtest: build bin/measure ## a backtest of a million orders and its effect on checkouts (one minute)
 	bin/measure backtest $(BENCH_FLAGS)

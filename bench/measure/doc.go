@@ -5,6 +5,7 @@
 //	make bench-calls       the cost of each call of a shop, and redemption latency during browsing
 //	make bench-archive     the calls of a checkout with millions of archived orders
 //	make bench-zones       pricing, checkouts and failover on three nodes with a delay between them
+//	make bench-retailer    the full reference retailer in its third year, against its first week
 //	make bench-peers       minimal redemptions on Scrip, PostgreSQL and a bare HTTP handler
 //	make bench-scale       Scrip with many codes
 //

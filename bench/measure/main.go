@@ -39,6 +39,7 @@ func command(ctx context.Context, args []string) error {
 		partFeatures: featuresCommand,
 		partCalls:    callsCommand,
 		partArchive:  archiveCommand,
+		partRetailer: retailerCommand,
 		partZones:    zonesCommand,
 		partBacktest: backtestCommand,
 		partPeers:    peersCommand,
@@ -54,11 +55,11 @@ func command(ctx context.Context, args []string) error {
 		return writeChart(args[1])
 	}
 
-	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|backtest|peers|scale [flags]; -h after one lists its flags")
+	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|peers|scale [flags]; -h after one lists its flags")
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
-var publishedParts = []string{partHeadline, partFeatures, partCalls, partArchive, partZones}
+var publishedParts = []string{partHeadline, partFeatures, partCalls, partArchive, partZones, partRetailer}
 
 type commonFlags struct {
 	binary, dir, page, json string

@@ -34,6 +34,8 @@ type visitLoad struct {
 	// The load ends with either limit, or with its context. Zero is unlimited.
 	visits   int64
 	duration time.Duration
+	// interval, if set, opens the loop: visits are due at this interval, and a late start counts as latency.
+	interval time.Duration
 }
 
 // visitors is a load with its open connections. It runs once.
@@ -86,7 +88,7 @@ func (v *visitors) run(ctx context.Context) (round, error) {
 	var running sync.WaitGroup
 	for i, conn := range v.conns {
 		running.Go(func() {
-			if latencies[i], errs[i] = v.serve(ctx, conn); errs[i] != nil {
+			if latencies[i], errs[i] = v.serve(ctx, conn, start); errs[i] != nil {
 				cancel()
 			}
 		})
@@ -113,7 +115,7 @@ func (v *visitors) run(ctx context.Context) (round, error) {
 	}, nil
 }
 
-func (v *visitors) serve(ctx context.Context, conn net.Conn) (latencies []time.Duration, err error) {
+func (v *visitors) serve(ctx context.Context, conn net.Conn, began time.Time) (latencies []time.Duration, err error) {
 	link := httpConn{conn: conn, reader: bufio.NewReaderSize(conn, 64<<10)}
 	encoder := v.shop.NewEncoder(v.target.addr, appID, appToken)
 	visit := shopload.Visit{Code: []byte(cmp.Or(v.target.code, hotCode))}
@@ -131,7 +133,7 @@ func (v *visitors) serve(ctx context.Context, conn net.Conn) (latencies []time.D
 			visit.Quote = v.shop.Total(visit.Number)
 		}
 
-		start := time.Now()
+		start := v.awaitTurn(began, number)
 		for _, call := range v.calls {
 			link.request = encoder.Append(link.request[:0], call, &visit)
 			if err := v.send(&link, call, &visit); err != nil {
@@ -143,6 +145,21 @@ func (v *visitors) serve(ctx context.Context, conn net.Conn) (latencies []time.D
 	}
 
 	return latencies, nil
+}
+
+// awaitTurn waits until a visit is due, and returns the time from which its latency counts.
+func (v *visitors) awaitTurn(began time.Time, number int64) time.Time {
+	if v.interval == 0 {
+		return time.Now()
+	}
+
+	due := began.Add(time.Duration(number) * v.interval)
+	if time.Now().After(due) {
+		return due
+	}
+	time.Sleep(time.Until(due))
+
+	return time.Now()
 }
 
 // send repeats a request until it is admitted or times out, and checks its response.
