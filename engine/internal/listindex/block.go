@@ -16,6 +16,7 @@ type block struct {
 	data  []byte
 
 	// These let a search skip the block.
+	lengths  byteSet // modulo 256
 	alphabet byteSet
 	trigrams []byte // a Bloom filter with one hash function
 }
@@ -73,6 +74,8 @@ func (b *block) summarize() {
 	b.trigrams = make([]byte, max(len(b.data)/filterDivisor, filterBytesMin))
 
 	for r := (blockReader{rest: b.data}); r.next(); {
+		b.lengths.add(byte(len(r.value)))
+
 		for i := r.shared; i < len(r.value); i++ {
 			b.alphabet.add(r.value[i])
 
@@ -109,6 +112,11 @@ func (b *block) mayContain(text []byte) bool {
 	}
 
 	return true
+}
+
+// mayHave returns false only if no value equals text.
+func (b *block) mayHave(text []byte) bool {
+	return b.lengths.has(byte(len(text))) && b.mayContain(text)
 }
 
 // blockReader decodes a block's values in order.

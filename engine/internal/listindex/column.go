@@ -51,6 +51,21 @@ func (c Column) Rows() iter.Seq2[uint32, uint32] {
 	}
 }
 
+// SkipOwnedBy returns the column without the segments whose objects all belong to owners.
+func (c Column) SkipOwnedBy(owners Set) Column {
+	isOwned := func(s *segment) bool {
+		for row := range Set(s.rows[:]).All() {
+			if s.owners == nil || !owners.Has(s.owners[row]) {
+				return false
+			}
+		}
+
+		return true
+	}
+
+	return Column{slices.DeleteFunc(slices.Clone(c.segments), isOwned)}
+}
+
 // Search adds to found the objects with a value that contains text and has any flag of classes.
 func (c Column) Search(found *Set, classes Class, text string) {
 	wanted := []byte(text)
@@ -70,7 +85,7 @@ func (c Column) Lookup(found *Set, classes Class, texts ...string) {
 	}
 
 	c.scan(found,
-		func(b *block) bool { return b.class&classes != 0 && slices.ContainsFunc(wanted, b.mayContain) },
+		func(b *block) bool { return b.class&classes != 0 && slices.ContainsFunc(wanted, b.mayHave) },
 		func(value []byte) bool { return isWanted[string(value)] })
 }
 

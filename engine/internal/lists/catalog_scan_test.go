@@ -120,6 +120,10 @@ func (s *randomCatalog) queries(all [][]byte, fields []string) []string {
 	today := s.date(0)[:len(time.DateOnly)] // finds everything that the last edit affected
 	queries := []string{"", searchFor(today), searchFor(s.word()), searchFor("müller")}
 
+	for _, id := range s.deleted {
+		queries = append(queries, searchFor(id), lists.Page{}.Match("id", id).Filters)
+	}
+
 	for range 8 {
 		values := strings.Split(string(pick(s, all...)), `":"`)
 		value, _, _ := strings.Cut(pick(s, values[1:]...), `"`)

@@ -24,6 +24,7 @@ type randomCatalog struct {
 
 	serial     int
 	categoryID string
+	deleted    []string // IDs
 	products   []string
 	rules      []string
 	campaigns  []*wire.Campaign
@@ -148,11 +149,14 @@ func (s *randomCatalog) edit() {
 	s.addCampaign()
 	s.must(api.UpdateCampaign(ctx, s.Call, take(s, &s.campaigns).ID, request[wire.CampaignUpdate](s, `{"expiration_date":%q}`, s.date(9))))
 	s.must(api.SetCampaignEnabled(ctx, s.Call, take(s, &s.campaigns).ID, false))
-	s.must(api.DeleteCampaign(ctx, s.Call, take(s, &s.campaigns).ID))
 
 	s.must(api.UpdatePromotionTier(ctx, s.Call, s.takeTier(), request[wire.PromotionTierUpdate](s, `{"name":%q}`, s.name())))
 	s.OK(api.DeletePromotionTier(ctx, s.Call, s.takeTier()))
 
 	s.must(api.AssignValidationRule(ctx, s.Call, take(s, &s.rules), request[wire.ValidationRuleAssign](s, `{"related_object_type":"promotion_tier","related_object_id":%q}`, s.takeTier())))
-	s.OK(api.DeleteValidationRule(ctx, s.Call, take(s, &s.rules)))
+
+	campaign, rule := take(s, &s.campaigns).ID, take(s, &s.rules)
+	s.must(api.DeleteCampaign(ctx, s.Call, campaign))
+	s.OK(api.DeleteValidationRule(ctx, s.Call, rule))
+	s.deleted = []string{campaign, rule}
 }

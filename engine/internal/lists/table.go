@@ -15,9 +15,9 @@ import (
 type Table[O any] struct {
 	scope
 
-	// get returns nil for an object that is not listed.
 	get func(ordinal uint32) *O
-	// keys holds, by field, the lookups that the catalog itself provides. They may return too much.
+	// keys holds, by field, the lookups that the catalog itself provides. They return only listed
+	// objects, and the filter is still applied to them.
 	keys map[string]func(value string) []uint32
 	// match runs a query on the terms of the objects, and of the objects that they embed.
 	match func(context.Context, termQuery) (listindex.Set, error)
@@ -60,6 +60,8 @@ func (s scope) matcher(own listindex.Definition, children ...listindex.Definitio
 				return nil, err
 			}
 
+			terms = terms.SkipOwnedBy(found)
+
 			var foundChildren listindex.Set
 			query(&foundChildren, terms, embeddedTerms)
 
@@ -85,7 +87,7 @@ func (s scope) byRef(kind catalog.DocumentKind) func(string) []uint32 {
 	}
 }
 
-// objectsOf returns the listed objects of a set in ascending order.
+// objectsOf returns the existing objects of a set in ascending order.
 func objectsOf[O any](set listindex.Set, get func(uint32) *O) []*O {
 	objects := make([]*O, 0, set.Len())
 

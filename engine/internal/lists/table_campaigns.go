@@ -16,7 +16,7 @@ func (svc *Service) CampaignTable(v catalog.View, project uint32) *Table[catalog
 	s := scope{svc, v, project}
 
 	byID := func(id string) []uint32 {
-		if m, ok := v.CampaignByID(project, id); ok {
+		if m, ok := v.CampaignByID(project, id); ok && m.Deleted == 0 {
 			return []uint32{m.Ordinal}
 		}
 
@@ -33,7 +33,7 @@ func (svc *Service) CampaignTable(v catalog.View, project uint32) *Table[catalog
 
 	return &Table[catalog.Campaign]{
 		scope:          s,
-		get:            func(ordinal uint32) *catalog.Campaign { return listedCampaign(v, ordinal) },
+		get:            v.Campaign,
 		keys:           map[string]func(string) []uint32{"id": byID, "name": byName},
 		match:          s.matcher(svc.campaignTerms(), svc.tierTerms()),
 		searchVolatile: s.searchCodeStatus,

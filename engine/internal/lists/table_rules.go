@@ -18,7 +18,7 @@ func (svc *Service) RuleTable(v catalog.View, project uint32, show func(catalog.
 	})
 
 	byID := func(id string) []uint32 {
-		if rule, ok := v.ValidationRuleByID(project, id); ok {
+		if rule, ok := v.ValidationRuleByID(project, id); ok && rule.Deleted == 0 {
 			return []uint32{rule.Ordinal}
 		}
 
@@ -27,7 +27,7 @@ func (svc *Service) RuleTable(v catalog.View, project uint32, show func(catalog.
 
 	return &Table[catalog.ValidationRule]{
 		scope:    s,
-		get:      func(ordinal uint32) *catalog.ValidationRule { return listedRule(v, ordinal) },
+		get:      v.ValidationRule,
 		keys:     map[string]func(string) []uint32{"id": byID},
 		match:    s.matcher(terms),
 		column:   fieldColumns(rules, show),
