@@ -96,7 +96,7 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 	a.Catalog = catalogBytes(&q).heap
-	a.Resident += a.Catalog + a.Catalog*catalogHeadroomPercent/100
+	a.Resident += catalogResidentFactor * a.Catalog
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.estimateDisk(&q, need)
 	return a

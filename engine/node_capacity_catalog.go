@@ -6,9 +6,8 @@ type objectBytes struct {
 	snapshot int64
 }
 
-// catalogHeadroomPercent is the garbage that the Go runtime may hold besides the catalog. It is twice the
-// part that has pointers; see machine.Memory.HeapLimit.
-const catalogHeadroomPercent = 130
+// catalogResidentFactor allows for garbage between collections; see machine.Memory.HeapLimit.
+const catalogResidentFactor = 2
 
 // catalogBytes uses the sizes of the reference retailer's objects; see docs/operations/capacity.md.
 func catalogBytes(q *CapacityQuestion) (total objectBytes) {
@@ -16,9 +15,9 @@ func catalogBytes(q *CapacityQuestion) (total objectBytes) {
 		count int64
 		each  objectBytes
 	}{
-		{q.Products, objectBytes{heap: 800, snapshot: 250}},
-		{q.LivePromotions, objectBytes{heap: 6000, snapshot: 1250}},
-		{q.EndedPromotions, objectBytes{heap: 2000, snapshot: 1250}},
+		{q.Products, objectBytes{heap: 800, snapshot: 260}},
+		{q.LivePromotions, objectBytes{heap: 6000, snapshot: 800}},
+		{q.EndedPromotions, objectBytes{heap: 1450, snapshot: 800}},
 	} {
 		total.heap += kind.count * kind.each.heap
 		total.snapshot += kind.count * kind.each.snapshot

@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// These sizes come from the run that docs/operations/capacity.md describes, and from default settings.
+// These sizes come from the runs that docs/operations/capacity.md describes, and from default settings.
 const (
 	// viewsRecordBytes covers the index entries of a redemption or customer.
 	viewsRecordBytes = 190

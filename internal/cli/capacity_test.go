@@ -2,12 +2,13 @@ package cli
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// The measured sizes are those of docs/operations/capacity.md.
+// The sizes were measured after 600,000 checkouts of scrip bench orders, with a budget of 86 MiB.
 func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	r := call(t, "capacity", "--rate", "6.944", "--days", "1", "--codes", "1", "--customers", "20000", "--lines", "3", "-o", "json")
 	var got engine.CapacityAnswer
@@ -22,6 +23,34 @@ func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	} {
 		if size.predicted < size.measured*3/4 || size.predicted > size.measured*5/4 {
 			t.Errorf("%s = %d MiB, want %d ± 25%%", part, size.predicted>>20, size.measured>>20)
+		}
+	}
+}
+
+// The sizes were measured by make bench-retailer with -weeks 43.
+func TestCapacityPredictsTheRetailer(t *testing.T) {
+	r := call(t, strings.Fields(`capacity -o json --rate 0.00318 --days 301 --codes 0 --cards 1001 --customers 37563 --lines 20
+		--products 500000 --live-promotions 2000 --ended-promotions 86000 --matching-promotions 16`)...)
+
+	var got engine.CapacityAnswer
+	if err := json.Unmarshal([]byte(r.out), &got); err != nil {
+		t.Fatal(err, r)
+	}
+
+	for part, size := range map[string]struct{ predicted, measured int64 }{
+		"disk":   {got.DiskUsed, 1847 << 20},
+		"memory": {got.MinResident, 1272 << 20},
+	} {
+		if size.predicted < size.measured*3/4 || size.predicted > size.measured*5/4 {
+			t.Errorf("%s = %d MiB, want %d ± 25%%", part, size.predicted>>20, size.measured>>20)
+		}
+	}
+}
+
+func TestCapacityRejectsNegativeCatalogSizes(t *testing.T) {
+	for _, flag := range []string{"--products", "--live-promotions", "--ended-promotions", "--matching-promotions"} {
+		if r := call(t, "capacity", "--rate", "1", "--codes", "0", flag+"=-1"); !strings.Contains(r.err, "negative") {
+			t.Errorf("%s=-1: error = %q, want one about a negative value", flag, r.err)
 		}
 	}
 }
