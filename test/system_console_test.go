@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/retailer"
 )
 
 // Without them a page is empty, asks another host, or cannot be used by keyboard, on a phone or by who sees little, and
@@ -61,13 +63,31 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 	for _, file := range files {
 		name := filepath.Base(file)
 		isShared := name == "browser.mjs" || name == "clock.mjs"
-		if !isShared && !strings.Contains(string(tests), `usePages(t, "`+name+`")`) {
+		if !isShared && !strings.Contains(string(tests), `Pages(t, "`+name+`"`) {
 			t.Errorf("no test here runs %s", file)
 		}
 	}
 }
 
 func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") }
+
+// With 5,100 products, 105 collections and 122 promotions a week, every list has several pages.
+// The generator dates promotions by the real clock, so the server's is not pinned.
+func TestSystemConsoleRetailer(t *testing.T) {
+	t.Parallel()
+
+	shop, err := retailer.New(retailer.Config{Seed: 1, Scale: 0.051, Weeks: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	s := start(t, t.TempDir())
+	if _, err := shop.Build(t.Context(), s.client(), t.Logf); err != nil {
+		t.Fatal(err)
+	}
+
+	runPages(t, "retailer.mjs", s, 0)
+}
 
 // consoleMax ends a browser that hangs.
 const consoleMax = 15 * time.Minute
@@ -94,6 +114,11 @@ func usePages(t *testing.T, name string) {
 	t.Parallel() // a browser waits much of its time
 	prefix, offset := pinClock(t)
 	s := startUnder(t, prefix, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
+	runPages(t, name, s, offset)
+}
+
+// runPages runs a file of web/test against a server whose clock is ahead by offset.
+func runPages(t *testing.T, name string, s *server, offset time.Duration) {
 	if s.welcome == "" {
 		t.Fatal("the server gave no link for its first owner")
 	}

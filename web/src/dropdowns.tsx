@@ -1,6 +1,6 @@
 import { MultiSelect as Several, Select as One, TagsInput as Tags, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
-import { optionsOf, useOptionSearch } from './option-search'
+import { optionsOf, useOptionSearch, type Remote } from './option-search'
 import { useText } from './text'
 
 // Mantine dropdowns with native behavior added: type-ahead and selection announcements.
@@ -8,17 +8,17 @@ import { useText } from './text'
 /** The type-ahead timeout. */
 const wordMillis = 1000
 
-export function Select(props: SelectProps) {
-  return props.searchable ? <Searched {...props} /> : <Listed {...props} />
+export function Select({ remote, ...props }: SelectProps & { remote?: Remote }) {
+  return props.searchable ? <Searched {...props} remote={remote} /> : <Listed {...props} />
 }
 
-function Searched(props: SelectProps) {
+function Searched({ remote, ...props }: SelectProps & { remote: Remote | undefined }) {
   // Typing over a selection discards it. Mantine would restore it on blur, just before a submit.
   const { said, ...keys } = useOptionSearch(props, (meant) => {
     const mayBeNone = props.clearable || props.required // an empty required field blocks submission
     if (meant && meant.value !== props.value) props.onChange?.(meant.value, meant)
     else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
-  })
+  }, remote)
   const onOptionSubmit = (value: string) => {
     keys.onOptionSubmit()
     props.onOptionSubmit?.(value)
@@ -67,10 +67,10 @@ function useAnnounced({ value = [], description }: { value?: string[]; descripti
   }
 }
 
-export function MultiSelect(props: MultiSelectProps) {
+export function MultiSelect({ remote, ...props }: MultiSelectProps & { remote?: Remote }) {
   const options = optionsOf(props.data)
   const chosen = props.value ?? []
-  const { said, ...keys } = useOptionSearch(props, (meant) => meant && !chosen.includes(meant.value) && props.onChange?.([...chosen, meant.value]))
+  const { said, ...keys } = useOptionSearch(props, (meant) => meant && !chosen.includes(meant.value) && props.onChange?.([...chosen, meant.value]), remote)
   return <Several searchable {...props} {...keys} {...useAnnounced(props, (value) => options.find((o) => o.value === value)?.label ?? value, said)} />
 }
 

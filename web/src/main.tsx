@@ -32,6 +32,9 @@ const texts = <K extends string>(...names: K[]) => (s: Record<string, unknown>) 
 /** Reads cursor parameters. The first page is omitted from the URL. */
 const pages = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name]) || undefined])) as { [name in K]?: string | undefined }
 
+/** Reads the parameters of useListSearch. */
+const listSearch = (s: Record<string, unknown>): { q?: string | undefined; page?: number | undefined } => ({ q: text(s['q']) || undefined, page: s['page'] ? number(s['page']) : undefined })
+
 // View state lives in the URL, so links and Back restore it.
 const top = createRootRoute({ component: Outlet, notFoundComponent: NotFound, errorComponent: PageError })
 const inside = createRoute({ getParentRoute: () => top, id: 'in', component: () => <SignedIn><Shell /></SignedIn> })
@@ -41,19 +44,19 @@ const routes = top.addChildren([
   inside.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/', component: Landing }),
     createRoute({ getParentRoute: () => inside, path: '/home', component: lazyRouteComponent(() => import('./pages/live/home'), 'Home') }),
-    createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LivePicker') }),
+    createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LivePicker'), validateSearch: listSearch }),
     createRoute({ getParentRoute: () => inside, path: '/live/$id', component: lazyRouteComponent(() => import('./pages/live/live'), 'Live') }),
     createRoute({ getParentRoute: () => inside, path: '/requests', component: lazyRouteComponent(() => import('./pages/approvals/approvals'), 'Approvals') }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns', component: Campaigns, validateSearch: (s): { q: string; page: number; state?: string | undefined; kind?: string | undefined } => ({ q: text(s['q']), page: number(s['page']), state: text(s['state']) || undefined, kind: text(s['kind']) || undefined }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/new', component: lazyRouteComponent(() => import('./pages/offers/wizard'), 'NewCampaign'), validateSearch: (s) => ({ step: number(s['step']), draft: text(s['draft']), from: text(s['from']) }) }),
-    createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: texts('month') }),
+    createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: (s) => ({ ...texts('month')(s), ...listSearch(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/$id', component: lazyRouteComponent(() => import('./pages/offers/campaign'), 'Campaign'), validateSearch: (s) => ({ tab: text(s['tab']) || 'overview', range: text(s['range']) || '30d', as: text(s['as']) || 'chart', cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes', component: lazyRouteComponent(() => import('./pages/codes'), 'Codes'), validateSearch: (s) => ({ q: text(s['q']), campaign: text(s['campaign']), state: text(s['state']), cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code'), validateSearch: pages('life', 'statement') }),
     createRoute({ getParentRoute: () => inside, path: '/try', component: lazyRouteComponent(() => import('./pages/try/try'), 'Try') }),
-    createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions') }),
+    createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions'), validateSearch: listSearch }),
     createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Catalog'), validateSearch: texts('tab', 'q', 'cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/rules', component: lazyRouteComponent(() => import('./pages/rules/rules'), 'Rules'), validateSearch: (s) => ({ q: text(s['q']), page: number(s['page']) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/rules', component: lazyRouteComponent(() => import('./pages/rules/rules'), 'Rules'), validateSearch: listSearch }),
     createRoute({ getParentRoute: () => inside, path: '/rules/$id', component: lazyRouteComponent(() => import('./pages/rules/rule'), 'Rule') }),
     createRoute({ getParentRoute: () => inside, path: '/redemptions', component: lazyRouteComponent(() => import('./pages/support/redemptions'), 'Redemptions'), validateSearch: (s): RedemptionFilters => ({ ...texts('result', 'campaign', 'customer', 'from', 'until', 'request', 'cursor')(s), branch: text(s['branch']) || undefined }) }),
     createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/support/redemption'), 'Redemption') }),
@@ -61,7 +64,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/support/customer'), 'Customer') }),
     createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/support/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor', 'tab', 'q')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
-    createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/support/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
+    createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/support/discounts'), 'Discounts'), validateSearch: (s) => ({ ...texts('from', 'until')(s), ...pages('sort')(s), ...listSearch(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/support/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/support/order'), 'Order') }),
     createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/support/offline-redemptions'), 'OfflineRedemptions'), validateSearch: texts('show', 'cursor') }),

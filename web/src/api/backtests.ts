@@ -1,4 +1,5 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
+import { oneOf } from './batch'
 import { api, unwrap } from './client'
 import { change, quiet, type Key } from './mutation'
 import type { components } from './schema'
@@ -19,8 +20,8 @@ export const isRunning = (b: Backtest | null | undefined): boolean => b?.status 
 export const latest = (campaignId: string, withReport: boolean) => queryOptions({
   queryKey: [...key, campaignId, withReport] as Key,
   queryFn: async ({ signal }): Promise<Backtest | null> => {
-    const list = await unwrap(api.GET('/v1/campaigns/{campaignId}/backtests', { signal, params: { path: { campaignId }, query: { limit: 100, order: '-created_at' } } }))
-    const found = list.data.find((b) => !withReport || b.status === 'DONE')
+    const list = await unwrap(api.GET('/v1/campaigns/{campaignId}/backtests', { signal, params: { path: { campaignId }, query: { limit: 1, order: '-created_at', ...(withReport && { filters: oneOf('status', ['DONE']) }) } } }))
+    const [found] = list.data
     return found?.status === 'DONE' ? unwrap(api.GET('/v1/backtests/{backtestId}', { signal, params: { path: { backtestId: found.id } } })) : (found ?? null)
   },
   refetchInterval: (query) => (isRunning(query.state.data) ? 500 : false),

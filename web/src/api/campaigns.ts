@@ -1,6 +1,10 @@
-import { keepPreviousData, queryOptions } from '@tanstack/react-query'
+import { queryOptions } from '@tanstack/react-query'
+import { oneOf } from './batch'
+import { inOrder } from './catalog-search'
+import { choicesPerPage, type Source } from './choices'
 import { change, readOnly, type Key } from './mutation'
-import { api, ignoreNotFound, unwrap } from './client'
+import { api, ignoreNotFound, omitEmpty, unwrap, type Campaign } from './client'
+import * as overview from './overview'
 import type { components } from './schema'
 
 type Update = components['schemas']['CampaignUpdate']
@@ -12,22 +16,35 @@ const keys = {
 }
 const at = (campaignId: string) => ({ params: { path: { campaignId } } })
 
-/** Campaigns matching a JSON filter, newest first. */
-export const matching = (filters: string, limit = 100) => queryOptions({
-  queryKey: keys.lists('matching', filters, limit),
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit, filters } } })),
+export type Type = NonNullable<overview.Query['campaign_type']>
+
+/** Campaigns of any age, newest first. A search lists an exact name first. */
+export const choices = (type?: Type): Source<Campaign> => ({
+  key: keys.lists(type),
+  read: async (search, cursor, signal) => {
+    const query = omitEmpty({ limit: choicesPerPage, search, cursor, ...(type && { campaign_type: type }) })
+    const list = (order: { order?: 'relevance' }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { ...query, ...order } } }))
+    const found = await (search ? inOrder('relevance', list) : list({}))
+
+    return { items: found.campaigns, next: found.next_cursor }
+  },
 })
 
-/** Active campaigns. Filtered on the server, because an unfiltered page may contain none. */
-export const running = { ...matching('{"status":{"conditions":{"$active":true}}}'), refetchInterval: 30_000 }
+/** A page of gift card campaigns, or only the one with an ID. */
+export const withCards = (id: string, cursor: string) => queryOptions({
+  queryKey: keys.lists('cards', id, cursor),
+  queryFn: ({ signal }) => {
+    const query = omitEmpty({ limit: 25, cursor, campaign_type: 'GIFT_VOUCHERS' as const, filters: id && oneOf('id', [id]) })
 
-export const search = (search: string, type: string | undefined) => queryOptions({
-  queryKey: keys.lists('found', search, type),
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit: 20, ...(search && { search }), ...(type && { campaign_type: type as never }) } } })),
-  placeholderData: keepPreviousData,
+    return unwrap(api.GET('/v1/campaigns', { signal, params: { query } }))
+  },
 })
 
-export const withCards = queryOptions({ queryKey: keys.lists('cards'), queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit: 100, campaign_type: 'GIFT_VOUCHERS' } } })) })
+/** The campaign with a name, or null. */
+export const named = (name: string) => queryOptions({
+  queryKey: keys.lists('named', name),
+  queryFn: async ({ signal }) => (await read(name, signal).catch(ignoreNotFound)) ?? null,
+})
 
 export const read = (id: string, signal: AbortSignal | null = null) => unwrap(api.GET('/v1/campaigns/{campaignId}', { signal, ...at(id) }))
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => read(id, signal) })

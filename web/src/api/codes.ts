@@ -111,3 +111,13 @@ export const add = (campaignId: string) => change(async (more: NewCodes) => {
   return 'codes' in more ? unwrap(api.POST('/v1/campaigns/{campaignId}/import', { params: { path, header }, body: rows(more.codes) }))
     : unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path, query: { vouchers_count: more.count }, header }, body: more.pins ? { draw_pin: true } : {} }))
 }, 'codes', 'campaigns', 'jobs')
+
+/** All codes and cards of one customer. */
+export const heldBy = (customer: string) => queryOptions({
+  queryKey: ['codes', 'list', 'held', customer] as Key,
+  queryFn: async ({ signal }) => {
+    const pages = await allPages((cursor) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: omitEmpty({ limit: 100, customer, cursor }) } })))
+
+    return pages.flatMap((page) => page.vouchers)
+  },
+})

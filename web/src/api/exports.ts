@@ -8,9 +8,9 @@ export type Reservations = components['schemas']['KeptCodes']
 
 const keys = { all: ['exports'], kept: ['codes', 'kept'] } as const
 
-export const all = queryOptions({
-  queryKey: keys.all,
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/exports', { signal, params: { query: { limit: 50, order: '-created_at' } } })),
+export const page = (cursor: string) => queryOptions({
+  queryKey: [...keys.all, cursor] as Key,
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/exports', { signal, params: { query: { limit: 50, order: '-created_at', ...(cursor && { cursor }) } } })),
   refetchInterval: (q) => (q.state.data?.exports.some((e) => e.status === 'SCHEDULED' || e.status === 'IN_PROGRESS') ? 1000 : false),
 })
 

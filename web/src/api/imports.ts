@@ -1,7 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './mutation'
 import { api, unwrap } from './client'
-import type { components } from './schema'
 
 /** The user's mappings and corrections for a file. */
 export type Hints = {
@@ -52,17 +51,9 @@ export const start = change(async (i: Import) => {
   return job.async_action_id
 }, 'jobs', keys.remembered)
 
-export const savedAnswers = queryOptions({
-  queryKey: keys.remembered,
-  queryFn: async ({ signal }) => {
-    const all = []
-    for (let cursor: string | undefined = ''; cursor !== undefined; ) {
-      const page: components['schemas']['ImportAnswerList'] = await unwrap(api.GET('/v1/import-answers', { signal, params: { query: { limit: 100, ...(cursor && { cursor }) } } }))
-      all.push(...page.data)
-      cursor = page.has_more ? page.next_cursor : undefined
-    }
-    return all
-  },
+export const savedAnswers = (cursor: string) => queryOptions({
+  queryKey: [...keys.remembered, cursor] as Key,
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/import-answers', { signal, params: { query: { limit: 50, ...(cursor && { cursor }) } } })),
 })
 
 export const forget = change((answerId: string) => unwrap(api.DELETE('/v1/import-answers/{answerId}', { params: { path: { answerId } } })), keys.remembered)

@@ -1,5 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { api, unwrap, omitEmpty } from './client'
+import { choicesPerPage, type Source } from './choices'
+import { api, omitEmpty, unwrap, type Campaign } from './client'
 import type { components, operations } from './schema'
 
 export type Query = NonNullable<operations['getCampaignOverview']['parameters']['query']>
@@ -7,6 +8,7 @@ export type Progress = components['schemas']['CampaignProgress']
 export type Allowance = components['schemas']['Allowance']
 export type Week = components['schemas']['WeekOverview']
 
+export const pageSize = 50
 export const pollInterval = 30_000
 
 /** Campaign progress. The server sorts and counts, because one page may miss campaigns that need attention. */
@@ -15,6 +17,21 @@ export const campaigns = (query: Query) => queryOptions({
   queryFn: ({ signal }) => unwrap(api.GET('/v1/overview/campaigns', { signal, params: { query: omitEmpty(query) } })),
   placeholderData: keepPreviousData,
   refetchInterval: pollInterval,
+})
+
+/** One campaign's progress. Callers match the ID, because a v1.4.0 node applies only the search. */
+export const ofCampaign = (id: string, state?: Query['state']) => campaigns({ campaign_id: id, search: id, ...(state && { state }) })
+
+/** The campaigns that match a filter, in the overview's order. */
+export const choices = (filter: Query): Source<Campaign> => ({
+  key: ['campaigns', 'overview', filter],
+  read: async (search, cursor, signal) => {
+    const page = Number(cursor || 1)
+    const query = omitEmpty({ ...filter, search, page, limit: choicesPerPage })
+    const found = await unwrap(api.GET('/v1/overview/campaigns', { signal, params: { query } }))
+
+    return { items: found.data.map((row) => row.campaign), next: found.has_more ? String(page + 1) : undefined }
+  },
 })
 
 export const week = queryOptions({

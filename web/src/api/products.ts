@@ -1,4 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
+import { searchProducts } from './catalog-search'
+import { choicesPerPage, type Source } from './choices'
 import { change, type Key } from './mutation'
 import { api, unwrap, ignoreNotFound } from './client'
 import type { components } from './schema'
@@ -7,24 +9,26 @@ type Card = Pick<components['schemas']['ProductPut'], 'gift_card'>
 
 const keys = {
   page: (search: string, cursor: string): Key => ['products', 'page', search, cursor],
-  found: (search: string): Key => ['products', 'found', search],
   inCollection: (id: string): Key => ['products', 'in', id],
 }
 const at = (productId: string) => ({ params: { path: { productId } } })
 
 export const page = (search: string, cursor: string) => queryOptions({
   queryKey: keys.page(search, cursor),
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/products', { signal, params: { query: { limit: 50, ...(search && { search }), ...(cursor && { cursor }) } } })),
+  queryFn: ({ signal }) => searchProducts({ search, cursor, limit: 50 }, signal),
   placeholderData: keepPreviousData,
 })
 
 export const one = (id: string) => queryOptions({ queryKey: ['products', 'one', id] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/products/{productId}', { signal, ...at(id) })) })
 
-export const found = (search: string) => queryOptions({
-  queryKey: keys.found(search),
-  queryFn: ({ signal }) => unwrap(api.GET('/v1/products', { signal, params: { query: { limit: 100, ...(search && { search }) } } })),
-  placeholderData: keepPreviousData,
-})
+export const choices: Source<components['schemas']['Product']> = {
+  key: ['products'],
+  read: async (search, cursor, signal) => {
+    const found = await searchProducts({ search, cursor, limit: choicesPerPage }, signal)
+
+    return { items: found.products, next: found.next_cursor }
+  },
+}
 
 /** The first products of a collection. */
 export const inCollection = (productCollectionId: string) => queryOptions({

@@ -1,7 +1,8 @@
 // Loyalty and referral programs. Each has a second campaign that issues its reward codes.
 import { queryOptions } from '@tanstack/react-query'
+import { allPages } from '../pagination'
 import { read as readCampaign } from './campaigns'
-import { api, ignoreNotFound, unwrap, type Campaign } from './client'
+import { api, ignoreNotFound, omitEmpty, unwrap, type Campaign } from './client'
 import { change, quiet, withoutWaiting, type Key } from './mutation'
 import type { components } from './schema'
 
@@ -60,17 +61,17 @@ export type Reward = Schemas['Reward'] & { assignmentId: string; points: number 
 export type Terms = { rules: EarningRule[]; rewards: Reward[]; campaigns: Campaign[] }
 
 async function readLoyaltyTerms(campaignId: string, signal: AbortSignal) {
-  const firstPage = { signal, params: { path: { campaignId }, query: { limit: 100 } } }
+  const pageAt = (cursor: string) => ({ signal, params: { path: { campaignId }, query: omitEmpty({ limit: 100, cursor }) } })
   const [rules, assignments] = await Promise.all([
-    unwrap(api.GET('/v1/loyalties/{campaignId}/earning-rules', firstPage)),
-    unwrap(api.GET('/v1/loyalties/{campaignId}/rewards', firstPage)),
+    allPages((cursor) => unwrap(api.GET('/v1/loyalties/{campaignId}/earning-rules', pageAt(cursor)))),
+    allPages((cursor) => unwrap(api.GET('/v1/loyalties/{campaignId}/rewards', pageAt(cursor)))),
   ])
 
-  const rewards = await Promise.all(assignments.data.map(async ({ id, reward_id: rewardId, parameters }) => {
+  const rewards = await Promise.all(assignments.flatMap((page) => page.data).map(async ({ id, reward_id: rewardId, parameters }) => {
     const reward = await unwrap(api.GET('/v1/rewards/{rewardId}', { signal, params: { path: { rewardId } } }))
     return { ...reward, assignmentId: id, points: parameters.loyalty?.points }
   }))
-  return { rules: rules.data, rewards }
+  return { rules: rules.flatMap((page) => page.data), rewards }
 }
 
 /** A program's earning rules and rewards, and the campaigns that issue its reward codes. */

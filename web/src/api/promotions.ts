@@ -5,10 +5,9 @@ import type { components } from './schema'
 
 type Tier = components['schemas']['PromotionTier']
 
-const keys = { tiers: ['promotions', 'tiers'] as Key, tier: (id: string): Key => ['promotions', 'tier', id] }
+const keys = { tier: (id: string): Key => ['promotions', 'tier', id] }
 const at = (promotionTierId: string) => ({ params: { path: { promotionTierId } } })
 
-export const tiers = queryOptions({ queryKey: keys.tiers, queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers', { signal, params: { query: { limit: 100 } } })) })
 export const tier = (id: string) => queryOptions({ queryKey: keys.tier(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers/{promotionTierId}', { signal, ...at(id) })) })
 
 /** Reorders a campaign's tiers, updating only those that moved. */

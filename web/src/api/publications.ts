@@ -11,16 +11,3 @@ export const list = (query: Query) => queryOptions({ queryKey: keys.list(query),
 
 /** Assigns a code to a customer. Retries within a dialog share an idempotency key. */
 export const assign = (customer: string, key: string) => change((campaign: string) => unwrap(api.POST('/v1/publications', { headers: { 'Idempotency-Key': `${key}-${campaign}` }, body: { customer: { id: customer }, campaign: { id: campaign, count: 1 } } })), 'publications', 'codes', 'campaigns', 'customers')
-
-/**
- * Enabled discount campaigns that are active or scheduled. Filtered on the server, because
- * thousands may have expired.
- */
-export const sources = (search: string) => queryOptions({
-  queryKey: ['campaigns', 'list', 'sources', search] as Key,
-  queryFn: async ({ signal }) => {
-    const of = async (filters: object) => (await unwrap(api.GET('/v1/campaigns', { signal, params: { query: omitEmpty({ limit: 50, search, campaign_type: 'DISCOUNT_COUPONS' as const, filters: JSON.stringify(filters) }) } }))).campaigns
-    const lists = await Promise.all([of({ status: { conditions: { $active: true } } }), of({ start_date: { conditions: { $after: new Date().toISOString() } } })])
-    return [...new Map(lists.flat().filter((c) => c.active).map((c) => [c.id, c])).values()]
-  },
-})

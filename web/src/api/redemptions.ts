@@ -20,5 +20,10 @@ export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryF
 /** Rolls back a redemption's usage, amounts and counters. */
 export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? unwrap(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : unwrap(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
 
-/** Discount costs by campaign for a date range. */
-export const costs = (from: string, to: string) => queryOptions({ queryKey: ['redemptions', 'costs', from, to] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/discount-costs', { signal, params: { query: { from, to } } })) })
+type CostQuery = NonNullable<operations['getDiscountCosts']['parameters']['query']>
+
+/** Discount costs by campaign for a date range. Without a limit, it has all campaigns. */
+export const costs = (query: CostQuery) => queryOptions({
+  queryKey: ['redemptions', 'costs', query] as Key,
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/discount-costs', { signal, params: { query: omitEmpty(query) } })),
+})

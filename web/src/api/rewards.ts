@@ -1,19 +1,19 @@
 import { queryOptions } from '@tanstack/react-query'
+import { allPages } from '../pagination'
+import { batched, oneOf } from './batch'
 import type { Key } from './mutation'
 import { api, unwrap, omitEmpty } from './client'
 
-/** The ids of the campaigns whose codes customers get as rewards. */
-export const campaigns = queryOptions({
-  queryKey: ['campaigns', 'of rewards'] as Key,
-  queryFn: async ({ signal }) => {
-    const ids: string[] = []
-    let cursor = ''
-    do {
-      const page = await unwrap(api.GET('/v1/rewards', { signal, params: { query: omitEmpty({ limit: 100, cursor }) } }))
-      ids.push(...page.data.flatMap((r) => r.parameters.campaign?.id ?? []))
-      cursor = page.next_cursor ?? ''
-    } while (cursor)
-    return ids
-  },
+const readByCampaigns = batched(async (ids) => {
+  const filters = oneOf('parameters.campaign.id', ids)
+  const pages = await allPages((cursor) => unwrap(api.GET('/v1/rewards', { params: { query: omitEmpty({ filters, limit: 100, cursor }) } })))
+
+  return pages.flatMap((page) => page.data)
+})
+
+/** Whether customers get a campaign's codes as rewards. */
+export const isReward = (campaignId: string) => queryOptions({
+  queryKey: ['campaigns', 'is reward', campaignId] as Key,
+  queryFn: async () => (await readByCampaigns(campaignId)).some((reward) => reward.parameters.campaign?.id === campaignId),
   staleTime: 60_000,
 })

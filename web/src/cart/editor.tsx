@@ -1,15 +1,14 @@
 import { ActionIcon, Button } from '@mantine/core'
-import { useDebouncedValue } from '@mantine/hooks'
 import { IconMinus, IconPlus } from '@tabler/icons-react'
-import { useQuery } from '@tanstack/react-query'
 import { useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, type Ref } from 'react'
+import { useChoices } from '../api/choices'
 import * as collections from '../api/collections'
-import * as products from '../api/products'
-import { Select } from '../dropdowns'
+import { useLookup } from '../api/lookup'
+import * as targets from '../api/targets'
 import { useFormat } from '../format'
 import { isAmbiguousAmount } from '../formats'
 import { MoneyInput } from '../money-input'
-import { Failed } from '../parts'
+import { Picker } from '../picker'
 import { useText } from '../text'
 import './cart.css'
 import { cartItemsOf, change, keyOf, named, ofCollection, other, totalOf, type CartItem, type Line } from './lines'
@@ -28,6 +27,8 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
   const [announcement, setAnnouncement] = useState('')
   const opener = useRef<HTMLButtonElement>(null)
   const adder = useRef<Adder>(null)
+  const containing = useLookup(collections.containing)
+  const collectionOf = ({ item }: Line) => [item.sku_id, item.product_id].map((id) => id && containing(id).data).find(Boolean)
   const put = (item: Priced, by: number) => {
     const all = change(lines, item, by)
     const now = all.find((l) => keyOf(l) === keyOf(item))
@@ -61,7 +62,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
       <ul>
         {lines.map((l) => (
           <li key={keyOf(l)}>
-            <span>{l.name}<span className="sub">{[l.of, f.money(l.price, currency)].filter(Boolean).join(', ')}</span></span>
+            <span>{l.name}<span className="sub">{[l.of ?? collectionOf(l), f.money(l.price, currency)].filter(Boolean).join(', ')}</span></span>
             <ActionIcon variant="default" aria-label={t.cart.less(l.name)} onClick={() => step(l, -1)}><IconMinus size={16} /></ActionIcon>
             <output aria-label={l.name} aria-live="off">{l.quantity}</output>
             <ActionIcon variant="default" aria-label={t.cart.more(l.name)} onClick={() => step(l, 1)}><IconPlus size={16} /></ActionIcon>
@@ -86,19 +87,17 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
 function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Priced) => void; ref: Ref<Adder> }) {
   const { t } = useText()
   const f = useFormat()
-  const [search, setSearch] = useState('')
   const [chosen, setChosen] = useState<CartItem>()
   const [typed, setTyped] = useState('')
   const [pressed, setPressed] = useState(false)
   const priceField = useRef<HTMLInputElement>(null)
-  const text = search === chosen?.name ? '' : search.trim()
-  const [debounced] = useDebouncedValue(text, 200)
-  const found = useQuery(products.found(debounced))
-  const sets = useQuery(collections.all)
-  const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
-  const all = named([...cartItemsOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
+  const choices = useChoices(targets.choices)
+  const text = choices.search
+  const found = choices.items.flatMap((target) =>
+    target.object === 'product' ? cartItemsOf([target], [], currency) : [{ ...ofCollection(target), name: t.tried.something(target.name), marks: [] }])
+  const all = named([{ ...other(t.tried.somethingElse), marks: [] }, ...found], text)
   // A code may reference a product that is not in the catalog.
-  const unknown = text && text === debounced && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
+  const unknown = text && choices.isCurrent && !choices.hasMore && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
   const offered = new Map<string, CartItem>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
   const priced = () => {
@@ -124,9 +123,8 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   }
   return (
     <div className="adding">
-      <Select label={t.tried.what} data={[...offered].map(([value, a]) => ({ value, label: a.name }))} value={chosen ? keyOf(chosen) : null} onChange={pick} searchable searchValue={search} onSearchChange={setSearch} filter={({ options }) => options}
+      <Picker label={t.tried.what} choices={choices} options={[...all, ...unknown].map((a) => ({ value: keyOf(a), label: a.name }))} labelOf={() => chosen?.name ?? ''} value={chosen ? keyOf(chosen) : null} onChange={pick}
         placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
-      {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
       <MoneyInput ref={priceField} label={t.tried.price} value={typed} onText={setTyped} onFocus={(e) => e.currentTarget.select()} onKeyDownCapture={onEnter}
         error={pressed && price === undefined && f.notMoney(typed, isAmbiguousAmount(typed) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />
       <Button variant="default" onClick={add}>{t.tried.addIt}</Button>

@@ -40,18 +40,24 @@ export type SearchableItem = CartItem & { marks: string[]; /** The shop's item n
 const identifiersOf = ({ id, source_id, metadata }: Product | Schemas['SKU']) =>
   [id, source_id, ...['barcode', 'ean', 'gtin', 'upc'].map((name) => (metadata as Record<string, unknown>)[name])].filter((mark) => typeof mark === 'string' || typeof mark === 'number').map((mark) => String(mark).toLowerCase())
 
+export const productName = (product: Product): string => product.name || product.source_id || product.id
+
 /** Some shops repeat the product in the name of its variant. */
-const variantOf = (product: string, variant: string) => (variant.startsWith(product) ? variant : `${product}, ${variant}`)
+export function variantName(product: Product, sku: Schemas['SKU']): string {
+  const variant = sku.sku ?? sku.source_id ?? sku.id
+
+  return variant.startsWith(productName(product)) ? variant : `${productName(product)}, ${variant}`
+}
 
 /** Lists products and variants as cart items. Gift cards are sold separately. */
 export function cartItemsOf(products: Product[], collections: Collection[], currency: string): SearchableItem[] {
   const within = (...ids: string[]) => collections.find((c) => c.products?.some((p) => ids.includes(p.id)))?.name
   return products.filter((p) => !p.gift_card).flatMap((p) => {
-    const name = p.name ?? p.source_id ?? p.id
+    const name = productName(p)
     return [
       { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: identifiersOf(p), number: p.source_id ?? p.id },
       ...(p.skus?.data ?? []).map((s) => ({
-        name: variantOf(name, s.sku ?? s.source_id ?? s.id), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: identifiersOf(s), number: s.source_id ?? s.id,
+        name: variantName(p, s), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: identifiersOf(s), number: s.source_id ?? s.id,
         price: s.price === null ? (p.price ?? undefined) : (s.currency ?? currency) === currency ? s.price : undefined,
       })),
     ]
@@ -60,10 +66,14 @@ export function cartItemsOf(products: Product[], collections: Collection[], curr
 
 export const exactly = (found: SearchableItem[], text: string) => found.find((a) => a.marks.includes(text.toLowerCase()))
 
-/** Narrows the server's full-text matches to names and numbers. Duplicate names get their number appended. */
+/**
+ * Narrows the server's full-text matches to names and numbers, exact ones first. Duplicate names get
+ * their number appended.
+ */
 export function named(found: SearchableItem[], text: string): SearchableItem[] {
-  const meant = found.filter((a) => isInName(a.name, text) || a.marks.slice(1).some((mark) => mark.includes(text.toLowerCase())))
-  const once = meant.filter((a) => !repeatsProduct(a, meant))
+  const isExact = (a: SearchableItem) => [a.name.toLowerCase(), ...a.marks].includes(text.toLowerCase())
+  const meant = found.filter((a) => isExact(a) || isInName(a.name, text) || a.marks.slice(1).some((mark) => mark.includes(text.toLowerCase())))
+  const once = meant.filter((a) => !repeatsProduct(a, meant)).sort((a, b) => Number(isExact(b)) - Number(isExact(a)))
   return once.map((a) => (a.number && once.some((b) => b !== a && b.name === a.name) ? { ...a, name: `${a.name} (${a.number})` } : a))
 }
 

@@ -5,7 +5,8 @@ import { useState } from 'react'
 import * as overview from '../api/overview'
 import type { components } from '../api/schema'
 import { useFormat } from '../format'
-import { EmptyState, Failed, PageHead, StatusBadge, Loading } from '../parts'
+import { List } from '../list'
+import { EmptyState, PageHead, StatusBadge } from '../parts'
 import { SavedFilters } from '../saved-filters'
 import { Search } from '../search'
 import { usePermission } from '../session'
@@ -17,7 +18,6 @@ import { cityOf } from './offers/summary'
 import { rulesOf, useConditions, useOffer } from './offers/terms'
 import { NewCode } from './offers/new-code'
 
-const size = 50
 const states = ['running', 'scheduled', 'paused', 'draft', 'ended'] as const
 const kinds = ['DISCOUNT_COUPONS', 'GIFT_VOUCHERS', 'PROMOTION', 'LOYALTY_PROGRAM', 'REFERRAL_PROGRAM'] as const
 
@@ -33,10 +33,13 @@ export function Campaigns() {
   const go = (next: Partial<typeof place>) => void navigate({ search: { ...place, page: 1, ...next } })
   const [more, setMore] = useState(false) // secondary actions are collapsed on phones
   const folded = !state && !q
-  const list = useQuery(overview.campaigns({ limit: size, page, search: q, ...(folded ? { state: 'open' } : state && { state }), ...(kind && { campaign_type: kind }) }))
+  const list = useQuery(overview.campaigns({ limit: overview.pageSize, page, search: q, ...(folded ? { state: 'open' } : state && { state }), ...(kind && { campaign_type: kind }) }))
   const { counts, data: rows, total = 0 } = list.data ?? {}
   const g = t.going
   const ended = folded && !list.data?.has_more ? (counts?.ended ?? 0) : 0
+  const empty = q || state || kind || page > 1
+    ? <EmptyState title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></EmptyState>
+    : <EmptyState title={ended > 0 ? t.noneRuns : t.noCampaigns}><p>{t.noCampaignsWhy}</p></EmptyState>
   return (
     <>
       <PageHead title={t.campaigns} lead={<span role="status">{counts && `${q && g.found(total)}${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
@@ -53,18 +56,10 @@ export function Campaigns() {
         <Chips counts={counts} />
         <NativeSelect className={more || kind ? 'kind' : 'kind hide-s'} aria-label={g.kind} value={kind ?? ''} onChange={(e) => go({ kind: e.currentTarget.value || undefined })} data={[{ value: '', label: g.allKinds }, ...kinds.map((value) => ({ value, label: g.kinds[value] }))]} />
       </div>
-      {list.error ? <Failed error={list.error} again={() => void list.refetch()} /> : rows?.length !== 0 ? <Table rows={rows} /> : q || state || kind || page > 1 ? (
-        <EmptyState title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></EmptyState>
-      ) : <EmptyState title={ended > 0 ? t.noneRuns : t.noCampaigns}><p>{t.noCampaignsWhy}</p></EmptyState>}
-      {total > size && rows && rows.length > 0 && (
-        <footer className="more between">
-          <p>{g.range(f.count((page - 1) * size + 1), f.count((page - 1) * size + rows.length), f.count(total))}</p>
-          <div className="acts">
-            {page > 1 && <Button variant="default" onClick={() => go({ page: page - 1 })}>{g.previous}</Button>}
-            {list.data?.has_more && <Button variant="default" onClick={() => go({ page: page + 1 })}>{t.next}</Button>}
-          </div>
-        </footer>
-      )}
+      <List query={list} items={rows} className="stack going" empty={empty} paging={{ page, size: overview.pageSize, total, go: (next: number) => go({ page: next }) }}
+        head={<tr><th>{t.campaign}</th><th>{t.state}</th><th>{g.how}</th><th>{g.uses}</th><th>{g.budget}</th><th className="num">{g.thisWeek}</th></tr>}>
+        <Rows rows={rows} />
+      </List>
       {ended > 0 && <footer className="more between"><p id="ended">{g.haveEnded(ended)}</p><Button variant="default" aria-describedby="ended" onClick={() => go({ state: 'ended' })}>{g.showThem}</Button></footer>}
     </>
   )
@@ -84,7 +79,7 @@ function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | u
 /** A fixed set of limited-use codes implies a limit, even before the server reports its total. */
 const mayBeLimited = (c: overview.Progress['campaign']) => c.type !== 'AUTO_UPDATE' && Boolean(c.voucher?.redemption?.quantity)
 
-function Table({ rows }: { rows: overview.Progress[] | undefined }) {
+function Rows({ rows }: { rows: overview.Progress[] | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const offer = useOffer()
@@ -95,21 +90,17 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
   const dates = ({ state, campaign: { start_date: start, expiration_date: end } }: overview.Progress) =>
     state === 'scheduled' && start ? g.from(near.date(Date.parse(start))) : end ? (state === 'ended' ? g.on : g.until)(near.end(end)) : g.noEnd
   return (
-    <table className="stack going">
-      <thead><tr><th>{t.campaign}</th><th>{t.state}</th><th>{g.how}</th><th>{g.uses}</th><th>{g.budget}</th><th className="num">{g.thisWeek}</th></tr></thead>
-      <tbody aria-busy={!rows}>
-        {!rows && <Loading columns={6} />}
-        {rows?.map((p) => (
-          <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
-            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [p.campaign.display_name, offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
-            <td className="a2"><StatusBadge state={p.state} word={p.campaign.archived ? t.wizard.archived : undefined} /><span className="sub">{dates(p)}</span></td>
-            <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
-            <td className="taken-of" data-l={g.uses}>{p.uses ? <LimitUsage of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
-            <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <LimitUsage of={p.budget} write={f.wholeMoney} /> : '–'}</td>
-            <td className="num hide-s"><ThisWeek of={p} /></td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <tbody>
+      {rows?.map((p) => (
+        <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
+          <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{[p.campaign.display_name, offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
+          <td className="a2"><StatusBadge state={p.state} word={p.campaign.archived ? t.wizard.archived : undefined} /><span className="sub">{dates(p)}</span></td>
+          <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
+          <td className="taken-of" data-l={g.uses}>{p.uses ? <LimitUsage of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
+          <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <LimitUsage of={p.budget} write={f.wholeMoney} /> : '–'}</td>
+          <td className="num hide-s"><ThisWeek of={p} /></td>
+        </tr>
+      ))}
+    </tbody>
   )
 }

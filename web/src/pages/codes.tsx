@@ -8,14 +8,16 @@ import { useFormat } from '../format'
 import { useBenefitLabel } from '../benefit'
 import { useCodeState } from '../code-state'
 import { LazyBoundary } from '../lazy-boundary'
-import { EmptyState, Failed, PageHead, Loading } from '../parts'
+import { List, useTotalLabel } from '../list'
+import { EmptyState, PageHead } from '../parts'
+import { CampaignPicker } from './offers/campaign-picker'
 import { CodeState } from './support/replaced'
 import { SavedFilters } from '../saved-filters'
 import { Search } from '../search'
 import { usePermission, useSession } from '../session'
 import { useText } from '../text'
 import { ExportAll } from './jobs/export-all'
-import { CampaignPick, CodeName } from './support/parts'
+import { CodeName } from './support/parts'
 import { AddCodes } from './offers/add-codes'
 import { NewCode } from './offers/new-code'
 
@@ -39,9 +41,16 @@ export function Codes() {
   const next = list.data?.next_cursor
   const active = only ? [{ active: { conditions: { $is: [String(only === 'on')] } } }] : []
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
+  const totalLabel = useTotalLabel()
+  const empty = (
+    <EmptyState title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
+      {(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}
+      {!(next || q || campaign || only) && may('codes', 'change') && <p><Link to="/jobs/import" search={{ campaign: '' }}>{t.desk.bringCodes}</Link></p>}
+    </EmptyState>
+  )
   return (
     <>
-      <PageHead title={t.codes} lead={<><span role="status">{list.data && !list.isPlaceholderData && (q || campaign || only ? t.matching(total) : t.total(total))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
+      <PageHead title={t.codes} lead={<><span role="status">{list.data && !list.isPlaceholderData && totalLabel(list.data, Boolean(q || campaign || only))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
         {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
@@ -50,41 +59,25 @@ export function Codes() {
       </PageHead>
       {changing && <LazyBoundary><BulkEdit which={which} onClose={() => setChanging(false)} /></LazyBoundary>}
       <Filters values={[campaign, only]} search={<Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />}>
-        {may('offers') && <CampaignPick label={t.campaign} placeholder={t.allCampaigns} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
+        {may('offers') && <CampaignPicker label={t.campaign} placeholder={t.allCampaigns} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
       </Filters>
       {campaign && may('offers') && <LazyBoundary><Files campaign={campaign} /></LazyBoundary>}
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.vouchers.length === 0 ? (
-        <EmptyState title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
-          {(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}
-          {!(next || q || campaign || only) && may('codes', 'change') && <p><Link to="/jobs/import" search={{ campaign: '' }}>{t.desk.bringCodes}</Link></p>}
-        </EmptyState>
-      ) : (
-        !list.error && (
-          <table className="stack">
-            <thead><tr><th>{t.code}</th><th>{t.state}</th><th className="hide-m">{t.campaign}</th><th>{t.ends}</th><th className="num">{t.used}</th></tr></thead>
-            <tbody aria-busy={!list.data}>
-              {!list.data && <Loading columns={5} />}
-              {list.data?.vouchers.map((v) => (
-                <tr key={v.id}>
-                  <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{gives(v)}</span></td>
-                  <td className="a2"><CodeState v={v} state={state(v)} /></td>
-                  <td className="hide-m">{v.campaign}</td>
-                  <td className="nowrap a3">{v.expiration_date ? f.end(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
-                  <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )
-      )}
-      {(cursor || next) && (
-        <footer className="more">
-          {cursor && <Button variant="default" onClick={() => void navigate({ search: { ...place, cursor: '' } })}>{t.first}</Button>}
-          {next && <Button variant="default" onClick={() => void navigate({ search: { ...place, cursor: next } })}>{t.next}</Button>}
-        </footer>
-      )}
+      <List query={list} items={list.data?.vouchers} paging={{ cursor, go: (next: string) => void navigate({ search: { ...place, cursor: next } }) }}
+        empty={empty}
+        head={<tr><th>{t.code}</th><th>{t.state}</th><th className="hide-m">{t.campaign}</th><th>{t.ends}</th><th className="num">{t.used}</th></tr>}>
+        <tbody>
+          {list.data?.vouchers.map((v) => (
+            <tr key={v.id}>
+              <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{gives(v)}</span></td>
+              <td className="a2"><CodeState v={v} state={state(v)} /></td>
+              <td className="hide-m">{v.campaign}</td>
+              <td className="nowrap a3">{v.expiration_date ? f.end(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
+              <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+            </tr>
+          ))}
+        </tbody>
+      </List>
     </>
   )
 }

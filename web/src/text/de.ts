@@ -5,6 +5,7 @@ import { de as jobs } from './jobs'
 import { de as rules } from './rules'
 import { de as navigation } from './navigation'
 import { de as report } from './report'
+import { de as lists } from './lists'
 import { de as cart } from './cart'
 import { de as tried } from './try'
 import { de as errors } from './errors'
@@ -40,6 +41,7 @@ export const de: Text = {
   ...people,
   navigation,
   report,
+  lists,
   ...jobs,
   ...rules,
   ...running,

@@ -5,6 +5,7 @@ import { en as jobs } from './jobs'
 import { en as rules } from './rules'
 import { en as navigation } from './navigation'
 import { en as report } from './report'
+import { en as lists } from './lists'
 import { en as cart } from './cart'
 import { en as tried } from './try'
 import { en as errors } from './errors'
@@ -39,6 +40,7 @@ export const en = {
   ...people,
   navigation,
   report,
+  lists,
   ...jobs,
   ...rules,
   ...running,

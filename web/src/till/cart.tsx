@@ -1,7 +1,8 @@
 import { useState, type FormEvent } from 'react'
-import { keyOf, ofCollection, other, unitsOf, type CartItem, type Collection } from '../cart/lines'
+import { keyOf, ofCollection, other, unitsOf, type CartItem } from '../cart/lines'
 import { useIsTyping } from '../typing'
 import { costOf, linesOf } from './basket'
+import type { Catalog } from './catalog'
 import type { Draft } from './drafts'
 import { MoneyInput } from './fields'
 import { priceOf, type Selling } from './sale'
@@ -15,7 +16,7 @@ import { useText } from './text'
 const buttonsMax = 11
 
 /** The cart with per-line discounts. Collapsed to one row on phones. */
-export function Cart({ sale, collections, format, onPriced }: { sale: Selling; collections: Collection[]; format: Format; onPriced: () => void }) {
+export function Cart({ sale, catalog, format, onPriced }: { sale: Selling; catalog: Catalog; format: Format; onPriced: () => void }) {
   const { t } = useText()
   const [open, setOpen] = useState(false)
   const [all, setAll] = useState(false)
@@ -24,6 +25,8 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
   const cost = costOf(basket)
   const offs = step.at === 'answer' && step.fresh && step.answer.is === 'worth' ? step.answer.worth.lines : step.at === 'done' ? step.last.lines : step.at === 'ready' && !step.lookup ? step.automatic?.lines : undefined
   const fixed = isClosed(step) || step.at === 'acting' || basket.lines.length === 0
+  const { loaded: collections, total } = catalog.collections
+  const showMore = () => (all ? catalog.loadMoreCollections() : setAll(true))
   const shown = all || collections.length <= buttonsMax ? collections : collections.slice(0, buttonsMax - 1)
   return (
     <section className={open ? 'cart open' : 'cart'} aria-label={t.cart.cart}>
@@ -52,7 +55,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
         <div className="quick" role="group" aria-labelledby="quick">
           <h2 id="quick">{t.noBarcode}</h2>
           {[...shown.map(ofCollection), other(t.cart.other)].map((a) => <button key={keyOf(a)} type="button" disabled={step.at === 'acting'} onClick={() => sale.add(a)}><Sign name="plus" size={18} />{a.name}</button>)}
-          {shown.length < collections.length && <button type="button" onClick={() => setAll(true)}>{t.cart.others(collections.length - shown.length)}</button>}
+          {shown.length < total && <button type="button" onClick={showMore}>{t.cart.others(total - shown.length)}</button>}
         </div>
       )}
     </section>

@@ -1,5 +1,6 @@
-import { api, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
+import { api, omitEmpty, RequestError, unwrap, type ApiError, type Voucher } from '../api/client'
 import { isFreeShipping, type Requirement } from '../cart/labels'
+import { allPages } from '../pagination'
 import type { Customer } from './customer'
 import { decisive, isOfCustomer, isVague, own } from './decisive'
 import { isFinal } from './failure'
@@ -37,8 +38,8 @@ type Known = Held & { voucher: Voucher }
 
 /** Returns the affordable rewards, cheapest first. */
 async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
-  const list = await unwrap(api.GET('/v1/loyalties/members/{memberId}/rewards', { params: { path: { memberId }, query: { affordable_only: true, limit: 100 } } }))
-  return list.data.map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
+  const pages = await allPages((cursor) => unwrap(api.GET('/v1/loyalties/members/{memberId}/rewards', { params: { path: { memberId }, query: omitEmpty({ affordable_only: true, limit: 100, cursor }) } })))
+  return pages.flatMap((page) => page.data).map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
 }
 
 /** Resolves a code regardless of spaces and dashes. Ambiguous input matches nothing. */

@@ -1,12 +1,12 @@
 import { useMediaQuery } from '@mantine/hooks'
 import { useEffect, useRef, useState, type FormEvent, type RefObject } from 'react'
-import { keyOf, named } from '../cart/lines'
+import { keyOf } from '../cart/lines'
 import { unhandled } from '../unhandled'
 import { codesOf, type Place } from './operations'
 import { costOf, isBegun } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
-import { useCatalog } from './catalog'
+import { noMatches, useCatalog } from './catalog'
 import { ScanWarnings } from './scan-warnings'
 import { sumDraft } from './drafts'
 import { focusAfter } from './fields'
@@ -78,10 +78,11 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   const search = (text: string) => {
     clearTimeout(soon.current)
     entered.current = false
-    if (text.length < 2) return sale.setChoices([])
+    if (text.length < 2) return sale.setChoices(noMatches)
     // Enter repeats the search and reports any error.
-    soon.current = setTimeout(() => void catalog.find(text).then((found) => field.current?.value.trim() === text && sale.setChoices(named(found, text)), () => undefined), searchAfter)
+    soon.current = setTimeout(() => void catalog.search(text).then((found) => field.current?.value.trim() === text && sale.setChoices(found), () => undefined), searchAfter)
   }
+  const { items: choices, hasMore } = sale.choices
   const wide = useMediaQuery('(min-width: 900px)')
   const toField = () => field.current?.focus()
   const onPriced = () => matchMedia('(pointer: fine)').matches && toField() // a tablet would open its keyboard
@@ -94,10 +95,10 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
           <button type="submit">{t.show}</button>
           <button type="button" aria-label={t.camera} title={t.camera} onClick={toCamera}><Sign name="camera" size={24} /></button>
         </form>
-        <p className="unseen" role="status">{sale.choices.length > 0 && t.found(t.cart.articles(sale.choices.length))}</p>
-        {sale.choices.length > 0 && (
+        <p className="unseen" role="status">{choices.length > 0 && (hasMore ? t.manyFound : t.found(t.cart.articles(choices.length)))}</p>
+        {choices.length > 0 && (
           <ul className="choices">
-            {sale.choices.slice(0, choicesMax).map((a) => (
+            {choices.slice(0, choicesMax).map((a) => (
               <li key={keyOf(a)}>
                 <button type="button" onClick={() => {
                   clear()
@@ -106,11 +107,11 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
                 }}><span>{a.name}</span>{a.price !== undefined && <b>{format.money(a.price)}</b>}</button>
               </li>
             ))}
-            {sale.choices.length > choicesMax && <li className="small">{t.typeOn(sale.choices.length - choicesMax)}</li>}
+            {(hasMore || choices.length > choicesMax) && <li className="small">{hasMore ? t.manyFound : t.typeOn(choices.length - choicesMax)}</li>}
           </ul>
         )}
         {sale.basket.customer && <SaleCustomer who={sale.basket.customer} forget={isClosed(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
-        <Cart sale={sale} collections={catalog.collections} format={format} onPriced={onPriced} />
+        <Cart sale={sale} catalog={catalog} format={format} onPriced={onPriced} />
       </div>
       <TapGuard className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { RequestError } from '../api/client'
-import { change, exactly, keyOf, named, type CartItem } from '../cart/lines'
+import { change, keyOf, type CartItem } from '../cart/lines'
 import { useTyping } from '../typing'
 import { retryDelay, attempt, forget, refunding, persist, newKey, redeemedAmount, undoing, type Operation, type Place } from './operations'
 import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withoutUnread, withSum, withUnread, type Basket, type Part, type Unread } from './basket'
-import type { Catalog } from './catalog'
+import { noMatches, type Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
 import { useScanWarnings } from './scan-warnings'
 import { useDrafts } from './drafts'
@@ -48,7 +48,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [added, setAdded] = useState<string>() // the latest item
   const [unadded, setUnadded] = useState<CartItem>() // an item scanned after a typed total
   const [pricing, setPricing] = useState<CartItem>()
-  const [choices, setChoices] = useState<CartItem[]>([])
+  const [choices, setChoices] = useState(noMatches)
   const drafts = useDrafts()
   const warnings = useScanWarnings()
   const keys = useTyping() // debounces the total
@@ -192,7 +192,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const add = (article: CartItem, by = 1) => {
     const { price } = article
     if (stepNow.current.at === 'acting') return
-    setChoices([])
+    setChoices(noMatches)
     const ifTyped = (was: CartItem | undefined) => (was && drafts.get(priceOf(was)) ? was : undefined)
     if (keepsSum()) {
       setPricing(ifTyped)
@@ -232,32 +232,32 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const read = async (text: string, scanned: boolean) => {
     const customer = readCustomer(text)
     if (customer) return (await resolveCode(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
-    const found = await catalog.find(text)
-    const article = exactly(found, text)
+    const article = await catalog.identify(text)
     if (article) {
       play(keepsSum() ? 'wait' : 'valid')
       return add(article)
     }
     if (scanned && !text.includes(' ')) return hold(text, scanned)
-    const [code, alike] = [await resolveCode(text), named(found, text)]
+    const [code, alike] = await Promise.all([resolveCode(text), catalog.search(text)])
+    const [best, ...others] = alike.items
     // Only an exact match counts as scanned and skips the PIN.
-    if (code !== undefined || alike.length === 0) return hold(code ?? text, scanned && (code ?? text) === text)
-    if (alike[0] && alike.length === 1 && !scanned) return add(alike[0])
+    if (code !== undefined || !best) return hold(code ?? text, scanned && (code ?? text) === text)
+    if (others.length === 0 && !alike.hasMore && !scanned) return add(best)
     setChoices(alike)
     await show(open(), true)
   }
 
   /** Reports an exact code or item match. Neither lookup counts toward brute-force limits. */
   const knows = async (text: string) => {
-    const [code, found] = await Promise.all([resolveCode(text), catalog.find(text)])
-    return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
+    const [code, found] = await Promise.all([resolveCode(text), catalog.identify(text)])
+    return code?.toUpperCase() === text.toUpperCase() || found !== undefined
   }
 
   const scan = (said: string, scanned = false, settle?: Settle, waited?: Unread) => {
     const text = said.trim()
     const now = stepNow.current
     if (now.at === 'acting' || text === '') return
-    setChoices([])
+    setChoices(noMatches)
     if (now.at === 'answer' && now.answer.is === 'blank' && selling.current !== now.answer.code) setUnsold(now.answer.code)
     if (isOver(now)) setUnsold(undefined)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
@@ -305,7 +305,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setPricing(undefined)
     drafts.forget()
     warnings.forget()
-    setChoices([])
+    setChoices(noMatches)
     setAside([])
     setUnsold(undefined)
     void show(empty)

@@ -8,7 +8,8 @@ import * as approvals from '../../api/approvals'
 import { Select } from '../../dropdowns'
 import { Filters } from '../../filters'
 import { useFormat } from '../../format'
-import { EmptyState, Failed, PageHead, Loading } from '../../parts'
+import { List } from '../../list'
+import { EmptyState, PageHead } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useSubjects } from '../approvals/describe'
@@ -50,29 +51,22 @@ export function Audit() {
           {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
         </Filters>
       </form>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.data.length === 0 ? <EmptyState title={t.auditNone}><p>{t.auditNoneHelp}</p></EmptyState> : (
-        <table className="stack">
-          <thead><tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr></thead>
-          <tbody>
-            {!list.data && !list.error && <Loading columns={3} />}
-            {list.data?.data.map((a) => (
-              <tr key={a.id}>
-                <td className="a1">
-                  {nameOf(a) ? <EventLabel entry={a}>{history(a, nameOf(a))}</EventLabel> : <><EventLabel entry={a} /> {history(a, t.auditUnnamed)}</>}
-                  <Changes entry={a} />
-                </td>
-                <td className="a3">{actorName(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : actorName(a) !== a.by && a.by}</span></td>
-                <td className="a5 nowrap">{f.time(a.created_at)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      <div className="acts end">
-        {search.cursor && <Button variant="default" onClick={() => show({})}>{t.auditNewest}</Button>}
-        {list.data?.has_more && <Button variant="default" onClick={() => show({ cursor: list.data.next_cursor ?? '' })}>{t.auditOlder}</Button>}
-      </div>
+      <List query={list} items={list.data?.data} paging={{ cursor: search.cursor, go: (cursor: string) => show({ cursor }), labels: { first: t.auditNewest, next: t.auditOlder } }}
+        empty={<EmptyState title={t.auditNone}><p>{t.auditNoneHelp}</p></EmptyState>}
+        head={<tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr>}>
+        <tbody>
+          {list.data?.data.map((a) => (
+            <tr key={a.id}>
+              <td className="a1">
+                {nameOf(a) ? <EventLabel entry={a}>{history(a, nameOf(a))}</EventLabel> : <><EventLabel entry={a} /> {history(a, t.auditUnnamed)}</>}
+                <Changes entry={a} />
+              </td>
+              <td className="a3">{actorName(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : actorName(a) !== a.by && a.by}</span></td>
+              <td className="a5 nowrap">{f.time(a.created_at)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </List>
     </>
   )
 }

@@ -8,10 +8,10 @@ import { startOfDay, dayOf } from '../../days'
 import { DayInput, useShownDay } from '../../day-input'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
+import { CursorPager } from '../../list'
 import { EmptyState, Failed, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { NextPage } from '../support/parts'
 import '../offers/offers.css'
 import './admin.css'
 
@@ -41,7 +41,7 @@ function Past() {
       <div className="filters"><DayInput label={t.u.eventsSince} description={t.timesIn(f.zone)} {...field} error={!day && t.closing.noDay} /></div>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {events?.length === 0 ? <EmptyState title={list.data?.has_more ? t.notYetFound : t.nothingFound} /> : <ul className="life">{events?.map((e) => <Row key={e.cursor} event={e} past />)}</ul>}
-      <NextPage cursor={cursor} next={list.data?.has_more ? list.data.next_cursor : undefined} go={(next) => void navigate({ search: { day, cursor: next } })} />
+      <CursorPager cursor={cursor} page={list.data} go={(next) => void navigate({ search: { day, cursor: next } })} />
     </>
   )
 }

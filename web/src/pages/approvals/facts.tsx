@@ -4,8 +4,10 @@ import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import * as cards from '../../api/codes'
+import { useLookup } from '../../api/lookup'
 import * as overview from '../../api/overview'
 import type { Approval } from '../../api/approvals'
+import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
@@ -14,8 +16,8 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { endOf, wallAt, type Wall } from '../../zone'
 import { useLimitLabels } from '../offers/limit-labels'
-import { usePlainRules } from '../offers/plain-rules'
 import { useRelativeTime } from '../live/relative-time'
+import { usePlainRule } from '../offers/plain-rules'
 import { cityOf, useDateTimeLabel } from '../offers/summary'
 import { useOffer } from '../offers/terms'
 import { linesOf } from '../rules/conditions'
@@ -53,7 +55,13 @@ function useValue(r: Approval) {
   const dateTime = useDateTimeLabel()
   const when = (wall: Wall) => `${dateTime(wall)} (${cityOf(f.zone)})`
   const rule = useConditionsText()
-  const plain = usePlainRules()
+  const plain = usePlainRule()
+  const ruleNamed = useLookup(rules.byName)
+  const localized = (name: string) => {
+    const found = ruleNamed(name).data
+
+    return found ? plain(found).shown : name
+  }
   const hasLimits = Boolean(changeOf(r, 'limits'))
   const limits = useLimitLabels(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
@@ -69,7 +77,7 @@ function useValue(r: Approval) {
     if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
     if (field === 'gift') return gives({ gift: value as never })
     if (field === 'limits') return limits(value as Limit[], everywhere)
-    if (field === 'rules') return (value as string[]).map((name) => plain.find((one) => one.name === name)?.shown ?? name).join(', ')
+    if (field === 'rules') return (value as string[]).map(localized).join(', ')
     if (field === 'filter') return filterText(value as Filter, locale)
     if (field === 'conditions') return rule(value as object)
     if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
@@ -182,7 +190,7 @@ function RemainingBudget({ request: r, campaign }: { request: Approval; campaign
   const near = useRelativeTime()
   const { before, after } = changeOf(r, 'budget') ?? {}
   const budget = useUsage(campaign, typeof before === 'number')
-  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+  const found = useQuery(overview.ofCampaign(campaign, 'running'))
   if (!budget) return null
   const free = (of: unknown) => (typeof of === 'number' ? Math.max(0, of - budget.taken) : Infinity)
   const money = (of: unknown) => (typeof of === 'number' ? f.money(free(of), r.currency) : t.rq.noBound)

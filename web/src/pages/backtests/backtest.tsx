@@ -1,18 +1,21 @@
-import { Button, Checkbox, MultiSelect, NativeSelect, Progress } from '@mantine/core'
+import { Button, Checkbox, NativeSelect, Progress } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as backtests from '../../api/backtests'
 import * as campaigns from '../../api/campaigns'
+import { useChoices } from '../../api/choices'
 import type { Campaign } from '../../api/client'
 import * as overview from '../../api/overview'
 import { DayInput } from '../../day-input'
 import { dayOf } from '../../days'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
+import { Picker } from '../../picker'
 import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { dayAfter } from '../../zone'
+import { campaignOption, useCampaignName } from '../offers/campaign-picker'
 import { OrderFileField } from './order-file'
 import { BacktestReport } from './report'
 import '../offers/offers.css'
@@ -81,8 +84,9 @@ function Runner({ campaign, codes }: { campaign: Campaign; codes: number }) {
 function OptionFields({ campaign, options, set }: { campaign: Campaign; options: Options; set: (changed: Partial<Options>) => void }) {
   const { t } = useText()
   const f = useFormat()
-  const running = useQuery(overview.campaigns({ state: 'running' })).data?.data ?? []
-  const others = running.map((entry) => entry.campaign).filter((c) => givesDiscounts(c) && c.id !== campaign.id)
+  const running = useChoices(overview.choices({ state: 'running' }))
+  const nameOf = useCampaignName()
+  const others = running.items.filter((c) => givesDiscounts(c) && c.id !== campaign.id)
   return (
     <div className="backtest-options">
       <DayInput label={t.backtest.from} value={options.from} onDay={(from) => set({ from })} />
@@ -90,7 +94,7 @@ function OptionFields({ campaign, options, set }: { campaign: Campaign; options:
       {campaign.campaign_type !== 'PROMOTION' && (
         <NativeSelect label={t.backtest.uptake} value={options.uptake} data={uptakes.map((n) => ({ value: String(n), label: f.percent(n) }))} onChange={(e) => set({ uptake: Number(e.currentTarget.value) })} />
       )}
-      <MultiSelect label={t.backtest.competitors} searchable maxValues={competitorsMax} value={options.competitors} data={others.map((c) => ({ value: c.id, label: c.name }))} onChange={(competitors) => set({ competitors })} />
+      <Picker multiple label={t.backtest.competitors} maxValues={competitorsMax} value={options.competitors} choices={running} options={others.map(campaignOption)} labelOf={nameOf} onChange={(competitors) => set({ competitors })} />
       <Checkbox label={t.backtest.automatic} checked={options.automatic} onChange={(e) => set({ automatic: e.currentTarget.checked })} />
     </div>
   )

@@ -1,9 +1,11 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { moneyFormat } from '../../formats'
+import { List } from '../../list'
 import { Failed, Section } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
@@ -64,21 +66,23 @@ export function Unanswered({ questions }: { questions: Question[] }) {
 export function SavedAnswers() {
   const { t } = useText()
   const field = (means: string) => t.j.mapping.meanings[means] ?? t.j.q.means[means] ?? means
-  const all = useQuery(imports.savedAnswers)
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(imports.savedAnswers(cursor))
   const forget = useMutation(imports.forget)
-  if (all.error) return <Failed error={all.error} again={() => void all.refetch()} />
-  if (!all.data?.length) return null
+  if (!list.data?.data.length && !cursor && !list.error) return null
   return (
     <Section title={t.j.q.kept} aside={t.j.q.keptHelp}>
       {forget.error && <Failed error={forget.error} />}
-      <ul className="asked">
-        {all.data.map((a) => (
-          <li key={a.id}>
-            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'mapping' ? a.works?.join(', ') : a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'limited', 'zero', 'minus'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : t.j.q.means['none']}</span></div>
-            <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
-          </li>
-        ))}
-      </ul>
+      <List query={list} items={list.data?.data} empty={null} paging={{ cursor, go: setCursor }}>
+        <ul className="asked">
+          {list.data?.data.map((a) => (
+            <li key={a.id}>
+              <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'mapping' ? a.works?.join(', ') : a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'limited', 'zero', 'minus'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : t.j.q.means['none']}</span></div>
+              <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
+            </li>
+          ))}
+        </ul>
+      </List>
     </Section>
   )
 }

@@ -13,7 +13,7 @@ import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { CampaignPick } from '../support/parts'
+import { CampaignPicker } from '../offers/campaign-picker'
 import { SavedAnswers, useReportAmount } from './answers'
 import { Conflicts } from './conflicts'
 import { Mapping } from './mapping'
@@ -98,7 +98,7 @@ export function ImportPage() {
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {reviewProps && <div className="tried" aria-busy={tried.isFetching}><DryRunResult list={list} {...reviewProps} say={updateHints} correcting={correcting} /></div>}
-      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
+      {list === 'codes' && <div className="into"><CampaignPicker label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
       {dropped && hints.map.length > 0 && <p className="dim afterwards">{t.j.mapping.saved}</p>}
       {!dropped && <SavedAnswers />}
       {dropped && hints !== none && <LeaveGuard wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</LeaveGuard>}

@@ -1,8 +1,8 @@
 import { Button, Progress } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import * as campaigns from '../../api/campaigns'
 import * as jobs from '../../api/jobs'
-import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
@@ -51,7 +51,7 @@ export function JobState({ job: j }: { job: Job }) {
 /** Links to the job's campaign if it still exists. */
 function ToCodes({ campaign }: { campaign: string }) {
   const { t } = useText()
-  const id = useQuery(overview.campaigns({ search: campaign })).data?.data.find((p) => p.campaign.name === campaign)?.campaign.id
+  const id = useQuery(campaigns.named(campaign)).data?.id
   return id && <p className="pad"><Link to="/campaigns/$id" params={{ id }} search={{ tab: 'codes', range: '30d', as: 'chart', cursor: '' }}>{t.j.toCodes(campaign)}</Link></p>
 }
 

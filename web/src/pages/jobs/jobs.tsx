@@ -9,11 +9,11 @@ import type { components } from '../../api/schema'
 import { ActionButton } from '../../confirm'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { EmptyState, Failed, PageHead, Section, Loading } from '../../parts'
+import { List } from '../../list'
+import { EmptyState, Failed, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useRecipient } from '../approvals/describe'
-import { NextPage } from '../support/parts'
 import { JobState } from './job'
 import './jobs.css'
 
@@ -36,24 +36,20 @@ export function Jobs() {
       <PageHead title={t.jobs} lead={t.j.lead}>
         {may('codes', 'change') && <Button renderRoot={(props) => <Link to="/jobs/import" search={{ campaign: '' }} {...props} />}>{t.j.moveIn}</Button>}
       </PageHead>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {jobs?.length === 0 ? <EmptyState title={t.j.none}><p>{t.j.noneHelp}</p></EmptyState> : !list.error && (
-        <table className="stack">
-          <thead><tr><th>{t.j.job}</th><th>{t.state}</th><th>{t.when}</th><th className="num">{t.j.doneCount}</th></tr></thead>
-          <tbody aria-busy={!jobs}>
-            {!jobs && <Loading columns={4} />}
-            {jobs?.map((j) => (
-              <tr key={j.id}>
-                <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{t.j.types[j.type] ?? j.type}</Link>{j.file && <span className="sub">{j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
-                <td className="a2"><JobState job={j} /></td>
-                <td className="nowrap a3">{f.time(j.created_at)}</td>
-                <td className="num a4">{f.count(j.result?.done_count)}{j.result?.requested_count != null && <span className="dim"> / {f.count(j.result.requested_count)}</span>}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      <NextPage cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { cursor: next } })} />
+      <List query={list} items={jobs} paging={{ cursor, go: (next: string) => void navigate({ search: { cursor: next } }) }}
+        empty={<EmptyState title={t.j.none}><p>{t.j.noneHelp}</p></EmptyState>}
+        head={<tr><th>{t.j.job}</th><th>{t.state}</th><th>{t.when}</th><th className="num">{t.j.doneCount}</th></tr>}>
+        <tbody>
+          {jobs?.map((j) => (
+            <tr key={j.id}>
+              <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{t.j.types[j.type] ?? j.type}</Link>{j.file && <span className="sub">{j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
+              <td className="a2"><JobState job={j} /></td>
+              <td className="nowrap a3">{f.time(j.created_at)}</td>
+              <td className="num a4">{f.count(j.result?.done_count)}{j.result?.requested_count != null && <span className="dim"> / {f.count(j.result.requested_count)}</span>}</td>
+            </tr>
+          ))}
+        </tbody>
+      </List>
       {may('exports') && <Files />}
     </>
   )
@@ -76,7 +72,8 @@ function Files() {
   const f = useFormat()
   const may = usePermission()
   const [object, setObject] = useState<string>('voucher')
-  const list = useQuery(exports.all)
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(exports.page(cursor))
   const make = useMutation(exports.create({ exported_object: object as ExportType }))
   const size = new Intl.NumberFormat(locale, { style: 'unit', unit: 'kilobyte', maximumFractionDigits: 0 })
   return (
@@ -88,19 +85,19 @@ function Files() {
         </form>
       )}
       {make.error && <Failed error={make.error} />}
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.exports.length === 0 && <p className="dim pad">{t.j.noFiles}</p>}
-      <ul className="life">
-        {list.data?.exports.map((e) => (
-          <li key={e.id}>
-            <div className="grow"><ExportScope file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
-            <div className="acts">
-              {e.result && <Button component="a" variant="default" href={addressOf(e)} download>{t.j.download}</Button>}
-              {may('exports', 'change') && <ActionButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? `${t.j.removeFileSure} ${e.kept_id ? t.j.staysKept : ''}` : undefined} change={exports.remove(e.id)} />}
-            </div>
-          </li>
-        ))}
-      </ul>
+      <List query={list} items={list.data?.exports} empty={<p className="dim pad">{t.j.noFiles}</p>} paging={{ cursor, go: setCursor }}>
+        <ul className="life">
+          {list.data?.exports.map((e) => (
+            <li key={e.id}>
+              <div className="grow"><ExportScope file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
+              <div className="acts">
+                {e.result && <Button component="a" variant="default" href={addressOf(e)} download>{t.j.download}</Button>}
+                {may('exports', 'change') && <ActionButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? `${t.j.removeFileSure} ${e.kept_id ? t.j.staysKept : ''}` : undefined} change={exports.remove(e.id)} />}
+              </div>
+            </li>
+          ))}
+        </ul>
+      </List>
     </Section>
   )
 }

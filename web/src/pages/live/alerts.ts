@@ -3,7 +3,7 @@ import * as offlineRedemptions from '../../api/offline-redemptions'
 import * as campaigns from '../../api/campaigns'
 import * as mails from '../../api/mails'
 import * as servers from '../../api/nodes'
-import { campaigns as progressOf, pollInterval, type Progress } from '../../api/overview'
+import { campaigns as progressOf, ofCampaign, pollInterval, type Progress } from '../../api/overview'
 import * as approvals from '../../api/approvals'
 import * as webhooks from '../../api/webhooks'
 import { useMemberName } from '../../member-name'
@@ -81,7 +81,7 @@ export function useDeadlines(waiting: approvals.Approval[]) {
   const pendingFixOf = usePendingFix()
   const lapses = useLapses()
   const ids = [...new Set(waiting.flatMap((r) => (r.about.type === 'campaign' && r.kind !== 'file' && r.about.id) || []))]
-  const all = useQueries({ queries: ids.map((id) => progressOf({ search: id, state: 'running' })) }).flatMap((found) => found.data?.data ?? [])
+  const all = useQueries({ queries: ids.map((id) => ofCampaign(id, 'running')) }).flatMap((found) => found.data?.data ?? [])
   return (r: approvals.Approval) => {
     const p = all.find((one) => pendingFixOf(one).waits?.id === r.id)
     if (!p?.attention) return undefined
@@ -159,7 +159,7 @@ function usePausedAlerts() {
   const colleague = useMemberName()
   const who = useCampaignEditors()
   const requestsOf = useCampaignApprovals()
-  const paused = useQuery({ ...progressOf({ state: 'paused', limit: 50 }), enabled: usePermission()('offers', 'change') })
+  const paused = useQuery({ ...progressOf({ state: 'paused', order: '-updated_at', limit: 50 }), enabled: usePermission()('offers', 'change') })
   const needs = (paused.data?.data ?? []).flatMap(({ campaign: c, paused_at: at, paused_by: by }): Alert[] => {
     if (!at || !by?.id || paused.dataUpdatedAt - Date.parse(at) > (by.id === member.id ? ownPauseAlertMillis : noticeMillis) || requestsOf(c.id).waiting.some(starts)) return []
     const name = colleague(by.id) || by.name

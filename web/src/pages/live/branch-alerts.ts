@@ -1,4 +1,6 @@
-import type { Progress } from '../../api/overview'
+import { useQuery } from '@tanstack/react-query'
+import * as overview from '../../api/overview'
+import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { useLowBudgets, type LowBudget } from '../branches/low-budget'
 import { useRelativeTime } from './relative-time'
@@ -8,10 +10,14 @@ import { useCampaignEditors, type Alert } from './alerts'
 const listedMax = 3
 
 /** Alerts for location limits: one for exhausted locations and one for nearly exhausted ones. */
-export function useBranchAlerts(running: Progress[]) {
-  const g = useText().t.going
+export function useBranchAlerts() {
+  const { t } = useText()
+  const f = useFormat()
+  const g = t.going
   const near = useRelativeTime()
   const editors = useCampaignEditors()
+  const limited = useQuery(overview.campaigns({ state: 'running', limit_scope: 'per_branch', order: '-this_week', limit: overview.pageSize }))
+  const running = limited.data?.data ?? []
   const { all, loading, failed } = useLowBudgets(running.map((p) => p.campaign))
   const figures = ({ name, taken, left, limit: l }: LowBudget) => [`${name}: ${taken}`, left, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
   const way = (id: string) => ({ who: editors, label: g.see, to: `/campaigns/${id}`, search: { tab: 'branches' } })
@@ -28,5 +34,10 @@ export function useBranchAlerts(running: Progress[]) {
   const unexplained = all.flatMap(({ campaign: c, unplaced, emptiest }): Alert[] => (unplaced > 0 && emptiest ? [{
     key: `branches refused ${c.id}`, when: g.now, urgent: true, refuses: true, what: g.placeRefused(unplaced, c.name), why: `${g.emptiest(emptiest.name)} ${emptiest.taken}`, ...way(c.id),
   }] : []))
-  return { needs: [...needs, ...unexplained], loading, failed }
+  return {
+    needs: [...needs, ...unexplained],
+    notice: limited.data?.has_more && t.lists.storeBudgets(f.count(running.length), f.count(limited.data.total)),
+    loading: loading || limited.isPending,
+    failed: limited.error ? limited : failed,
+  }
 }

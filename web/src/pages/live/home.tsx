@@ -18,26 +18,25 @@ import { Weeks } from './week'
 
 /** The number of active campaigns listed. */
 const shown = 8
-/** The number fetched to find the busiest. */
-const asked = 50
 
 const weight = (n: Alert) => (n.refuses ? 2 : n.urgent ? 1 : 0)
 
 export function Home() {
   const { t } = useText()
   const may = usePermission()
-  const list = useQuery(overview.campaigns({ state: 'running', limit: asked }))
+  const list = useQuery(overview.campaigns({ state: 'running', limit: shown }))
+  const top = useQuery(overview.campaigns({ state: 'running', limit: shown, order: '-this_week' }))
   const week = useQuery(overview.week)
   const sample = useQuery(demo.status)
   const ofCampaign = useCampaignAlert()
   const others = useOtherAlerts()
   const rows = list.data?.data ?? []
-  const places = useBranchAlerts(rows)
-  const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
+  const places = useBranchAlerts()
+  const campaigns = rows.flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
   const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...places.needs, ...campaigns].sort((a, b) => weight(b) - weight(a))
-  const failed = [list, week, sample, others.failed, places.failed].find((q) => q?.error)
-  if (!failed && (list.isPending || week.isPending || sample.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
+  const failed = [list, top, week, sample, others.failed, places.failed].find((q) => q?.error)
+  if (!failed && (list.isPending || top.isPending || week.isPending || sample.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
   const isIdle = isNew && week.data?.recent_days.every((day) => day.redeemed_count === 0)
   const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody
@@ -52,11 +51,12 @@ export function Home() {
           {more > 0 && <li><Link to="/campaigns" search={{ q: '', page: 1, state: 'running' }}>{t.going.moreNeed(more)}</Link></li>}
         </ul>
       )}
+      {places.notice && <p className="dim small">{places.notice}</p>}
       {isNew && <GettingStarted />}
       {week.data && week.data.recent_days.length > 0 && !isIdle && <RecentDays overview={week.data} />}
       {!isIdle && (
         <div className="cols halves">
-          {list.data && <Running all={rows} count={list.data.counts.running} />}
+          {top.data && <Running rows={top.data.data} count={top.data.counts.running} />}
           {week.data && <Weeks week={week.data} />}
         </div>
       )}
@@ -76,10 +76,9 @@ function Alerts({ need: n, first }: { need: Alert; first: boolean }) {
   )
 }
 
-/** Campaigns that need attention come first, then the busiest. */
-function Running({ all, count }: { all: overview.Progress[]; count: number }) {
+/** The campaigns with the most redemptions this week. */
+function Running({ rows, count }: { rows: overview.Progress[]; count: number }) {
   const { t } = useText()
-  const rows = [...all.filter((p) => p.attention), ...all.filter((p) => !p.attention).sort((a, b) => b.this_week - a.this_week)].slice(0, shown)
   const title = useCampaignTitle()
   const going = useProgressSummary()
   return (

@@ -7,7 +7,10 @@ import * as campaigns from '../../api/campaigns'
 import * as overview from '../../api/overview'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
+import { List } from '../../list'
+import { useListSearch } from '../../list-page'
 import { EmptyState, Failed, PageHead, stateOf } from '../../parts'
+import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { byReason, useReason } from '../offers/decline-reason'
@@ -151,23 +154,24 @@ export function LivePicker() {
   const { t } = useText()
   const offer = useOffer()
   const title = useCampaignTitle()
-  const list = useQuery(campaigns.running)
   const f = useFormat()
-  const scheduled = useQuery(overview.campaigns({ state: 'scheduled', limit: 100 }))
-  const active = list.data?.campaigns ?? []
-  const sales = [...active, ...(scheduled.data?.data ?? []).map((p) => p.campaign).filter((c) => !active.some(({ id }) => id === c.id))]
-  const failed = [list, scheduled].find((q) => q.error)
+
+  const { search, page, setSearch, setPage } = useListSearch()
+  const list = useQuery(overview.campaigns({ state: 'active', search, page, limit: overview.pageSize }))
+  const empty = search ? <EmptyState title={t.nothingFound} /> : <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState>
+
   return (
     <>
       <PageHead title={t.liveWhich} lead={t.liveWhichWhy} />
-      {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
-      {list.data && scheduled.data && sales.length === 0 && <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState>}
-      {sales.map((c) => (
-        <p key={c.id} className="which">
-          <Button component={Link} to={`/live/${c.id}`} variant="default">{title(c)}</Button>{' '}
-          <span className="dim">{[title(c) !== c.name && c.name, offer(c), stateOf(c) === 'scheduled' && t.saleStarts(f.time(c.start_date))].filter(Boolean).join(' · ')}</span>
-        </p>
-      ))}
+      <Search value={search} label={t.searchCampaigns} onSearch={setSearch} />
+      <List query={list} items={list.data?.data} empty={empty} paging={{ page, size: overview.pageSize, total: list.data?.total, go: setPage }}>
+        {list.data?.data.map(({ campaign: c, state }) => (
+          <p key={c.id} className="which">
+            <Button component={Link} to={`/live/${c.id}`} variant="default">{title(c)}</Button>{' '}
+            <span className="dim">{[title(c) !== c.name && c.name, offer(c), state === 'scheduled' && t.saleStarts(f.time(c.start_date))].filter(Boolean).join(' · ')}</span>
+          </p>
+        ))}
+      </List>
     </>
   )
 }

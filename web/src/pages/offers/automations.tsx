@@ -12,7 +12,7 @@ import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { SettingsSection, Toggle } from '../../settings-section'
 import { useText } from '../../text'
-import { CampaignPick } from '../support/parts'
+import { CampaignPicker } from './campaign-picker'
 import { Choice } from './fields'
 import './offers.css'
 
@@ -105,7 +105,7 @@ function Edit({ all }: { all: All }) {
     return (
       <Toggle key={kind.name} label={t.auto.kinds[kind.name]} checked={automation.on} onChange={(on) => change({ on })}>
         {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), serverMessage(now.error))}</Note>}
-        {'gives' in kind && <CampaignPick label={t.auto.campaign} value={automation.campaign} onPick={(campaign) => change({ campaign })} required />}
+        {'gives' in kind && <CampaignPicker label={t.auto.campaign} value={automation.campaign} onPick={(campaign) => change({ campaign })} required />}
         {'days' in kind && number(t.auto.days[kind.days], automation.days, (days) => change({ days }))}
         <Choice label={t.auto.channel} value={automation.channel} onChange={(channel) => change({ channel })}
           options={[{ value: 'mail', label: t.auto.channels.mail }, { value: 'event', label: t.auto.channels.event }]} />

@@ -1,20 +1,19 @@
 import { Button } from '@mantine/core'
-import { useQueries } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
-import { matching } from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
+import * as overview from '../../api/overview'
 import { startOfDay } from '../../days'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
+import { List } from '../../list'
+import { useListSearch } from '../../list-page'
 import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge } from '../../parts'
+import { Search } from '../../search'
 import { useText } from '../../text'
 import { monthAfter, useMonth } from './month'
 import { cityOf } from './summary'
 import './offers.css'
-
-/** Builds a JSON filter on start and expiration dates. */
-const filtersOf = (start: object, end: object) => JSON.stringify({ start_date: { conditions: start }, expiration_date: { conditions: end } })
-const none = { $is_unknown: true }
 
 /** A month's campaigns, in the project's time zone. */
 export function Calendar() {
@@ -23,22 +22,25 @@ export function Calendar() {
   const { month, name } = useMonth(useSearch({ from: '/in/campaigns/calendar' }).month)
   const begin = startOfDay(`${month}-01`, f.zone) ?? ''
   const end = startOfDay(`${monthAfter(month, 1)}-01`, f.zone) ?? ''
-  // One query for each combination of present and absent dates.
-  const found = useQueries({
-    queries: [filtersOf({ $before: end }, { $after: begin }), filtersOf({ $before: end }, none), filtersOf(none, { $after: begin }), filtersOf(none, none)].map((filters, i) => matching(filters, i === 3 ? 1 : undefined)),
-  })
-  const error = found.find((q) => q.error)
-  const dated = found.slice(0, 3).flatMap((q) => q.data?.campaigns ?? []).sort((a, b) => (a.start_date ?? '').localeCompare(b.start_date ?? ''))
-  const left = found.slice(0, 3).reduce((sum, q) => sum + (q.data?.total ?? 0), 0) - dated.length
-  const always = found[3]?.data?.total ?? 0
-  const to = (by: number, label: string) => <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: monthAfter(month, by) }} {...props} />}>{label}</Button>
+
+  const { search, page, setSearch, setPage } = useListSearch()
+  const list = useQuery(overview.campaigns({ dated: true, valid_after: begin, valid_before: end, order: 'start_date', search, page, limit: overview.pageSize }))
+  const undated = useQuery(overview.campaigns({ dated: false, search, limit: 1 }))
+  const always = undated.data?.total ?? 0
+
+  const empty = search ? <EmptyState title={t.nothingFound} /> : <EmptyState title={t.o.monthEmpty}><p>{t.o.monthEmptyHelp}</p></EmptyState>
+  const to = (by: number, label: string) => <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: monthAfter(month, by), q: search || undefined }} {...props} />}>{label}</Button>
   return (
     <>
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={name} lead={t.timesIn(cityOf(f.zone))}>{to(-1, t.o.monthBefore)}{to(1, t.o.monthAfter)}</PageHead>
-      {error && <Failed error={error.error} again={() => found.forEach((q) => void q.refetch())} />}
-      {found.every((q) => q.data) && dated.length === 0 && <EmptyState title={t.o.monthEmpty}><p>{t.o.monthEmptyHelp}</p></EmptyState>}
-      {dated.length > 0 && <Section title={t.campaigns} aside={left > 0 && t.o.monthMore(left)}><ul className="months">{dated.map((c) => <Row key={c.id} campaign={c} from={Date.parse(begin)} to={Date.parse(end)} />)}</ul></Section>}
-      {always > 0 && <p className="dim pad">{t.o.monthAlways(always)} <Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link></p>}
+      <Search value={search} label={t.searchCampaigns} onSearch={setSearch} />
+      <Section title={t.campaigns}>
+        <List query={list} items={list.data?.data} empty={empty} paging={{ page, size: overview.pageSize, total: list.data?.total, go: setPage }}>
+          <ul className="months">{list.data?.data.map(({ campaign: c }) => <Row key={c.id} campaign={c} from={Date.parse(begin)} to={Date.parse(end)} />)}</ul>
+        </List>
+      </Section>
+      {undated.error && !list.error && <Failed error={undated.error} again={() => void undated.refetch()} />}
+      {always > 0 && <p className="dim pad">{t.o.monthAlways(always)} <Link to="/campaigns" search={{ q: search, page: 1 }}>{t.campaigns}</Link></p>}
     </>
   )
 }

@@ -4,6 +4,7 @@ import { IconChevronDown } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import { useActorLabel } from '../support/names'
+import { CampaignTargets } from './campaign-targets'
 import { useToggleCampaign } from './toggle'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign as Shown } from '../../api/client'
@@ -128,7 +129,7 @@ function TabRow({ label, tabs, at, open }: { label: string; tabs: [string, strin
 }
 
 function useProgress(campaign: string, how?: { staleTime: number }) {
-  const found = useQuery({ ...overview.campaigns({ search: campaign, state: 'running' }), ...how })
+  const found = useQuery({ ...overview.ofCampaign(campaign, 'running'), ...how })
   return { found, progress: found.data?.data.find((one) => one.campaign.id === campaign) }
 }
 
@@ -141,7 +142,7 @@ function Lead({ c }: { c: Shown }) {
   const places = useLocationsLabel(c)
   const isAhead = c.creation_status === 'DRAFT' || Date.parse(c.start_date ?? '') > Date.now()
   const dates = useDates()(isAhead ? c.start_date : undefined, c.expiration_date)
-  if (conditions.pending) return '…'
+  if (conditions.isPending(rulesOf(c))) return '…'
   const channel = c.campaign_type === 'PROMOTION' && (c.in_store ? t.wizard.alsoInStores : !places && t.wizard.onlineOnly)
   const terms = [offer(c), conditions.of(rulesOf(c)), channel, c.exclusive && t.o.s.alone, places, isAhead && c.vouchers_count > 1 && t.plan.codes(c.vouchers_count), dates && t.o.s.inZone(dates, cityOf(f.zone))].filter(Boolean).join(', ')
   return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
@@ -151,7 +152,7 @@ function Paused({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
   const doneBy = useActorLabel()
-  const found = useQuery(overview.campaigns({ search: campaign, state: 'paused' }))
+  const found = useQuery(overview.ofCampaign(campaign, 'paused'))
   const p = found.data?.data.find((one) => one.campaign.id === campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!p?.paused_at) return null
@@ -204,6 +205,7 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
           <ProgramTerms campaign={c} />
           {limits.filter(isMoneyLimit).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
           <Terms c={c} uses={limits.filter((l) => !isMoneyLimit(l))} codes={s?.vouchers.total} />
+          <CampaignTargets key={c.id} campaign={c} />
           <InBranches campaign={c} sought={toBranches} />
           {may('audit', 'own') && <LastChanges campaign={c.id} />}
         </div>

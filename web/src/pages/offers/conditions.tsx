@@ -1,11 +1,13 @@
 import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { usePlainRules } from './plain-rules'
+import { useChoices } from '../../api/choices'
+import { useLookup } from '../../api/lookup'
+import { Picker } from '../../picker'
+import { minimumPrefixes, usePlainRule } from './plain-rules'
 import { useConditions } from './terms'
 import { quiet } from '../../api/mutation'
 import * as rules from '../../api/rules'
-import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
@@ -18,13 +20,14 @@ import type { StepProps } from './problems'
 export function useCommonRules() {
   const { t } = useText()
   const f = useFormat()
-  const known = useQuery(rules.all)
-  const plain = usePlainRules()
-  const make = useMutation(quiet(rules.create))
+  const plain = usePlainRule()
+  const make = useMutation(quiet(rules.findOrCreate))
   const withRule = async (form: Form, name: string, field: string, conditions: Record<string, unknown[]>, amounts?: object[]) => {
     const says = (r: { rules: object }) => JSON.stringify(Object.values(r.rules).filter((one) => typeof one === 'object').map((one) => [one.name, one.conditions, one.amounts]))
     const wanted = { name, rules: { 1: { name: field, conditions, amounts } } }
-    const rule = known.data?.data.find((r) => r.name === name && says(r) === says(wanted)) ?? (await make.mutateAsync(wanted).catch(() => undefined))
+    const isEquivalent = (r: rules.Rule) => [r.name, plain(r).shown].includes(name) && says(r) === says(wanted)
+    const namePrefixes = field === 'order.amount' ? [name, ...minimumPrefixes] : [name]
+    const rule = await make.mutateAsync({ body: wanted, namePrefixes, isEquivalent }).catch(() => undefined)
     return rule && [...new Set([...form.rules, rule.id])]
   }
   return {
@@ -42,8 +45,7 @@ export function useCommonRules() {
         const ids = await withRule(form, name, 'order.amount', { $more_than_or_equal: [least] }, amounts)
         return ids && { ...form, rules: ids, least: '', minimums: [] }
       }
-      const same = plain.find((r) => r.least === least && r.shown === t.o.ruleFrom(f.money(least)))
-      const ids = same ? [...new Set([...form.rules, same.id])] : await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
+      const ids = await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
       return ids && { ...form, rules: ids, least: '' }
     },
   }
@@ -58,11 +60,17 @@ export function MinimumOrder({ value, error, description, onChange }: { value: s
 /** Selects validation rules. The minimum field shows an existing rule's amount; editing it replaces that rule. */
 export function Conditions({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const known = useQuery(rules.all)
+  const choices = useChoices(rules.choices)
+  const lookUp = useLookup(rules.byId)
   const f = useFormat()
   const common = useCommonRules()
-  const plain = usePlainRules()
-  const leastOfRule = (id: string) => plain.find((r) => r.id === id)?.least ?? 0
+  const plain = usePlainRule()
+  const plainOf = (id: string) => {
+    const rule = lookUp(id).data
+
+    return rule ? plain(rule) : undefined
+  }
+  const leastOfRule = (id: string) => plainOf(id)?.least ?? 0
   const others = form.rules.filter((id) => !leastOfRule(id))
   const ruled = Math.max(0, ...form.rules.map(leastOfRule))
   const least = form.least || (ruled ? f.field(ruled) : '')
@@ -77,11 +85,12 @@ export function Conditions({ form, wrong, set }: StepProps) {
     setPressed(ids.find((id) => !form.rules.includes(id)) ?? pressed)
     set({ rules: ids })
   }
-  const names = new Map([...form.rules.map((id) => [id, known.isPending ? '…' : t.going.furtherRules(1)] as const), ...plain.map((r) => [r.id, r.shown] as const)])
-  const error = common.error ?? known.error
+  const options = choices.items.map((rule) => ({ value: rule.id, label: plain(rule).shown }))
+  const labelOf = (id: string) => plainOf(id)?.shown ?? (lookUp(id).isPending ? '…' : t.going.furtherRules(1))
+  const error = common.error ?? form.rules.map((id) => lookUp(id).error).find(Boolean)
   return (
     <>
-      <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={choose} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
+      <Picker multiple label={t.o.conditions} choices={choices} options={options} labelOf={labelOf} value={form.rules} error={wrong.rules} onChange={choose} />
       <MinimumOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
       <CurrencyAmounts label={t.wizard.addMinimum} help={t.wizard.minimumsHelp(f.currency)} rows={form.minimums} error={wrong.minimums} onChange={(minimums) => set({ minimums, least, rules: others })} />
       <Button variant="default" onClick={() => void common.firstOrder(form).then(takeFirst)}>{t.o.firstOrder}</Button>

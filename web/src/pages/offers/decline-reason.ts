@@ -35,7 +35,7 @@ export function useReason() {
   return (c: Campaign, { key, cause = '' }: DeclineCause): { title: string; because: string } => {
     const products = names(termsOf(c).discount?.applicable_to ?? [])
     const ids = rulesOf(c)
-    const [forProducts, byRules] = [products && b.goods(products), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
+    const [forProducts, byRules] = [products && b.goods(products), ids.length > 0 && !conditions.isPending(ids) && b.rules(conditions.of(ids))]
     const times = c.voucher?.redemption?.quantity
     const person = cause === 'per_customer_per_campaign' && c.limits?.find((l) => l.scope === cause && !l.period && l.redemptions)?.redemptions
     const own: Record<string, (string | false | 0 | null | undefined)[]> = {

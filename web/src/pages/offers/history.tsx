@@ -1,10 +1,10 @@
-import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
 import * as audit from '../../api/audit'
 import { useFormat } from '../../format'
+import { List } from '../../list'
 import { useListPage } from '../../list-page'
-import { EmptyState, Failed, Section, Loading } from '../../parts'
+import { EmptyState, Failed, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { Changes, EventLabel, isEmptyChange, useActorName } from '../access/changes'
@@ -18,28 +18,18 @@ export function History({ campaign }: { campaign: string }) {
   const actorName = useActorName()
   const [cursor, setCursor] = useListPage('cursor')
   const list = useQuery({ ...audit.page({ resource: campaign, cursor }), placeholderData: keepPreviousData })
-  const next = list.data?.next_cursor
-  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   return (
     <>
       {!may('audit') && <p className="dim pad">{t.auditOwn}</p>}
-      {list.data?.data.length === 0 ? <EmptyState title={t.auditNone} /> : (
-        <table className="stack">
-          <thead><tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr></thead>
-          <tbody aria-busy={!list.data}>
-            {!list.data && <Loading columns={3} />}
-            {list.data?.data.filter((a) => !isEmptyChange(a)).map((a) => (
-              <tr key={a.id}><td className="a5"><EventLabel entry={a} /><Changes entry={a} /></td><td className="a1">{actorName(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      {(cursor || next) && (
-        <footer className="more">
-          {cursor && <Button variant="default" onClick={() => setCursor('')}>{t.auditNewest}</Button>}
-          {list.data?.has_more && next && <Button variant="default" onClick={() => setCursor(next)}>{t.auditOlder}</Button>}
-        </footer>
-      )}
+      <List query={list} items={list.data?.data} paging={{ cursor, go: setCursor, labels: { first: t.auditNewest, next: t.auditOlder } }}
+        empty={<EmptyState title={t.auditNone} />}
+        head={<tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr>}>
+        <tbody>
+          {list.data?.data.filter((a) => !isEmptyChange(a)).map((a) => (
+            <tr key={a.id}><td className="a5"><EventLabel entry={a} /><Changes entry={a} /></td><td className="a1">{actorName(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+          ))}
+        </tbody>
+      </List>
     </>
   )
 }

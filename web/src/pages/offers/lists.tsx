@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useLocation, useNavigate, useSearch } from '@tanstack/react-router'
-import { lazy, useState, type ReactNode } from 'react'
+import { lazy, useState, type ComponentProps, type ReactNode } from 'react'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as customers from '../../api/customers'
@@ -12,7 +12,8 @@ import * as refusals from '../../api/refusals'
 import { useCodeState } from '../../code-state'
 import { useFormat } from '../../format'
 import { LazyBoundary } from '../../lazy-boundary'
-import { EmptyState, Failed, Section, StatusBadge, Loading } from '../../parts'
+import { List } from '../../list'
+import { EmptyState, Failed, Section, StatusBadge } from '../../parts'
 import { currencyOf, redeemedAmount, useOutcomeLabel } from '../../redemption'
 import { Search } from '../../search'
 import { usePermission, useSession } from '../../session'
@@ -38,26 +39,19 @@ function usePage(campaign: string) {
   return { limit: 50, campaign, cursor }
 }
 
-type Found = { error: unknown; refetch: () => unknown; data?: { next_cursor?: string; has_more?: boolean } | undefined }
+type ListProps = ComponentProps<typeof List>
+type TabProps = { found: ListProps['query']; rows: ReactNode[] | undefined; head: NonNullable<ListProps['head']>; empty: string; why?: string }
 
-function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode[] | undefined; head: ReactNode; empty: string; why?: string }) {
-  const { t } = useText()
+/** A list whose cursor is in the campaign page's URL. */
+function TabList({ found, rows, head, empty, why }: TabProps) {
   const place = useSearch({ from: '/in/campaigns/$id' })
-  const { cursor } = place
   const navigate = useNavigate({ from: '/campaigns/$id' })
   const go = (next: string) => void navigate({ search: { ...place, cursor: next }, state: true })
-  const next = found.data?.next_cursor
-  if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
+
   return (
-    <>
-      {rows?.length === 0 ? <EmptyState title={empty}>{why && <p role="status">{why}</p>}</EmptyState> : <table className="stack"><thead>{head}</thead><tbody aria-busy={!rows}>{rows ?? <Loading columns={4} />}</tbody></table>}
-      {(cursor || next) && (
-        <footer className="more">
-          {cursor && <Button variant="default" onClick={() => go('')}>{t.first}</Button>}
-          {next && <Button variant="default" onClick={() => go(next)}>{t.next}</Button>}
-        </footer>
-      )}
-    </>
+    <List query={found} items={rows} head={head} empty={<EmptyState title={empty}>{why && <p role="status">{why}</p>}</EmptyState>} paging={{ cursor: place.cursor, go }}>
+      <tbody>{rows}</tbody>
+    </List>
   )
 }
 
@@ -97,7 +91,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
         </div>
       </div>
       {many && <LazyBoundary><BulkEdit which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></LazyBoundary>}
-      <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
+      <TabList found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code).replace(/^…/, '•••• ')}</Link></td>
         <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StatusBadge state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
@@ -122,7 +116,7 @@ export function Redemptions({ campaign }: { campaign: string }) {
   const outcomeLabel = useOutcomeLabel()
   const found = useQuery({ ...redemptions.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
-    <List found={found} empty={t.noRedemptions} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>} rows={found.data?.redemptions.map((r) => (
+    <TabList found={found} empty={t.noRedemptions} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>} rows={found.data?.redemptions.map((r) => (
       <tr key={r.id}>
         <td className="nowrap a3">{f.time(r.date)}</td>
         <td className="a1 mono">{r.voucher ? <Link to="/codes/$id" params={{ id: r.voucher.id }}>{r.voucher.code}</Link> : r.promotion_tier?.name}</td>
@@ -139,7 +133,7 @@ export function Assignments({ campaign }: { campaign: string }) {
   const inFiles = Boolean(useQuery(exports.reservations(campaign)).data?.files.length)
   const found = useQuery({ ...publications.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
-    <List found={found} empty={t.o.nothingHandedOut} why={inFiles ? t.rq.seeFiles : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th></tr>} rows={found.data?.publications.map((p) => (
+    <TabList found={found} empty={t.o.nothingHandedOut} why={inFiles ? t.rq.seeFiles : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th></tr>} rows={found.data?.publications.map((p) => (
       <tr key={p.id}>
         <td className="nowrap a3">{f.time(p.created_at)}</td>
         <td className="a1 mono">{p.voucher ? <Link to="/codes/$id" params={{ id: p.voucher.id }}>{p.voucher.code}</Link> : t.o.codesText(p.vouchers_id.length)}</td>
@@ -162,7 +156,7 @@ export function Declines({ campaign }: { campaign: Campaign }) {
     <>
       <DeclineReasons campaign={campaign} />
       <Section title={t.o.latestRefusals} aside={t.o.latestAside}>
-        <List found={found} empty={earlier ? t.o.noneLately : t.nothingRefused} why={earlier ? t.o.noneLatelyWhy : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th></tr>} rows={found.data?.data.map((r, i) => (
+        <TabList found={found} empty={earlier ? t.o.noneLately : t.nothingRefused} why={earlier ? t.o.noneLatelyWhy : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th></tr>} rows={found.data?.data.map((r, i) => (
           <tr key={`${r.request_id ?? ''} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1 mono">{r.voucher_id ? <Link to="/codes/$id" params={{ id: r.voucher_id }}>…{r.code_last_four}</Link> : `…${r.code_last_four ?? ''}`}</td>

@@ -41,7 +41,7 @@ function useParts() {
     const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && s.off(worth, products) : offer({ voucher: { discount } } as Campaign)
     const others = discount?.amounts?.map((a) => f.money(a.amount_off ?? a.fixed_amount, a.currency)).join(' / ')
     return {
-      pending: conditions.pending && (isSome || form.who === 'some'),
+      pending: (form.targets.length > 0 && products === '…') || (form.who === 'some' && conditions.isPending(form.rules)),
       worth,
       benefit: benefit && joined(others ? `${benefit} (${others})` : benefit, ...offerLimits(form).map((l) => limits([l], false))),
       channel: form.kind === 'promotion' && (form.inStore ? t.wizard.alsoInStores : t.wizard.onlineOnly),

@@ -7,7 +7,7 @@ import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { CampaignPick } from '../support/parts'
+import { CampaignPicker } from './campaign-picker'
 import { blank, isPlain, type Form } from './form'
 
 const names = ['welcome', 'season', 'sorry', 'cart', 'cards'] as const
@@ -46,7 +46,7 @@ export function Templates({ name, take, copy }: { name: string; take: (form: For
           <Button key={one} variant="default" onClick={() => begin(one)}>{t.o.templates[one]}</Button>
         ))}
       </div>
-      <CampaignPick value="" label={t.o.templates.former} onPick={(id) => id && former.mutate(id)} />
+      <CampaignPicker value="" label={t.o.templates.former} onPick={(id) => id && former.mutate(id)} />
       {former.data && !isPlain(former.data) && <Note>{t.o.templates.notThis(former.data.name)}</Note>}
       {former.error && <Failed error={former.error} />}
     </fieldset>

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { useLookup } from '../../api/lookup'
 import { isFirst, isMinimumOrder } from './plain-rules'
 import { useLimitLabels } from './limit-labels'
 import { readBuyGet } from './offer-types'
@@ -7,13 +8,14 @@ import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
+import { name as targetName } from '../../api/targets'
 import { useFormat } from '../../format'
 import { perOf } from '../../cart/labels'
 import { useBenefitLabel } from '../../benefit'
 import { useText } from '../../text'
 import { useRelativeTime } from '../live/relative-time'
 import { linesOf } from '../rules/conditions'
-import { useProductLookup, useProductsPending, useLineSentence } from '../rules/sentence'
+import { useLineSentence } from '../rules/sentence'
 
 type Discount = components['schemas']['Discount']
 type Assignment = components['schemas']['RuleAssignment']
@@ -31,10 +33,15 @@ export const rulesOf = (c: Campaign) =>
 /** Names products and collections, or counts them. */
 export function useProductNames(type: Intl.ListFormatType = 'conjunction') {
   const { t, locale } = useText()
-  const products = useProductLookup()
+  const lookUp = useLookup(targetName)
   return (targets: { id?: string | undefined; source_id?: string | undefined }[]) => {
-    const names = targets.map((one) => products.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
-    return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale, { type }).format(names) : t.o.s.some(targets.length)
+    if (targets.length > namedMax) return t.o.s.some(targets.length)
+
+    const found = targets.map((one) => lookUp(one.id ?? one.source_id ?? ''))
+    if (found.some((name) => name.isPending)) return '…'
+
+    const names = targets.flatMap((one, i) => found[i]?.data ?? one.source_id ?? [])
+    return names.length === targets.length ? new Intl.ListFormat(locale, { type }).format(names) : t.o.s.some(targets.length)
   }
 }
 
@@ -92,19 +99,22 @@ export function useConditions() {
   const { t } = useText()
   const f = useFormat()
   const sentence = useLineSentence()
-  const all = useQuery(rules.all)
-  const productsPending = useProductsPending()
+  const lookUp = useLookup(rules.byId)
+  const stored = (ids: string[]) => [...new Set(ids)].flatMap((id) => lookUp(id).data ?? [])
+  const isPending = (ids: string[]) => ids.map(lookUp).some((rule) => rule.isPending)
   const g = t.going
-  const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
+  const known = (ids: string[]) => stored(ids).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
   const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isMinimumOrder).map((l) => f.amount(l.values[0] ?? '') ?? 0))
   return {
     /** While pending, a description would be incomplete. */
-    pending: all.isPending || productsPending,
+    isPending,
     least: leastOf,
     firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
     /** Describes a rule at a past time, unless it has changed since. */
-    asOf: (id: string | undefined, at: string) => (all.data?.data ?? []).filter((r) => r.id === id && Date.parse(r.updated_at ?? r.created_at) <= Date.parse(at)).map((r) => sentence(linesOf(r.rules, f.typed) ?? []) || r.name).join(''),
+    asOf: (id: string | undefined, at: string) => stored(id ? [id] : []).filter((r) => Date.parse(r.updated_at ?? r.created_at) <= Date.parse(at)).map((r) => sentence(linesOf(r.rules, f.typed) ?? []) || r.name).join(''),
     of: (ids: string[]) => {
+      if (isPending(ids)) return '…'
+
       const found = known(ids)
       const lines = found.flatMap((r) => r.lines ?? [])
       const least = leastOf(ids)

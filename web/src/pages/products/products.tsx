@@ -3,17 +3,19 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useRef, useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
+import { useChoices } from '../../api/choices'
 import * as products from '../../api/products'
 import type { components } from '../../api/schema'
 import { ActionButton } from '../../confirm'
-import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { EmptyState, Failed, Loading } from '../../parts'
+import { List } from '../../list'
+import { EmptyState, Failed } from '../../parts'
+import { Picker } from '../../picker'
 import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { NextPage } from '../support/parts'
+import { useCampaignName } from '../offers/campaign-picker'
 
 type Product = components['schemas']['Product']
 
@@ -32,23 +34,19 @@ export function Products() {
         <Search value={q} label={t.g.searchProducts} onSearch={(next) => void navigate({ search: { tab, q: next, cursor: '' } })} />
         {change && <div className="acts"><Button variant="default" onClick={() => setEdited('new')}>{t.g.addProduct}</Button></div>}
       </div>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.products.length === 0 ? <EmptyState title={q ? t.nothingFound : t.g.noProducts}>{!q && <p>{t.g.noProductsHelp}</p>}</EmptyState> : !list.error && (
-        <table className="stack">
-          <thead><tr><th>{t.g.product}</th><th>{t.g.inShop}</th><th className="num">{t.g.price}</th></tr></thead>
-          <tbody aria-busy={!list.data}>
-            {!list.data && <Loading columns={3} />}
-            {list.data?.products.map((p) => (
-              <tr key={p.id}>
-                <td className="a1">{change ? <button type="button" className="link" onClick={() => setEdited(p)}>{p.name || p.source_id || p.id}</button> : p.name || p.source_id || p.id}{(p.skus?.total ?? 0) > 0 && <span className="sub">{t.g.variants(p.skus?.total ?? 0)}</span>}</td>
-                <td className="mono a3">{p.source_id}</td>
-                <td className="num a2">{p.price != null && f.money(p.price)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      <NextPage cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { tab, q, cursor: next } })} />
+      <List query={list} items={list.data?.products} paging={{ cursor, go: (next: string) => void navigate({ search: { tab, q, cursor: next } }) }}
+        empty={<EmptyState title={q ? t.nothingFound : t.g.noProducts}>{!q && <p>{t.g.noProductsHelp}</p>}</EmptyState>}
+        head={<tr><th>{t.g.product}</th><th>{t.g.inShop}</th><th className="num">{t.g.price}</th></tr>}>
+        <tbody>
+          {list.data?.products.map((p) => (
+            <tr key={p.id}>
+              <td className="a1">{change ? <button type="button" className="link" onClick={() => setEdited(p)}>{p.name || p.source_id || p.id}</button> : p.name || p.source_id || p.id}{(p.skus?.total ?? 0) > 0 && <span className="sub">{t.g.variants(p.skus?.total ?? 0)}</span>}</td>
+              <td className="mono a3">{p.source_id}</td>
+              <td className="num a2">{p.price != null && f.money(p.price)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </List>
       {edited && <Edit key={edited === 'new' ? 'new' : edited.id} product={edited === 'new' ? undefined : edited} close={() => setEdited(undefined)} />}
     </>
   )
@@ -62,9 +60,9 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   const [price, setPrice] = useState(p?.price != null ? f.field(p.price) : '')
   const [wrong, setWrong] = useState<{ price?: boolean; least?: boolean; most?: boolean }>({})
   const gives = usePermission()('balances', 'change')
-  const withCards = useQuery({ ...campaigns.withCards, enabled: gives })
   const [campaign, setCampaign] = useState(p?.gift_card?.campaign ?? '')
-  const currency = withCards.data?.campaigns.find((c) => c.id === campaign)?.voucher?.gift?.currency ?? f.currency
+  const cardCampaign = useQuery({ ...campaigns.one(campaign), enabled: gives && campaign !== '' })
+  const currency = cardCampaign.data?.voucher?.gift?.currency ?? f.currency
   const [typed, setTyped] = useState<{ least?: string; most?: string }>({})
   const shown = (minor: number | undefined) => (minor === undefined ? '' : f.field(minor, currency))
   const bounds = { least: typed.least ?? shown(p?.gift_card?.min_amount), most: typed.most ?? shown(p?.gift_card?.max_amount) }
@@ -90,11 +88,8 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
         {!p && <TextInput ref={idField} label={t.g.inShop} value={id} error={taken} onChange={(e) => { setId(e.currentTarget.value); if (taken) make.reset() }} maxLength={255} pattern=".*\S.*" required data-autofocus />}
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={1024} />
         <UnitInput label={t.g.price} value={price} error={wrong.price && f.notMoney(price, t.g.badPrice, t.otherMoney)} inputMode="decimal" onChange={(e) => setPrice(e.currentTarget.value)} unit={f.currency} />
-        {withCards.error && <Failed error={withCards.error} again={() => void withCards.refetch()} />}
-        {!!withCards.data?.campaigns.length && (
-          <Select label={t.sold.isCard} description={t.sold.isCardHelp} allowDeselect={false} value={campaign} onChange={(next) => setCampaign(next ?? '')}
-            data={[{ value: '', label: t.sold.none }, ...withCards.data.campaigns.map((c) => ({ value: c.id, label: t.sold.cardsOf(c.name) }))]} />
-        )}
+        {gives && <CardCampaign value={campaign} onChange={setCampaign} />}
+        {cardCampaign.error && <Failed error={cardCampaign.error} again={() => void cardCampaign.refetch()} />}
         {gives && campaign && (['least', 'most'] as const).map((bound) => (
           <UnitInput key={bound} label={t.sold[bound]} value={bounds[bound]} error={wrong[bound] && f.notMoney(bounds[bound], t.g.badPrice, t.otherMoney, currency)} inputMode="decimal"
             onChange={(e) => setTyped({ ...typed, [bound]: e.currentTarget.value })} unit={currency} />
@@ -102,9 +97,25 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
         {error && <Failed error={error} />}
         <div className="acts end">
           {p && <ActionButton label={t.remove} danger question={t.g.removeProduct(p.name || p.id)} change={products.remove(p.id)} then={close} />}
-          <Button type="submit" loading={make.isPending || save.isPending}>{t.save}</Button>
+          <Button type="submit" loading={make.isPending || save.isPending || cardCampaign.isLoading}>{t.save}</Button>
         </div>
       </form>
     </Modal>
+  )
+}
+
+/** Selects the campaign whose gift cards a product sells, if the project has any. */
+function CardCampaign({ value, onChange }: { value: string; onChange: (id: string) => void }) {
+  const { t } = useText()
+  const choices = useChoices(campaigns.choices('GIFT_VOUCHERS'))
+  const nameOf = useCampaignName()
+
+  const options = choices.items.map((c) => ({ value: c.id, label: t.sold.cardsOf(c.name) }))
+  const hasNone = options.length === 0 && !choices.search && !choices.error
+  if (hasNone && !value) return null
+
+  return (
+    <Picker label={t.sold.isCard} description={t.sold.isCardHelp} placeholder={t.sold.none} clearable clearButtonProps={{ 'aria-label': t.desk.clear }}
+      choices={choices} options={options} labelOf={(id) => t.sold.cardsOf(nameOf(id))} value={value || null} onChange={(id: string | null) => onChange(id ?? '')} />
   )
 }

@@ -1,13 +1,16 @@
+import { useLookup } from '../../api/lookup'
+import { byId } from '../../api/rules'
 import { useFormat } from '../../format'
 import { useCommonRules } from '../offers/conditions'
 import { blank, type Form } from '../offers/form'
-import { usePlainRules } from '../offers/plain-rules'
+import { usePlainRule } from '../offers/plain-rules'
 
 /** Converts between a referral program's conditions and its validation rules, given by ID. */
 export function useFriendRules(assigned: string[]) {
   const f = useFormat()
   const common = useCommonRules()
-  const known = usePlainRules().filter((rule) => assigned.includes(rule.id))
+  const lookUp = useLookup(byId)
+  const known = assigned.flatMap((id) => lookUp(id).data ?? []).map(usePlainRule())
 
   const firstOrder = known.find((rule) => rule.isFirstOrder)
   const minimum = known.find((rule) => rule.least)

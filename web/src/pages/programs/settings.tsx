@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation, useQueries } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { isVersionConflict, type Campaign } from '../../api/client'
@@ -29,7 +29,9 @@ import { RewardSettings } from './reward-settings'
 export function ProgramSettings({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const may = usePermission()
-  const known = useQuery(rules.all)
+  const [initialRules] = useState(() => rulesOf(campaign)) // waiting for later ones would discard edits
+  const known = useQueries({ queries: initialRules.map(rules.byId) })
+  const failed = known.find((rule) => rule.error)
 
   if (!may('offers', 'change'))
     return (
@@ -38,8 +40,8 @@ export function ProgramSettings({ campaign }: { campaign: Campaign }) {
         <ProgramTerms campaign={campaign} />
       </>
     )
-  if (known.error) return <Failed error={known.error} again={() => void known.refetch()} />
-  if (known.isPending) return <div aria-busy="true" />
+  if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
+  if (known.some((rule) => rule.isPending)) return <div aria-busy="true" />
 
   return (
     <div className="cols settings">

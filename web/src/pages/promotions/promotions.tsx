@@ -2,20 +2,25 @@ import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
+import type { Campaign } from '../../api/client'
+import * as overview from '../../api/overview'
 import * as promotions from '../../api/promotions'
 import type { components } from '../../api/schema'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
+import { List } from '../../list'
+import { useListSearch } from '../../list-page'
 import { moved, MoveButtons } from '../../reorder'
-import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge, Loading } from '../../parts'
+import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge } from '../../parts'
+import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { Outdates, useOutdates } from '../approvals/outdates'
 
 type Tier = components['schemas']['PromotionTier']
 
-/** Lists automatic discounts in priority order. */
+/** Lists automatic discounts by campaign, running ones first. */
 export function Promotions() {
   const { t } = useText()
   const may = usePermission()
@@ -30,43 +35,44 @@ export function Promotions() {
   )
 }
 
-/** Groups tiers by campaign, in priority order. */
-function groupsOf(tiers: Tier[]): Tier[][] {
-  const groups = new Map<string, Tier[]>()
-  for (const tier of tiers) groups.set(tier.campaign_id, [...(groups.get(tier.campaign_id) ?? []), tier])
-  return [...groups.values()].map((g) => g.sort((a, b) => a.hierarchy - b.hierarchy))
-}
+/** A campaign's tiers, in priority order. */
+const tiersOf = (campaign: Campaign): Tier[] => (campaign.promotion?.tiers ?? []).toSorted((a, b) => a.hierarchy - b.hierarchy)
 
 function Tiers() {
   const { t } = useText()
   const may = usePermission()
   const [announcement, setAnnouncement] = useState('')
-  const list = useQuery(promotions.tiers)
+  const { search, page, setSearch, setPage } = useListSearch()
+  const list = useQuery(overview.campaigns({ campaign_type: 'PROMOTION', search, page, limit: overview.pageSize }))
   const put = useMutation({ ...promotions.order, onError: () => list.refetch() }) // some may have moved
-  const groups = groupsOf(list.data?.tiers ?? [])
+  const campaigns = list.data?.data.map((row) => row.campaign)
   const move = (group: Tier[], at: number) => (by: -1 | 1) =>
     put.mutate(moved(group, at, by), { onSuccess: () => setAnnouncement(t.p.place(group[at]?.name ?? '', at + by + 1)) })
+
+  const reorderable = (campaigns ?? []).filter((c) => tiersOf(c).length > 1).map((c) => c.id)
+  const empty = search ? <EmptyState title={t.nothingFound} /> : <EmptyState title={t.p.none}><p>{t.p.noneHelp}</p></EmptyState>
+
   return (
-    <Section title={t.p.offers} aside={t.p.offersAside}>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {may('offers', 'change') && <Outdates campaigns={groups.flatMap((group) => (group.length > 1 && group[0]?.campaign_id) || [])} error={put.error} />}
-      {put.error && <Failed error={put.error} />}
-      {list.data && groups.length === 0 && <EmptyState title={t.p.none}><p>{t.p.noneHelp}</p></EmptyState>}
-      {!list.error && (!list.data || groups.length > 0) && (
-        <table className="stack">
-          <thead><tr><th>{t.p.offer}</th><th>{t.state}</th><th className="num">{t.p.used}</th><th className="num">{t.p.given}</th><th><span className="hidden">{t.change}</span></th></tr></thead>
-          <tbody aria-busy={!list.data}>
-            {!list.data && <Loading columns={5} rows={3} />}
-            {groups.flatMap((group) => group.map((tier, i) => <TierRow key={tier.id} tier={tier} place={[i, group.length]} busy={put.isPending} move={move(group, i)} />))}
+    <>
+      <Search value={search} label={t.searchCampaigns} onSearch={setSearch} />
+      <Section title={t.p.offers} aside={t.p.offersAside}>
+        {may('offers', 'change') && <Outdates campaigns={reorderable} error={put.error} />}
+        {put.error && <Failed error={put.error} />}
+        <List query={list} items={campaigns} empty={empty} paging={{ page, size: overview.pageSize, total: list.data?.total, go: setPage }}
+          head={<tr><th>{t.p.offer}</th><th>{t.state}</th><th className="num">{t.p.used}</th><th className="num">{t.p.given}</th><th><span className="hidden">{t.change}</span></th></tr>}>
+          <tbody>
+            {campaigns?.flatMap((c) => tiersOf(c).map((tier, i, group) => (
+              <TierRow key={tier.id} campaign={c} tier={tier} place={[i, group.length]} busy={put.isPending} move={move(group, i)} />
+            )))}
           </tbody>
-        </table>
-      )}
-      <p className="hidden" role="status">{announcement}</p>
-    </Section>
+        </List>
+        <p className="hidden" role="status">{announcement}</p>
+      </Section>
+    </>
   )
 }
 
-function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [number, number]; busy: boolean; move: (by: -1 | 1) => void }) {
+function TierRow({ campaign, tier, place: [at, of], busy, move }: { campaign: Campaign; tier: Tier; place: [number, number]; busy: boolean; move: (by: -1 | 1) => void }) {
   const { t } = useText()
   const f = useFormat()
   const gives = useBenefitLabel()
@@ -75,8 +81,8 @@ function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [nu
   const own = stateOf(tier)
   return (
     <tr>
-      <td className="a1"><Link to="/campaigns/$id" params={{ id: tier.campaign_id }} className="row">{tier.name}</Link><span className="sub">{gives({ discount: tier.action.discount })}</span></td>
-      <td className="a2"><StatusBadge state={own === 'running' && tier.campaign ? stateOf(tier.campaign) : own} /></td>
+      <td className="a1"><Link to="/campaigns/$id" params={{ id: tier.campaign_id }} className="row">{tier.name}</Link><span className="sub">{gives({ discount: tier.action.discount })}{campaign.name !== tier.name && ` · ${campaign.name}`}</span></td>
+      <td className="a2"><StatusBadge state={own === 'running' ? stateOf(campaign) : own} /></td>
       <td className="num a3" data-l={t.p.used}>{f.count(tier.summary?.redemptions?.total_redeemed)}</td>
       <td className="num a4">{f.money(tier.summary?.orders?.total_discount_amount)}</td>
       <td className="a5">

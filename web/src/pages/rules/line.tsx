@@ -1,15 +1,18 @@
 import { ActionIcon } from '@mantine/core'
 import { IconTrash } from '@tabler/icons-react'
-import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useChoices } from '../../api/choices'
+import { useLookup } from '../../api/lookup'
 import * as segments from '../../api/segments'
+import * as targets from '../../api/targets'
 import { MultiSelect, Select, TagsInput } from '../../dropdowns'
 import { useFormat } from '../../format'
+import { Picker } from '../../picker'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { UnitInput } from '../../unit-input'
+import { targetOption, useTargetName } from '../products/targets'
 import { kindOf, operatorsOf, subjectNames, type Line, type Subject } from './conditions'
-import { useProductLookup, useWeekdays } from './sentence'
+import { useWeekdays } from './sentence'
 
 type LineProps = { line: Line; at: number; wrong: boolean; change: (next: Line) => void; remove: () => void }
 
@@ -60,16 +63,18 @@ function Values({ line, error, onChange }: Field) {
 
 function ProductPicker({ line, error, onChange }: Field) {
   const { t } = useText()
-  const [typed, setTyped] = useState('')
-  const names = useProductLookup(typed)
-  for (const id of line.values) if (!names.has(id)) names.set(id, id)
-  return <MultiSelect label={t.r.value} searchable searchValue={typed} onSearchChange={setTyped} value={line.values} error={error} onChange={onChange} data={[...names].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
+  const choices = useChoices(targets.choices)
+  const nameOf = useTargetName()
+
+  return <Picker multiple label={t.r.value} choices={choices} options={choices.items.map(targetOption)} labelOf={nameOf} value={line.values} error={error} onChange={onChange} />
 }
 
 /** Segments are referenced by name, because they are edited by recreating them. */
 function Segments({ line, error, onChange }: Field) {
   const { t } = useText()
-  const list = useQuery(segments.all)
-  const names = [...new Set([...(list.data?.data.map((s) => s.name) ?? []), ...line.values])]
-  return <MultiSelect label={t.r.value} searchable value={line.values} error={error} onChange={onChange} data={names} nothingFoundMessage={t.nothingFound} />
+  const choices = useChoices(segments.choices)
+  const nameOf = useLookup(segments.name)
+  const options = choices.items.map(({ name }) => ({ value: name, label: name }))
+
+  return <Picker multiple label={t.r.value} choices={choices} options={options} labelOf={(ref) => nameOf(ref).data ?? ref} value={line.values} error={error} onChange={onChange} />
 }

@@ -2,7 +2,9 @@ import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams } from '@tanstack/react-router'
 import { useState } from 'react'
+import * as approvals from '../../api/approvals'
 import * as campaigns from '../../api/campaigns'
+import { useLookup } from '../../api/lookup'
 import { quiet } from '../../api/mutation'
 import { isVersionConflict } from '../../api/client'
 import * as promotions from '../../api/promotions'
@@ -11,11 +13,13 @@ import { LeaveGuard } from '../../leave-guard'
 import { ActionButton } from '../../confirm'
 import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
+import { List } from '../../list'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { versionOf } from '../offers/reloaded'
-import { Outdates } from '../approvals/outdates'
+import { Outdates, useOutdates } from '../approvals/outdates'
+import { rulesOf as assignedRules } from '../offers/terms'
 import { messageOf, rawOf, rulesOf, type Line, type Message } from './conditions'
 import { emptyLine, useDraft, type Draft, type Stored } from './draft'
 import { LineFields } from './line'
@@ -160,19 +164,26 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
 
 /** Editing a rule also changes the campaigns that use it. */
 function OutdatesOfRule({ id, error }: { id: string; error: unknown }) {
-  const followers = useQuery(rules.assignments(id)).data?.data ?? []
-  return <Outdates campaigns={followers.filter((a) => a.related_object_type === 'campaign').map((a) => a.related_object_id)} error={error} />
+  const outdates = useOutdates()
+  const lookUp = useLookup(campaigns.one)
+  const requests = useQuery(approvals.all).data?.data ?? []
+
+  const awaitingApproval = [...new Set(requests.flatMap((r) => (r.about.type === 'campaign' && r.about.id) || []))].filter((campaign) => outdates(campaign))
+  const affected = awaitingApproval.flatMap((campaign) => lookUp(campaign).data ?? []).filter((campaign) => assignedRules(campaign).includes(id))
+
+  return <Outdates campaigns={affected.map((campaign) => campaign.id)} error={error} />
 }
 
 /** The campaigns, codes and promotion tiers that use a rule. */
 function Assignments({ id }: { id: string }) {
   const { t } = useText()
-  const list = useQuery(rules.assignments(id))
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(rules.assignments(id, cursor))
   return (
     <Section title={t.r.followers} aside={list.data && t.r.follow(list.data.total)}>
-      {list.error && <Failed error={list.error} />}
-      {list.data?.data.length === 0 && <p className="dim pad">{t.r.nobody}</p>}
-      <ul className="life">{list.data?.data.map((a) => <li key={a.id}><Assignment type={a.related_object_type} id={a.related_object_id} /></li>)}</ul>
+      <List query={list} items={list.data?.data} empty={<p className="dim pad">{t.r.nobody}</p>} paging={{ cursor, go: setCursor }}>
+        <ul className="life">{list.data?.data.map((a) => <li key={a.id}><Assignment type={a.related_object_type} id={a.related_object_id} /></li>)}</ul>
+      </List>
     </Section>
   )
 }

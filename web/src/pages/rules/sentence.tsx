@@ -1,25 +1,9 @@
-import { useQuery } from '@tanstack/react-query'
-import * as collections from '../../api/collections'
-import * as products from '../../api/products'
+import { useLookup } from '../../api/lookup'
+import * as segments from '../../api/segments'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
+import { useTargetName } from '../products/targets'
 import { kindOf, linesOf, rawOf, type Line } from './conditions'
-
-/** Returns product and collection names by ID. search loads further matches. */
-export function useProductLookup(search = '') {
-  const found = useQuery({ ...products.found(search), staleTime: 60_000 })
-  const sets = useQuery({ ...collections.all, staleTime: 60_000 })
-  const names = new Map<string, string>()
-  for (const c of sets.data?.data ?? []) names.set(c.id, c.name)
-  for (const p of found.data?.products ?? []) names.set(p.id, p.name || p.source_id || p.id)
-  return names
-}
-
-export function useProductsPending() {
-  const found = useQuery({ ...products.found(''), staleTime: 60_000 })
-  const sets = useQuery({ ...collections.all, staleTime: 60_000 })
-  return found.isPending || sets.isPending
-}
 
 /** Returns weekdays with their API numbers, starting on Monday. */
 export function useWeekdays(): [string, string][] {
@@ -32,11 +16,17 @@ export function useWeekdays(): [string, string][] {
 export function useLineSentence() {
   const { t } = useText()
   const f = useFormat()
-  const goods = useProductLookup()
+  const targetName = useTargetName()
+  const segmentName = useLookup(segments.name)
   const days = new Map(useWeekdays())
   const shown = (l: Line) => (value: string) => {
-    const minor = kindOf(l.subject) === 'money' ? f.amount(value) : undefined
-    return minor === undefined ? (goods.get(value) ?? (kindOf(l.subject) === 'days' ? (days.get(value) ?? value) : value)) : f.money(minor)
+    const kind = kindOf(l.subject)
+    if (kind === 'goods') return targetName(value)
+    if (kind === 'segments') return segmentName(value).data ?? value
+    if (kind === 'days') return days.get(value) ?? value
+
+    const minor = kind === 'money' ? f.amount(value) : undefined
+    return minor === undefined ? value : f.money(minor)
   }
   return (lines: Line[]) => lines.map((l) => {
     const kind = kindOf(l.subject)

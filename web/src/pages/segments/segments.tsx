@@ -1,11 +1,14 @@
 import { Button, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import type { components } from '../../api/schema'
 import * as segments from '../../api/segments'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
+import { List } from '../../list'
 import { EmptyState, Failed } from '../../parts'
+import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { criterionNames, criteria, filterOf, partsOf, type Criterion } from './filter'
@@ -16,14 +19,21 @@ export function Segments() {
   const { t } = useText()
   const may = usePermission()
   const [adds, setAdds] = useState(false)
-  const list = useQuery(segments.all)
+  const { tab, q, cursor } = useSearch({ from: '/in/products' })
+  const navigate = useNavigate({ from: '/products' })
+  const setCursor = (next: string) => void navigate({ search: { tab, q, cursor: next } })
+  const list = useQuery(segments.page(q, cursor))
+  const empty = q ? <EmptyState title={t.nothingFound} /> : <EmptyState title={t.g.noSegments}><p>{t.g.noSegmentsHelp}</p></EmptyState>
   return (
     <>
-      {may('offers', 'change') && <div className="filters"><div className="acts"><Button variant="default" onClick={() => setAdds(true)}>{t.g.addSegment}</Button></div></div>}
+      <div className="filters">
+        <Search value={q} label={t.lists.searchSegments} onSearch={(next) => void navigate({ search: { tab, q: next, cursor: '' } })} />
+        {may('offers', 'change') && <div className="acts"><Button variant="default" onClick={() => setAdds(true)}>{t.g.addSegment}</Button></div>}
+      </div>
       <p className="dim small">{t.g.again}</p>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.data.length === 0 && <EmptyState title={t.g.noSegments}><p>{t.g.noSegmentsHelp}</p></EmptyState>}
-      <ul className="life">{list.data?.data.map((s) => <SegmentRow key={s.id} segment={s} />)}</ul>
+      <List query={list} items={list.data?.data} empty={empty} paging={{ cursor, go: setCursor }}>
+        <ul className="life">{list.data?.data.map((s) => <SegmentRow key={s.id} segment={s} />)}</ul>
+      </List>
       {adds && <Add close={() => setAdds(false)} />}
     </>
   )

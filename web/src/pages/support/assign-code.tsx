@@ -1,13 +1,14 @@
 import { Button, Modal } from '@mantine/core'
-import { useDebouncedValue, useDisclosure } from '@mantine/hooks'
+import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useId, useState, type FormEvent } from 'react'
 import type { Voucher } from '../../api/client'
 import * as publications from '../../api/publications'
-import { Select } from '../../dropdowns'
 import { useBenefitLabel } from '../../benefit'
 import { Failed, Note } from '../../parts'
+import { Picker } from '../../picker'
 import { useText } from '../../text'
+import { campaignOption } from '../offers/campaign-picker'
 import { useOffer } from '../offers/terms'
 import { isAssignable, useOffers, type CustomerData, type Offer } from './eligible-offers'
 import { useEligibility, useWarnings, type Eligibility } from './eligibility'
@@ -30,8 +31,7 @@ function AssignForm({ customer, offer, close }: { customer: CustomerData; offer:
   const [picked, setPicked] = useState(offer)
   const [key] = useState(() => crypto.randomUUID())
   const [typed, setTyped] = useState(offer?.campaign.name ?? '')
-  const [text] = useDebouncedValue(typed, 200)
-  const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
+  const { offers, choices, error, loads } = useOffers(customer)
   const give = useMutation(publications.assign(customer.id, key))
   const fresh = give.isPending ? [] : offers // refetched offers would include the code being assigned
   const chosen = typed === picked?.campaign.name ? (fresh.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only the displayed selection
@@ -40,19 +40,17 @@ function AssignForm({ customer, offer, close }: { customer: CustomerData; offer:
     if (chosen && isAssignable(chosen)) give.mutate(chosen.campaign.id)
   }
   if (give.data?.voucher) return <AssignedCode v={give.data.voucher} again={give.data.replayed} close={close} />
-  const shown = [...(loads ? [] : offers.filter((o) => o.campaign.id !== chosen?.campaign.id)), ...(chosen ? [chosen] : [])]
-  const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
-  const pick = (id: string | null) => {
-    const selected = shown.find((o) => o.campaign.id === id)
-    setPicked(selected)
-    setTyped(selected?.campaign.name ?? '')
-  }
-  const groups = (['refused', 'shared', 'had'] as const).map((state) => ({ group: t.rq.groups[state], items: options(state) }))
+  const shown = offers.map((o) => (o.campaign.id === chosen?.campaign.id ? chosen : o))
+  const inState = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map((o) => campaignOption(o.campaign)).sort((a, b) => a.label.localeCompare(b.label))
+  const groups = (['refused', 'shared', 'had'] as const).flatMap((state) => inState(state).map((option) => ({ ...option, group: t.rq.groups[state] })))
+  const pick = (id: string | null) => setPicked([...shown, picked].find((o) => o?.campaign.id === id))
+  // A page has its options only once each campaign's eligibility is known.
+  const checked = loads || error ? { ...choices, isCurrent: false, loadMore: () => undefined } : choices
   return (
     <form className="form" onSubmit={submit}>
       <p>{t.desk.handOutLead}</p>
-      <Select label={t.desk.pickCampaign} searchable required data-autofocus allowDeselect={false} value={picked?.campaign.id ?? null} onChange={pick} onOptionSubmit={pick} searchValue={typed} onSearchChange={setTyped}
-        filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
+      <Picker label={t.desk.pickCampaign} required data-autofocus allowDeselect={false} value={picked?.campaign.id ?? null} onChange={pick} onOptionSubmit={pick} onSearchChange={setTyped}
+        choices={checked} options={[...inState('open', 'again'), ...groups]} labelOf={() => picked?.campaign.name ?? ''} nothingFoundMessage={typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
       {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><AssignedDetails prospect={chosen.prospect} notes={chosen.notes} /></Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
       <div className="acts end">

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
+import { useState } from 'react'
 import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as customers from '../../api/customers'
@@ -10,6 +11,7 @@ import { useCodeState } from '../../code-state'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
+import { exactTotal, List, useTotalLabel, type Counted } from '../../list'
 import { Failed, PageHead, Section, type State } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
@@ -53,7 +55,7 @@ export function Customer() {
       <div className="cols">
         <div>
           {may('redemptions') && <Declines customer={c.id} />}
-          {may('codes') && <OwnedCodes customer={c.id} />}
+          {may('codes') && <OwnedCodes key={c.id} customer={c.id} />}
           {may('hand_out', 'change') && <EligibleOffers customer={c} />}
           {may('redemptions') && <Orders customer={c.id} />}
           {may('redemptions') && <Uses customer={c.id} />}
@@ -89,22 +91,24 @@ function Profile({ c }: { c: CustomerData }) {
 
 function OwnedCodes({ customer }: { customer: string }) {
   const { t } = useText()
-  const list = useQuery(codes.list({ limit: 100, customer }))
+  const totalLabel = useTotalLabel()
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(codes.list({ limit: 50, customer, cursor }))
   const state = useCodeState(list.data?.vouchers ?? [])
   const f = useFormat()
   const usedOn = useUsedOn(customer, list.data?.vouchers ?? [])
   return (
-    <Section title={t.desk.codesAndCards} aside={list.data && t.total(list.data.total)}>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.vouchers.length === 0 && <p className="dim pad">{t.desk.noCodesHeld}</p>}
-      <table className="stack"><tbody>
-        {list.data?.vouchers.map((v) => (
-          <tr key={v.id}>
-            <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{[v.campaign, usedOn(v) && t.rq.usedOn(f.day(usedOn(v)))].filter(Boolean).join(' · ')}</span></td>
-            <CodeValue v={v} state={state(v)} />
-          </tr>
-        ))}
-      </tbody></table>
+    <Section title={t.desk.codesAndCards} aside={list.data && totalLabel(list.data)}>
+      <List query={list} items={list.data?.vouchers} empty={<p className="dim pad">{t.desk.noCodesHeld}</p>} paging={{ cursor, go: setCursor }}>
+        <table className="stack"><tbody>
+          {list.data?.vouchers.map((v) => (
+            <tr key={v.id}>
+              <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{[v.campaign, usedOn(v) && t.rq.usedOn(f.day(usedOn(v)))].filter(Boolean).join(' · ')}</span></td>
+              <CodeValue v={v} state={state(v)} />
+            </tr>
+          ))}
+        </tbody></table>
+      </List>
     </Section>
   )
 }
@@ -122,13 +126,15 @@ function CodeValue({ v, state }: { v: Voucher; state: State }) {
   )
 }
 
+const countSuffix = (list: Counted) => (list.total_is_estimate ? '' : ` (${list.total})`)
+
 const useOrders = (customer: string) => useQuery(orders.list({ limit: some, customer }))
 
 /** Explains listed orders that are not counted. */
 function Uncounted({ customer, counted }: { customer: string; counted: number }) {
   const { t } = useText()
   const f = useFormat()
-  const total = useOrders(customer).data?.total ?? 0
+  const total = exactTotal(useOrders(customer).data) ?? 0
   return total > counted && <small>{t.desk.uncounted(f.count(total))}</small>
 }
 
@@ -141,7 +147,7 @@ function WithReturns({ customer }: { customer: string }) {
 function Orders({ customer }: { customer: string }) {
   const { t } = useText()
   const list = useOrders(customer)
-  const all = list.data?.has_more && <Link to="/orders" search={{ customer, status: '', cursor: '' }}>{t.desk.showAll} ({list.data.total})</Link>
+  const all = list.data?.has_more && <Link to="/orders" search={{ customer, status: '', cursor: '' }}>{t.desk.showAll}{countSuffix(list.data)}</Link>
   return (
     <Section title={t.orders} aside={all}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
@@ -154,7 +160,7 @@ function Orders({ customer }: { customer: string }) {
 function Uses({ customer }: { customer: string }) {
   const { t } = useText()
   const list = useQuery(redemptions.list({ limit: some, customer }))
-  const all = list.data?.has_more && <Link to="/redemptions" search={{ result: '', campaign: '', customer, from: '', until: '', request: '', cursor: '' }}>{t.desk.showAll} ({list.data.total})</Link>
+  const all = list.data?.has_more && <Link to="/redemptions" search={{ result: '', campaign: '', customer, from: '', until: '', request: '', cursor: '' }}>{t.desk.showAll}{countSuffix(list.data)}</Link>
   return (
     <Section title={t.redemptions} aside={all}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
@@ -169,7 +175,7 @@ function Declines({ customer }: { customer: string }) {
   const f = useFormat()
   const list = useQuery(refusals.list({ limit: declinesShown, customer }))
   const filters = { result: 'refused', campaign: '', customer, from: '', until: '', request: '', cursor: '' }
-  const all = list.data?.has_more && <Link to="/redemptions" search={filters}>{t.desk.showAll} ({list.data.total})</Link>
+  const all = list.data?.has_more && <Link to="/redemptions" search={filters}>{t.desk.showAll}{countSuffix(list.data)}</Link>
   return (
     <Section title={t.desk.refusedLately} aside={all || (list.data && t.desk.refusedSince(f.time(list.data.since)))}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}

@@ -1,3 +1,4 @@
+import { NativeSelect } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { reportDaysMax } from '../../api/constants'
@@ -7,7 +8,10 @@ import { readFresh } from '../../api/cached'
 import { daysSoFar } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
-import { Failed, PageHead, Section } from '../../parts'
+import { List } from '../../list'
+import { useListSearch } from '../../list-page'
+import { EmptyState, Failed, PageHead, Section } from '../../parts'
+import { Search } from '../../search'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import { useExportText } from '../../text/exports'
@@ -17,6 +21,9 @@ import { usePeriod } from './period'
 type Schemas = components['schemas']
 
 const dayMillis = 86_400_000
+const pageSize = 50
+const orders = { highest: '-cost_amount', lowest: 'cost_amount', given: '-discount_amount', returned: '-discount_returned_amount', name: 'campaign' } as const
+const sorts = Object.keys(orders) as (keyof typeof orders)[]
 
 const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
 
@@ -26,15 +33,25 @@ export function Discounts() {
   const exportText = useExportText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period: requested, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const params = useSearch({ from: '/in/discounts' })
+  const { search, page, setSearch, setPage } = useListSearch()
+  const sort = sorts.find((name) => name === params.sort) ?? 'highest'
+  const update = (changes: Partial<typeof params>, replace = false) => void navigate({ search: { ...params, ...changes, page: undefined }, replace })
+  const { period: requested, fields, none } = usePeriod(params, update)
   const period = requested && Date.parse(requested.until) - Date.parse(requested.from) < reportDaysMax * dayMillis ? requested : undefined
-  const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
-  const costs = useQuery({ ...read, enabled: period !== undefined })
+  const report = { from: period?.from ?? '', to: period?.until ?? '', order: orders[sort] }
+  const costs = useQuery({
+    ...redemptions.costs({ ...report, search, page, limit: pageSize }),
+    enabled: period !== undefined,
+    placeholderData: (previous) => (previous?.from === report.from && previous.to === report.to ? previous : undefined),
+  })
   const data = period && costs.data
+  const isPartial = search !== '' || page > 1 || Boolean(data?.has_more)
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
   const save = async () => {
     const labels = exportText()
-    const { data: rows, total, currency, time_zone, as_of, ...days } = await readFresh(read)
+    const { data: rows, total, currency, time_zone, as_of, ...days } = await readFresh(redemptions.costs(report))
+    void costs.refetch() // the page should match the file
     const { from, until: to } = daysSoFar({ from: days.from, until: days.to }, Date.parse(as_of), time_zone)
     const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
     saveSheet(`${labels.costs.fileName}-${from}-${to}.csv`, [[labels.campaign, labels.costs.given, labels.costs.back, labels.costs.cost, labels.currency], ...rows.map((r) => line(r.campaign ?? labels.costs.others, r)),
@@ -46,12 +63,16 @@ export function Discounts() {
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
       <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : requested ? t.costs.tooLong(f.count(reportDaysMax)) : none}</p>
-      {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
-      {period && data && data.data.length > 0 && (
-        <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
+      {costs.error && !data && <Failed error={costs.error} again={() => void costs.refetch()} />}
+      {period && data && (data.data.length > 0 || isPartial || costs.isPlaceholderData) && (
+        <Section title={sort === 'highest' ? t.costs.byCampaign : t.campaigns} aside={t.asOf(f.time(data.as_of))}>
+          <div className="filters of-section">
+            <Search value={search} label={t.searchCampaigns} onSearch={setSearch} />
+            <NativeSelect aria-label={t.lists.sortBy} value={sort} data={sorts.map((value) => ({ value, label: t.lists.costOrders[value] }))} onChange={(e) => update({ sort: e.currentTarget.value })} />
+          </div>
           <div className="scroll">
-            <table className="movements">
-              <thead><tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr></thead>
+            <List query={costs} items={data.data} className="movements" empty={<EmptyState title={t.nothingFound} />} paging={{ page, size: pageSize, total: data.row_count, go: setPage }}
+              head={<tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr>}>
               <tbody>
                 {data.data.map((r) => (
                   <tr key={r.campaign_id ?? ''}>
@@ -60,8 +81,8 @@ export function Discounts() {
                   </tr>
                 ))}
               </tbody>
-              <tfoot><tr><th scope="row">{t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
-            </table>
+              <tfoot><tr><th scope="row">{isPartial ? t.lists.allCampaignsTotal : t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
+            </List>
           </div>
           <p className="sub pad">{t.costs.how(data.currency)}</p>
         </Section>

@@ -1,8 +1,9 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
+import { useChoices } from '../../api/choices'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as exports from '../../api/exports'
-import * as publications from '../../api/publications'
+import * as overview from '../../api/overview'
 import * as redemptions from '../../api/redemptions'
 import { useFormat } from '../../format'
 import { Failed, Section, stateOf } from '../../parts'
@@ -55,17 +56,17 @@ function useEligibilities(customer: string, all: Campaign[], again: (c: Campaign
 }
 
 /** Returns active and scheduled campaigns with a code to assign. */
-export function useOffers(customer: CustomerData, search = '') {
+export function useOffers(customer: CustomerData) {
   const { t } = useText()
   const f = useFormat()
   const warningsOf = useWarnings()
-  const found = useQuery(publications.sources(search))
-  const held = useQuery(codes.list({ limit: 100, customer: customer.id }))
-  const all = (held.data && found.data) ?? []
-  const usedOn = useUsedOn(customer.id, held.data?.vouchers ?? [])
+  const choices = useChoices(overview.choices({ state: 'active', campaign_type: 'DISCOUNT_COUPONS' }))
+  const held = useQuery(codes.heldBy(customer.id))
+  const all = (held.data && choices.items) ?? []
+  const usedOn = useUsedOn(customer.id, held.data ?? [])
   const counted = all.filter((c) => c.type !== 'AUTO_UPDATE')
   const stock = useQueries({ queries: counted.map((c) => ({ ...exports.reservations(c.id), staleTime: 5000 })) })
-  const hersOf = (c: Campaign) => held.data?.vouchers.find((v) => v.campaign_id === c.id)
+  const hersOf = (c: Campaign) => held.data?.find((v) => v.campaign_id === c.id)
   const prospects = useEligibilities(customer.id, all, (c) => (c.join_once ? hersOf(c) : undefined))
   const offers = all.flatMap((campaign): Offer[] => {
     const prospect = prospects.of(campaign)
@@ -84,8 +85,10 @@ export function useOffers(customer: CustomerData, search = '') {
     if (free?.single_use && often === free.free_count) return offer('shared', ...warnings, t.trace.onlyOften)
     return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, owned && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
   })
-  const queries = [found, held, ...stock, ...prospects.asked]
-  return { offers, error: queries.find((q) => q.error)?.error, loads: queries.some((q) => q.isLoading) }
+  const queries = [held, ...stock, ...prospects.asked]
+  const isSearching = !choices.isCurrent && !choices.error
+
+  return { offers, choices, error: queries.find((q) => q.error)?.error, loads: isSearching || queries.some((q) => q.isLoading) }
 }
 
 const shownMax = 6
@@ -94,12 +97,13 @@ export function EligibleOffers({ customer }: { customer: CustomerData }) {
   const { t } = useText()
   const f = useFormat()
   const offer = useOffer()
-  const { offers, error, loads } = useOffers(customer)
+  const { offers, choices, loads, ...details } = useOffers(customer)
+  const error = choices.error ?? details.error
   const open = loads ? [] : offers.filter((o) => o.state === 'open')
   return (
-    <Section title={t.rq.mayGet} aside={open.length > shownMax && t.rq.more(f.count(open.length - shownMax))}>
+    <Section title={t.rq.mayGet} aside={choices.hasMore ? t.lists.moreOffers : open.length > shownMax && t.rq.more(f.count(open.length - shownMax))}>
       {error && <Failed error={error} />}
-      {!loads && !error && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
+      {!loads && !error && !choices.hasMore && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
       <table className="stack"><tbody aria-busy={loads}>
         {open.slice(0, shownMax).map(({ campaign: c, prospect: { conditions, ends }, notes }) => (
           <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}{ends.length > 0 && <span className="sub">{ends.join(' ')}</span>}</td></tr>

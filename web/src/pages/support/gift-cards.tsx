@@ -1,15 +1,17 @@
 import { Tabs } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { useState } from 'react'
 import { one, withCards } from '../../api/campaigns'
 import { useFormat } from '../../format'
+import { List } from '../../list'
 import { EmptyState, Failed, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { CampaignPicker } from '../offers/campaign-picker'
 import { linesOf, issuedAsCredit, movementsOf, type Liability } from './movements'
 import { LiabilityCards } from './liability-cards'
 import { LocalizedExports, RawExports, liabilityIn } from './liability-exports'
-import { CampaignPick } from './parts'
 import { usePeriod } from './period'
 import { GiftCardList } from './gift-card-list'
 import { IssueGiftCard } from './issue-gift-card'
@@ -49,9 +51,9 @@ function LiabilityReport() {
     if (period && change.from === period.from && change.until === period.until) void owed.refetch() // reselecting the period refreshes it
     void navigate({ search: { ...asked, tab: 'report', cursor: undefined, ...change }, replace })
   }
-  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
+  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPicker value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
-  const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // an export may be requested immediately
+  const listed = useQuery({ ...withCards('', ''), enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // an export may be requested immediately
   const name = (named.data ?? listed)?.name ?? campaign
   const owed = useQuery({ ...liabilityIn(period, campaign), enabled: period !== undefined })
   const of = period && owed.data && { period, owed: owed.data }
@@ -79,7 +81,7 @@ function LiabilityReport() {
           <LiabilityCards key={of.period.end + campaign} asked={{ to: of.owed.to, campaign }} name={name} sums={sums} final={final} />
         </>
       )}
-      {may('offers') && may('codes') && <Cards campaign={campaign} />}
+      {may('offers') && may('codes') && <Cards key={campaign} campaign={campaign} />}
       {period && <RawExports period={period} campaign={campaign} name={name} />}
     </>
   )
@@ -107,16 +109,19 @@ function Movements({ rows, moreGoodwill }: { rows: [string, Liability][]; /** Th
 function Cards({ campaign }: { /** The selected campaign, or '' for all. */ campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const list = useQuery(withCards)
-  const campaigns = (list.data?.campaigns ?? []).filter((c) => !campaign || c.id === campaign)
-  if (campaigns.length === 0) return null
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(withCards(campaign, cursor))
+  const campaigns = list.data?.campaigns ?? []
+  if (campaigns.length === 0 && !cursor && !list.error) return null
   return (
     <Section title={t.desk.cards} aside={t.trace.cardsToday}>
-      <table className="stack"><tbody>
-        {campaigns.map((c) => (
-          <tr key={c.id}><td className="a1"><Link to="/codes" search={{ q: '', campaign: c.id, state: '', cursor: '' }} className="row">{c.name}</Link><span className="sub">{c.description}</span></td><td className="num a2">{f.count(c.vouchers_count)}</td></tr>
-        ))}
-      </tbody></table>
+      <List query={list} items={list.data?.campaigns} empty={null} paging={{ cursor, go: setCursor }}>
+        <table className="stack"><tbody>
+          {campaigns.map((c) => (
+            <tr key={c.id}><td className="a1"><Link to="/codes" search={{ q: '', campaign: c.id, state: '', cursor: '' }} className="row">{c.name}</Link><span className="sub">{c.description}</span></td><td className="num a2">{f.count(c.vouchers_count)}</td></tr>
+          ))}
+        </tbody></table>
+      </List>
     </Section>
   )
 }

@@ -4,10 +4,11 @@ import * as offlineRedemptions from '../../api/offline-redemptions'
 import { ActionButton } from '../../confirm'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { EmptyState, Failed, PageHead, Loading } from '../../parts'
+import { List } from '../../list'
+import { EmptyState, PageHead } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { NextPage, OrderNumber } from './parts'
+import { OrderNumber } from './parts'
 
 /** Discounts granted offline that could not be redeemed afterward. */
 export function OfflineRedemptions() {
@@ -24,14 +25,11 @@ export function OfflineRedemptions() {
         <Select label={t.state} value={status} onChange={(next) => void navigate({ search: { show: next ?? '', cursor: '' } })} allowDeselect={false}
           data={Object.entries(t.beyond.states).map(([value, label]) => ({ value, label }))} />
       </div>
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {data?.data.length === 0 ? <EmptyState title={t.beyond.none[status]} /> : !list.error && (
-        <table className="stack">
-          <thead><tr><th>{t.desk.order}</th><th>{t.when}</th><th>{t.beyond.why}</th><th className="num">{t.beyond.amount}</th><th><span className="hidden">{t.state}</span></th></tr></thead>
-          <tbody aria-busy={!data}>{data ? data.data.map((entry) => <Row key={entry.id} entry={entry} />) : <Loading columns={5} />}</tbody>
-        </table>
-      )}
-      <NextPage cursor={cursor} next={data?.next_cursor} go={(next) => void navigate({ search: { show, cursor: next } })} />
+      <List query={list} items={data?.data} paging={{ cursor, go: (next: string) => void navigate({ search: { show, cursor: next } }) }}
+        empty={<EmptyState title={t.beyond.none[status]} />}
+        head={<tr><th>{t.desk.order}</th><th>{t.when}</th><th>{t.beyond.why}</th><th className="num">{t.beyond.amount}</th><th><span className="hidden">{t.state}</span></th></tr>}>
+        <tbody>{data?.data.map((entry) => <Row key={entry.id} entry={entry} />)}</tbody>
+      </List>
     </>
   )
 }

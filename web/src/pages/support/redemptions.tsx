@@ -9,13 +9,14 @@ import { DayInput, useShownDay } from '../../day-input'
 import { Select } from '../../dropdowns'
 import { Filters } from '../../filters'
 import { useFormat } from '../../format'
-import { EmptyState, Failed, PageHead, Loading } from '../../parts'
+import { List, useTotalLabel } from '../../list'
+import { EmptyState, PageHead } from '../../parts'
 import { SavedFilters } from '../../saved-filters'
 import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { webShop } from '../branches/limit-scope'
-import { CampaignPick, NextPage } from './parts'
+import { CampaignPicker } from '../offers/campaign-picker'
 import { RedemptionRows, RefusalRows } from './rows'
 
 export type RedemptionFilters = { /** An id, or webShop. */ branch?: string | undefined; result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
@@ -42,7 +43,7 @@ export function Redemptions() {
       <Filters values={values}>
         <Select label={t.result} value={query.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
-        {may('offers') && <CampaignPick value={query.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
+        {may('offers') && <CampaignPicker value={query.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
         <DayInput label={t.desk.from} {...first.field} max="9999-12-31" />
         <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={backwards && t.desk.wrongDays} />
         {locations.length > 0 && (
@@ -76,17 +77,17 @@ function Redeemed({ asked, filtered, go }: Part & { filtered: boolean }) {
   const status = ({ succeeded: 'SUCCEEDED', rolled_back: 'ROLLED_BACK' } as const)[result]
   const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...there, ...(status && { status }), ...(result === 'both' && { with_rollbacks: true }), campaign, customer, cursor }), placeholderData: keepPreviousData })
   const data = list.data
-  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
-  if (data?.redemptions.length === 0 && !data.has_more) return <EmptyState title={filtered ? t.desk.noMatch : t.noRedemptions} />
+  const totalLabel = useTotalLabel()
+  if (data?.redemptions.length === 0 && !data.has_more && !list.error) return <EmptyState title={filtered ? t.desk.noMatch : t.noRedemptions} />
   return (
     <>
-      <p className="dim" role="status">{data ? <>{filtered ? t.matching(data.total) : t.total(data.total)}. {t.asOf(f.time(data.as_of))}</> : ' '}</p>
+      <p className="dim" role="status">{data ? <>{totalLabel(data, filtered)}. {t.asOf(f.time(data.as_of))}</> : ' '}</p>
       {result === 'both' && <p className="sub">{t.trace.bothWays}</p>}
-      <table className="stack">
-        <thead><tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr></thead>
-        {data ? <RedemptionRows redemptions={data.redemptions} who /> : <tbody aria-busy><Loading columns={5} /></tbody>}
-      </table>
-      <NextPage cursor={cursor} next={data?.next_cursor} go={go} />
+      <List query={list} items={data?.redemptions} paging={{ cursor, go }}
+        empty={<EmptyState title={t.notYetFound} />}
+        head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>}>
+        <RedemptionRows redemptions={data?.redemptions ?? []} who />
+      </List>
     </>
   )
 }
@@ -98,17 +99,15 @@ function Declines({ asked, go }: Part) {
   const { campaign, customer, request, cursor } = asked
   const list = useQuery({ ...refusals.list({ limit: 50, ...days, campaign, customer, request_id: request, cursor }), placeholderData: keepPreviousData })
   const data = list.data
-  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
+  const totalLabel = useTotalLabel()
   return (
     <>
-      <p className="dim" role="status">{data ? <>{t.matching(data.total)}. {t.desk.refusedSince(f.time(data.since))}</> : ' '}</p>
-      {data?.data.length === 0 ? <EmptyState title={t.desk.noRefusals} /> : (
-        <table className="stack">
-          <thead><tr><th>{t.when}</th><th>{t.code}</th><th>{t.desk.order}</th><th>{t.desk.requestId}</th></tr></thead>
-          {data ? <RefusalRows refusals={data.data} /> : <tbody aria-busy><Loading columns={4} /></tbody>}
-        </table>
-      )}
-      <NextPage cursor={cursor} next={data?.next_cursor} go={go} />
+      <p className="dim" role="status">{data ? <>{totalLabel(data, true)}. {t.desk.refusedSince(f.time(data.since))}</> : ' '}</p>
+      <List query={list} items={data?.data} paging={{ cursor, go }}
+        empty={<EmptyState title={t.desk.noRefusals} />}
+        head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.desk.order}</th><th>{t.desk.requestId}</th></tr>}>
+        <RefusalRows refusals={data?.data ?? []} />
+      </List>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { IconAddressBook, IconArrowRight, IconArrowsExchange, IconBolt, IconBuildingStore, IconFlask, IconGift, IconReceipt, IconSearch, IconSpeakerphone, IconTicket, IconX, type Icon } from '@tabler/icons-react'
+import { IconAddressBook, IconArrowRight, IconArrowsExchange, IconBolt, IconBuildingStore, IconFlask, IconGift, IconPackage, IconReceipt, IconSearch, IconSpeakerphone, IconTicket, IconX, type Icon } from '@tabler/icons-react'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { root } from '../../api/client'
@@ -125,6 +125,8 @@ function useResultOf(query: string, holderOf: (code: string | undefined) => stri
         return { ...result, group: t.orders, Sign: IconReceipt, ...(nameOf(o) === o.source_id ? { kind: undefined, title: t.closing.order(nameOf(o)) } : { title: nameOf(o) }), more: words(money, o.related, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
       case 'campaign':
         return { ...result, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
+      case 'product':
+        return { ...result, kind: t.g.product, group: t.g.products, Sign: IconPackage, title: o.name || o.source_id || id, more: words(o.source_id), go: () => navigate({ to: '/products', search: { tab: '', q: o.source_id || id, cursor: '' } }) }
       case 'refusal':
         return { ...result, group: t.redemptions, Sign: IconX, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), go: () => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: query, cursor: '' } }) }
       case 'redemption':

@@ -5,6 +5,7 @@ import type { components } from '../../api/schema'
 import { dayOf } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
+import { CursorPager } from '../../list'
 import { useListPage } from '../../list-page'
 import { Failed } from '../../parts'
 import { usePermission } from '../../session'
@@ -15,7 +16,6 @@ import './money.css'
 import { withDeletion } from './deletion'
 import { useRelativeTime } from '../live/relative-time'
 import { cardSuffix, useActorLabel, useOrderName, useReason } from './names'
-import { NextPage } from './parts'
 
 type Text = ReturnType<typeof useText>['t']
 type Cause = Schemas['TransactionDetails']['cause']
@@ -100,7 +100,7 @@ export function Statement(card: Card) {
           ))}
         </tbody>
       </table>
-      <NextPage cursor={cursor} next={list.data?.next_cursor} go={setCursor} />
+      <CursorPager cursor={cursor} page={list.data} go={setCursor} />
       <div className="acts pad"><StatementFile {...card} /></div>
     </>
   )

@@ -8,6 +8,7 @@ import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { CursorPager } from '../../list'
 import { useListPage } from '../../list-page'
 import { Failed, Section } from '../../parts'
 import { usePermission } from '../../session'
@@ -20,7 +21,7 @@ import './money.css'
 import { useActorLabel, useReason } from './names'
 import { nameOf } from './order-lines'
 import { useNames } from './orders'
-import { CustomerLink, NextPage } from './parts'
+import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
 import { useCause, useOrderLink } from './statement'
 
@@ -64,7 +65,7 @@ export function Timeline({ code }: { code: Voucher }) {
     <Section title={t.life} aside={t.closing.newestFirst(cityOf(f.zone))}>
       {[life, uses, refused].map((q, i) => q.error && <Failed key={i} error={q.error} again={() => void q.refetch()} />)}
       <ol className="steps-of-life">{steps.map((s) => <TimelineEntry key={s.key} step={s} />)}</ol>
-      <NextPage cursor={cursor} next={life.data?.next_cursor} go={setCursor} />
+      <CursorPager cursor={cursor} page={life.data} go={setCursor} />
       {refused.data && refused.data.since > code.created_at && <p className="sub">{t.desk.refusalsSince(f.time(refused.data.since))}</p>}
     </Section>
   )

@@ -2,6 +2,7 @@ import { Button, CopyButton } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as codes from '../../api/codes'
+import { useLookup } from '../../api/lookup'
 import * as rewards from '../../api/rewards'
 import type { Caller } from '../../api/try'
 import { useCouldPay } from '../../code-state'
@@ -50,9 +51,11 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   const { t } = useText()
   const gives = useBenefitLabel()
   const all = useOffers(caller)
-  const earned = useQuery(rewards.campaigns) // these cost points
-  const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
-  const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
+  const isReward = useLookup(rewards.isReward) // these cost points
+  const earned = all.offers.map((o) => isReward(o.campaign.id))
+  const loads = all.loads || earned.some((found) => found.isPending)
+  const error = all.error ?? all.choices.error ?? earned.find((found) => found.error)?.error
+  const offers = all.offers.filter((_, i) => earned[i]?.data === false)
   const [fits] = offers.filter((o) => o.state === 'open' && o.campaign.name !== beside && fitsAnyCart(o)).toSorted((a, b) => a.notes.length - b.notes.length)
   const text = loads ? '…' : fits ? [t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)), ...fits.prospect.ends, ...fits.notes].join(' ') : !error && t.tried.anotherWhy
   return <Remedy title={t.tried.another} text={text}>{error && <Failed error={error} />}<AssignCode customer={caller} offer={loads ? undefined : fits} quiet /></Remedy>
@@ -64,10 +67,10 @@ function OnCards({ caller }: { caller: Caller }) {
   const f = useFormat()
   const may = usePermission()
   const left = useSession().goodwill_left
-  const held = useQuery(codes.list({ limit: 100, customer: caller.id }))
-  const couldPay = useCouldPay(held.data?.vouchers.filter((v) => v.gift) ?? [])
+  const held = useQuery(codes.heldBy(caller.id))
+  const couldPay = useCouldPay(held.data?.filter((v) => v.gift) ?? [])
   if (held.error) return <li><Failed error={held.error} again={() => void held.refetch()} /></li>
-  const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running' && couldPay(v))
+  const cards = held.data?.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running' && couldPay(v))
   if (!cards) return null
   const [v] = cards.toSorted((a, b) => (b.gift?.balance ?? 0) - (a.gift?.balance ?? 0))
   if (!v) return may('codes', 'change') ? <Remedy title={t.tried.goodwill} text={t.tried.noCardMake}><StoreCredit card={{ holder: caller.id }} /></Remedy> : <Remedy title={t.tried.goodwill} text={t.tried.noCard} />

@@ -38,7 +38,7 @@ function useVerdict({ answer: { whole: { order }, offers, codes, voucher = '', w
   const whyOf = (result: Explained) => reasonOf(result, named, result === codes[0] && first?.active === true)
   // Budgets are not checked without an amount, so the overview is used to detect an exhausted one.
   const needsBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
-  const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: needsBudget }).data?.data
+  const going = useQuery({ ...overview.ofCampaign(first?.campaign_id ?? ''), enabled: needsBudget }).data?.data
   const spent = needsBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
   const several = codes.length > 1 || Boolean(offers?.some((offer) => offer.automatic))
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
