@@ -43,7 +43,7 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	whole, asOf, err := svc.domain.Views.EachCampaign(p.Ordinal, edges[0], edges[len(edges)-1], func(ordinal uint32, sum *views.Bucket) {
 		row := campaignCost{campaign: v.Campaign(ordinal), given: sum.Discount, refunded: sum.DiscountBack}
 		if row.isListed() && (search == "" || search == row.campaign.ID || inName(row.campaign.Name)) {
-			rows = append(rows, row)
+			rows = appendDoubling(rows, row)
 		}
 	})
 	if err != nil {

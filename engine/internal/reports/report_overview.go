@@ -53,9 +53,6 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 	if err != nil {
 		return nil, err
 	}
-	if err := s.applyOrder(v, entries, q.Order); err != nil {
-		return nil, err
-	}
 
 	from, until := pageBounds(q.Number, lists.SizeOf(lists.Page{Limit: q.Limit}), len(entries))
 	out.Total, out.HasMore = int64(len(entries)), until < len(entries)
@@ -76,8 +73,12 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 
 // survey counts the campaigns by state, and returns those that q lists.
 func (s *overviewBuilder) survey(ctx context.Context, matching iter.Seq[*catalog.Campaign], q *OverviewQuery, counts *wire.CampaignStates) ([]overviewEntry, error) {
-	var entries []overviewEntry
+	keyOf, err := overviewOrder(s.c, q.Order)
+	if err != nil {
+		return nil, err
+	}
 
+	var entries []overviewEntry
 	for m := range matching {
 		state, attention := campaigns.StateOf(m, s.now), ""
 		if state == wire.StateRunning {
@@ -92,8 +93,12 @@ func (s *overviewBuilder) survey(ctx context.Context, matching iter.Seq[*catalog
 
 		countCampaign(counts, m, state, attention)
 		if q.listsState(m, state) {
-			entries = append(entries, newOverviewEntry(m, state, attention))
+			entries = appendDoubling(entries, newOverviewEntry(m, state, attention, keyOf(m)))
 		}
+	}
+
+	if q.Order == orderThisWeek {
+		return entries, s.orderByUses(entries)
 	}
 
 	return entries, nil

@@ -21,15 +21,15 @@ var (
 // overviewEntry holds a campaign's sort keys. It is small and has no pointers, because a request may
 // list years of campaigns.
 type overviewEntry struct {
-	requestedKey int64 // see applyOrder
+	requestedKey int64 // for OverviewQuery.Order
 	dateKey      int64
 	ordinal      uint32
 	state        int8 // index in statesInOrder
 	attention    int8 // index in attentionInOrder
 }
 
-func newOverviewEntry(m *catalog.Campaign, state, attention string) overviewEntry {
-	entry := overviewEntry{ordinal: m.Ordinal, state: int8(slices.Index(statesInOrder, state))}
+func newOverviewEntry(m *catalog.Campaign, state, attention string, requestedKey int64) overviewEntry {
+	entry := overviewEntry{requestedKey: requestedKey, ordinal: m.Ordinal, state: int8(slices.Index(statesInOrder, state))}
 
 	switch state {
 	case wire.StateRunning:
@@ -56,26 +56,21 @@ func compareEntries(a, b overviewEntry) int {
 	)
 }
 
-// applyOrder sets each entry's key for OverviewQuery.Order.
-func (s *overviewBuilder) applyOrder(v catalog.View, entries []overviewEntry, order string) error {
-	switch order {
-	case "":
-	case "-this_week":
-		return s.orderByUses(entries)
-	case "start_date":
-		for i := range entries {
-			entries[i].requestedKey = v.Campaign(entries[i].ordinal).Start
-		}
-	case "-updated_at":
-		for i := range entries {
-			m := v.Campaign(entries[i].ordinal)
-			entries[i].requestedKey = -max(m.Updated, m.Created)
-		}
-	default:
-		return core.Field(s.c, wire.KeyInvalidQueryParams, "order", "must be one of -this_week, start_date, -updated_at")
-	}
+const orderThisWeek = "-this_week"
 
-	return nil
+// overviewOrder returns the sort key for OverviewQuery.Order. The keys of orderThisWeek come from
+// the views instead; see orderByUses.
+func overviewOrder(c *core.Call, order string) (func(*catalog.Campaign) int64, error) {
+	switch order {
+	case "", orderThisWeek:
+		return func(*catalog.Campaign) int64 { return 0 }, nil
+	case "start_date":
+		return func(m *catalog.Campaign) int64 { return m.Start }, nil
+	case "-updated_at":
+		return func(m *catalog.Campaign) int64 { return -max(m.Updated, m.Created) }, nil
+	default:
+		return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "must be one of -this_week, start_date, -updated_at")
+	}
 }
 
 func (s *overviewBuilder) orderByUses(entries []overviewEntry) error {

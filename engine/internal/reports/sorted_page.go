@@ -35,3 +35,12 @@ func firstSorted[T any](rows []T, n int, compare func(a, b T) int) []T {
 
 	return kept[:min(n, len(kept))]
 }
+
+// appendDoubling copies a long slice less often than append, which grows it by a quarter.
+func appendDoubling[T any](rows []T, row T) []T {
+	if len(rows) == cap(rows) {
+		rows = slices.Grow(rows, len(rows))
+	}
+
+	return append(rows, row)
+}
