@@ -189,7 +189,8 @@ func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
 		}
 	}
 
-	if r.codes > 0 { // saves a query for each running promotion
+	// A promotion's hidden codes cannot be disabled or assigned, and thousands may be running.
+	if r.codes > 0 && !domain.IsPromotion(m) {
 		n, _, err := s.e.domain.Views.CampaignCounts(m.Project, m.Ordinal)
 		if err != nil {
 			return domain.ViewError(s.c, err)
