@@ -1,0 +1,1 @@
+import{ni as e}from"./index-DGwIfkHn.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

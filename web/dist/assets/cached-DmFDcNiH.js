@@ -1,1 +1,0 @@
-import{Gr as e}from"./index-DZA9GnBR.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{oi as e,si as t}from"./index-DZA9GnBR.js";function n(n){let r=t({strict:!1})[n]??``,i=e();return[r,e=>void i({to:`.`,search:t=>({...t,[n]:e||void 0}),resetScroll:!1})]}export{n as t};

@@ -1,1 +1,0 @@
-import{Mr as e,bi as t}from"./index-DZA9GnBR.js";import{ot as n}from"./labels-quIgBZ5c.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{Mr as e}from"./index-DZA9GnBR.js";function t(){let{language:t}=e();return e=>e.display_names?.[t]||e.display_name||e.name}export{t};

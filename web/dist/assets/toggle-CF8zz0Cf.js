@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-7njG7gax.js";import{Mr as t,kr as n,ti as r}from"./index-DZA9GnBR.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
