@@ -13,7 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -45,7 +45,8 @@ func TestCatalogListsMatchFullScan(t *testing.T) {
 
 		checkList(s, lists.ShapeOf[wire.PromotionTier]("tier", ""), "name campaign_id campaign.active validation_rule_assignments.total summary.redemptions.total_redeemed",
 			func(p lists.Page) (*wire.List[wire.PromotionTier], error) {
-				return api.PromotionTiers(ctx, s.Call, campaigns.TierQuery{Page: p})
+				return lists.ListDocuments(ctx, s.Lists, &s.Call, core.DocumentKind{Kind: catalog.DocumentTier}, p, wire.ListTiers, nil,
+					func(v catalog.View, d *catalog.Document) wire.PromotionTier { return *s.Render.Tier(v, d) })
 			})
 
 		checkList(s, lists.ShapeOf[wire.ValidationRule]("rule", ""), "name assignments_count",
