@@ -64,6 +64,19 @@ const (
 	historyRedemptions = "redemptions"
 )
 
+// roughHistory is a context with a faster Past, which is exact only in whether there are any orders.
+type roughHistory interface {
+	RoughPast() Past
+}
+
+func (c *condition) past(q *RuleRequest) Past {
+	if rough, ok := q.Context.(roughHistory); ok && c.property == historyFirstOrder {
+		return rough.RoughPast()
+	}
+
+	return q.Context.Past()
+}
+
 // historyValue returns the tested history value. An unidentifiable customer is unknown, not new.
 func (c *condition) historyValue(q *RuleRequest) (n int64, known bool) {
 	if q.assumes(c) {
@@ -72,7 +85,7 @@ func (c *condition) historyValue(q *RuleRequest) (n int64, known bool) {
 		}
 		return n, true
 	}
-	past := q.Context.Past()
+	past := c.past(q)
 	switch n = past.Orders; c.property {
 	case historySpent:
 		n = past.Spent

@@ -45,6 +45,35 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 	return c, err
 }
 
+// RoughPast is CustomerPast for a caller that asks only whether the customer has an order. It reads none
+// of a regular customer's records, so it can count an order twice, or miss one beyond the first.
+func (v *Views) RoughPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
+	err = v.read(func(sn *snapshot) error {
+		for _, id := range ids {
+			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
+				return err
+			}
+		}
+
+		if len(order) > 0 {
+			if err := c.excludeOrder(sn, orderScope(project, order), ids); err != nil {
+				return err
+			}
+		}
+
+		if c.Orders > c.OrdersBack {
+			return nil
+		}
+
+		elsewhere, err := sn.ordersElsewhere(project, order, ids)
+		c.Orders += elsewhere
+
+		return err
+	})
+
+	return c, err
+}
+
 // ordersElsewhere counts, up to elsewhereMax, other customers' orders with an active redemption by
 // this customer.
 func (sn *snapshot) ordersElsewhere(project uint32, except []byte, ids []coupon.ID) (n int64, err error) {

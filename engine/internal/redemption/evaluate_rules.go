@@ -201,6 +201,9 @@ func (k *ruleContext) Past() promo.Past {
 	return past
 }
 
+// RoughPast is Past for a first-order condition.
+func (k *ruleContext) RoughPast() promo.Past { return k.Ev.roughPast() }
+
 // InSegment reports whether the customer is in a segment.
 func (k *ruleContext) InSegment(segment string) (in, known bool) { return k.Ev.inSegment(segment) }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 )
 
 // A customer's order history comes from the views, which lag. The loader waits for the customer's
@@ -19,6 +20,8 @@ import (
 type customerHistory struct {
 	needed bool // by a rule
 	loaded bool // in this attempt
+	// rough means that the rules so far ask only whether there is an order; see views.RoughPast.
+	rough bool
 	promo.Past
 
 	source historySource
@@ -34,6 +37,28 @@ type historySource struct {
 // Past returns the customer's order history, and whether it is loaded. If it is not, or loading fails,
 // checkHistory rejects the result of the evaluation.
 func (in *Input) Past() (promo.Past, bool) {
+	if history := &in.orderHistory; history.rough {
+		history.rough, history.loaded = false, false
+	}
+
+	return in.neededPast()
+}
+
+// roughPast is Past for a rule that asks only whether the customer has an earlier order.
+func (in *Input) roughPast() promo.Past {
+	history := &in.orderHistory
+
+	// Without a source, a later rule could not ask for more.
+	if isFirstUse := !history.needed && !history.loaded; isFirstUse && history.source.loader != nil {
+		history.rough = true
+	}
+
+	past, _ := in.neededPast()
+
+	return past
+}
+
+func (in *Input) neededPast() (promo.Past, bool) {
 	history := &in.orderHistory
 	history.needed = true
 
@@ -69,12 +94,20 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n, err := ld.Service.domain.Views.CustomerPast(ld.Project.Ordinal, order, persons...)
+	n, err := ld.countPast(order, persons)
 	if err != nil {
 		return domain.ViewError(ld.Call, err)
 	}
 	past.Orders, past.Spent, past.Redemptions = n.Orders-n.OrdersBack, n.Order-n.OrderBack, n.Redemptions-n.RolledBack
 	return nil
+}
+
+func (ld *loader) countPast(except []byte, persons []coupon.ID) (views.Counts, error) {
+	if ld.orderHistory.rough {
+		return ld.Service.domain.Views.RoughPast(ld.Project.Ordinal, except, persons...)
+	}
+
+	return ld.Service.domain.Views.CustomerPast(ld.Project.Ordinal, except, persons...)
 }
 
 // orderName returns the name of the request's order, which its history excludes, or nil if unnamed.

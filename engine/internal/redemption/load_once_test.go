@@ -54,6 +54,22 @@ func TestOrderHistoryAppliesWithoutAnOrder(t *testing.T) {
 	}
 }
 
+func TestOrdersAreCountedExactlyAfterAFirstOrderRule(t *testing.T) {
+	const customer = `"customer":{"source_id":"c"}`
+
+	s := newStorefront(t)
+	welcome := s.offer(amountOffOrder(100), s.rule(`{"name":"customer.first_order","conditions":{"$is":[true]}}`))
+	returning := s.offer(amountOffOrder(10), s.rule(`{"name":"customer.first_order","conditions":{"$is":[false]}}`))
+	second := s.offer(amountOffOrder(20), s.rule(`{"name":"customer.orders.count","conditions":{"$is":[1]}}`))
+
+	// Three requests make one order, which is not an earlier order of its own.
+	s.sell(900, withCodes(s.offer(amountOffOrder(100))), orderOf("first", "1*a@1000"), customer)
+	s.sell(800, withCodes(s.offer(amountOffOrder(100))), orderOf("first", "1*a@1000"), customer)
+	s.sell(700, withCodes(welcome), orderOf("first", "1*a@1000"), customer)
+
+	s.price(970, withCodes(returning, second), orderOf("second", "1*a@1000"), customer)
+}
+
 func TestQuoteLoadsOnlyItsOwnPromotions(t *testing.T) {
 	s := newStorefront(t)
 	s.promotion("best", percentOffItems(30, "a"))
