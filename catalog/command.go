@@ -229,12 +229,25 @@ func Decode(cmd []byte) (Header, Body, error) {
 // without its white space, no HTML escapes. Equal values give equal bytes.
 func marshal(v any) ([]byte, error) {
 	var buf bytes.Buffer
-	enc := json.NewEncoder(&buf)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(v); err != nil {
+	if err := encodeLine(&buf, v); err != nil {
 		return nil, err
 	}
 	return bytes.TrimSuffix(buf.Bytes(), []byte("\n")), nil
+}
+
+// encodeLine writes the output of marshal and a newline.
+func encodeLine(w io.Writer, v any) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+
+	return enc.Encode(v)
+}
+
+// mustEncode is encodeLine for a checked value and a writer that cannot fail.
+func mustEncode(w io.Writer, v any) {
+	if err := encodeLine(w, v); err != nil {
+		panic("C4: a checked value cannot be written: " + err.Error())
+	}
 }
 
 // unmarshal decodes exactly one value and rejects unknown fields.

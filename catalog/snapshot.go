@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
@@ -103,6 +104,7 @@ func writeTable[K cmp.Ordered, V any](out *frameWriter, kind byte, t btree.Map[K
 // frameWriter keeps the first error and does nothing after it.
 type frameWriter struct {
 	w       *bufio.Writer
+	payload bytes.Buffer // reused, so that a snapshot does not cause a garbage collection
 	frames  uint64
 	written int64
 	err     error
@@ -112,11 +114,13 @@ func (o *frameWriter) frame(kind byte, value any) {
 	if o.err != nil {
 		return
 	}
-	payload := mustMarshal(value)
+	o.payload.Reset()
+	mustEncode(&o.payload, value)
+	payload := bytes.TrimSuffix(o.payload.Bytes(), []byte("\n"))
 	if len(payload) > frameBytesMax {
 		panic(fmt.Sprintf("C4: frame %d of %d bytes", kind, len(payload)))
 	}
-	o.write(binary.LittleEndian.AppendUint32([]byte{kind}, uint32(len(payload))))
+	o.write(binary.LittleEndian.AppendUint32(append(o.w.AvailableBuffer(), kind), uint32(len(payload))))
 	o.write(payload)
 	o.frames++
 }

@@ -159,6 +159,10 @@ func (r *root) indexCampaign(old, m *Campaign) {
 		r.unlistCampaign(old)
 	}
 
+	if previous, ok := r.campaigns.Get(key32(m.Ordinal - 1)); ok {
+		m.shareMemoryWith(previous)
+	}
+
 	r.countCampaign(m, added)
 	r.campaigns = r.campaigns.Put(key32(m.Ordinal), m)
 	r.campaignIDs = r.campaignIDs.Put(m.ID, m)
@@ -244,6 +248,19 @@ func countOf(counts tree[int], ordinal uint32) int {
 	return 0
 }
 
-// encodedSize returns an object's snapshot size, for StateBytesMax. Encoding is cheap at the
-// catalog's write rate.
-func encodedSize(object any) int64 { return int64(len(mustMarshal(object))) }
+// encodedSize returns an object's size in a snapshot.
+func encodedSize(object any) int64 {
+	var size byteCounter
+
+	mustEncode(&size, object)
+
+	return int64(size) - int64(len("\n"))
+}
+
+type byteCounter int64
+
+func (n *byteCounter) Write(p []byte) (int, error) {
+	*n += byteCounter(len(p))
+
+	return len(p), nil
+}
