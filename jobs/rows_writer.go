@@ -12,7 +12,10 @@ import (
 const (
 	batchRows = catalog.DocumentEntriesMax
 	// batchPauseMax keeps a batch that was stalled from delaying the next one as well.
-	batchPauseMax = 100 * time.Millisecond
+	batchPauseMax = 250 * time.Millisecond
+	// batchPauseFactor also leaves time for what a batch causes later: indexing, snapshots and garbage
+	// collection cost more than writing it.
+	batchPauseFactor = 8
 )
 
 // productHost is a Host that can write many products or SKUs with one command.
@@ -71,7 +74,7 @@ type batchWriter struct {
 	written uint64 // the shards' write counter after the previous batch
 }
 
-// add pauses after a full batch for as long as it took, if the shards have had writes meanwhile.
+// add pauses after a full batch if the shards have had writes meanwhile.
 func (b *batchWriter) add(ctx context.Context, row *Row) error {
 	b.rows = append(b.rows, row)
 	if len(b.rows) < batchRows {
@@ -89,7 +92,7 @@ func (b *batchWriter) add(ctx context.Context, row *Row) error {
 	}
 	b.written = written
 
-	return pause(ctx, min(time.Since(began), batchPauseMax))
+	return pause(ctx, min(batchPauseFactor*time.Since(began), batchPauseMax))
 }
 
 func (b *batchWriter) flush(ctx context.Context) error {
