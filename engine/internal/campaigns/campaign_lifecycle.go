@@ -5,22 +5,15 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // StateOf returns a campaign's state at the given time.
 func StateOf(m *catalog.Campaign, now int64) string {
-	switch {
-	case m.Draft:
-		return wire.StateDraft
-	case m.End != 0 && m.End <= now:
-		return wire.StateEnded
-	case !m.Active:
-		return wire.StatePaused
-	case m.Start > now:
-		return wire.StateScheduled
-	}
-	return wire.StateRunning
+	outline := lists.Outline{Active: m.Active, Draft: m.Draft, Start: m.Start, End: m.End}
+
+	return outline.State(now)
 }
 
 // patchLifecycle adds renaming, ending, archiving and availability to body, which must

@@ -45,6 +45,8 @@ func (svc *Service) updateIndexes(ctx context.Context) (err error) {
 	current := svc.core.Catalog.View
 
 	for _, p := range current().Projects() {
+		svc.CampaignOutlines(current(), p.Ordinal)
+
 		for _, d := range svc.preparedColumns(current(), p.Ordinal) {
 			d.Essential = true // or else it could be evicted and rebuilt in every round
 			err = errors.Join(err, svc.indexes.Prepare(ctx, current(), p.Ordinal, d))
@@ -68,7 +70,7 @@ func (svc *Service) preparedColumns(v catalog.View, project uint32) (columns []l
 	}
 
 	if offers >= preparedObjectsMin {
-		columns = append(columns, svc.campaignTerms(), svc.tierTerms())
+		columns = append(columns, svc.campaignTerms(), svc.tierTerms(), campaignLabels())
 	}
 
 	return columns

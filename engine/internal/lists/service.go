@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/viewcache"
 )
 
 // Service filters and paginates lists.
@@ -13,10 +14,14 @@ type Service struct {
 	domain *domain.Service
 	render *render.Service
 
-	indexes listindex.Store
+	indexes  listindex.Store
+	outlines viewcache.Cache[Outlines, *Outlines]
 }
 
 // New returns the service of one engine.
 func New(c *core.Core, d *domain.Service, r *render.Service) *Service {
-	return &Service{core: c, domain: d, render: r}
+	svc := &Service{core: c, domain: d, render: r}
+	svc.outlines.Empty = func(project uint32) *Outlines { return &Outlines{project: project} }
+
+	return svc
 }

@@ -55,6 +55,33 @@ func (svc *Service) CampaignsNamed(ctx context.Context, v catalog.View, project 
 	return found, nil
 }
 
+// CampaignsLabelled is CampaignsNamed for the name, description and category.
+func (svc *Service) CampaignsLabelled(ctx context.Context, v catalog.View, project uint32, text string) (listindex.Set, error) {
+	found, err := svc.CampaignsNamed(ctx, v, project, text)
+	if err != nil {
+		return nil, err
+	}
+
+	labels, err := svc.indexes.At(ctx, v, project, campaignLabels())
+	if err != nil {
+		return nil, err
+	}
+
+	newSearch(text).containing(&found, labels, termBareName|termExpandedName)
+
+	return found, nil
+}
+
+// campaignLabels indexes descriptions and categories without their accents.
+func campaignLabels() listindex.Definition {
+	return campaignSource().define("labels", func(_ catalog.View, m *catalog.Campaign, row listindex.Row) error {
+		addNameTerms(row, m.Description)
+		addNameTerms(row, m.Category)
+
+		return nil
+	})
+}
+
 func listedCampaign(v catalog.View, ordinal uint32) *catalog.Campaign {
 	if m := v.Campaign(ordinal); m != nil && m.Deleted == 0 {
 		return m

@@ -3,12 +3,13 @@ package reports
 import (
 	"cmp"
 	"context"
+	"math"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,7 +26,7 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	if err != nil {
 		return nil, err
 	}
-	compare, err := costOrder(&c, q.Order)
+	compare, err := costOrder(&c, v, q.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -37,13 +38,23 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	}
 
 	search := strings.TrimSpace(q.Search)
-	inName := lists.FoldAccents(search).IsIn
+	listed, err := svc.campaignsInCosts(ctx, v, p, search)
+	if err != nil {
+		return nil, domain.ViewError(&c, err)
+	}
 
-	var rows []campaignCost
+	rows := &leadingRows[campaignCost]{limit: math.MaxInt, compare: compare}
+	if q.Limit > 0 {
+		rows.limit = max(q.Number, 1) * q.Limit
+	}
+
+	var given, refunded int64 // in all rows
+
 	whole, asOf, err := svc.domain.Views.EachCampaign(p.Ordinal, edges[0], edges[len(edges)-1], func(ordinal uint32, sum *views.Bucket) {
-		row := campaignCost{campaign: v.Campaign(ordinal), given: sum.Discount, refunded: sum.DiscountBack}
-		if row.isListed() && (search == "" || search == row.campaign.ID || inName(row.campaign.Name)) {
-			rows = appendDoubling(rows, row)
+		if hasCost := sum.Discount != 0 || sum.DiscountBack != 0; hasCost && listed.Has(ordinal) {
+			rows.add(campaignCost{ordinal: ordinal, given: sum.Discount, refunded: sum.DiscountBack})
+			given += sum.Discount
+			refunded += sum.DiscountBack
 		}
 	})
 	if err != nil {
@@ -53,29 +64,37 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	out := &wire.DiscountCosts{Object: "discount_costs", From: q.From, To: q.To, TimeZone: zone.String(), Currency: p.Currency,
 		Data: []wire.CampaignCost{}, Total: discountSums(whole.Discount, whole.DiscountBack), AsOf: wire.Time(asOf)}
 
-	var rest wire.DiscountSums
+	var rest wire.DiscountSums // of standalone codes and deleted campaigns
 	if search == "" {
-		rest = unlistedCost(&whole, rows)
+		rest = discountSums(whole.Discount-given, whole.DiscountBack-refunded)
 	}
-	addCostPage(out, &q, rows, rest, compare)
+	addCostPage(out, v, &q, rows, rest)
 
 	return out, nil
 }
 
 // campaignCost is a row before rendering. Amounts are in minor units.
 type campaignCost struct {
-	campaign        *catalog.Campaign
+	ordinal         uint32
 	given, refunded int64
 }
 
-func (r campaignCost) isListed() bool {
-	exists := r.campaign != nil && r.campaign.Deleted == 0
+// campaignsInCosts returns the undeleted campaigns that match a search, which may be empty.
+func (svc *Service) campaignsInCosts(ctx context.Context, v catalog.View, p *catalog.Project, search string) (listindex.Set, error) {
+	if search == "" {
+		return svc.lists.CampaignOutlines(v, p.Ordinal).Ordinals(), nil
+	}
 
-	return exists && (r.given != 0 || r.refunded != 0)
+	found, err := svc.lists.CampaignsNamed(ctx, v, p.Ordinal, search)
+	if m, ok := v.CampaignByRef(p.Ordinal, search); ok {
+		found.Add(m.Ordinal)
+	}
+
+	return found, err
 }
 
 // costOrder returns the comparison for ReportQuery.Order. Ties sort by name.
-func costOrder(c *core.Call, order string) (func(a, b campaignCost) int, error) {
+func costOrder(c *core.Call, v catalog.View, order string) (func(a, b campaignCost) int, error) {
 	var key func(campaignCost) int64
 
 	switch order {
@@ -99,24 +118,13 @@ func costOrder(c *core.Call, order string) (func(a, b campaignCost) int, error) 
 			return byKey
 		}
 
-		return strings.Compare(a.campaign.Name, b.campaign.Name)
+		return strings.Compare(v.Campaign(a.ordinal).Name, v.Campaign(b.ordinal).Name)
 	}, nil
 }
 
-// unlistedCost returns the cost of standalone codes and deleted campaigns.
-func unlistedCost(whole *views.Bucket, rows []campaignCost) wire.DiscountSums {
-	given, refunded := whole.Discount, whole.DiscountBack
-	for _, row := range rows {
-		given -= row.given
-		refunded -= row.refunded
-	}
-
-	return discountSums(given, refunded)
-}
-
 // addCostPage renders the requested rows. Unless rest is zero, it follows the last campaign.
-func addCostPage(out *wire.DiscountCosts, q *ReportQuery, rows []campaignCost, rest wire.DiscountSums, compare func(a, b campaignCost) int) {
-	count := len(rows)
+func addCostPage(out *wire.DiscountCosts, v catalog.View, q *ReportQuery, rows *leadingRows[campaignCost], rest wire.DiscountSums) {
+	count := rows.total
 	if rest != (wire.DiscountSums{}) {
 		count++
 	}
@@ -130,11 +138,12 @@ func addCostPage(out *wire.DiscountCosts, q *ReportQuery, rows []campaignCost, r
 		return
 	}
 
-	for _, row := range firstSorted(rows, until, compare)[from:] {
+	for _, row := range rows.sorted()[from:] {
+		m := v.Campaign(row.ordinal)
 		sums := discountSums(row.given, row.refunded)
-		out.Data = append(out.Data, wire.CampaignCost{CampaignID: row.campaign.ID, Campaign: row.campaign.Name, DiscountSums: sums})
+		out.Data = append(out.Data, wire.CampaignCost{CampaignID: m.ID, Campaign: m.Name, DiscountSums: sums})
 	}
-	if until > len(rows) {
+	if until > rows.total {
 		out.Data = append(out.Data, wire.CampaignCost{DiscountSums: rest})
 	}
 }

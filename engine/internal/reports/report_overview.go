@@ -28,6 +28,8 @@ type OverviewQuery struct {
 	Order string
 }
 
+func (q *OverviewQuery) pageSize() int { return lists.SizeOf(lists.Page{Limit: q.Limit}) }
+
 // CampaignOverview reports campaign progress, listing running campaigns that need attention first.
 // It reads counters for all running campaigns, but per-minute totals only for those on the page or
 // near a limit.
@@ -38,7 +40,7 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 	}
 	svc.redemption.ExpireReservations(ctx, &c)
 
-	matching, err := svc.matchingCampaigns(&c, v, p, &q)
+	matching, err := svc.matchingCampaigns(ctx, &c, v, p, &q)
 	if err != nil {
 		return nil, err
 	}
@@ -49,15 +51,15 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 		return nil, err
 	}
 
-	entries, err := s.survey(ctx, matching, &q, &out.Counts)
+	entries, err := s.survey(ctx, v, matching, &q, &out.Counts)
 	if err != nil {
 		return nil, err
 	}
 
-	from, until := pageBounds(q.Number, lists.SizeOf(lists.Page{Limit: q.Limit}), len(entries))
-	out.Total, out.HasMore = int64(len(entries)), until < len(entries)
+	from, until := pageBounds(q.Number, q.pageSize(), entries.total)
+	out.Total, out.HasMore = int64(entries.total), until < entries.total
 
-	for _, entry := range firstSorted(entries, until, compareEntries)[from:] {
+	for _, entry := range entries.sorted()[from:] {
 		row := s.progressOf(v.Campaign(entry.ordinal))
 		if err := s.complete(ctx, row); err != nil {
 			return nil, err
@@ -72,17 +74,22 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 }
 
 // survey counts the campaigns by state, and returns those that q lists.
-func (s *overviewBuilder) survey(ctx context.Context, matching iter.Seq[*catalog.Campaign], q *OverviewQuery, counts *wire.CampaignStates) ([]overviewEntry, error) {
+func (s *overviewBuilder) survey(
+	ctx context.Context, v catalog.View, matching iter.Seq[*lists.Outline], q *OverviewQuery, counts *wire.CampaignStates,
+) (*leadingRows[overviewEntry], error) {
 	keyOf, err := overviewOrder(s.c, q.Order)
 	if err != nil {
 		return nil, err
 	}
 
-	var entries []overviewEntry
+	leading := &leadingRows[overviewEntry]{limit: max(q.Number, 1) * q.pageSize(), compare: compareEntries}
+
+	var awaitingUses []overviewEntry
+
 	for m := range matching {
-		state, attention := campaigns.StateOf(m, s.now), ""
+		state, attention := m.State(s.now), ""
 		if state == wire.StateRunning {
-			row := s.progressOf(m)
+			row := s.progressOf(v.Campaign(m.Ordinal))
 			if err := s.setAttention(ctx, row); err != nil {
 				return nil, err
 			}
@@ -92,16 +99,23 @@ func (s *overviewBuilder) survey(ctx context.Context, matching iter.Seq[*catalog
 		}
 
 		countCampaign(counts, m, state, attention)
-		if q.listsState(m, state) {
-			entries = appendDoubling(entries, newOverviewEntry(m, state, attention, keyOf(m)))
+
+		if !q.listsState(m, state) {
+			continue
+		}
+
+		if entry := newOverviewEntry(m, state, attention, keyOf(m)); q.Order == orderThisWeek {
+			awaitingUses = append(awaitingUses, entry)
+		} else {
+			leading.add(entry)
 		}
 	}
 
 	if q.Order == orderThisWeek {
-		return entries, s.orderByUses(entries)
+		return leading, s.addByUses(leading, awaitingUses)
 	}
 
-	return entries, nil
+	return leading, nil
 }
 
 func (s *overviewBuilder) progressOf(m *catalog.Campaign) *progress {
@@ -112,7 +126,7 @@ func (s *overviewBuilder) progressOf(m *catalog.Campaign) *progress {
 	return &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: campaigns.StateOf(m, s.now)}}
 }
 
-func countCampaign(n *wire.CampaignStates, m *catalog.Campaign, state, attention string) {
+func countCampaign(n *wire.CampaignStates, m *lists.Outline, state, attention string) {
 	switch {
 	case m.Archived:
 		n.Archived++

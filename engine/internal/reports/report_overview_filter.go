@@ -1,37 +1,33 @@
 package reports
 
 import (
+	"context"
 	"iter"
-	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// matchingCampaigns applies every filter except the state, and yields the oldest campaign first.
-func (svc *Service) matchingCampaigns(c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (iter.Seq[*catalog.Campaign], error) {
-	matchesText, err := svc.campaignSearch(c, v, p, strings.TrimSpace(q.Search))
+// matchingCampaigns applies every filter except the state, and yields the newest campaign first.
+func (svc *Service) matchingCampaigns(ctx context.Context, c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (iter.Seq[*lists.Outline], error) {
+	matchesText, err := svc.campaignSearch(ctx, c, v, p, strings.TrimSpace(q.Search))
 	if err != nil {
 		return nil, err
 	}
 
-	matches := func(m *catalog.Campaign) bool { return q.matchesTerms(m) && q.matchesDates(m) && matchesText(m) }
+	named, exists := v.CampaignByID(p.Ordinal, q.CampaignID)
 
-	return func(yield func(*catalog.Campaign) bool) {
-		if q.CampaignID != "" {
-			if m, ok := v.CampaignByID(p.Ordinal, q.CampaignID); ok && m.Deleted == 0 && matches(m) {
-				yield(m)
-			}
+	return func(yield func(*lists.Outline) bool) {
+		for m := range svc.lists.CampaignOutlines(v, p.Ordinal).NewestFirst() {
+			matchesID := q.CampaignID == "" || exists && m.Ordinal == named.Ordinal
+			matches := matchesID && q.matchesTerms(m) && q.matchesDates(m) && matchesText(m.Ordinal)
 
-			return
-		}
-
-		for m := range v.Campaigns(p.Ordinal) {
-			if matches(m) && !yield(m) {
+			if matches && !yield(m) {
 				return
 			}
 		}
@@ -39,9 +35,9 @@ func (svc *Service) matchingCampaigns(c *core.Call, v catalog.View, p *catalog.P
 }
 
 // campaignSearch matches campaigns by text. Searching by code requires permission to list codes.
-func (svc *Service) campaignSearch(c *core.Call, v catalog.View, p *catalog.Project, text string) (func(*catalog.Campaign) bool, error) {
+func (svc *Service) campaignSearch(ctx context.Context, c *core.Call, v catalog.View, p *catalog.Project, text string) (func(ordinal uint32) bool, error) {
 	if text == "" {
-		return func(*catalog.Campaign) bool { return true }, nil
+		return func(uint32) bool { return true }, nil
 	}
 
 	ids := []string{text}
@@ -55,22 +51,29 @@ func (svc *Service) campaignSearch(c *core.Call, v catalog.View, p *catalog.Proj
 		}
 	}
 
-	isIn := lists.FoldAccents(text).IsIn
+	found, err := svc.lists.CampaignsLabelled(ctx, v, p.Ordinal, text)
+	if err != nil {
+		return nil, domain.ViewError(c, err)
+	}
 
-	return func(m *catalog.Campaign) bool {
-		return slices.Contains(ids, m.ID) || isIn(m.Name) || isIn(m.Description) || isIn(m.Category)
-	}, nil
+	for _, id := range ids {
+		if m, ok := v.CampaignByID(p.Ordinal, id); ok {
+			found.Add(m.Ordinal)
+		}
+	}
+
+	return found.Has, nil
 }
 
-func (q *OverviewQuery) matchesTerms(m *catalog.Campaign) bool {
-	if q.CampaignType != "" && q.CampaignType != m.CampaignType {
+func (q *OverviewQuery) matchesTerms(m *lists.Outline) bool {
+	if q.CampaignType != "" && q.CampaignType != m.CampaignType() {
 		return false
 	}
 
-	return q.LimitScope == "" || slices.ContainsFunc(m.Limits, func(l catalog.Limit) bool { return l.Scope == q.LimitScope })
+	return q.LimitScope == "" || m.HasLimit(q.LimitScope)
 }
 
-func (q *OverviewQuery) matchesDates(m *catalog.Campaign) bool {
+func (q *OverviewQuery) matchesDates(m *lists.Outline) bool {
 	hasDate := m.Start != 0 || m.End != 0
 	if dated, ok := q.Dated.Get(); ok && dated != hasDate {
 		return false
@@ -83,7 +86,7 @@ func (q *OverviewQuery) matchesDates(m *catalog.Campaign) bool {
 }
 
 // listsState applies the state filter. Archived campaigns are listed only on request or by a search.
-func (q *OverviewQuery) listsState(m *catalog.Campaign, state string) bool {
+func (q *OverviewQuery) listsState(m *lists.Outline, state string) bool {
 	if m.Archived {
 		isSought := q.Search != "" || q.CampaignID != ""
 

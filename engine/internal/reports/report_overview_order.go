@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,8 +18,7 @@ var (
 		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
 )
 
-// overviewEntry holds a campaign's sort keys. It is small and has no pointers, because a request may
-// list years of campaigns.
+// overviewEntry holds a campaign's sort keys.
 type overviewEntry struct {
 	requestedKey int64 // for OverviewQuery.Order
 	dateKey      int64
@@ -28,7 +27,7 @@ type overviewEntry struct {
 	attention    int8 // index in attentionInOrder
 }
 
-func newOverviewEntry(m *catalog.Campaign, state, attention string, requestedKey int64) overviewEntry {
+func newOverviewEntry(m *lists.Outline, state, attention string, requestedKey int64) overviewEntry {
 	entry := overviewEntry{requestedKey: requestedKey, ordinal: m.Ordinal, state: int8(slices.Index(statesInOrder, state))}
 
 	switch state {
@@ -59,21 +58,24 @@ func compareEntries(a, b overviewEntry) int {
 const orderThisWeek = "-this_week"
 
 // overviewOrder returns the sort key for OverviewQuery.Order. The keys of orderThisWeek come from
-// the views instead; see orderByUses.
-func overviewOrder(c *core.Call, order string) (func(*catalog.Campaign) int64, error) {
+// the views instead; see addByUses.
+func overviewOrder(c *core.Call, order string) (func(*lists.Outline) int64, error) {
 	switch order {
 	case "", orderThisWeek:
-		return func(*catalog.Campaign) int64 { return 0 }, nil
+		return func(*lists.Outline) int64 { return 0 }, nil
 	case "start_date":
-		return func(m *catalog.Campaign) int64 { return m.Start }, nil
+		return func(m *lists.Outline) int64 { return m.Start }, nil
 	case "-updated_at":
-		return func(m *catalog.Campaign) int64 { return -max(m.Updated, m.Created) }, nil
+		return func(m *lists.Outline) int64 { return -m.Changed }, nil
 	default:
 		return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "must be one of -this_week, start_date, -updated_at")
 	}
 }
 
-func (s *overviewBuilder) orderByUses(entries []overviewEntry) error {
+// addByUses adds entries, given newest first, in the order of their uses this week.
+func (s *overviewBuilder) addByUses(leading *leadingRows[overviewEntry], entries []overviewEntry) error {
+	slices.Reverse(entries) // the views read fastest in ascending order
+
 	ordinals := make([]uint32, len(entries))
 	for i := range entries {
 		ordinals[i] = entries[i].ordinal
@@ -87,6 +89,7 @@ func (s *overviewBuilder) orderByUses(entries []overviewEntry) error {
 
 	for i := range entries {
 		entries[i].requestedKey = -sums[i].Redemptions
+		leading.add(entries[i])
 	}
 
 	return nil

@@ -9,38 +9,33 @@ func pageBounds(number, size, total int) (from, until int) {
 	return from, min(from+size, total)
 }
 
-// firstSorted returns the first n rows in the order of compare, which must have no ties. It avoids
-// sorting the others, and is fastest if the result is near the end of rows.
-func firstSorted[T any](rows []T, n int, compare func(a, b T) int) []T {
-	if n == 0 {
-		return nil
-	}
+// leadingRows keeps the rows up to the end of a page, so that a report neither stores nor sorts the
+// others. It is fastest if they are added roughly in order.
+type leadingRows[T any] struct {
+	limit   int              // positive
+	compare func(a, b T) int // must have no ties
 
-	kept := make([]T, 0, min(2*n, len(rows)))
-	hasCutoff := false
-
-	for _, row := range slices.Backward(rows) {
-		if hasCutoff && compare(row, kept[n-1]) > 0 {
-			continue
-		}
-
-		kept = append(kept, row)
-		if len(kept) == 2*n {
-			slices.SortFunc(kept, compare)
-			kept, hasCutoff = kept[:n], true
-		}
-	}
-
-	slices.SortFunc(kept, compare)
-
-	return kept[:min(n, len(kept))]
+	total int // of all added rows
+	kept  []T
 }
 
-// appendDoubling copies a long slice less often than append, which grows it by a quarter.
-func appendDoubling[T any](rows []T, row T) []T {
-	if len(rows) == cap(rows) {
-		rows = slices.Grow(rows, len(rows))
+func (l *leadingRows[T]) add(row T) {
+	hasCutoff := l.total > len(l.kept)
+	l.total++
+
+	if hasCutoff && l.compare(row, l.kept[l.limit-1]) > 0 {
+		return
 	}
 
-	return append(rows, row)
+	l.kept = append(l.kept, row)
+	if len(l.kept)/2 >= l.limit {
+		l.kept = l.sorted()
+	}
+}
+
+// sorted returns up to limit rows.
+func (l *leadingRows[T]) sorted() []T {
+	slices.SortFunc(l.kept, l.compare)
+
+	return l.kept[:min(l.limit, len(l.kept))]
 }
