@@ -79,7 +79,7 @@ func newRetailerRun(args []string) (*retailerRun, error) {
 	f.Float64Var(&r.config.Scale, "scale", 1, "fraction of the reference retailer's full size; -quick uses the smallest")
 	f.IntVar(&r.config.Weeks, "weeks", retailer.WeeksMax, "weeks of history; -quick uses 1")
 	f.IntVar(&r.port, "port", 0, "the first of 30 loopback ports for the servers; 0 uses any free ones")
-	if err := r.parse(f, args, 3*time.Second); err != nil {
+	if err := r.parse(f, args, 5*time.Second); err != nil {
 		return nil, err
 	}
 

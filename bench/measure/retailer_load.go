@@ -24,6 +24,12 @@ func (r *retailerRun) compareCPU(ctx context.Context) error {
 	if err := r.serveCopy(ctx, r.firstWeek, 0); err != nil {
 		return err
 	}
+
+	// Both shops have then compiled the same products.
+	if err := errors.Join(r.priceEverySKU(ctx, r.firstWeek), r.priceEverySKU(ctx, r.aged)); err != nil {
+		return err
+	}
+
 	if err := r.compareCalls(ctx, "pricing", shopload.Price); err != nil {
 		return err
 	}
@@ -98,7 +104,7 @@ func (r *retailerRun) measureImport(ctx context.Context) error {
 func (r *retailerRun) steadyRedemptions(prefix string) visitLoad {
 	load := r.load(prefix, shopload.RedeemCart)
 	load.interval = redemptionInterval
-	load.duration *= time.Duration(r.rounds)
+	load.duration *= time.Duration(2 * r.rounds) // long enough to include a garbage collection
 
 	return load
 }

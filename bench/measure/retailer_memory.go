@@ -16,7 +16,7 @@ func (r *retailerRun) measureMemory(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := r.priceEverySKU(ctx); err != nil {
+	if err := r.priceEverySKU(ctx, r.aged); err != nil {
 		return err
 	}
 
@@ -41,7 +41,7 @@ func (r *retailerRun) measureMemory(ctx context.Context) error {
 	return nil
 }
 
-func (r *retailerRun) priceEverySKU(ctx context.Context) error {
+func (r *retailerRun) priceEverySKU(ctx context.Context, s *shopServer) error {
 	const productsPerCart = 10
 
 	size := r.retailer.Size()
@@ -56,7 +56,7 @@ func (r *retailerRun) priceEverySKU(ctx context.Context) error {
 		}
 
 		body := `{"options":{"automatic_promotions":true},"order":{"items":[` + strings.Join(lines, ",") + `]}}`
-		if _, err := r.aged.node.post(ctx, "/v1/validations", body); err != nil {
+		if _, err := s.node.post(ctx, "/v1/validations", body); err != nil {
 			return err
 		}
 	}
