@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,8 +108,24 @@ func (c *Client) try(ctx context.Context, q *call, into any) *Error {
 // shouldRetry allows retries of transient failures and of unknown outcomes, which the idempotency
 // key resolves.
 func (c *Client) shouldRetry(q *call, e *Error) bool {
+	if e.exceedsProductLimit() {
+		return false
+	}
+
 	f := family(e)
 	return (f == wire.FamilyRetry || f == wire.FamilyUnknown) && q.repeatable() && (!e.final || len(c.bases) > 1)
+}
+
+// exceedsProductLimit reports a rejection that waiting cannot clear, and whose retry could upload a
+// whole catalog again.
+func (e *Error) exceedsProductLimit() bool {
+	if e.Answer.KeyedDetails == nil {
+		return false
+	}
+
+	key := messages.Key(e.Answer.KeyedDetails.Key)
+
+	return key == messages.LimitProducts || key == messages.LimitProductBytes
 }
 
 // nodeSpecific reports whether failover may help: the node is draining, leaderless or unresponsive.

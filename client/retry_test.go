@@ -272,3 +272,17 @@ func TestFailoverReusesKey(t *testing.T) {
 		t.Error("an address that is none was taken")
 	}
 }
+
+func TestProductLimitsAreNotRetried(t *testing.T) {
+	for limit, want := range map[string]int{"limit_products": 1, "limit_product_bytes": 1, "limit_active_jobs": 2} {
+		full := wire.NewError(wire.KeyCapacity, "")
+		full.KeyedDetails = &wire.KeyedMessage{Key: limit}
+
+		s := &script{steps: []step{answering(full.Code, full), answering(full.Code, full)}}
+
+		err := redeem(t.Context(), s.client(t, Retry{Attempts: 2}))
+		if !Is(err, wire.KeyCapacity) || len(s.keys) != want {
+			t.Errorf("%s: attempts = %d with %v, want %d", limit, len(s.keys), err, want)
+		}
+	}
+}
