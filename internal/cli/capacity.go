@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
 )
@@ -47,6 +48,7 @@ func (c *capacityCmd) Run(a *app) error {
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
+	defer c.warnOfLimits(a)
 	return a.show(need, func(t *table) {
 		t.field("Codes", formatEstimate(need.Codes))
 		t.field("Customers", formatEstimate(need.Customers))
@@ -65,6 +67,17 @@ func (c *capacityCmd) Run(a *app) error {
 		t.field(c.diskLabel(), formatEstimate(need.DiskUsed))
 		t.field("Volume size", formatEstimate(need.Disk))
 	})
+}
+
+// warnOfLimits reports sizes that no amount of memory allows.
+func (c *capacityCmd) warnOfLimits(a *app) {
+	if c.Products > catalog.ProductsMax {
+		a.notef("a server can have at most %d products and SKUs", catalog.ProductsMax)
+	}
+
+	if c.LivePromotions > catalog.LiveTiersMax {
+		a.notef("a project can have at most %d running and scheduled promotions", catalog.LiveTiersMax)
+	}
 }
 
 func (c *capacityCmd) hasNegative() bool {

@@ -62,3 +62,15 @@ func TestEstimatesAreRoundedUp(t *testing.T) {
 		}
 	}
 }
+
+func TestCapacityWarnsAboveALimit(t *testing.T) {
+	for size, want := range map[string]bool{
+		"--products=1000000": false, "--products=1000001": true,
+		"--live-promotions=10000": false, "--live-promotions=10001": true,
+	} {
+		r := call(t, "capacity", "--rate", "1", "--codes", "0", size)
+		if got := strings.Contains(r.err, "at most"); got != want || r.code != 0 {
+			t.Errorf("%s: warning = %t with exit code %d, want %t", size, got, r.code, want)
+		}
+	}
+}
