@@ -23,8 +23,7 @@ export const en: Messages = {
     `The total is now ${total}, not ${expected}. Nothing was redeemed`,
   limit_projects: (max: string) =>
     `A server can have at most ${max} projects. Reuse a project, or start another server`,
-  limit_api_keys: (max: string) =>
-    `A server can have at most ${max} API keys. Revoke unused and expired keys`,
+  limit_api_keys: (max: string) => `A server can have at most ${max} API keys. Revoke unused and expired keys`,
   limit_campaigns: (max: string) =>
     `A server can have at most ${max} campaigns that have not ended. End, archive or delete some`,
   limit_promotion_tiers: (max: string) =>
