@@ -152,14 +152,14 @@ func TestQueriesReachTheEngine(t *testing.T) {
 	f("/v1/orders?customer_id=u&status=PAID",
 		"Orders {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Customer:u Status:PAID After: Before:}")
 	f("/v1/campaigns?campaign_type=GIFT_VOUCHERS",
-		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:GIFT_VOUCHERS}")
+		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:GIFT_VOUCHERS ValidAfter: ValidBefore:}")
 	f("/v1/campaigns?campaign_type=PROMOTION",
-		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:PROMOTION}")
+		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:PROMOTION ValidAfter: ValidBefore:}")
 	f("/v1/campaigns?filters[junction]=or&[filters][name][conditions][$is][0]=A&[filters][name][conditions][$is][1]=B&updated_at[before]="+jan+"&order=-name",
 		`Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order:-name Filters:[{"updated_at":{"conditions":{"$before":["`+jan+`"]}}},`+
-			`{"junction":"or","name":{"conditions":{"$is":["A","B"]}}}]} CampaignType:}`)
+			`{"junction":"or","name":{"conditions":{"$is":["A","B"]}}}]} CampaignType: ValidAfter: ValidBefore:}`)
 	f("/v1/campaigns?search=A%20B",
-		`Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:{"$search":"A B"}} CampaignType:}`)
+		`Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:{"$search":"A B"}} CampaignType: ValidAfter: ValidBefore:}`)
 	f("/v1/customers?starting_after="+jan+"&name=Ann%20B",
 		"Customers {Page:{Limit:10 Number:1 Cursor: StartingAfter:"+jan+" Order: Filters:} Email: Name:Ann B City: Segment: After: Before:}")
 }

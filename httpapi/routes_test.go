@@ -101,7 +101,7 @@ var calls = map[string]struct {
 	"till.promotions":    {"/v1/till/promotions", `{"order":{"amount":1000}}`, "StorePromotions {Order:{Amount:1000}}", 200},
 
 	"campaigns.create":       {"/v1/campaigns", `{"name":"spring"}`, "CreateCampaign {Name:spring}", 200},
-	"campaigns.list":         {"/v1/campaigns", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:}", 200},
+	"campaigns.list":         {"/v1/campaigns", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType: ValidAfter: ValidBefore:}", 200},
 	"campaigns.get":          {"/v1/campaigns/spring%20sale", "", "Campaign spring sale", 200},
 	"campaigns.update":       {"/v1/campaigns/spring", `{"description":"d"}`, "UpdateCampaign spring {Description:d}", 200},
 	"campaigns.delete":       {"/v1/campaigns/spring", "", "DeleteCampaign spring", 202},
@@ -221,7 +221,7 @@ var calls = map[string]struct {
 	"customers.earlier_orders":   {"/v1/customers/ann/earlier-orders", `{"count":3}`, "SetEarlierOrders ann {Count:3}", 200},
 
 	"loyalties.create":                       {"/v1/loyalties", `{"name":"club"}`, "CreateLoyaltyProgram {Name:club}", 200},
-	"loyalties.list":                         {"/v1/loyalties", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:LOYALTY_PROGRAM}", 200},
+	"loyalties.list":                         {"/v1/loyalties", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:LOYALTY_PROGRAM ValidAfter: ValidBefore:}", 200},
 	"loyalties.get":                          {"/v1/loyalties/club", "", "LoyaltyProgram club", 200},
 	"loyalties.update":                       {"/v1/loyalties/club", `{"description":"d"}`, "UpdateLoyaltyProgram club {Description:d}", 200},
 	"loyalties.delete":                       {"/v1/loyalties/club", "", "DeleteLoyaltyProgram club", 202},
