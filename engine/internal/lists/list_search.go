@@ -36,7 +36,7 @@ func newSearch(raw string) search {
 	text := strings.ToLower(raw)
 	encoded := wire.AppendText(nil, text)
 
-	return search{raw, text, encoded[1 : len(encoded)-1], FoldAccents(text)}
+	return search{raw, text, encoded[1 : len(encoded)-1], foldAccents(text)}
 }
 
 // matches tests an object's JSON. A substring check rejects most objects without decoding.
@@ -67,7 +67,7 @@ func (h foldedText) IsIn(name string) bool {
 		return h[0] != "" && (containsLowered(name, h[0]) || h[1] != h[0] && containsLowered(name, h[1]))
 	}
 
-	has := FoldAccents(name)
+	has := foldAccents(name)
 	return h[0] != "" && (strings.Contains(has[0], h[0]) || strings.Contains(has[1], h[1]))
 }
 
@@ -95,7 +95,7 @@ func containsLowered(text, part string) bool {
 	return false
 }
 
-func FoldAccents(text string) foldedText {
+func foldAccents(text string) foldedText {
 	if isASCII(text) {
 		lower := strings.ToLower(text)
 		return foldedText{lower, lower}

@@ -121,7 +121,7 @@ func addTerm(row listindex.Row, class listindex.Class, text string) {
 }
 
 func addNameTerms(row listindex.Row, name string) {
-	folded := FoldAccents(name)
+	folded := foldAccents(name)
 
 	addTerm(row, termName, plainName(name))
 	addTerm(row, termBareName, folded[0])
