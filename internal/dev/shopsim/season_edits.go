@@ -83,19 +83,7 @@ func (n *season) editTier(o *seasonalOffer) {
 		}
 	}
 
-	tier := n.IntN(len(o.tiers))
-	edit := put(tierPath(o.tiers[tier]), object{"action": object{"discount": discount}})
-
-	if tier > 0 {
-		n.add(kindEditTier, edit)
-
-		return
-	}
-
-	// The first tier is edited in the history, from which its promotion must then return.
-	n.add(kindEditTier, put(o.path(), object{"end_now": true}))
-	n.add(kindEditTier, edit)
-	n.add(kindEditTier, put(o.path(), object{"expiration_date": nil}))
+	n.add(kindEditTier, put(tierPath(pick(n.dice, o.tiers...)), object{"action": object{"discount": discount}}))
 }
 
 func (n *season) withdrawTier(o *seasonalOffer) {
