@@ -8,8 +8,8 @@ import (
 // Query selects a page of a project's objects in creation order.
 type Query[T any] struct {
 	Project uint32
-	// Match is an optional filter. It requires a scan of the project's objects, a few milliseconds
-	// at most. Without it, the cost is Offset plus Limit.
+	// Match is an optional filter. It requires a scan of the project's objects, including ended
+	// ones. Without it, the cost is Offset plus Limit.
 	Match func(*T) bool
 	// Descending lists the newest first.
 	Descending bool
