@@ -39,6 +39,7 @@ type CreateCampaign struct {
 	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
 	InStore      bool            `json:"in_store,omitempty" since:"4"`
 	Automatic    bool            `json:"automatic,omitempty" since:"5"`
+	Sale         bool            `json:"sale,omitempty" since:"6"`
 	JoinBy       int64           `json:"join_by,omitempty" since:"5"`
 	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
@@ -182,7 +183,7 @@ func (b *CreateCampaign) Campaign() *Campaign {
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		Automatic: b.Automatic, JoinBy: b.JoinBy,
+		Automatic: b.Automatic, Sale: b.Sale, JoinBy: b.JoinBy,
 		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing,
 	}
 }

@@ -49,6 +49,7 @@ type UpdateCampaign struct {
 	InStore      Patch[bool]            `json:"in_store,omitzero" since:"4"`
 	Archived     Patch[bool]            `json:"archived,omitzero" since:"4"`
 	Automatic    Patch[bool]            `json:"automatic,omitzero" since:"5"`
+	Sale         Patch[bool]            `json:"sale,omitzero" since:"6"`
 	JoinBy       Patch[int64]           `json:"join_by,omitzero" since:"5"`
 	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
@@ -180,6 +181,7 @@ func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	b.Exclusive.applyTo(&m.Exclusive, "exclusive", &changed)
 	b.InStore.applyTo(&m.InStore, "in_store", &changed)
 	b.Automatic.applyTo(&m.Automatic, "automatic", &changed)
+	b.Sale.applyTo(&m.Sale, "sale", &changed)
 	b.JoinBy.applyTo(&m.JoinBy, "join_by", &changed)
 	b.Archived.applyTo(&m.Archived, "archived", &changed)
 	b.Branches.applyTo(&m.Branches, "branch_ids", &changed)

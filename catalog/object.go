@@ -171,6 +171,8 @@ type Campaign struct {
 	InStore bool `json:"in_store,omitempty"`
 	// Automatic lets Scrip select the promotion's tiers for requests that opt in.
 	Automatic bool `json:"automatic,omitempty"`
+	// Sale makes an automatic promotion set the unit prices that all other offers start from.
+	Sale bool `json:"sale,omitempty"`
 	// JoinBy is the time from which only customers who have already joined can redeem, or 0.
 	JoinBy int64 `json:"join_by,omitempty"`
 	// Archived hides an ended or disabled campaign from the overview.

@@ -9233,6 +9233,8 @@ components:
         aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
         applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
         bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
+        same: {type: [string, 'null'], enum: [SKU, PRODUCT, null], description: 'Counts `buy` or `bundle` separately for each SKU or product. *Scrip extension.*'}
+        exclude_sale_items: {type: [boolean, 'null'], description: 'Leaves out the units that a sale reduced. They also do not count toward `buy` or `bundle`. Requires `evaluation` 3. *Scrip extension.*'}
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}], description: 'The purchase that earns the discount, as in buy X, get Y.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
@@ -9663,6 +9665,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
@@ -9743,6 +9746,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
@@ -9777,6 +9781,7 @@ components:
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        sale: {type: [boolean, 'null'], description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: [string, 'null'], format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
         end_now: {type: boolean, description: 'Sets `expiration_date` to the current time, unless it has passed. The campaign must have started. *Scrip extension.*'}
@@ -10054,6 +10059,7 @@ components:
         name: {type: string, description: 'The name of a promotion tier.'}
         display_name: {type: string, description: 'The current customer-facing name of its campaign, translated by `Accept-Language`. Absent if the campaign has none.'}
         automatic: {type: boolean, description: 'Whether Scrip selected it.'}
+        sale: {type: boolean, description: 'Whether it is a sale, which applies before all other offers.'}
         level: {type: string, enum: [ITEM, ORDER, PAYMENT], description: 'What it applies to. Only `ITEM` offers appear in the `adjustments` of lines.'}
         amount: {type: integer, description: 'The amount in minor units, including the value of added free units.'}
     Adjustment:

@@ -14,6 +14,7 @@ import "slices"
 //	16 non-merchandise lines: count, then index, role u8
 //	32 validation rule scopes: see codec_scope.go
 //	64 bundle: count, then targets as in applicable_to, quantity, full_price u8
+//	128 options u8: see options.go
 const (
 	flagAmountLimit = 1 << iota
 	flagQuantityLimit
@@ -22,7 +23,7 @@ const (
 	flagRoles
 	flagScopes
 	flagBundle
-	flagsMore = 1<<iota - 1
+	flagOptions
 )
 
 // Format 3 extends format 2 with the currency, a count and, per additional currency, its number,
@@ -60,6 +61,9 @@ func (d *Discount) extendedFlags() (flags byte) {
 	}
 	if len(d.bundle) != 0 {
 		flags |= flagBundle
+	}
+	if d.options() != 0 {
+		flags |= flagOptions
 	}
 	return flags
 }
@@ -99,6 +103,9 @@ func appendExtended(dst []byte, d *Discount) []byte {
 	if flags&flagBundle != 0 {
 		dst = appendBundle(dst, d.bundle)
 	}
+	if flags&flagOptions != 0 {
+		dst = append(dst, d.options())
+	}
 	return dst
 }
 
@@ -120,9 +127,6 @@ func flagOf(set bool) byte {
 
 func (r *reader) extended(d *Discount) {
 	flags := r.U8()
-	if flags&^byte(flagsMore) != 0 {
-		r.Fail("unknown flags")
-	}
 	if flags&flagAmountLimit != 0 {
 		d.AggregatedAmountLimit = r.number()
 	}
@@ -146,6 +150,9 @@ func (r *reader) extended(d *Discount) {
 	}
 	if flags&flagBundle != 0 {
 		d.bundle = r.bundle()
+	}
+	if flags&flagOptions != 0 {
+		r.options(d)
 	}
 	if d.extendedFlags() != flags {
 		r.Fail("flags differ from the fields")

@@ -45,6 +45,12 @@ type Discount struct {
 	// lines of one product as one line, and all shipping lines as one shipment.
 	mergesLines bool
 
+	// Same counts Buy or the bundle separately for each SKU or product. Scrip extension.
+	Same Same
+
+	// ExcludeSaleItems leaves out the units that a sale reduced. Scrip extension.
+	ExcludeSaleItems bool
+
 	// limitsUnits and unitsMax are set by AtMostUnits, and are not stored.
 	limitsUnits bool
 	unitsMax    int64

@@ -63,6 +63,9 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 	if err = d.readBundle(w.Bundle); err != nil {
 		return d, err
 	}
+	if err = d.readOptions(w); err != nil {
+		return d, err
+	}
 	buy := w.Buy
 	if d.ApplicableTo, err = readTargets("discount.applicable_to", w.ApplicableTo); err != nil || buy == nil || buy.Nothing() {
 		return d, err
@@ -117,6 +120,7 @@ func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
 		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: appendShownTargets(out.ApplicableTo[:0], d.ApplicableTo)}
 	d.renderValue(out)
 	d.renderBundle(out)
+	d.renderOptions(out)
 	if d.Buy.Quantity > 0 {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}

@@ -46,6 +46,9 @@ func (d *Discount) validate() error {
 	if err := d.validateRoles(); err != nil {
 		return err
 	}
+	if err := d.validateOptions(); err != nil {
+		return err
+	}
 	return d.validateMoney()
 }
 

@@ -42,8 +42,14 @@ func appendOptInt(dst []byte, v Opt[int64]) []byte {
 	return appendInt(dst, v.Value)
 }
 
-func appendBool(dst []byte, v bool) []byte               { return strconv.AppendBool(dst, v) }
-func appendOptBool(dst []byte, v Opt[bool]) []byte       { return appendBool(dst, v.Value) }
+func appendBool(dst []byte, v bool) []byte { return strconv.AppendBool(dst, v) }
+func appendOptBool(dst []byte, v Opt[bool]) []byte {
+	if !v.Set || v.Null {
+		return append(dst, "null"...)
+	}
+	return appendBool(dst, v.Value)
+}
+
 func appendOptPercent(dst []byte, v Opt[Percent]) []byte { return AppendPercent(dst, v.Value) }
 func appendRaw(dst []byte, v Raw) []byte                 { return v.append(dst) }
 func appendRaws(dst []byte, v []Raw) []byte              { return appendArray(dst, v, appendRaw) }
@@ -162,4 +168,11 @@ func appendEscape(dst []byte, c byte) []byte {
 		return append(dst, '\\', 't')
 	}
 	return append(dst, '\\', 'u', '0', '0', hexDigits[c>>4], hexDigits[c&0xf])
+}
+
+func appendOptString(dst []byte, v Opt[string]) []byte {
+	if !v.Set || v.Null {
+		return append(dst, "null"...)
+	}
+	return appendString(dst, v.Value)
 }

@@ -22,6 +22,7 @@ type AppliedOffer struct {
 	Object    string `json:"object"`
 	Name      string `json:"name,omitempty"` // of a tier
 	Automatic bool   `json:"automatic,omitempty"`
+	Sale      bool   `json:"sale,omitempty"`
 	Level     string `json:"level"`
 	Amount    int64  `json:"amount"` // including the value of added free units
 

@@ -150,6 +150,8 @@ type CampaignTerms struct {
 	// Automatic lets Scrip select a promotion's tiers for requests with
 	// options.automatic_promotions.
 	Automatic Opt[bool] `json:"automatic,omitzero"`
+	// Sale makes an automatic promotion set the unit prices that all other offers start from.
+	Sale Opt[bool] `json:"sale,omitzero"`
 	// JoinBy is the deadline for a customer's first redemption of a subscription offer. Renewals
 	// continue after it.
 	JoinBy Time `json:"join_by,omitzero" day:"whole"`
@@ -190,6 +192,7 @@ type CampaignUpdate struct {
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
 	InStore           Opt[bool]              `json:"in_store,omitzero" null:"keep"`
 	Automatic         Opt[bool]              `json:"automatic,omitzero" null:"keep"`
+	Sale              Opt[bool]              `json:"sale,omitzero" null:"keep"`
 	JoinBy            Opt[Time]              `json:"join_by,omitzero" null:"keep" day:"whole"`
 	Archived          Opt[bool]              `json:"archived,omitzero" null:"keep"`
 	// EndNow sets the expiration date to the server's current time.

@@ -59,6 +59,10 @@ type Discount struct {
 	Buy *DiscountBuy `json:"buy,omitempty" null:"keep"`
 	// Bundle makes the discount apply once to each complete set of these items. Scrip extension.
 	Bundle Bundle `json:"bundle,omitzero" null:"keep" check:"nonempty"`
+	// Same counts Buy or Bundle separately for each SKU or product. Scrip extension.
+	Same Opt[string] `json:"same,omitzero" null:"keep" enum:"SKU,PRODUCT"`
+	// ExcludeSaleItems leaves out the units that a sale reduced. Scrip extension.
+	ExcludeSaleItems Opt[bool] `json:"exclude_sale_items,omitzero" null:"keep"`
 	// Currency applies to the amounts and defaults to the project's.
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Amounts defines the discount in other currencies. Scrip extension.
@@ -67,6 +71,12 @@ type Discount struct {
 	// to the project's in a request, and to 1 in a response.
 	Evaluation Opt[int64] `json:"evaluation,omitzero"`
 }
+
+// Values of Discount.Same.
+const (
+	SameSKU     = "SKU"
+	SameProduct = "PRODUCT"
+)
 
 // Values of Discount.Evaluation and Project.Evaluation. Each version builds on the previous one,
 // so compare them with < and >=.

@@ -700,6 +700,12 @@ func (v *Discount) append(w *writer) {
 		v.Bundle.append(w)
 		b = w.buf
 	}
+	if v.Same.Set {
+		b = appendOptString(append(b, `,"same":`...), v.Same)
+	}
+	if v.ExcludeSaleItems.Set {
+		b = appendOptBool(append(b, `,"exclude_sale_items":`...), v.ExcludeSaleItems)
+	}
 	if v.Currency != "" {
 		b = appendString(append(b, `,"currency":`...), v.Currency)
 	}
@@ -1059,6 +1065,29 @@ func (v *OrderCalculated) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
+	w.buf = closeObject(b, start)
+}
+
+// AppendJSON appends v as JSON.
+func (v *Prices) AppendJSON(dst []byte) []byte {
+	w := writer{buf: dst}
+	v.append(&w)
+	return w.buf
+}
+
+func (v *Prices) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	w.buf = append(b, `,"data":`...)
+	w.buf = append(w.buf, '[')
+	for i := range v.Data {
+		w.comma()
+		v.Data[i].append(w)
+	}
+	w.closeList()
+	b = w.buf
+	b = appendInt(append(b, `,"total":`...), v.Total)
 	w.buf = closeObject(b, start)
 }
 
@@ -1559,7 +1588,7 @@ func (v *ItemProduct) append(w *writer) {
 	if v.Price.Set {
 		b = appendOptInt(append(b, `,"price":`...), v.Price)
 	}
-	if v.Override.Set && !v.Override.Null {
+	if v.Override.Set {
 		b = appendOptBool(append(b, `,"override":`...), v.Override)
 	}
 	if len(v.Metadata) > 0 {
@@ -1982,11 +2011,21 @@ func (v *AppliedOffer) append(w *writer) {
 	if v.Automatic {
 		b = appendBool(append(b, `,"automatic":`...), v.Automatic)
 	}
+	if v.Sale {
+		b = appendBool(append(b, `,"sale":`...), v.Sale)
+	}
 	b = appendString(append(b, `,"level":`...), v.Level)
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	if v.DisplayName != "" {
 		b = appendString(append(b, `,"display_name":`...), v.DisplayName)
 	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *Price) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"price":`...), v.Price)
+	b = appendInt(append(b, `,"sale_price":`...), v.SalePrice)
 	w.buf = closeObject(b, start)
 }
 

@@ -10,6 +10,7 @@ var table = []Field{
 	{Path: "Exclusive", Affects: Redemptions | Pricing, Generous: WhenCleared, Shown: "exclusive", Copied: "Exclusive"},
 	{Path: "Category", Affects: Pricing, Generous: WhenChanged, Shown: "category"},
 	{Path: "Automatic", Affects: Redemptions | PricingIfSet, Generous: WhenSet, Shown: "automatic", Copied: "Automatic"},
+	{Path: "Sale", Affects: Redemptions | PricingIfSet, Generous: WhenChanged, Shown: "sale", Copied: "Sale"},
 	{Path: "Limits", Affects: Redemptions | Pricing | Grants, Generous: WhenEntryLoosened, Shown: "limits", Copied: "Limits"},
 	{Path: "Rules", Affects: Pricing, Generous: WhenEntryLoosened, Shown: "rules", Copied: "ValidationRules"},
 

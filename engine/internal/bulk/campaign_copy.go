@@ -95,7 +95,7 @@ func (a *campaignCopy) normalized() wire.CampaignCreate {
 	c := a.Campaign
 	c.Active = wire.Some(c.Active.Or(true))
 	c.AskPIN = cmp.Or(c.AskPIN, wire.AskPINTyped)
-	for _, flag := range []*wire.Opt[bool]{&c.Draft, &c.Exclusive, &c.Automatic} {
+	for _, flag := range []*wire.Opt[bool]{&c.Draft, &c.Exclusive, &c.Automatic, &c.Sale} {
 		*flag = wire.Some(flag.Or(false))
 	}
 

@@ -154,6 +154,7 @@ func onOtherTerms(row, existing string) bool {
 	alike := len(input.ApplicableTo) == len(stored.ApplicableTo)
 	return alike && input.Effect != stored.Effect || input.UnitOff != stored.UnitOff || input.UnitType != stored.UnitType ||
 		!reflect.DeepEqual(input.Wire().Bundle, stored.Wire().Bundle) ||
+		input.Same != stored.Same || input.ExcludeSaleItems != stored.ExcludeSaleItems ||
 		input.Buy.Quantity != 0 && input.Buy.Quantity != stored.Buy.Quantity ||
 		input.AggregatedQuantityLimit != 0 && input.AggregatedQuantityLimit != stored.AggregatedQuantityLimit ||
 		slices.ContainsFunc(input.ApplicableTo, func(item promo.Target) bool { return !mayHave(stored.ApplicableTo, item) })

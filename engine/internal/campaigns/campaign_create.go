@@ -154,6 +154,7 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 	if body.JoinBy, err = svc.compileJoinBy(c, p, req); err != nil {
 		return nil, err
 	}
+	body.Sale = req.Sale.Or(false)
 	if body.Automatic, err = svc.compileAutomatic(c, req); err != nil {
 		return nil, err
 	}

@@ -29,6 +29,7 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 		return err
 	}
 	body.InStore = patchFlag(m.InStore, req.InStore)
+	body.Sale = patchFlag(m.Sale, req.Sale)
 	if err := svc.patchAutomatic(c, m, req.Automatic, body); err != nil {
 		return err
 	}

@@ -110,7 +110,8 @@ func (svc *Service) campaignSnapshot(m *catalog.Campaign) any {
 		Branches                              []string
 		Automatic                             bool
 		JoinBy                                int64
-	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches, m.Automatic, m.JoinBy}
+		Sale                                  bool `json:",omitempty"`
+	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches, m.Automatic, m.JoinBy, m.Sale}
 }
 
 func (svc *Service) beginCampaignEdit(m *catalog.Campaign) *domain.Edit {

@@ -3,11 +3,14 @@ package domain
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"hash/crc32"
 	"sync/atomic"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -33,7 +36,24 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
+	if err := svc.requireFormatOf(c, &d); err != nil {
+		return nil, core.Replication(c, err)
+	}
 	return promo.AppendDiscount(nil, &d), nil
+}
+
+// requireFormatOf ensures that every node can read the discount. Commands carry discounts as opaque
+// bytes, so their own versions do not cover this.
+func (svc *Service) requireFormatOf(c *core.Call, d *promo.Discount) error {
+	if !d.NeedsFormat6() {
+		return nil
+	}
+
+	// Only a single server waits here, once, for its own log.
+	ctx, cancel := context.WithTimeout(context.Background(), coupon.CommandMillisMax*time.Millisecond)
+	defer cancel()
+
+	return svc.core.RequireVersion(ctx, c, catalog.Format6)
 }
 
 // EvaluationOf returns the evaluation version of a project's new discounts.

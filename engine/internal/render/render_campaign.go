@@ -192,6 +192,9 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	if m.Automatic {
 		out.Automatic = wire.Some(true)
 	}
+	if m.Sale {
+		out.Sale = wire.Some(true)
+	}
 	if m.PublicCodes {
 		out.PublicCodes = wire.Some(true)
 	}

@@ -160,8 +160,9 @@ var scalars = map[string]struct{ append, present string }{
 	"Time":         {"appendQuotedTime", "%s != 0"},
 	"Raw":          {"appendRaw", "len(%s) > 0"},
 	"Opt[int64]":   {"appendOptInt", "%s.Set"},
-	"Opt[bool]":    {"appendOptBool", "%[1]s.Set && !%[1]s.Null"},
+	"Opt[bool]":    {"appendOptBool", "%s.Set"},
 	"Opt[Percent]": {"appendOptPercent", "%[1]s.Set && !%[1]s.Null"},
+	"Opt[string]":  {"appendOptString", "%s.Set"},
 	"[]string":     {"appendStrings", "len(%s) > 0"},
 	"[]int64":      {"appendInts", "len(%s) > 0"},
 	"[]Raw":        {"appendRaws", "len(%s) > 0"},
@@ -175,7 +176,7 @@ func (g *generator) field(name, v, typ string, optional bool, none string) {
 	case none == "text":
 		typ, v = "string", "string("+v+")"
 	}
-	if !optional && (typ == "Opt[bool]" || typ == "Opt[Percent]") { // their encoders cannot write null
+	if !optional && typ == "Opt[Percent]" { // its encoder cannot write null
 		g.err = fmt.Errorf("%s: writer has no method for %s without omitzero", name, typ)
 	}
 	// Every field starts with a comma, so the prefix is one constant. See closeObject in wire.

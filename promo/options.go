@@ -1,0 +1,47 @@
+package promo
+
+import "github.com/scrip-engine/scrip/wire"
+
+// A discount's options share one byte of its encoding, which needs data format 6.
+const (
+	optionSame             = 0b011 // mask of the value
+	optionExcludeSaleItems = 0b100
+)
+
+// NeedsFormat6 reports whether the discount has a field that v1.4.0 cannot read.
+func (d *Discount) NeedsFormat6() bool { return d.options() != 0 }
+
+func (d *Discount) options() byte {
+	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems
+}
+
+func (r *reader) options(d *Discount) {
+	options := r.U8()
+	d.Same, d.ExcludeSaleItems = Same(options&optionSame), options&optionExcludeSaleItems != 0
+
+	if d.options() != options {
+		r.Fail("unknown options")
+	}
+}
+
+func (d *Discount) readOptions(w *wire.Discount) (err error) {
+	d.ExcludeSaleItems = w.ExcludeSaleItems.Or(false)
+	d.Same, err = parseSame(w.Same)
+
+	return err
+}
+
+func (d *Discount) renderOptions(out *wire.Discount) {
+	out.Same = d.Same.render()
+	if d.ExcludeSaleItems {
+		out.ExcludeSaleItems = wire.Some(true)
+	}
+}
+
+func (d *Discount) validateOptions() error {
+	if d.ExcludeSaleItems && !d.mergesLines {
+		return invalid("discount.exclude_sale_items", "needs evaluation 3: set it in the project, then in the discount")
+	}
+
+	return d.validateSame()
+}
