@@ -1020,7 +1020,7 @@ paths:
     post:
       operationId: selectStorePromotions
       tags: [Stores and registers]
-      summary: Select automatic discounts for a store sale
+      summary: Select promotions for a store sale
       description: 'Returns the tiers of `in_store` promotions to redeem, in this order, before the scanned codes. It selects at most one tier per campaign, and displaces a discount code only if that lowers the total. Each amount is for the tier alone: validate the combination to get the total. *Scrip extension.*'
       requestBody:
         required: true

@@ -61,7 +61,7 @@ func (r *retailerRun) firstPages(collectionID string) []firstPage {
 		{"Campaigns: open", overview + "state=open&limit=50", anyOwn},
 		{"Campaigns: ended", overview + "state=ended&limit=50", anyOwn},
 		{"Campaigns: search", overview + "limit=50&search=" + promotion, promotion},
-		{"Automatic discounts", overview + "campaign_type=PROMOTION&limit=50", anyOwn},
+		{"Promotions", overview + "campaign_type=PROMOTION&limit=50", anyOwn},
 		{"Calendar", overview + "dated=true&order=start_date&limit=50&" + month, anyOwn},
 		{"Discount costs", "/v1/discount-costs?limit=50", "{"},
 		{"validation rules", "/v1/validation-rules?limit=50", anyOwn},
