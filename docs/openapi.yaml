@@ -4484,7 +4484,7 @@ paths:
       operationId: validatePromotions
       tags: [Promotions]
       summary: Find applicable promotions
-      description: Returns the tiers that currently apply without a code, best first. Each is evaluated independently against the original order, with the same limits, budgets, dates and rules as a redemption.
+      description: Returns the tiers that currently apply without a code, best first. Each is evaluated independently against the order at its sale prices, with the same limits, budgets, dates and rules as a redemption.
       parameters:
         - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
@@ -4778,12 +4778,32 @@ paths:
       responses:
         '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/prices:
+    post:
+      operationId: listPrices
+      tags: [Validations]
+      summary: Get sale prices
+      description: 'Returns the list price and the sale price of one unit of each line, as if it were alone in the cart. Only campaigns with `sale` apply. Nothing is reserved, so a cart costs more once a limit runs out. *Scrip extension.*'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PricesRequest'}
+            example: {order: {items: [{source_id: cap, price: 2000}]}}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Prices'}
+              example: {object: list, data_ref: data, data: [{price: 2000, sale_price: 2000}], total: 1}
+        default: {$ref: '#/components/responses/Error'}
   /v1/qualifications:
     post:
       operationId: qualify
       tags: [Validations]
       summary: Find eligible offers
-      description: Returns the offers that a customer can use, best deal first. Each is evaluated independently against the original order, with the same limits, budgets, dates and rules as a redemption.
+      description: Returns the offers that a customer can use, best deal first. Each is evaluated independently against the order at its sale prices, with the same limits, budgets, dates and rules as a redemption.
       requestBody:
         required: true
         content:
@@ -9983,6 +10003,31 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
         next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+    PricesRequest:
+      description: The products of a page as an order with 1 to 200 lines, and the customer who views it.
+      type: object
+      required: [order]
+      properties:
+        order: {$ref: '#/components/schemas/Order'}
+        customer: {$ref: '#/components/schemas/CustomerRequest'}
+        metadata: {type: object, description: 'Your own key-value data, which rules can read.'}
+        identifiers: {type: object, additionalProperties: {type: string}, description: 'Values for `per_identifier` limits, such as a device ID.'}
+    Prices:
+      description: The prices of a page.
+      type: object
+      required: [object, data_ref, data, total]
+      properties:
+        object: {type: string, description: 'Always `list`.'}
+        data_ref: {type: string, description: 'Always `data`.'}
+        data: {type: array, items: {$ref: '#/components/schemas/Price'}, description: 'One entry for each line of the request, in the same order.'}
+        total: {type: integer, description: 'The number of entries.'}
+    Price:
+      description: The price of one unit, in minor units.
+      type: object
+      required: [price, sale_price]
+      properties:
+        price: {type: integer, description: 'The list price, from the line or else the catalog.'}
+        sale_price: {type: integer, description: 'The price after the best sale. Equals `price` if there is none.'}
     QualificationRequest:
       description: The order, customer and criteria for finding offers.
       type: object

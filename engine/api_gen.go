@@ -4,6 +4,10 @@ package engine
 
 import (
 	"context"
+	"io"
+	"net/netip"
+	"time"
+
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
@@ -17,9 +21,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
-	"io"
-	"net/netip"
-	"time"
 )
 
 // AuditQuery filters the audit log. Empty fields match everything.
@@ -3255,7 +3256,7 @@ func (e *Engine) Redeemables(ctx context.Context, c Call, ref string, q WalletQu
 }
 
 // Qualify lists the offers a customer can use on an order, best first. Each is evaluated
-// independently, with the same checks as a redemption.
+// independently at sale prices, with the same checks as a redemption.
 func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -3328,6 +3329,17 @@ func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) 
 		return nil, failure
 	}
 	r0, failure := e.redemption.Explain(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Prices returns the list price and the sale price of one unit of each line, as if it were alone in the
+// cart. It reserves nothing.
+func (e *Engine) Prices(ctx context.Context, c Call, req *wire.PricesRequest) (*wire.Prices, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.redemption.Prices(ctx, c, req)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

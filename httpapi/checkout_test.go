@@ -39,6 +39,7 @@ var checkoutCases = []givingCase{
 	{"validation_rules.test", post, "/v1/validation-rules/{RULE}/test", `{"samples":[{"order":{"amount":2000},` + annSent + `}]}`},
 	{"validation_rules.validate", post, "/v1/validation-rules/{RULE}/validation", `{"order":{"amount":2000},` + annSent + `}`},
 	{"promotions.validate", post, "/v1/promotions/validation", `{"order":{"amount":2000},` + annSent + `}`},
+	{"prices.list", post, "/v1/prices", `{"order":{"items":[{"source_id":"tea","price":2000}]},` + annSent + `}`},
 	{"qualifications.create", post, "/v1/qualifications", `{"order":{"amount":2000},` + annSent + `}`},
 	{"qualifications.create", post, "/v1/qualifications", `{"scenario":"CUSTOMER_WALLET","order":{"amount":2000},` + annSent + `}`},
 	{"qualifications.vouchers", post, "/v1/vouchers/qualification", `{"order":{"amount":2000},` + annSent + `}`},

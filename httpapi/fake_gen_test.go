@@ -546,6 +546,10 @@ func (f *fake) PreviewMatching(_ context.Context, c engine.Call, arg0 *wire.Matc
 	return new(wire.MatchingPreview), f.record(c, "PreviewMatching", arg0)
 }
 
+func (f *fake) Prices(_ context.Context, c engine.Call, arg0 *wire.PricesRequest) (*wire.Prices, error) {
+	return new(wire.Prices), f.record(c, "Prices", arg0)
+}
+
 func (f *fake) Product(_ context.Context, c engine.Call, arg0 string) (*wire.Product, error) {
 	return new(wire.Product), f.record(c, "Product", arg0)
 }

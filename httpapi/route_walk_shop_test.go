@@ -98,6 +98,7 @@ var walkBodies = map[string]string{
 	"promotions.validate":       `{` + plantedCart + `}`,
 	"promotions.validate_tier":  `{` + plantedCart + `}`,
 	"promotions.redeem_tier":    `{` + plantedCart + `}`,
+	"prices.list":               `{` + plantedCart + `}`,
 	"qualifications.create":     `{` + plantedCart + `}`,
 	"qualifications.vouchers":   `{` + plantedCart + `}`,
 	"qualifications.campaigns":  `{` + plantedCart + `}`,

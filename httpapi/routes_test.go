@@ -133,6 +133,7 @@ var calls = map[string]struct {
 	"validation_rules.test":            {"/v1/validation-rules/val_1/test", `{"last":5}`, "TestValidationRule val_1 {Last:5}", 200},
 	"validation_rules.unassign":        {"/v1/validation-rules/val_1/assignments/asgm_1", "", "UnassignValidationRule val_1 asgm_1", 204},
 
+	"prices.list":              {"/v1/prices", `{"tracking_id":"t1"}`, "Prices {TrackingID:t1}", 200},
 	"qualifications.create":    {"/v1/qualifications", `{"scenario":"ALL","tracking_id":"t1","options":{"limit":7}}`, "Qualify {Cart:{TrackingID:t1} Scenario:ALL Options:{Limit:7}}", 200},
 	"qualifications.vouchers":  {"/v1/vouchers/qualification", `{"tracking_id":"t1"}`, "Qualify {Cart:{TrackingID:t1} Scenario:CUSTOMER_WALLET Options:{Limit:50}}", 200},
 	"qualifications.campaigns": {"/v1/campaigns/qualification", `{"tracking_id":"t1"}`, "Qualify {Cart:{TrackingID:t1} Scenario:CAMPAIGNS Options:{Limit:50}}", 200},

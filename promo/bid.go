@@ -191,7 +191,7 @@ func (b *Bid) checkLines() coupon.Outcome {
 	}
 
 	// If only a validation rule excludes the lines, the code has no effect instead.
-	excludedByRule := len(b.discount.Scopes) > 0 && len(b.discount.ApplicableTo) == 0
+	excludedByRule := b.discount.IsNarrowed() && len(b.discount.ApplicableTo) == 0
 	if !found && !excludedByRule {
 		return coupon.OrderRules
 	}
@@ -250,7 +250,7 @@ func (b *Bid) available(pool units.Runs) units.Runs {
 			continue
 		}
 
-		lost := b.use.Competes && run.Is(units.Claimed)
+		lost := b.use.Competes && run.Is(b.discount.claimedState())
 		used := b.discount.countsUnits() && run.RequiredBy.Intersects(b.sameBenefit)
 
 		if !lost && !used {
@@ -278,8 +278,13 @@ func (b *Bid) qualifying(pool units.Runs) units.Runs {
 	}
 
 	return pool.Where(func(run *units.Run) bool {
-		return b.lines[run.Line].qualifies && !run.Is(units.Unpaid) && !run.RequiredBy.Intersects(b.sameBenefit)
+		return b.isPurchase(run) && !run.RequiredBy.Intersects(b.sameBenefit)
 	}).NotIn(b.promised)
+}
+
+// isPurchase reports whether the units are of the kind that Discount.Buy counts.
+func (b *Bid) isPurchase(run *units.Run) bool {
+	return b.lines[run.Line].qualifies && !run.Is(units.Unpaid) && !b.discount.skipsSaleItem(run)
 }
 
 // require chooses count units to meet the purchase condition. It prefers those that the discount

@@ -57,17 +57,22 @@ func (b *Bid) Claim(pool units.Runs) (Claim, bool) {
 // IsIndependent reports whether the discount on each unit depends on that unit alone.
 func (b *Bid) IsIndependent() bool {
 	d := b.discount
+	if !d.IsPerUnit() {
+		return false
+	}
+
+	return !d.limitsUnits || d.unitsMax >= b.available(b.stack.Runs()).Count()
+}
+
+// IsPerUnit is Bid.IsIndependent for any order, and ignores AtMostUnits.
+func (d *Discount) IsPerUnit() bool {
 	traits := d.traits()
 
 	perUnit := d.Effect == ApplyToItems || d.Effect == ApplyToEvery || d.Effect == ApplyToItemsByQuantity
 	capped := traits.productCap > 0 || traits.orderCap > 0
 	selects := d.countsUnits() || slices.ContainsFunc(d.Scopes, func(scope Scope) bool { return scope.selectsUnits() })
 
-	if !perUnit || capped || selects || d.Buy.Quantity > 0 {
-		return false
-	}
-
-	return !d.limitsUnits || d.unitsMax >= b.available(b.stack.Runs()).Count()
+	return perUnit && !capped && !selects && d.Buy.Quantity == 0
 }
 
 // Saving is an unrounded amount. Its parts need not be normalized.
@@ -101,8 +106,12 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 	taken := b.use.Once && run.Is(units.Discounted)
 	excluded := len(b.use.Excluded) > 0 && len(units.Runs{run}.In(b.use.Excluded)) > 0
 
-	if !b.lines[run.Line].discountable || taken || excluded {
+	if !b.lines[run.Line].discountable || taken || excluded || b.discount.skipsSaleItem(&run) {
 		return Saving{}
+	}
+
+	if b.discount.isSale {
+		return Saving{Amount: run.Count * b.saleSaving(run.Price)}
 	}
 
 	if percent := b.discount.PercentOff; percent > 0 {

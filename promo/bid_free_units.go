@@ -117,7 +117,7 @@ func (b *Bid) freeOrdered(gift *FreeUnits, pool units.Runs, wanted, spare int64)
 
 		run.Count = min(run.Count, wanted)
 
-		if b.lines[run.Line].qualifies && !run.Is(units.Unpaid) {
+		if b.isPurchase(&run) {
 			run.Count = min(run.Count, spare)
 			spare -= run.Count
 		}

@@ -53,7 +53,7 @@ func (b *Bid) discountable(pool units.Runs) units.Runs {
 
 	runs := pool.AppendWhere(b.newRuns(len(pool)), func(run *units.Run) bool {
 		taken := skipsDiscounted && run.Is(units.Discounted)
-		return b.lines[run.Line].discountable && run.Price > 0 && !taken
+		return b.lines[run.Line].discountable && run.Price > 0 && !taken && !b.discount.skipsSaleItem(run)
 	})
 
 	for i := range b.discount.Scopes {
@@ -116,6 +116,10 @@ func (b *Bid) tiedWithFirst(runs units.Runs) units.Runs {
 // price computes the discount on the chosen units, and applies its caps (M4).
 func (b *Bid) price(runs units.Runs) units.Runs {
 	d := b.discount
+
+	if d.isSale {
+		return b.capTotal(b.priceSale(runs))
+	}
 
 	if d.Effect == ApplyToOrder {
 		return b.capTotal(runs.Spread(b.amountOff(runs.Cost()), b.coin))

@@ -36,10 +36,10 @@ func (s *Scope) selectsUnits() bool {
 
 func (o SelectionOrder) picksOne() bool { return o == SelectCheapest || o == SelectDearest }
 
-// selectUnits applies a selection's order and caps. It compares list prices, and starts with the
-// cheapest unless the selection asks otherwise.
+// selectUnits applies a selection's order and caps. It compares list or sale prices, and starts with
+// the cheapest unless the selection asks otherwise.
 func (b *Bid) selectUnits(selection *Selection, runs units.Runs) units.Runs {
-	lines := b.stack.result.Lines
+	lines := b.stack.linesAtSalePrices()
 
 	direction := 1
 	if selection.Order == SelectDearest || selection.Order == SelectDearestFirst {

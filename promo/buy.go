@@ -123,5 +123,9 @@ func (d *Discount) Demand() string {
 	if len(needs) == 0 { // a unit limit needs items to count
 		needs = append(needs, "an item of "+describeTargets(nil))
 	}
-	return "The order must have " + strings.Join(needs, " and ")
+	demand := "The order must have " + strings.Join(needs, " and ")
+	if d.ExcludeSaleItems {
+		demand += ". Sale items do not count"
+	}
+	return demand
 }

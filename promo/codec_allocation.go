@@ -25,6 +25,7 @@ const (
 	allocationAutomatic
 	allocationCompetes
 	allocationLate
+	allocationSale  // needs data format 6
 	allocationFlags = 1<<iota - 1
 )
 
@@ -40,7 +41,8 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 		flagOf(use.Once)*allocationOnce|
 		flagOf(use.Automatic)*allocationAutomatic|
 		flagOf(use.Competes)*allocationCompetes|
-		flagOf(use.Late)*allocationLate)
+		flagOf(use.Late)*allocationLate|
+		flagOf(s.Discount.IsSale())*allocationSale)
 
 	if hasBenefit {
 		dst = appendNumber(dst, int64(use.Benefit.campaign))
@@ -62,6 +64,11 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 // IsAutomatic reports whether an encoded allocation belongs to an automatic promotion.
 func IsAutomatic(allocation []byte) bool {
 	return len(allocation) > 0 && allocation[0]&allocationAutomatic != 0
+}
+
+// IsSale reports whether an encoded allocation belongs to a sale.
+func IsSale(allocation []byte) bool {
+	return len(allocation) > 0 && allocation[0]&allocationSale != 0
 }
 
 func appendSet(dst []byte, set units.Set) []byte {
@@ -120,6 +127,7 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 		}
 
 		s.Discount = memory.set(s.Discount, use)
+		s.Discount.isSale = flags&allocationSale != 0
 	}
 
 	return r.err()

@@ -51,6 +51,9 @@ type Discount struct {
 	// ExcludeSaleItems leaves out the units that a sale reduced. Scrip extension.
 	ExcludeSaleItems bool
 
+	// isSale is set by AsSale, and is stored with the allocation.
+	isSale bool
+
 	// limitsUnits and unitsMax are set by AtMostUnits, and are not stored.
 	limitsUnits bool
 	unitsMax    int64
@@ -138,5 +141,5 @@ func (d *Discount) numbers() [numericFields]numericField {
 // purchase requirements do. A whole-order discount does not: Voucherify redeems it without one, and
 // integrations rely on applying it themselves.
 func (d *Discount) NeedsOrder() bool {
-	return d.Effect != ApplyToOrder || d.Buy.Quantity > 0 || len(d.Scopes) > 0 || d.limitsUnits
+	return !d.coversWholeOrder() || d.Buy.Quantity > 0
 }

@@ -39,7 +39,7 @@ func (d *Discount) applyEffect(o *Order, r *Result) coupon.Outcome {
 	switch {
 	case d.Kind == Unit:
 		return d.freeUnits(o, r)
-	case d.Effect != ApplyToOrder || len(d.Scopes) > 0 || d.limitsUnits:
+	case !d.coversWholeOrder():
 		return d.discountItems(o, r)
 	case !d.meetsBuy(o, r):
 		return coupon.OrderRules

@@ -60,7 +60,7 @@ func (d *Discount) collectParts(o *Order, r *Result) coupon.Outcome {
 		}
 	}
 	// exclusion by a rule alone means no effect, not a decline
-	if !found && (len(d.Scopes) == 0 || len(d.ApplicableTo) > 0) {
+	if !found && (!d.IsNarrowed() || len(d.ApplicableTo) > 0) {
 		return coupon.OrderRules
 	}
 	for i := range d.Scopes {

@@ -92,8 +92,17 @@ func unitsCovered(off, cost, units, coin int64) int64 {
 func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
 	if s.byUnit() && d.mergesLines {
 		s.purchaseByUnit(g, given)
-		return
+	} else {
+		s.purchaseByLine(g, given, d)
 	}
+
+	if s.hasSale() {
+		s.deductSales(g, given, d)
+	}
+}
+
+// purchaseByLine is Purchase at list prices for the older arithmetic.
+func (s *Stack) purchaseByLine(g *Goods, given []int64, d *Discount) {
 	o, r := s.order, &s.result
 	if d.OfGoods || o == nil {
 		s.Goods(g, given)

@@ -65,7 +65,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund, kept *owed.Ledger) ret
 				unwanted = gifts.claim(&recomputed, i)
 				limit = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
-			discount := s.discountForRecompute(i)
+			discount := s.discountForRecompute(i, order.Items)
 			retained.units[i] = recomputed.CountUnits(discount)
 			outcome = recomputed.DiscountAtMost(discount, limit, gifts.linesToFillFirst(i, kept))
 		} else {

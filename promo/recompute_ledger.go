@@ -64,7 +64,7 @@ func (s *Sale) repricedLedger(sold *Result, kept *owed.Ledger, retained *retaine
 
 // discountForRecompute returns a step's discount. A competing promotion leaves later ones and
 // gifts the units that they won, so that a return does not reopen the competition.
-func (s *Sale) discountForRecompute(step int) *Discount {
+func (s *Sale) discountForRecompute(step int, retained []Item) *Discount {
 	d := s.Steps[step].Discount
 
 	use := d.Use()
@@ -76,10 +76,16 @@ func (s *Sale) discountForRecompute(step int) *Discount {
 	for i := step + 1; i < len(s.Steps); i++ {
 		later := &s.Steps[i]
 		isGift := len(later.Units) > 0 && len(later.allocation.required) == 0
+		isRival := later.Discount.Use().Competes && later.Discount.isSale == d.isSale
 
-		if isGift || later.Discount.Use().Competes {
+		if isRival || isGift && !d.isSale {
 			won = append(won, later.Involved()...)
 		}
+	}
+
+	// Spread over further units, the same amount would make those sale items too.
+	if own := &s.Steps[step]; d.isSale && !d.limitsUnits && !own.isOrderLevel() {
+		won = append(won, own.notOnSale(retained)...)
 	}
 
 	use.Excluded = units.Union(won)

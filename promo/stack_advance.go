@@ -13,7 +13,7 @@ func (s *Stack) advance(index int) {
 
 	var claim units.State
 	if step.Discount.Use().Competes {
-		claim = units.Claimed
+		claim = step.Discount.claimedState()
 	}
 
 	if step.isOrderLevel() {
@@ -115,6 +115,8 @@ func (s *Step) stateOfDiscounted() units.State {
 	switch {
 	case len(s.Units) > 0:
 		return units.Discounted | units.Given
+	case s.Discount.IsSale():
+		return units.OnSale
 	case s.Discount != nil && s.Discount.Effect != ApplyToOrder:
 		return units.Discounted
 	}

@@ -246,8 +246,8 @@ func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
 	return promised
 }
 
-// purchaseByUnit is Purchase for a stack that prices by unit. Units that offers have made free, or
-// will, count toward neither a quantity nor an amount.
+// purchaseByUnit is Purchase at list prices for a stack that prices by unit. Units that offers have
+// made free, or will, count toward neither a quantity nor an amount.
 func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 	s.Goods(g, nil)
 
@@ -255,14 +255,7 @@ func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 		return
 	}
 
-	promised := s.promised(func(line int) int64 { return at(given, line) })
-
-	free := s.Runs().Where(func(run *units.Run) bool {
-		return run.Is(units.Given) || run.Is(units.Waived) && g.Items[run.Line].IsGoods()
-	})
-	free = append(free.NotIn(promised.Set()), promised...)
-
-	for line := range free.Sort(units.ByPosition).Groups(units.SameLine) {
+	for line := range s.freeRuns(given, units.Waived).Groups(units.SameLine) {
 		item := &g.Items[line[0].Line]
 		if item.Quantity == 0 {
 			continue
@@ -277,4 +270,16 @@ func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 			g.Left = max(g.Left-line.Cost(), 0)
 		}
 	}
+}
+
+// freeRuns returns, in order of position, the units that are or will be given away, and the merchandise
+// in one of the further states.
+func (s *Stack) freeRuns(given []int64, further units.State) units.Runs {
+	promised := s.promised(func(line int) int64 { return at(given, line) })
+
+	free := s.Runs().Where(func(run *units.Run) bool {
+		return run.Is(units.Given) || run.Is(further) && s.order.Items[run.Line].IsGoods()
+	})
+
+	return append(free.NotIn(promised.Set()), promised...).Sort(units.ByPosition)
 }

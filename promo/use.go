@@ -18,7 +18,8 @@ type Use struct {
 	Once bool
 
 	// Automatic marks a promotion that Scrip selected. If it Competes, it claims the units that it
-	// discounts or requires, and leaves out those that an earlier one claimed.
+	// discounts or requires, and leaves out those that an earlier one claimed. Sales compete only
+	// with each other.
 	Automatic, Competes bool
 
 	// Late marks a promotion that joined the order in a change, for added units only.
@@ -92,7 +93,7 @@ type Stage uint8
 
 // Stages in order of application.
 const (
-	StageItems    Stage = iota // item discounts, bundles and "buy X, get Y"
+	StageItems    Stage = iota // sales, then item discounts, bundles and "buy X, get Y"
 	StageGifts                 // free products without a purchase condition
 	StageOrder                 // discounts on the whole order
 	StageShipping              // discounts on shipping only
@@ -101,6 +102,8 @@ const (
 // Stage classifies the discount by its terms.
 func (d *Discount) Stage() Stage {
 	switch {
+	case d.isSale:
+		return StageItems
 	case d.discountsOnlyShipping():
 		return StageShipping
 	case d.Kind == Unit && d.Buy.Quantity == 0:
@@ -116,7 +119,7 @@ func (d *Discount) Stage() Stage {
 // the lines show that a discount on a product, SKU or collection is one on shipping.
 func (d *Discount) StageIn(items []Item) Stage {
 	stage := d.Stage()
-	if stage == StageShipping || d.coversWholeOrder() {
+	if stage == StageShipping || d.isSale || d.coversWholeOrder() {
 		return stage
 	}
 
@@ -181,8 +184,12 @@ func (d *Discount) discountsOnlyShipping() bool {
 
 // coversWholeOrder reports whether the discount is recorded as an order-level amount.
 func (d *Discount) coversWholeOrder() bool {
-	return d.Effect == ApplyToOrder && len(d.Scopes) == 0 && !d.limitsUnits
+	return d.Effect == ApplyToOrder && !d.IsNarrowed() && !d.limitsUnits
 }
+
+// IsNarrowed reports whether a rule's scope or ExcludeSaleItems can keep the discount off some of its
+// targets.
+func (d *Discount) IsNarrowed() bool { return len(d.Scopes) > 0 || d.ExcludeSaleItems }
 
 // countsUnits reports whether the discount applies to a limited number of units per purchase.
 func (d *Discount) countsUnits() bool {

@@ -139,6 +139,11 @@ func tellQualifications(s *surface, tier string) {
 	if data := found.Redeemables.Data; len(data) != 1 || data[0].ID != tier || data[0].Order.TotalAppliedDiscountAmount != 300 {
 		s.Errorf("qualified %+v", data)
 	}
+	prices, err := s.c.Prices(s.ctx, &wire.PricesRequest{Order: &wire.Order{Items: []wire.OrderItem{{SourceID: "tea", Price: wire.Some[int64](500)}}}})
+	s.ok(err)
+	if want := []wire.Price{{Price: 500, SalePrice: 500}}; !slices.Equal(prices.Data, want) {
+		s.Errorf("prices = %v, want %v", prices.Data, want)
+	}
 	ann, err := s.c.PutCustomer(s.ctx, &wire.Customer{SourceID: "ann who qualifies"})
 	s.ok(err)
 	s.voucher("QUALIFIES", nil)

@@ -13,7 +13,7 @@ func TestCheckoutFieldsAreDescribed(t *testing.T) {
 	seen := map[*openapi3.Schema]bool{}
 
 	for _, path := range []string{
-		"/v1/validations", "/v1/qualifications", "/v1/explain", "/v1/redemptions", "/v1/redemptions/batch",
+		"/v1/validations", "/v1/qualifications", "/v1/prices", "/v1/explain", "/v1/redemptions", "/v1/redemptions/batch",
 		"/v1/redemptions/{redemptionId}/returns", "/v1/redemptions/{redemptionId}/rollbacks",
 		"/v1/orders", "/v1/orders/{orderId}/changes",
 	} {

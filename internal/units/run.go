@@ -32,6 +32,7 @@ const (
 	Given                        // a UNIT discount made the units free
 	Discounted                   // an item discount applies
 	Claimed                      // the units take part in an automatic item promotion
+	OnSale                       // a sale reduced the price, which makes them neither Discounted nor Claimed
 
 	// Unpaid units meet no purchase condition.
 	Unpaid = Uncounted | ListedFree | Waived | Given

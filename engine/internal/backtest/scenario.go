@@ -19,6 +19,7 @@ type scenario struct {
 	codesMax  int        // per request
 
 	automatic bool // checkouts select automatic promotions
+	hasSales  bool
 	live      []*entrant
 	liveTiers map[string]candidate // by ID
 

@@ -20,6 +20,8 @@ func (s *scenario) enroll(e *entrant) {
 		e.offers = slices.DeleteFunc(e.offers, isStack) // selection takes one tier per campaign
 	}
 
+	s.hasSales = s.hasSales || e.Sale
+
 	if !e.live {
 		s.entrants = append(s.entrants, e)
 		return
@@ -44,10 +46,11 @@ func (s *scenario) namedOffers() (all []candidate) {
 		}
 	}
 
-	// An offer that exceeds its budget alone may fit once others have lowered the price.
+	// An offer that exceeds its budget alone may fit once others have lowered the price. Likewise,
+	// sale prices may meet a rule that list prices do not.
 	for _, e := range s.entrants {
-		overBudget := !e.Automatic && e.outcome.Outcome == coupon.BudgetExceeded
-		if overBudget && len(e.best) == 1 && len(all) < s.codesMax {
+		mayApply := e.outcome.Outcome == coupon.BudgetExceeded || s.hasSales && e.outcome.Outcome == coupon.OrderRules
+		if mayApply && !e.Automatic && len(e.best) == 1 && len(all) < s.codesMax {
 			all = append(all, candidate{e.best[0], e})
 		}
 	}

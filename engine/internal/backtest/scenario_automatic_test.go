@@ -60,6 +60,21 @@ func TestLivePromotionsCompete(t *testing.T) {
 	w.equal("outdated by a live promotion", []bool{w.get(b.ID).Outdated, w.get(alone.ID).Outdated}, "[true false]")
 }
 
+func TestSalesPrecedeTheOtherOffers(t *testing.T) {
+	const orders = linesHeader + "1,2025-03-03,lace,10,0.95\n1,2025-03-03,shoe,1,100.00\n1,2025-03-03,cap,1,20.00\n"
+
+	w := newWorld(t)
+	w.promotion(automatic, percentOn(10, "shoe"))
+
+	sale := w.promotion(automaticDraft+`,"sale":true`, percentOn(30, "lace"), percentOn(30, "shoe"))
+	r := w.backtest(sale, withSelection, orders).Report
+	w.equal("costs of both tiers", []int64{r.GrossCost, r.NetCost}, "[3290 2990]")
+
+	code := w.draft(`{"type":"PERCENT","percent_off":10,"exclude_sale_items":true}`, w.rule("order.amount", "$less_than", 10000))
+	r = w.backtest(code, `{"automatic_promotions":true,"with":["`+sale+`"]}`, orders).Report
+	w.equal("a code at sale prices", r.GrossCost, 200)
+}
+
 func TestMoreLivePromotionsThanCodes(t *testing.T) {
 	w := newWorld(t)
 	order := linesHeader

@@ -64,5 +64,9 @@ func checkTierDiscount(c *core.Call, campaign *catalog.Campaign, before, after [
 		return core.Field(c, wire.KeyInvalidPayload, "action.discount.evaluation", "must be 3 in an automatic promotion")
 	}
 
+	if err := checkSaleDiscount(c, campaign, after); err != nil {
+		return err
+	}
+
 	return domain.CheckBundleFits(c, wire.KeyInvalidPayload, "action.discount.bundle", after, campaign.Limits)
 }

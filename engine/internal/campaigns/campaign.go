@@ -142,8 +142,10 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	if err := svc.checkUpdatedBundles(c, campaign, body); err != nil {
 		return body, err
 	}
-	body.Rules, err = svc.rulesOfUpdate(c, req)
-	return body, err
+	if body.Rules, err = svc.rulesOfUpdate(c, req); err != nil {
+		return body, err
+	}
+	return body, svc.checkUpdatedSale(c, campaign, body)
 }
 
 func (svc *Service) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {

@@ -47,7 +47,7 @@ func (svc *Service) CreateCampaign(ctx context.Context, c core.Call, req *wire.C
 		body.Voucher.EffectUnsaid = defaults.VoucherifyFormat && w.Discount != nil && w.Discount.Effect == ""
 	}
 	if err = svc.ResolveCampaignRule(ctx, &c, req, body); err == nil {
-		err = svc.checkFirstTiers(ctx, &c, body.Campaign(), req)
+		err = cmp.Or(svc.checkFirstTiers(ctx, &c, body.Campaign(), req), svc.checkNewSale(&c, body, req))
 	}
 	var reply catalog.Reply
 	if err != nil {

@@ -63,7 +63,8 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	others := svc.domain.TiersOf(svc.core.Catalog.View(), campaign.Ordinal)
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
-		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount))
+		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount),
+			svc.CheckSale(c, campaign, t, rule))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -272,6 +273,10 @@ func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string,
 
 	edited, _, err := svc.editedTier(c, d, &req.Copied, edit)
 	if err != nil {
+		return err
+	}
+
+	if err := svc.CheckSale(c, svc.core.Catalog.View().Campaign(d.Campaign), edited, rule); err != nil {
 		return err
 	}
 

@@ -178,6 +178,9 @@ func (svc *Service) editRule(ctx context.Context, c *core.Call, rule *catalog.Va
 	if req.ContextType != "" {
 		d.ContextType = req.ContextType
 	}
+	if err := svc.checkSalesOfRule(c, rule, &d); err != nil {
+		return nil, err
+	}
 	return EncodeRule(c, &d)
 }
 

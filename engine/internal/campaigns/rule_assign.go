@@ -96,7 +96,7 @@ func (svc *Service) assignment(ctx context.Context, c *core.Call, id string, req
 		return body, TooManyRules(c)
 	}
 	body.Rule, body.Campaign = rule.Ordinal, campaign.Ordinal
-	return body, nil
+	return body, svc.checkSaleRule(c, campaign, rule)
 }
 
 func TooManyRules(c *core.Call) error {
@@ -118,6 +118,9 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 		tier, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
 		if !ok {
 			return nil, core.Missing(c, "promotion tier", related)
+		}
+		if err := svc.checkSaleRule(c, svc.core.Catalog.View().Campaign(tier.Campaign), rule); err != nil {
+			return nil, err
 		}
 		object, issued, campaign = wire.ObjectPromotionTier, tier.ID, tier.Campaign
 	} else {

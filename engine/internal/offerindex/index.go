@@ -26,6 +26,7 @@ type tables struct {
 	matching [kinds]postings.Table // entries by one of their needs
 	links    postings.Table        // entries by their ID, and the rules, terms and line fields that they depend on
 	needKeys int                   // in the needs of all entries
+	sales    int                   // entries of sales
 
 	near    postings.Table // possible near misses that are on no ladder
 	rungs   *btreemap.BTreeMap[rung, *Entry]
@@ -62,6 +63,7 @@ func (t *tables) fork() *tables {
 		entries:  fork(t.entries),
 		links:    t.links.Fork(),
 		needKeys: t.needKeys,
+		sales:    t.sales,
 		near:     t.near.Fork(),
 		rungs:    fork(t.rungs),
 		ladders:  slices.Clone(t.ladders),
@@ -172,6 +174,10 @@ func (ix *Index) add(id uint32) {
 	ix.entries.ReplaceOrInsert(id, e)
 	ix.matching[e.kind].Add(e.posted, id)
 	ix.links.Add(e.links, id)
+
+	if e.Campaign.Sale {
+		ix.sales++
+	}
 }
 
 func (ix *Index) remove(id uint32) {
@@ -183,6 +189,10 @@ func (ix *Index) remove(id uint32) {
 	ix.matching[e.kind].Remove(e.posted, id)
 	ix.links.Remove(e.links, id)
 	ix.removeNearMiss(e)
+
+	if e.Campaign.Sale {
+		ix.sales--
+	}
 
 	for _, n := range slices.Concat(e.discountNeeds, e.ruleNeeds) {
 		ix.needKeys -= len(n)

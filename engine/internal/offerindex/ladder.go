@@ -22,6 +22,8 @@ type Ladder struct {
 
 	// The evaluation version determines which lines count toward the amount.
 	ofGoods, byUnit bool
+
+	exclusive bool // the amount is at list prices, not at sale prices
 }
 
 // rung is an offer's place on a ladder.
@@ -82,7 +84,7 @@ func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.
 		return
 	}
 
-	ladder := Ladder{e.kind, thresholds[0].Basis, discount.OfGoods, discount.PricesByUnit()}
+	ladder := Ladder{e.kind, thresholds[0].Basis, discount.OfGoods, discount.PricesByUnit(), e.Campaign.Exclusive}
 	if !slices.Contains(t.ladders, ladder) {
 		t.ladders = append(t.ladders, ladder)
 	}

@@ -55,6 +55,9 @@ func (ix *Index) Match(s *Search, lines []productindex.Line, q Query) []*Entry {
 	return s.found
 }
 
+// HasSales reports whether any sale is running or scheduled.
+func (ix *Index) HasSales() bool { return ix.sales > 0 }
+
 // All returns the offers of some kinds, whatever they need.
 func (ix *Index) All(wanted []Kind) []*Entry {
 	var found []*Entry

@@ -22,7 +22,8 @@ type Tier struct {
 	Rules   []Rule                // the campaign's, followed by its own
 	Counted []catalog.Limit       // the campaign's limits, joined with its own and its counters
 
-	// WithBenefit is the discount with its promo.Benefit, which is slow to compute.
+	// WithBenefit is the discount with its promo.Benefit, which is slow to compute. In a sale it comes
+	// from promo.Discount.AsSale instead.
 	WithBenefit *promo.Discount
 }
 
@@ -40,6 +41,10 @@ func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
 	t.WithBenefit = &decoded.CompiledDiscount
 	if benefit := t.WithBenefit.BenefitIn(e.Campaign.Ordinal); benefit != (promo.Benefit{}) {
 		t.WithBenefit = t.WithBenefit.WithUse(promo.Use{Benefit: benefit})
+	}
+
+	if e.Campaign.Sale && t.WithBenefit.IsPerUnit() {
+		t.WithBenefit = t.WithBenefit.AsSale()
 	}
 
 	if d, hasTerms := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, ix.domain.TermsKey(project, code)); hasTerms {

@@ -20,6 +20,9 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 		return nil, err
 	}
 	defer q.Release()
+	if err := q.ApplySales(ctx); err != nil {
+		return nil, err
+	}
 	return svc.applicableTiers(ctx, q, req.TrackingID, func(*catalog.Campaign) bool { return true })
 }
 

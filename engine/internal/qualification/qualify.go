@@ -76,7 +76,7 @@ type qualified struct {
 }
 
 // Qualify lists the offers a customer can use on an order, best first. Each is evaluated
-// independently, with the same checks as a redemption.
+// independently at sale prices, with the same checks as a redemption.
 func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
 	r, err := svc.redemption.NewQualifier(ctx, &c, &req.Cart, redemption.Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
@@ -87,6 +87,9 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 	q := svc.Begin(r, scenario)
 	if q.ignoresCustomer {
 		r.Customer = customers.CustomerRef{}
+	}
+	if err := q.ApplySales(ctx); err != nil {
+		return nil, err
 	}
 	offers, err := q.Candidates(&req.Options)
 	if err != nil {

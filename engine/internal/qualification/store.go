@@ -16,12 +16,17 @@ import (
 func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	sale := *req
 	sale.Options.ApplicationMode = wire.ModePartial
-	sale.Options.AutomaticPromotions = false
+	sale.Options.AutomaticPromotions, sale.Options.InStore = false, true
 	q, err := svc.redemption.NewQualifier(ctx, &c, &sale, redemption.Assumptions{})
 	if err != nil {
 		return nil, err
 	}
 	defer q.Release()
+	if req.Options.AutomaticPromotions {
+		if err := q.ApplySales(ctx); err != nil {
+			return nil, err
+		}
+	}
 	out, err := svc.applicableTiers(ctx, q, req.TrackingID, func(m *catalog.Campaign) bool { return m.InStore })
 	if err != nil || !out.Valid {
 		return out, err

@@ -64,13 +64,30 @@ func evaluateAutomatic(in *Input) *Evaluation {
 		return ev
 	}
 
-	named := slices.Clone(ev.sorted)
-	tiers := ev.screenTiers()
-	rules := ev.selectionRules(named, tiers)
-	sets := ev.codeSets(rules, tiers)
+	ev.selection.work.Err = in.automatic.cancelled
 
+	named := slices.Clone(ev.sorted)
+	tiers, sales := ev.screenTiers()
+
+	if in.automatic.extent == eligibleSales {
+		return ev
+	}
+
+	rules := ev.selectionRules(named, tiers)
+	ev.applyBest(named, tiers, ev.codeSets(rules, tiers, sales), rules)
+
+	if ev.quote && ev.req.Options.NearMisses {
+		ev.measureNearMisses(tiers)
+	}
+
+	ev.listResults(tiers)
+
+	return ev
+}
+
+// applyBest selects among screened tiers, and applies the choice with the named codes.
+func (ev *Evaluation) applyBest(named, tiers []*Part, sets []codeSet, rules *selection.Rules) {
 	work := &ev.selection.work
-	work.Err = in.automatic.cancelled
 
 	for range selectionsMax {
 		set, picked := ev.selectBest(tiers, sets, rules, work)
@@ -86,14 +103,6 @@ func evaluateAutomatic(in *Input) *Evaluation {
 			break
 		}
 	}
-
-	if ev.quote && ev.req.Options.NearMisses {
-		ev.measureNearMisses(tiers)
-	}
-
-	ev.listResults(tiers)
-
-	return ev
 }
 
 // restart returns the cart to its state before this request's offers.
@@ -123,41 +132,60 @@ func (ev *Evaluation) automaticParts() []*Part {
 	return tiers
 }
 
-// screenTiers checks each automatic tier on its own, and returns them oldest first.
-func (ev *Evaluation) screenTiers() []*Part {
+// screenTiers checks each automatic tier on its own, and returns them oldest first. It also returns the
+// sales that the named codes start from.
+func (ev *Evaluation) screenTiers() (tiers []*Part, sales []appliedSale) {
 	ev.restart()
 	clear(ev.pendingUsage)
 
-	tiers := ev.automaticParts()
+	tiers = ev.automaticParts()
 	states := ev.selection.states.Make(len(tiers))
-	change := ev.cartChange()
 
 	for i, p := range tiers {
 		p.selection = &states[i]
 		p.selection.lost = wire.LostIneligible
 		p.selection.unreserved = ev.session.reserves() && !ev.reservesPromotions()
+	}
 
+	if slices.ContainsFunc(tiers, (*Part).isSale) {
+		return tiers, ev.screenWithSales(tiers)
+	}
+
+	ev.screen(tiers)
+	ev.restrictToChange(tiers)
+
+	return tiers, nil
+}
+
+// screen checks tiers against the cart as it is now.
+func (ev *Evaluation) screen(tiers []*Part) {
+	for _, p := range tiers {
 		switch {
 		case ev.automatic.cancelled != nil && ev.automatic.cancelled() != nil:
 		case p.previous != nil:
-			ev.screenRetained(p, change)
+			ev.screenRetained(p, ev.cartChange())
 		case p.isAutomaticTier():
 			ev.screenCandidate(p)
 		}
 	}
+}
 
-	ev.confineToHoldings(tiers, change)
-	ev.admitNew(tiers, change)
-
-	return tiers
+// restrictToChange limits screened tiers to the units of a changed order that they may compete for. Either
+// all of them are sales, or none.
+func (ev *Evaluation) restrictToChange(tiers []*Part) {
+	ev.confineToHoldings(tiers, ev.cartChange())
+	ev.admitNew(tiers, ev.cartChange())
 }
 
 // isAutomaticTier reports whether a loaded tier can be selected. The campaign's flag and its tiers are
-// separate writes, so a tier may briefly have an older evaluation.
+// separate writes, so a tier may briefly have an older evaluation, or not suit a sale.
 func (p *loadedCode) isAutomaticTier() bool {
 	inAutomaticCampaign := p.exists && p.Campaign != nil && p.Campaign.Automatic
+	if !inAutomaticCampaign || p.discount == nil {
+		return false
+	}
 
-	return inAutomaticCampaign && p.discount != nil && p.discount.PricesByUnit()
+	return p.discount.PricesByUnit() && (p.isSale() || !p.Campaign.Sale)
 }
 
 func (p *loadedCode) tierOrdinal() uint32 {
@@ -200,11 +228,14 @@ func (ev *Evaluation) offerDiscount(p *Part, d *promo.Discount) coupon.Outcome {
 }
 
 // budgetLeft returns the most that the code's limits let it discount.
-func (p *Part) budgetLeft() int64 {
+func (p *Part) budgetLeft() int64 { return p.left(shard.MeasureDiscount) }
+
+// left returns what the code's tightest limit of a measure has room for.
+func (p *Part) left(measure shard.Measure) int64 {
 	left := int64(coupon.AmountMax)
 
 	for i, usage := range p.usages {
-		if usage.Measure == shard.MeasureDiscount && usage.Limit != countOnly {
+		if usage.Measure == measure && usage.Limit != countOnly {
 			left = min(left, usage.Limit-p.counters[i].Used-p.counters[i].Reserved)
 		}
 	}
@@ -294,6 +325,10 @@ func (ev *Evaluation) arrange(named []*Part, skips []string, picked, tiers []*Pa
 func comparePositions(a, b *Part) int {
 	// Item codes follow the gifts, because only the promotions compete.
 	position := func(p *Part) int {
+		if p.isSale() {
+			return -1
+		}
+
 		if p.stage() == promo.StageItems && !p.automatic {
 			return 2*int(promo.StageGifts) + 1
 		}

@@ -24,7 +24,8 @@ const automaticOption = "options.automatic_promotions"
 type automaticMode struct {
 	enabled    bool
 	selects    bool // new promotions may join the order
-	candidates int  // trailing entries of Input.Codes
+	extent     selectionExtent
+	candidates int // trailing entries of Input.Codes
 
 	quoteIsVoid bool // an attempt has found that the session's quote is for another cart
 	wasDeclined bool // the shard has declined an attempt
@@ -34,6 +35,15 @@ type automaticMode struct {
 
 	cancelled func() error // the request's context.Context.Err
 }
+
+// selectionExtent is the last result that an evaluation with automatic promotions computes.
+type selectionExtent uint8
+
+const (
+	wholeCart     selectionExtent = iota
+	appliedSales                  // the cart at its sale prices
+	eligibleSales                 // the sales that pass screening, for lines that are no order
+)
 
 // named returns the codes and tiers that the request names.
 func (in *Input) named() []loadedCode { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
@@ -79,6 +89,10 @@ func (q Qualifier) SupportsAutomatic() bool { return q.checkAutomaticAvailable()
 // promotions that are meant for stores.
 func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
 	if campaign == nil || !campaign.Automatic || !ld.automatic.selects {
+		return false
+	}
+
+	if ld.automatic.extent != wholeCart && !campaign.Sale {
 		return false
 	}
 
@@ -241,6 +255,7 @@ func (co *checkout) checkCart() error {
 	ev := co.Evaluation
 
 	switch {
+	case co.automatic.extent == appliedSales: // the offers that follow carry the decline
 	case ev.priced == coupon.MissingAmount:
 		field, details := ev.missingAmountDetails()
 		return core.Field(co.Call, ev.priced.Key(), field, details)

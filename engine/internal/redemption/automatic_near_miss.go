@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Screening finds what a promotion lacks at list prices, which is only a lower bound: its minimum must
-// also be met after the offers that precede it. With free shipping from a total of 50.00, a shoe of
+// Screening finds what a promotion lacks at list or sale prices, which is only a lower bound: its minimum
+// must also be met after the offers that precede it. With free shipping from a total of 50.00, a shoe of
 // 40.00 at 30% off lacks 22.00, not 10.00.
 
 // nearTrialsMax bounds the promotions that one request measures. Each costs a pass over the applied offers.
@@ -67,7 +67,8 @@ func (ev *Evaluation) sequenceWith(tier *Part) (sequence []*Part) {
 	sharesLine := func(span units.Span) bool { return slices.Contains(lines, span.Line) }
 
 	for i, p := range ev.chosen {
-		isOutbid := p.automatic && p.stage() == promo.StageItems && slices.ContainsFunc(ev.ownSteps()[i].Involved(), sharesLine)
+		competes := p.automatic && p.stage() == promo.StageItems && !p.isSale()
+		isOutbid := competes && slices.ContainsFunc(ev.ownSteps()[i].Involved(), sharesLine)
 		isReplaced := isOutbid || p.Campaign == tier.Campaign || filter.conflictsWithOrder(p.stackedCode())
 
 		if p.paymentRank() == 0 && !isReplaced {

@@ -167,7 +167,7 @@ func (ev *Evaluation) winnersOver(loser *Part, lines []int) (ids []string) {
 		case wire.LostExcluded:
 			won = p.automatic
 		case wire.LostOutbid:
-			won = p.automatic && slices.ContainsFunc(ev.ownSteps()[i].Involved(), sharesLine)
+			won = p.automatic && p.isSale() == loser.isSale() && slices.ContainsFunc(ev.ownSteps()[i].Involved(), sharesLine)
 		}
 
 		if won {

@@ -26,7 +26,7 @@ func promotionLimits(p *catalog.Project) (total, perCategory bool) {
 }
 
 func (c stackedCode) class() selection.Class {
-	return selection.Class{Category: c.category, Exclusive: c.alone}
+	return selection.Class{Category: c.category, Exclusive: c.alone, Sale: c.sale}
 }
 
 func (p *loadedCode) class() selection.Class { return p.stackedCode().class() }
@@ -65,18 +65,18 @@ func (ev *Evaluation) selectionRules(named, tiers []*Part) *selection.Rules {
 }
 
 // codeSets returns the choices of codes that are worth pricing with promotions. The first is the best
-// without promotions. The others leave out the codes that exclude promotions or are excluded by them.
-func (ev *Evaluation) codeSets(rules *selection.Rules, tiers []*Part) []codeSet {
+// with only the sales. The others leave out the codes that exclude promotions or are excluded by them.
+func (ev *Evaluation) codeSets(rules *selection.Rules, tiers []*Part, sales []appliedSale) []codeSet {
 	codes := ev.Codes
 	named := ev.named()
 
-	if !slices.ContainsFunc(named, func(code loadedCode) bool { return code.discount != nil && !code.automatic }) {
+	if !ev.namesDiscountCode() {
 		return []codeSet{{skips: make([]string, len(named))}}
 	}
 
 	// These evaluations share the input, so that their rules can ask for the order history.
-	ev.Codes, ev.automatic.candidates = named, 0
-	defer func() { ev.Codes, ev.automatic.candidates = codes, len(codes)-len(named) }()
+	ev.Codes, ev.automatic.candidates, ev.sales = named, 0, sales
+	defer func() { ev.Codes, ev.automatic.candidates, ev.sales = codes, len(codes)-len(named), nil }()
 
 	sets := []codeSet{codeSetOf(evaluateNamed(ev.Input))}
 
@@ -107,6 +107,10 @@ func (ev *Evaluation) codeSets(rules *selection.Rules, tiers []*Part) []codeSet 
 	}
 
 	return sets
+}
+
+func (in *Input) namesDiscountCode() bool {
+	return slices.ContainsFunc(in.named(), func(code loadedCode) bool { return code.discount != nil && !code.automatic })
 }
 
 // mayGiveWay reports whether promotions may displace a named code.

@@ -27,17 +27,20 @@ func (in *Input) pricesByUnit() bool {
 	}
 
 	// These features have no older results, so older discounts do not turn them off.
-	if in.rules.ProductsMode == wire.ProductsOnce || in.automatic.enabled {
+	if in.rules.ProductsMode == wire.ProductsOnce || in.automatic.enabled || len(in.sales) > 0 {
 		return true
 	}
 
 	requested := in.requestedArithmetic()
+	if requested.hasSale || stored.hasSale {
+		return true
+	}
 
 	return !requested.byLine && (requested.byUnit || stored.byUnit)
 }
 
 // arithmetic records which kinds of discounts were found.
-type arithmetic struct{ byUnit, byLine bool }
+type arithmetic struct{ byUnit, byLine, hasSale bool }
 
 func (a *arithmetic) add(byUnit bool) {
 	a.byUnit = a.byUnit || byUnit
@@ -49,6 +52,7 @@ func (in *Input) storedArithmetic() (found arithmetic) {
 	for i := range in.paid.steps {
 		if step := &in.paid.steps[i]; step.Discount != nil || step.ByUnit {
 			found.add(step.ByUnit)
+			found.hasSale = found.hasSale || step.Discount.IsSale()
 		}
 	}
 
@@ -67,6 +71,7 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 		switch code := &in.Codes[i]; {
 		case code.discount != nil:
 			found.add(code.discount.PricesByUnit())
+			found.hasSale = found.hasSale || code.isSale()
 		case code.paysWithPoints() && domain.EvaluationOf(in.Project) >= wire.Evaluation3:
 			found.add(true)
 		}
@@ -96,8 +101,9 @@ func (ev *Evaluation) withSharingRules(p *Part, d *promo.Discount) *promo.Discou
 		return p.indexed.Tier.WithBenefit
 	}
 
-	use := promo.Use{Benefit: p.benefit(), Once: once}
-	if !use.Once && use.Benefit == (promo.Benefit{}) {
+	// A unit has one sale price, even if the request names several sales.
+	use := promo.Use{Benefit: p.benefit(), Once: once, Competes: d.IsSale() && !p.automatic}
+	if !use.Once && !use.Competes && use.Benefit == (promo.Benefit{}) {
 		return d
 	}
 

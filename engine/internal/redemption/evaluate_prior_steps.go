@@ -99,7 +99,7 @@ func (p *priorPayments) placeRetainedSteps(last *ledger.Return) {
 // replayPriorSteps applies the earlier steps, except as far as the request's amount already reflects
 // them.
 func (ev *Evaluation) replayPriorSteps() {
-	ev.Cart.Order.AlreadyPaid, ev.stepsBefore = 0, 0
+	ev.Cart.Order.AlreadyPaid, ev.stepsBefore, ev.saleSaving = 0, 0, 0
 	if ev.priced != coupon.OK || !ev.Cart.HasOrder {
 		return
 	}
@@ -116,6 +116,7 @@ func (ev *Evaluation) replayPriorSteps() {
 			ev.Stack.Repeat(&promo.Step{Order: off}, false)
 		}
 	}
+	ev.replaySales()
 	ev.stepsBefore = len(ev.Stack.Steps())
 	if ev.rules.GiftCards == wire.CardsLast {
 		ev.Cart.Order.AlreadyPaid = max(ev.paid.otherCards-deducted, 0)

@@ -79,20 +79,22 @@ func (ld *loader) addRule(p *loadedCode, rule *catalog.ValidationRule) {
 	p.Rules = append(p.Rules, partRule)
 }
 
+func (p *loadedCode) readsOrder() bool {
+	return slices.ContainsFunc(p.Rules, func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.ReadsOrder() })
+}
+
 // CaptureOrder captures the order before the code, so that its own free items cannot satisfy its
 // rules.
 func (ev *Evaluation) CaptureOrder(p *Part) {
-	readsOrder := func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.ReadsOrder() }
 	isPreliminary := ev.screening || p.quoted != nil // explanations read the last capture of the others
 
-	hasRules := len(p.Rules) > 0 && (!isPreliminary || slices.ContainsFunc(p.Rules, readsOrder))
+	hasRules := len(p.Rules) > 0 && (!isPreliminary || p.readsOrder())
 	hadRules := p.sold() != nil && len(p.sold().Rules) > 0
 
 	if !hasRules && !hadRules {
 		return
 	}
 	result := ev.Stack.Result()
-	p.before = orderAmounts{result.Amount, result.InitialAmount, result.TotalAmount}
 	d, ok := ev.discountOf(p)
 	if !ok {
 		d = &promo.Discount{OfGoods: ev.isPurchasedOnly(p)}
@@ -100,7 +102,10 @@ func (ev *Evaluation) CaptureOrder(p *Part) {
 	ev.Stack.Purchase(&ev.purchased, ev.freeUnits, d)
 	if d.OfGoods {
 		p.before = orderAmounts{ev.purchased.Amount, ev.purchased.Amount, ev.purchased.Left}
+		return
 	}
+	added := result.Amount - result.InitialAmount
+	p.before = orderAmounts{ev.purchased.Amount, ev.purchased.Amount - added, result.TotalAmount}
 }
 
 // evaluateRules evaluates the code's validation rules. The shard rechecks the limits that the result

@@ -26,6 +26,7 @@ type evaluationState struct {
 	storedLines   []wire.OrderItem // its lines as the command stores them
 	priced        coupon.Outcome   // OK if the order has a valid amount
 	stepsBefore   int              // leading steps of stack that belong to earlier requests
+	saleSaving    int64            // of Input.sales, whose steps count among those
 	PurchasedOnly bool             // the current code applies to purchased items only
 	sessionLimit  *shard.Check     // set if the customer has too many reservations
 	brokenQuote   *Part            // a code of the session's quote that is now declined

@@ -41,6 +41,8 @@ type Input struct {
 	cancelled  bool             // the stored order is cancelled
 	replaces   *Replacement     // the redemptions that an order change replaces, or nil
 
+	sales []appliedSale // precede the codes, which do not include them
+
 	speculation speculation
 	carts       cartState
 	automatic   automaticMode

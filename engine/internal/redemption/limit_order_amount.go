@@ -44,6 +44,10 @@ func (ev *Evaluation) countOrder(p *Part) {
 	if !p.countsOrder(false) || ev.checkPriced() != coupon.OK {
 		return
 	}
+	if ev.automatic.extent == eligibleSales {
+		p.use.Order = 1 // each line is checked on its own
+		return
+	}
 	result := ev.Stack.Result()
 	if p.use.Order = result.InitialAmount; !ev.isStacked() {
 		p.use.Order = result.Amount - ev.addedItemsCost(p, result)

@@ -21,7 +21,7 @@ type resolvedCart struct {
 }
 
 // pooledLinesMax bounds the lines that a pooled cart has room for.
-const pooledLinesMax = 128
+const pooledLinesMax = wire.PricesMax
 
 // cartState holds the carts of a request.
 type cartState struct {

@@ -1,6 +1,8 @@
 package redemption
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -16,10 +18,35 @@ func (ld *loader) loadDiscount(p *loadedCode) {
 	case p.declared == nil:
 	case p.declared.Kind == promo.Unit:
 		p.discount = ld.Service.domain.ResolveUnits(ld.View, ld.Project.Ordinal, p.declared)
+	case p.setsSalePrices():
+		p.discount = p.scoped(p.saleDiscount())
 	default:
 		p.discount = p.scoped(p.declared)
 	}
 }
+
+// setsSalePrices reports whether the code is a valid tier of a sale. A campaign, its tiers and their rules
+// are separate writes, so concurrent edits can get past campaigns.CheckSale.
+func (p *loadedCode) setsSalePrices() bool {
+	if p.promotion == nil || !p.Campaign.Sale {
+		return false
+	}
+
+	dependsOnCart := func(rule PartRule) bool { return rule.Rules != nil && !rule.Rules.AllowsSale() }
+
+	return p.declared.PricesByUnit() && p.declared.IsPerUnit() && !slices.ContainsFunc(p.Rules, dependsOnCart)
+}
+
+func (p *loadedCode) saleDiscount() *promo.Discount {
+	if p.indexed != nil {
+		return p.indexed.Tier.WithBenefit
+	}
+
+	return p.declared.AsSale()
+}
+
+// isSale reports whether the code sets sale prices. On a changed order, that is as it was redeemed.
+func (p *loadedCode) isSale() bool { return p.discount.IsSale() }
 
 // discountOf returns the code's discount for this order. Cards and unreadable discounts have none.
 func (ev *Evaluation) discountOf(p *Part) (*promo.Discount, bool) {

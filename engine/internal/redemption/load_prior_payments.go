@@ -246,7 +246,7 @@ func (ev *Evaluation) withPriorDeduction(details []byte) []byte {
 }
 
 func (ev *Evaluation) priorDeduction() int64 {
-	return max(ev.paid.taken-ev.omittedAmount(), 0)
+	return max(ev.paid.taken-ev.omittedAmount(), 0) + ev.saleSaving
 }
 
 // balanceDue returns the most that the next card may pay.

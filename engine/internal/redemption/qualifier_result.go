@@ -85,8 +85,11 @@ func (ev *Evaluation) RenderEffect(out *wire.Qualified) (err error) {
 	return err
 }
 
-// RenderOrder renders the order without any offer. It invalidates the last evaluation.
+// RenderOrder renders the order without any offer. It invalidates the last evaluation, and undoes
+// ApplySales.
 func (q Qualifier) RenderOrder() (*wire.OrderCalculated, error) {
+	q.sales = nil
+
 	if q.Evaluation == nil { // no offer was tried
 		q.setEvaluation(NewEvaluation(&q.Input))
 	}

@@ -86,6 +86,8 @@ func (ev *Evaluation) noEffectDetails(p *Part) string {
 	switch {
 	case ev.Stack.Result().TotalAmount <= ev.Cart.Order.AlreadyPaid:
 		return "Nothing is left to pay. "
+	case discounts && d.ExcludeSaleItems:
+		return "The discount does not apply to sale items. "
 	case discounts && d.NoEffectReason() != "":
 		return d.NoEffectReason() + " "
 	}

@@ -28,7 +28,7 @@ func (ev *Evaluation) UnmetRequirements(p *Part, decline coupon.Outcome) *wire.L
 	}
 	out := &wire.Lacks{NotYet: !p.closed && !p.wrongStore && p.missingIdentifier == "" && p.pointsFit()}
 	if _, ok := ev.discountOf(p); ok {
-		out.Needs = p.discount.Needs(ev.Cart.Order.Items, false)
+		out.Needs = p.discount.Needs(ev.Stack.ItemsFor(p.discount), false)
 		if decline == coupon.NoEffect && p.discount.Kind == promo.Unit {
 			out.Needs = append(out.Needs, wire.Need{Kind: wire.NeedShipping})
 		}
@@ -83,7 +83,7 @@ func (ev *Evaluation) renderTerms(p *Part) *wire.Terms {
 	if d, ok := ev.discountOf(p); ok {
 		of, except := p.discount.For()
 		out.Discount, out.For, out.NotFor = d.Shown(), ev.nameProducts(of), ev.nameProducts(except)
-		out.Needs = p.discount.Needs(ev.Cart.Order.Items, true)
+		out.Needs = p.discount.Needs(ev.Stack.ItemsFor(p.discount), true)
 		for _, u := range p.discount.Counted() {
 			u.Of = ev.nameProducts(u.Of)
 			out.Units = append(out.Units, u)

@@ -27,7 +27,7 @@ func (p *loadedCode) isRetained() bool { return p.previous != nil && !p.previous
 // loadAlternatives sets rep.alternatives and the entitlement of each offer.
 func (rep *Replacement) loadAlternatives() {
 	for _, offer := range rep.Terms.Alternatives {
-		sibling := rep.tierOf(offer.Campaign)
+		sibling := rep.tierOf(offer.Campaign, offer.Code)
 		if !rep.admitsAlternative(offer, sibling) {
 			continue
 		}
@@ -54,11 +54,12 @@ func (rep *Replacement) loadAlternatives() {
 	}
 }
 
-// tierOf returns the order's redemption of a promotion campaign, or nil.
-func (rep *Replacement) tierOf(campaign uint32) *activeRedemption {
+// tierOf returns the order's redemption of a tier, or of one that it would replace, or nil.
+func (rep *Replacement) tierOf(campaign uint32, tier saleterms.Code) *activeRedemption {
 	for i := range rep.previous {
-		if rep.previous[i].rec.Campaign == campaign {
-			return &rep.previous[i]
+		w := &rep.previous[i]
+		if w.rec.Campaign == campaign && (!w.discount.IsSale() || w.isOf(tier.Slot, tier.Ordinal)) {
+			return w
 		}
 	}
 
@@ -71,6 +72,8 @@ func (rep *Replacement) admitsAlternative(offer *saleterms.Offer, sibling *activ
 		return false
 	case sibling != nil:
 		return sibling.automatic && (rep.isAsSold() || rep.Request.Options.AutomaticPromotions)
+	case offer.Class.Sale && slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.rec.Campaign == offer.Campaign }):
+		return rep.isAsSold()
 	}
 
 	// A campaign that was rolled back or removed does not return with another tier.
@@ -121,9 +124,12 @@ func (rep *Replacement) peakOf(offer *activeRedemption) peak {
 	return highest
 }
 
-// covers reports whether a redemption is of the same code or, for an automatic tier, the same campaign.
+// covers reports whether a redemption is of the same code, or of a tier that can take its place. The tiers of
+// an automatic campaign replace each other, but those of a sale apply side by side.
 func (w *activeRedemption) covers(rec *shard.Record) bool {
-	return w.isOf(rec.ID.Slot, rec.Ordinal) || w.automatic && w.rec.Campaign == rec.Campaign
+	isReplaceable := w.automatic && !w.discount.IsSale()
+
+	return w.isOf(rec.ID.Slot, rec.Ordinal) || isReplaceable && w.rec.Campaign == rec.Campaign
 }
 
 // attachAlternative gives a loaded tier the terms that it had at the sale, if it is an alternative.
@@ -149,7 +155,7 @@ func (p *loadedCode) isRunning() bool {
 
 // competeAgain lets an offer of the sale compete as it did then.
 func (c *cartChange) competeAgain(p *Part) {
-	offer, onOrder := &p.selection.offer, c.tierOf(p.previous.rec.Campaign)
+	offer, onOrder := &p.selection.offer, c.tierOf(p.previous.rec.Campaign, p.soldCode())
 	offer.Role, offer.IsHeld = selection.Candidate, onOrder != nil && onOrder.remaining > 0
 
 	if !p.isAlternative() {

@@ -15,7 +15,7 @@ import (
 // customer holds, and with the new ones. owed.Reprice derives each offer's grant from those and the
 // books. The grants are then applied in place of the offers, so that cards and new codes follow them.
 
-// account is a retained code, or the tiers of one automatic campaign.
+// account is a retained code, or the tiers that replace each other; see activeRedemption.covers.
 type account struct {
 	retained *Part // the order's redemption, or nil
 	picked   *Part // the one that applies to the new goods, or nil
@@ -175,7 +175,7 @@ func (a *account) offer(booked, before, after owed.Grant) owed.Offer {
 		After:  after,
 
 		Peak:          part.previous.peak.onLines,
-		IsOrderLevel:  part.stage() == promo.StageOrder && len(discount.Scopes) == 0,
+		IsOrderLevel:  part.stage() == promo.StageOrder && !discount.IsNarrowed(),
 		ChangesTier:   a.picked != nil && a.picked.isAlternative(),
 		CombinesUnits: discount.CombinesUnits(),
 	}

@@ -48,6 +48,8 @@ func (s termsShop) perform(sale *wire.RedeemResponse, step string) string {
 		s.editPromotion(argument, `"end_now":true`)
 	case "delete":
 		s.must(s.Campaigns.DeleteCampaign(s.Context(), s.Call, argument))
+	case "mark", "unmark":
+		s.editPromotion(argument, fmt.Sprintf(`"sale":%t`, action == "mark"))
 	case "halve":
 		s.promotion("half", percentOffItems(50, argument))
 	default:
@@ -55,6 +57,24 @@ func (s termsShop) perform(sale *wire.RedeemResponse, step string) string {
 	}
 
 	return ""
+}
+
+// wantDueAfter sells a cart, and compares the amounts due after each step.
+func (s termsShop) wantDueAfter(cart, steps, want string) {
+	s.Helper()
+
+	sale, err := s.checkout(automatically, sized(cart))
+	s.OK(err)
+	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+
+	var due []string
+	for step := range strings.SplitSeq(steps, "; ") {
+		due = append(due, strings.Fields(s.perform(sale, step))...)
+	}
+
+	if got := strings.Join(due, " "); got != want {
+		s.Errorf("due = %s, want %s", got, want)
+	}
 }
 
 func TestRepricing(t *testing.T) {
@@ -124,19 +144,7 @@ func TestRepricing(t *testing.T) {
 			t.Run(tc.name+"/"+repricing, func(t *testing.T) {
 				s := newTermsShop(t, repricing)
 				tc.offers(s)
-
-				sale, err := s.checkout(automatically, sized(tc.cart))
-				s.OK(err)
-				s.PutOrder(`{"source_id":"o","status":"PAID"}`)
-
-				var due []string
-				for step := range strings.SplitSeq(tc.steps, "; ") {
-					due = append(due, strings.Fields(s.perform(sale, step))...)
-				}
-
-				if got := strings.Join(due, " "); got != want {
-					t.Errorf("due = %s, want %s", got, want)
-				}
+				s.wantDueAfter(tc.cart, tc.steps, want)
 			})
 		}
 	}

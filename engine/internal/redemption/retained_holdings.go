@@ -175,9 +175,9 @@ func (c *cartChange) joinedLate(p *Part) bool {
 		return false // it was an alternative of the sale
 	}
 
-	isOfCampaign := func(rec shard.Record) bool { return rec.Campaign == p.previous.rec.Campaign }
+	isSameOffer := func(rec shard.Record) bool { return p.previous.covers(&rec) }
 
 	return !slices.ContainsFunc(c.Requests, func(sale *orderstate.OrderRequest) bool {
-		return !orderstate.IsChange(sale.Parent) && slices.ContainsFunc(sale.Children, isOfCampaign)
+		return !orderstate.IsChange(sale.Parent) && slices.ContainsFunc(sale.Children, isSameOffer)
 	})
 }

@@ -166,7 +166,7 @@ func (ev *Evaluation) admitNew(tiers []*Part, change *cartChange) {
 	retained := map[uint32]*Part{} // by campaign
 
 	for _, p := range tiers {
-		if p.isRetained() {
+		if p.isRetained() && !p.isSale() {
 			retained[p.Look.View.Campaign] = p
 		}
 	}
@@ -192,7 +192,7 @@ func (ev *Evaluation) admitNewAsSold(tiers []*Part, change *cartChange) {
 			continue
 		}
 
-		if addsGoods && change.tierOf(p.Look.View.Campaign) == nil {
+		if addsGoods && change.tierOf(p.Look.View.Campaign, p.soldCode()) == nil {
 			change.admit(p, nil)
 		} else {
 			p.selection.offer.Discount = nil
@@ -231,6 +231,8 @@ func (c *cartChange) admit(p, sibling *Part) {
 	offer := &p.selection.offer
 
 	switch isItemOffer := p.stage() == promo.StageItems; {
+	case c.hasInOtherStage(p):
+		offer.Discount = nil
 	case sibling != nil && c.mayReplace(p, sibling):
 		offer.Role = selection.Retained // so that the larger saving decides
 
@@ -247,6 +249,14 @@ func (c *cartChange) admit(p, sibling *Part) {
 	case c.Held.isPaid():
 		offer.Discount = nil
 	}
+}
+
+// hasInOtherStage reports whether the order got p's campaign before its sale flag changed. The two tiers
+// would stack.
+func (c *cartChange) hasInOtherStage(p *Part) bool {
+	return slices.ContainsFunc(c.previous, func(w activeRedemption) bool {
+		return w.rec.Campaign == p.Look.View.Campaign && w.discount.IsSale() != p.isSale()
+	})
 }
 
 // mayReplace reports whether p may take the place of its campaign's tier on the order. With 5.00 off
@@ -278,7 +288,7 @@ func (p *Part) staysIdle(picked []*Part) bool {
 		return false
 	}
 
-	return !slices.ContainsFunc(picked, func(other *Part) bool { return other.Look.View.Campaign == p.Look.View.Campaign })
+	return p.isSale() || !slices.ContainsFunc(picked, func(other *Part) bool { return other.Look.View.Campaign == p.Look.View.Campaign })
 }
 
 // heldOrAdded returns, per line, the added units and those that took part in a redemption before.
@@ -364,7 +374,7 @@ func (c *cartChange) growthOf(p *Part) units.Set {
 		other := &c.previous[i]
 
 		joinedLater := !p.previous.discount.Use().Late || other.since > p.previous.since
-		if other.discount.Use().Late && joinedLater {
+		if other.discount.Use().Late && joinedLater && other.discount.IsSale() == p.isSale() {
 			counts = c.addHeld(counts, other.rec.ID)
 		}
 	}

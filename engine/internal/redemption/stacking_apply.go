@@ -50,6 +50,9 @@ func (ev *Evaluation) sortParts() {
 	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
 		slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(a.paymentRank(), b.paymentRank()) })
 	}
+	if slices.ContainsFunc(ev.sorted, (*Part).isSale) {
+		slices.SortStableFunc(ev.sorted, salesFirst)
+	}
 }
 
 // compareStages orders discounts by what they apply to, and payments after them.
@@ -236,6 +239,8 @@ func (f *stackingFilter) exceededLimit(code stackedCode) string {
 	same := f.byCategory[code.category]
 
 	switch {
+	case code.sale:
+		return ""
 	case exclusive && f.exclusive >= f.ApplicableExclusive:
 		return wire.SkipExclusiveLimit
 	case exclusive && same >= f.ApplicableExclusivePerCategory:
@@ -258,6 +263,10 @@ func (f *stackingFilter) countsInCategory(code stackedCode) bool {
 }
 
 func (f *stackingFilter) count(code stackedCode) {
+	if code.sale {
+		return
+	}
+
 	exclusive := slices.Contains(f.ExclusiveCategories, code.category)
 	if exclusive {
 		f.exclusive++

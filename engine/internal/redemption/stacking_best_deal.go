@@ -45,7 +45,7 @@ func (ev *Evaluation) saving() (sum int64) {
 			sum += p.use.Applied
 		}
 	}
-	return sum
+	return sum + ev.saleSaving
 }
 
 // bestDeal returns the evaluation that saves the most, and releases the others. first, the

@@ -28,6 +28,7 @@ type stackedCode struct {
 	discount  bool // not a gift card, nor points that pay
 	alone     bool // a discount of an exclusive campaign
 	automatic bool // a promotion that Scrip selected, or that an offline sale reports
+	sale      bool // it sets sale prices
 }
 
 func (p *loadedCode) stackedCode() stackedCode {
@@ -38,7 +39,7 @@ func (p *loadedCode) stackedCode() stackedCode {
 		exclusive = p.sold().Class.Exclusive
 	}
 
-	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported}
+	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported, p.isSale()}
 }
 
 // loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.
@@ -94,7 +95,9 @@ func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
 	if red.Flags&shard.RecordIsGift != 0 {
 		return stackedCode{category: p.category()}
 	}
-	return p.stackedCode()
+	stacked := p.stackedCode()
+	stacked.sale = promo.IsSale(shard.DetailOf(red.Details, shard.TagAllocation))
+	return stacked
 }
 
 // isOnOrder reports whether the stacking rules already counted p as part of the order: a change

@@ -62,6 +62,7 @@ func (s *OrderSteps) RenderOffers(out *wire.OrderCalculated, offers []wire.Appli
 	for i := range offers {
 		offer, step := &offers[i], &s.Steps[i]
 		offer.Amount, offer.Automatic = step.Taken(), step.Discount.Use().Automatic
+		offer.Sale = step.Discount.IsSale()
 
 		if step.Items == 0 && len(step.Units) == 0 {
 			offer.Level = cmp.Or(offer.Level, wire.LevelOrder)

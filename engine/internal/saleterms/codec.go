@@ -35,6 +35,7 @@ const (
 	offerHasNames
 	offerHasCaps
 	offerHasRules
+	offerSale
 )
 
 const (
@@ -142,6 +143,7 @@ func (o *OfferRef) append(dst []byte, soldAt int64) []byte {
 	flags := flag(o.IsAlternative, offerAlternative) |
 		flag(o.Automatic, offerAutomatic) |
 		flag(o.Class.Exclusive, offerExclusive) |
+		flag(o.Class.Sale, offerSale) |
 		flag(o.At != soldAt, offerHasTime) |
 		flag(o.Class.Category != "" || o.ZoneName != "", offerHasNames) |
 		flag(o.Budget != 0 || o.Units != 0 || len(o.Gifts) > 0, offerHasCaps) |
@@ -181,7 +183,7 @@ func (in *decoder) offer(soldAt int64) OfferRef {
 		Tier:          uint32(in.Uvarint()),
 		Index:         in.Uvarint(),
 		At:            soldAt,
-		Class:         selection.Class{Exclusive: flags&offerExclusive != 0},
+		Class:         selection.Class{Exclusive: flags&offerExclusive != 0, Sale: flags&offerSale != 0},
 		Automatic:     flags&offerAutomatic != 0,
 		IsAlternative: flags&offerAlternative != 0,
 	}

@@ -88,6 +88,10 @@ func (c Catalog) resolveTier(o *Offer, project *catalog.Project, currency string
 		return nil
 	}
 
+	if o.Class.Sale {
+		discount = discount.AsSale()
+	}
+
 	once := domain.StackingRules(project).ProductsMode == wire.ProductsOnce
 	o.Discount = discount.WithUse(promo.Use{Benefit: declared.BenefitIn(o.Campaign), Once: once})
 

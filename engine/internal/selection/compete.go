@@ -73,6 +73,12 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 		}
 	}
 
+	for _, i := range others {
+		if s.isSale(i) {
+			c.yieldToBetterSales(i, pool)
+		}
+	}
+
 	var claimed []units.Span
 
 	picks = s.work.picks.Empty(len(offers))
@@ -83,7 +89,7 @@ func (s *selector) compete(offers []int, reserved units.Set, lost []string) (pic
 
 		for _, i := range best.offers {
 			use := s.use(i)
-			use.Excluded = units.Union(use.Excluded, reserved)
+			use.Excluded = units.Union(s.entries[i].bid.Use().Excluded, reserved)
 			picks = append(picks, Pick{Offer: i, Use: use})
 		}
 	}

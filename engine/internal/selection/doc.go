@@ -3,11 +3,12 @@
 //
 // Offers apply in these stages, and within each the promotions precede the codes:
 //
-//  1. Item promotions, which compete: a unit takes part in at most one (compete.go).
-//  2. Gifts, then item codes.
-//  3. Order promotions, oldest campaign first, then order codes.
-//  4. Shipping discounts.
+//  1. Sales: each unit gets its best one, and the other stages start from that price (sales.go).
+//  2. Item promotions, which compete: a unit takes part in at most one (compete.go).
+//  3. Gifts, then item codes.
+//  4. Order promotions, oldest campaign first, then order codes.
+//  5. Shipping discounts.
 //
-// A campaign contributes at most one tier. Exclusive offers are compared with the whole combination
-// of the others (exclusivity.go).
+// A campaign other than a sale contributes at most one tier. Exclusive offers are compared with the
+// whole combination of the others (exclusivity.go).
 package selection

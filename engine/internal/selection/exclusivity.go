@@ -11,6 +11,7 @@ import (
 type Class struct {
 	Category  string
 	Exclusive bool // it combines with no other discount
+	Sale      bool // no count limit includes it
 }
 
 // Rules holds the stacking rules, and the state of the order that they apply to.

@@ -24,6 +24,10 @@ type tally struct {
 }
 
 func (t *tally) add(c Class) {
+	if c.Sale {
+		return
+	}
+
 	t.total++
 
 	isExclusive := t.rules.hasExclusiveCategory(c)
@@ -53,6 +57,8 @@ func (t *tally) allows(c Class) bool {
 	rules, same := t.rules, t.byCategory[c.Category]
 
 	switch {
+	case c.Sale:
+		return true
 	case rules.LimitsTotal && t.total >= rules.ApplicableLimit:
 		return false
 	case rules.hasExclusiveCategory(c):

@@ -13,9 +13,18 @@ import (
 // price applies the codes and the promotions that are not removed, stage by stage.
 func (s *selector) price(removed []string) Result {
 	result := Result{Lost: s.work.reasons.Clone(removed), Picks: s.work.picks.Empty(min(len(s.offers), coupon.PromotionsMax))}
-	campaigns := s.tiersByStage(&result)
 
 	defer s.cart.Rewind(len(s.cart.Steps()))
+
+	if s.applySales(&result) {
+		atListPrices := s.entries
+		defer func() { s.entries = atListPrices }()
+
+		s.entries = s.work.entries.Clone(atListPrices)
+		s.bidAtSalePrices(result.Lost)
+	}
+
+	campaigns := s.tiersByStage(&result)
 
 	for _, pick := range s.compete(slices.Concat(campaigns[promo.StageItems]...), s.unitsOfGifts(result.Lost), result.Lost) {
 		s.apply(&result, pick)
@@ -68,12 +77,12 @@ func (s *selector) tiersByStage(result *Result) (stages [promo.StageShipping + 1
 	return stages
 }
 
-// campaigns groups the remaining promotions by campaign, oldest first.
+// campaigns groups the remaining promotions other than sales by campaign, oldest first.
 func (s *selector) campaigns(lost []string) [][]int {
 	campaigns, remaining := s.work.lists.Empty(len(s.offers)), s.work.indexes.Empty(len(s.offers))
 
 	for i := range s.offers {
-		if s.offers[i].Role != Code && lost[i] == "" {
+		if s.offers[i].Role != Code && !s.isSale(i) && lost[i] == "" {
 			remaining = append(remaining, i)
 		}
 	}
@@ -154,7 +163,7 @@ func (s *selector) applyBestTier(result *Result, tiers []int) {
 
 func (s *selector) applyCodes(result *Result, stage promo.Stage) {
 	for i := range s.offers {
-		if s.offers[i].Role == Code && s.stage(i) == stage {
+		if s.offers[i].Role == Code && !s.isSale(i) && s.stage(i) == stage {
 			s.apply(result, Pick{Offer: i, Use: s.use(i)})
 		}
 	}

@@ -102,10 +102,7 @@ func (s *selector) bid() (lost []string) {
 			continue
 		}
 
-		s.entries[i].bid = s.work.bids.New(s.cart, offer.Discount, s.use(i))
-
-		var applies bool
-		s.entries[i].alone, applies = s.claim(i, s.cart.Runs())
+		applies := s.evaluateAlone(i, s.use(i))
 
 		// An item promotion may still have an effect once others have taken their units.
 		mayHaveEffect := s.entries[i].alone.HasEffect() || applies && s.stage(i) == promo.StageItems
@@ -115,6 +112,16 @@ func (s *selector) bid() (lost []string) {
 	}
 
 	return lost
+}
+
+// evaluateAlone sets an offer's entry for the cart as it is now, and reports whether the cart meets its
+// conditions.
+func (s *selector) evaluateAlone(offer int, use promo.Use) (applies bool) {
+	e := &s.entries[offer]
+	e.bid = s.work.bids.New(s.cart, s.offers[offer].Discount, use)
+	e.alone, applies = s.claim(offer, s.cart.Runs())
+
+	return applies
 }
 
 func (s *selector) stage(offer int) promo.Stage { return s.entries[offer].stage }
@@ -134,7 +141,7 @@ func (s *selector) use(offer int) promo.Use {
 	return use
 }
 
-// claim applies an offer to some units of the undiscounted cart.
+// claim applies an offer to some units of the cart that it has bid on.
 func (s *selector) claim(offer int, pool units.Runs) (promo.Claim, bool) {
 	claim, applies := s.entries[offer].bid.Claim(pool)
 	s.work.spendOn(claim, pool)

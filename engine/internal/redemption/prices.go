@@ -1,0 +1,82 @@
+package redemption
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Prices returns the list price and the sale price of one unit of each line, as if it were alone in the
+// cart. It reserves nothing.
+func (svc *Service) Prices(ctx context.Context, c core.Call, req *wire.PricesRequest) (*wire.Prices, error) {
+	if req.Order == nil || len(req.Order.Items) == 0 || len(req.Order.Items) > wire.PricesMax {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "order.items", fmt.Sprintf("must have 1 to %d items", wire.PricesMax))
+	}
+
+	q, err := svc.NewQualifier(ctx, &c, unitRequest(req), Assumptions{})
+	if err != nil {
+		return nil, err
+	}
+	defer q.Release()
+
+	if err := q.checkAutomaticAvailable(); err != nil {
+		return nil, err
+	}
+
+	ev, err := q.evaluateSales(ctx, eligibleSales)
+	if err != nil {
+		return nil, err
+	}
+
+	prices := ev.salePrices()
+
+	return &wire.Prices{Object: "list", DataRef: wire.ListData, Data: prices, Total: int64(len(prices))}, nil
+}
+
+// unitRequest returns what a sale can depend on: the circumstances of a request, and one unit of each line.
+func unitRequest(req *wire.PricesRequest) *wire.ValidateRequest {
+	items := slices.Clone(req.Order.Items)
+
+	for i := range items {
+		item := &items[i]
+
+		// As in a cart, the amount overrides the price.
+		if amount, quantity := item.Amount.Or(-1), item.Quantity.Or(1); amount >= 0 && quantity > 0 {
+			item.Price = wire.Some(owed.Prorate(amount, 1, quantity))
+		}
+
+		item.Quantity, item.InitialQuantity, item.Amount = wire.Some[int64](1), wire.Opt[int64]{}, wire.Opt[int64]{}
+	}
+
+	return &wire.ValidateRequest{
+		Order:       &wire.Order{Currency: req.Order.Currency, Metadata: req.Order.Metadata, Items: items},
+		Customer:    req.Customer,
+		TrackingID:  req.TrackingID,
+		Metadata:    req.Metadata,
+		Identifiers: req.Identifiers,
+		Options:     wire.Options{InStore: req.Options.InStore},
+		Dry:         req.Dry,
+		Now:         req.Now,
+	}
+}
+
+// salePrices prices each line with the sales that have passed screening.
+func (ev *Evaluation) salePrices() []wire.Price {
+	eligible, offers := ev.selection.parts.Empty(len(ev.Parts)), ev.selection.offers.Empty(len(ev.Parts))
+
+	for i := range ev.Parts {
+		if p := &ev.Parts[i]; p.selection.offer.Discount != nil {
+			eligible, offers = append(eligible, p), append(offers, p.selection.offer)
+		}
+	}
+
+	covers := func(sale int, price int64) bool { return price <= eligible[sale].left(shard.MeasureOrder) }
+
+	return selection.SalePrices(&ev.Stack, offers, covers, &ev.selection.work)
+}

@@ -1,0 +1,34 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// priceService is optional because released interfaces cannot gain methods.
+type priceService interface {
+	Prices(ctx context.Context, c engine.Call, req *wire.PricesRequest) (*wire.Prices, error)
+}
+
+var _ priceService = (*engine.Engine)(nil)
+
+// listPrices handles POST /v1/prices.
+func listPrices(x *exchange) error {
+	service, ok := x.server.engine.(priceService)
+	if !ok {
+		return reject(wire.KeyNotFound, "This server does not list sale prices")
+	}
+
+	var req wire.PricesRequest
+	if err := req.DecodeCart(x.body); err != nil {
+		return err
+	}
+
+	if err := x.acquireOrderMemory(&req); err != nil {
+		return err
+	}
+
+	return x.respond(service.Prices(x.ctx, x.call, &req))
+}
