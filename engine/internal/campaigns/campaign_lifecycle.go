@@ -37,7 +37,7 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 		return err
 	}
 	now := svc.core.Clock.UnixMilli()
-	if after := body.On(m); req.EndNow && StateOf(after, now) != wire.StateEnded {
+	if after := body.On(m); svc.endsNow(m, req, now) && StateOf(after, now) != wire.StateEnded {
 		if after.Draft || after.Start >= now {
 			return core.Field(c, wire.KeyInvalidCampaignParams, "end_now", "requires a campaign that has started: pause or delete it instead")
 		}
@@ -52,6 +52,13 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 		return core.Field(c, wire.KeyInvalidCampaignParams, "archived", "requires a campaign that has ended or is paused")
 	}
 	return nil
+}
+
+// endsNow also covers archiving a promotion whose tiers have all ended, so that a new tier cannot run unseen.
+func (svc *Service) endsNow(m *catalog.Campaign, req *wire.CampaignUpdate, now int64) bool {
+	archivesRunning := req.Archived.Or(false) && StateOf(m, now) == wire.StateRunning
+
+	return req.EndNow || archivesRunning && !svc.core.Catalog.View().At(now).IsLive(m)
 }
 
 // patchName rejects a new name during an import, whose rows refer to campaigns by name.

@@ -28,7 +28,8 @@ type campaignKind struct {
 	limitScopes  string // separated by spaces
 }
 
-func outlineOf(m *catalog.Campaign) Outline {
+// OutlineOf returns the outline of a campaign.
+func OutlineOf(m *catalog.Campaign) Outline {
 	scopes := make([]string, len(m.Limits))
 	for i := range m.Limits {
 		scopes[i] = m.Limits[i].Scope
@@ -147,7 +148,7 @@ func (t *Outlines) readPage(number int) []Outline {
 	for offset := range outlinesPerPage {
 		m := listedCampaign(t.view, uint32(number*outlinesPerPage+offset))
 		if m != nil && m.Project == t.project {
-			page = append(page, outlineOf(m))
+			page = append(page, OutlineOf(m))
 		}
 	}
 

@@ -26,10 +26,6 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 	if err != nil {
 		return nil, err
 	}
-	compare, err := costOrder(&c, v, q.Order)
-	if err != nil {
-		return nil, err
-	}
 
 	for _, g := range svc.core.Shards {
 		if _, err := svc.domain.AwaitViewsUntil(ctx, &c, g, 0); err != nil {
@@ -43,7 +39,7 @@ func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuer
 		return nil, domain.ViewError(&c, err)
 	}
 
-	rows := &leadingRows[campaignCost]{limit: math.MaxInt, compare: compare}
+	rows := &leadingRows[campaignCost]{limit: math.MaxInt, compare: costOrder(v, q.Order)}
 	if q.Limit > 0 {
 		rows.limit = max(q.Number, 1) * q.Limit
 	}
@@ -93,13 +89,11 @@ func (svc *Service) campaignsInCosts(ctx context.Context, v catalog.View, p *cat
 	return found, err
 }
 
-// costOrder returns the comparison for ReportQuery.Order. Ties sort by name.
-func costOrder(c *core.Call, v catalog.View, order string) (func(a, b campaignCost) int, error) {
+// costOrder returns the comparison for ReportQuery.Order, and ignores an unknown one. Ties sort by name.
+func costOrder(v catalog.View, order string) func(a, b campaignCost) int {
 	var key func(campaignCost) int64
 
 	switch order {
-	case "", "-cost_amount":
-		key = func(r campaignCost) int64 { return r.refunded - r.given }
 	case "cost_amount":
 		key = func(r campaignCost) int64 { return r.given - r.refunded }
 	case "-discount_amount":
@@ -109,8 +103,7 @@ func costOrder(c *core.Call, v catalog.View, order string) (func(a, b campaignCo
 	case "campaign":
 		key = func(campaignCost) int64 { return 0 }
 	default:
-		return nil, core.Field(c, wire.KeyInvalidQueryParams, "order",
-			"must be one of -cost_amount, cost_amount, -discount_amount, -discount_returned_amount, campaign")
+		key = func(r campaignCost) int64 { return r.refunded - r.given }
 	}
 
 	return func(a, b campaignCost) int {
@@ -119,7 +112,7 @@ func costOrder(c *core.Call, v catalog.View, order string) (func(a, b campaignCo
 		}
 
 		return strings.Compare(v.Campaign(a.ordinal).Name, v.Campaign(b.ordinal).Name)
-	}, nil
+	}
 }
 
 // addCostPage renders the requested rows. Unless rest is zero, it follows the last campaign.

@@ -5,8 +5,8 @@ import (
 	"iter"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,6 +46,8 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 	}
 
 	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli(), running: map[uint32]*progress{}}
+	s.live = liveCampaigns(v.At(s.now), p)
+
 	out := &wire.CampaignOverview{Object: "campaign_overview", Data: []wire.CampaignProgress{}}
 	if out.RefusalsIncomplete, err = s.countDeclines(ctx); err != nil {
 		return nil, err
@@ -77,17 +79,13 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 func (s *overviewBuilder) survey(
 	ctx context.Context, v catalog.View, matching iter.Seq[*lists.Outline], q *OverviewQuery, counts *wire.CampaignStates,
 ) (*leadingRows[overviewEntry], error) {
-	keyOf, err := overviewOrder(s.c, q.Order)
-	if err != nil {
-		return nil, err
-	}
-
+	keyOf := overviewOrder(q.Order)
 	leading := &leadingRows[overviewEntry]{limit: max(q.Number, 1) * q.pageSize(), compare: compareEntries}
 
 	var awaitingUses []overviewEntry
 
 	for m := range matching {
-		state, attention := m.State(s.now), ""
+		state, attention := s.stateOf(m), ""
 		if state == wire.StateRunning {
 			row := s.progressOf(v.Campaign(m.Ordinal))
 			if err := s.setAttention(ctx, row); err != nil {
@@ -123,7 +121,26 @@ func (s *overviewBuilder) progressOf(m *catalog.Campaign) *progress {
 		return row
 	}
 
-	return &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: campaigns.StateOf(m, s.now)}}
+	outline := lists.OutlineOf(m)
+
+	return &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: s.stateOf(&outline)}}
+}
+
+func liveCampaigns(v catalog.View, p *catalog.Project) (live listindex.Set) {
+	for m := range v.LiveCampaigns(p.Ordinal) {
+		live.Add(m.Ordinal)
+	}
+
+	return live
+}
+
+// stateOf is Outline.State, except that an enabled promotion also ends with its last tier.
+func (s *overviewBuilder) stateOf(m *lists.Outline) string {
+	if m.Active && !m.Draft && !s.live.Has(m.Ordinal) {
+		return wire.StateEnded
+	}
+
+	return m.State(s.now)
 }
 
 func countCampaign(n *wire.CampaignStates, m *lists.Outline, state, attention string) {

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
@@ -57,18 +56,16 @@ func compareEntries(a, b overviewEntry) int {
 
 const orderThisWeek = "-this_week"
 
-// overviewOrder returns the sort key for OverviewQuery.Order. The keys of orderThisWeek come from
-// the views instead; see addByUses.
-func overviewOrder(c *core.Call, order string) (func(*lists.Outline) int64, error) {
+// overviewOrder returns the sort key for OverviewQuery.Order, and ignores an unknown one. The keys of
+// orderThisWeek come from the views instead; see addByUses.
+func overviewOrder(order string) func(*lists.Outline) int64 {
 	switch order {
-	case "", orderThisWeek:
-		return func(*lists.Outline) int64 { return 0 }, nil
 	case "start_date":
-		return func(m *lists.Outline) int64 { return m.Start }, nil
+		return func(m *lists.Outline) int64 { return m.Start }
 	case "-updated_at":
-		return func(m *lists.Outline) int64 { return -m.Changed }, nil
+		return func(m *lists.Outline) int64 { return -m.Changed }
 	default:
-		return nil, core.Field(c, wire.KeyInvalidQueryParams, "order", "must be one of -this_week, start_date, -updated_at")
+		return func(*lists.Outline) int64 { return 0 }
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
@@ -51,6 +52,7 @@ type overviewBuilder struct {
 	declines map[uint32]map[string]int64 // last seven days, by campaign and reason
 	changes  map[uint64]int64            // see changedAt
 	running  map[uint32]*progress        // by campaign
+	live     listindex.Set               // the campaigns that have not ended by now
 }
 
 // progress is an overview row under construction.

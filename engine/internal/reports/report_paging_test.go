@@ -41,6 +41,7 @@ func TestDiscountCostsSortAndPage(t *testing.T) {
 		"last page":       {reports.ReportQuery{Limit: 2, Number: 3}, "pot=100 =400", 6, false},
 		"remainder alone": {reports.ReportQuery{Limit: 5, Number: 2}, "=400", 6, false},
 		"past the end":    {reports.ReportQuery{Limit: 5, Number: 3}, "", 6, false},
+		"unknown order":   {reports.ReportQuery{Limit: 2, Order: "color"}, "tea=500 teapot=300", 6, true},
 		"lowest":          {reports.ReportQuery{Limit: 1, Order: "cost_amount"}, "pot=100", 6, true},
 		"by name":         {reports.ReportQuery{Limit: 2, Order: "campaign"}, "cup=200 mug=200", 6, true},
 		"search":          {reports.ReportQuery{Limit: 5, Search: "POT"}, "teapot=300 pot=100", 2, false},
@@ -60,9 +61,6 @@ func TestDiscountCostsSortAndPage(t *testing.T) {
 			t.Errorf("%s: count, has more, total = %d, %t, %d, want %d, %t, 1700", name, got.RowCount, got.HasMore, got.Total.Cost, test.count, test.hasMore)
 		}
 	}
-
-	_, err = w.Reports.DiscountCosts(t.Context(), w.Call, reports.ReportQuery{Order: "color"})
-	w.Wants(err, wire.KeyInvalidQueryParams)
 }
 
 func TestOverviewFiltersAndOrders(t *testing.T) {
@@ -88,23 +86,47 @@ func TestOverviewFiltersAndOrders(t *testing.T) {
 		query reports.OverviewQuery
 		want  string
 	}{
-		"busiest":     {reports.OverviewQuery{Order: "-this_week", Limit: 2}, "busy running, capped running"},
-		"last edited": {reports.OverviewQuery{Order: "-updated_at", Limit: 1}, "second scheduled"},
-		"by start":    {reports.OverviewQuery{Order: "start_date", Limit: 3, Number: 2}, "draft draft, second scheduled"},
-		"active":      {reports.OverviewQuery{State: wire.StateActive}, "first running, capped running, busy running, second scheduled"},
-		"one":         {reports.OverviewQuery{CampaignID: edited.ID}, "second scheduled"},
-		"unknown":     {reports.OverviewQuery{CampaignID: "camp_none"}, ""},
-		"limit scope": {reports.OverviewQuery{LimitScope: wire.ScopePerCampaign}, "capped running"},
-		"undated":     {reports.OverviewQuery{Dated: wire.Some(false)}, "capped running, busy running, draft draft"},
-		"before":      {reports.OverviewQuery{Dated: dated, ValidBefore: handover}, "first running"},
-		"after":       {reports.OverviewQuery{Dated: dated, ValidAfter: handover}, "second scheduled"},
-		"across":      {reports.OverviewQuery{Dated: dated, ValidAfter: handover - 1, ValidBefore: handover + 1}, "first running, second scheduled"},
+		"busiest":       {reports.OverviewQuery{Order: "-this_week", Limit: 2}, "busy running, capped running"},
+		"last edited":   {reports.OverviewQuery{Order: "-updated_at", Limit: 1}, "second scheduled"},
+		"by start":      {reports.OverviewQuery{Order: "start_date", Limit: 3, Number: 2}, "draft draft, second scheduled"},
+		"active":        {reports.OverviewQuery{State: wire.StateActive}, "first running, capped running, busy running, second scheduled"},
+		"unknown order": {reports.OverviewQuery{State: wire.StateActive, Order: "color"}, "first running, capped running, busy running, second scheduled"},
+		"one":           {reports.OverviewQuery{CampaignID: edited.ID}, "second scheduled"},
+		"unknown":       {reports.OverviewQuery{CampaignID: "camp_none"}, ""},
+		"limit scope":   {reports.OverviewQuery{LimitScope: wire.ScopePerCampaign}, "capped running"},
+		"undated":       {reports.OverviewQuery{Dated: wire.Some(false)}, "capped running, busy running, draft draft"},
+		"before":        {reports.OverviewQuery{Dated: dated, ValidBefore: handover}, "first running"},
+		"after":         {reports.OverviewQuery{Dated: dated, ValidAfter: handover}, "second scheduled"},
+		"across":        {reports.OverviewQuery{Dated: dated, ValidAfter: handover - 1, ValidBefore: handover + 1}, "first running, second scheduled"},
 	} {
 		if _, rows := w.overview(test.query); rows != test.want {
 			t.Errorf("%s: rows = %q, want %q", name, rows, test.want)
 		}
 	}
+}
 
-	_, err = w.Reports.CampaignOverview(t.Context(), w.Call, reports.OverviewQuery{Order: "color"})
-	w.Wants(err, wire.KeyInvalidQueryParams)
+func TestPromotionEndsWithItsLastTier(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	tier := `{"name":"tea","action":{"discount":{"type":"AMOUNT","amount_off":100}}` + w.dateIn("expiration_date", aDay) + `}`
+	w.Campaign(`{"name":"tea","campaign_type":"PROMOTION","promotion":{"tiers":[` + tier + `]}}`)
+
+	wantRows := func(state, want string) {
+		t.Helper()
+
+		if _, rows := w.overview(reports.OverviewQuery{State: state}); rows != want {
+			t.Errorf("%s: rows = %q, want %q", state, rows, want)
+		}
+	}
+
+	wantRows(wire.StateRunning, "tea running")
+
+	w.Advance(aDay)
+	wantRows(wire.StateRunning, "")
+	wantRows(wire.StateEnded, "tea ended")
+
+	_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "tea", &wire.CampaignUpdate{Archived: wire.Some(true)})
+	w.OK(err)
+	wantRows(wire.StateArchived, "tea ended")
 }
