@@ -1076,6 +1076,70 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/DiscountCosts'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/results:
+    get:
+      operationId: getPromotionResults
+      tags: [Reports]
+      summary: Retrieve a promotion's results
+      description: 'Only campaigns of type `PROMOTION` have results. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionResults'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotions/results:
+    get:
+      operationId: listPromotionResults
+      tags: [Reports]
+      summary: List the results of promotions
+      description: 'Returns them in the requested order, and omits IDs that identify no promotion. *Scrip extension.*'
+      parameters:
+        - {name: campaign_ids, in: query, required: true, schema: {type: string}, description: '1 to 100 campaign IDs, separated by commas.'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionResultsList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/products/{productId}/promotions:
+    get:
+      operationId: listProductPromotions
+      tags: [Reports]
+      summary: List a product's promotions
+      description: 'Returns the running and scheduled tiers whose discount covers the product or any of its SKUs, by start date. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/ProductId'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProductPromotionList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/skus/{skuId}/promotions:
+    get:
+      operationId: listSKUPromotions
+      tags: [Reports]
+      summary: List a SKU's promotions
+      description: 'Returns the running and scheduled tiers whose discount covers the SKU, by start date. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/SkuId'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProductPromotionList'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/liability/cards:
     get:
       operationId: listOwedCards
@@ -11443,6 +11507,69 @@ components:
         row_count: {type: integer, description: 'With `limit`, the number of rows on all pages. Omitted if there are none.'}
         has_more: {type: boolean, description: 'With `limit`, whether another page follows. Omitted on the last page.'}
         as_of: {type: string, format: date-time}
+    PromotionResults:
+      description: 'The totals of a promotion for all time, net of returns, rollbacks and order changes.'
+      type: object
+      required: [object, campaign_id, uses, units, currencies]
+      properties:
+        object: {type: string, const: promotion_results}
+        campaign_id: {type: string}
+        uses: {type: integer, description: 'In all currencies.'}
+        units: {type: integer, description: 'In all currencies.'}
+        currencies: {type: array, items: {$ref: '#/components/schemas/CurrencyResults'}, description: 'Starts with the project''s currency, even if it is unused.'}
+    CurrencyResults:
+      description: 'The results for the orders in one currency, in its minor units.'
+      type: object
+      required: [currency, uses, units, item_sales_amount, cost_amount]
+      properties:
+        currency: {type: string}
+        uses: {type: integer, description: 'Redemptions whose discount was not fully reversed.'}
+        units: {type: integer, description: 'Units that were discounted, or required by `buy` or `bundle`.'}
+        item_sales_amount: {type: integer, description: 'The price of those units before any discount.'}
+        cost_amount: {type: integer, description: 'The discount, including the price of gifts.'}
+    PromotionResultsList:
+      description: The results of several promotions.
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        total: {type: integer}
+        has_more: {type: boolean}
+        data: {type: array, items: {$ref: '#/components/schemas/PromotionResults'}}
+    ProductPromotion:
+      description: A running or scheduled promotion tier that covers a product or SKU.
+      type: object
+      required: [object, campaign_id, campaign_name, automatic, state, role, collections, tier]
+      properties:
+        object: {type: string, const: product_promotion}
+        campaign_id: {type: string}
+        campaign_name: {type: string}
+        automatic: {type: boolean}
+        state: {type: string, enum: [running, scheduled]}
+        start_date: {type: string, format: date-time, description: 'The later start of the campaign and the tier.'}
+        expiration_date: {type: string, format: date-time, description: 'The earlier end of the campaign and the tier.'}
+        role: {type: string, enum: [discounted, gift, required], description: 'A `required` product only counts toward `buy` or `bundle`.'}
+        collections: {type: array, items: {$ref: '#/components/schemas/CollectionName'}, description: 'The discount''s collections that contain the product.'}
+        sku_ids: {type: array, items: {type: string}, description: 'Present if the tier covers only some of the product''s SKUs.'}
+        tier: {$ref: '#/components/schemas/PromotionTier'}
+    CollectionName:
+      description: A reference to a product collection.
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string}
+        name: {type: string}
+    ProductPromotionList:
+      description: A page of a product's promotions.
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        total: {type: integer}
+        has_more: {type: boolean}
+        data: {type: array, items: {$ref: '#/components/schemas/ProductPromotion'}}
     CampaignCost:
       description: The discount cost of one campaign.
       type: object

@@ -3620,6 +3620,48 @@ func (e *Engine) VoucherRedemptions(ctx context.Context, c Call, code string, p 
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// ListPromotionResults is PromotionResults for a page of campaign IDs, in their order. It omits those that
+// identify no promotion, such as one that was just deleted.
+func (e *Engine) ListPromotionResults(ctx context.Context, c Call, ids []string) (*wire.List[wire.PromotionResults], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.ListPromotionResults(ctx, c, ids)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ProductPromotions lists the running and scheduled tiers that cover a product or any of its SKUs, by
+// start date. It reads only the size and number of the page.
+func (e *Engine) ProductPromotions(ctx context.Context, c Call, ref string, page Page) (*wire.List[wire.ProductPromotion], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.ProductPromotions(ctx, c, ref, page)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PromotionResults returns the uses, units, item sales and cost of a promotion, by campaign ID or name.
+func (e *Engine) PromotionResults(ctx context.Context, c Call, ref string) (*wire.PromotionResults, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.PromotionResults(ctx, c, ref)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// SKUPromotions is ProductPromotions for one SKU.
+func (e *Engine) SKUPromotions(ctx context.Context, c Call, ref string, page Page) (*wire.List[wire.ProductPromotion], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.reports.SKUPromotions(ctx, c, ref, page)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // WeekOverview compares the project's current week with the previous one, as of the views.
 func (e *Engine) WeekOverview(ctx context.Context, c Call) (*wire.WeekOverview, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)

@@ -434,6 +434,10 @@ func (f *fake) LinkStaff(_ context.Context, c engine.Call, arg0 string) (*wire.S
 	return new(wire.StaffLink), f.record(c, "LinkStaff", arg0)
 }
 
+func (f *fake) ListPromotionResults(_ context.Context, c engine.Call, arg0 []string) (*wire.List[wire.PromotionResults], error) {
+	return &wire.List[wire.PromotionResults]{DataRef: wire.ListData}, f.record(c, "ListPromotionResults", arg0)
+}
+
 func (f *fake) LoyaltyProgram(_ context.Context, c engine.Call, arg0 string) (*wire.Campaign, error) {
 	return new(wire.Campaign), f.record(c, "LoyaltyProgram", arg0)
 }
@@ -562,6 +566,10 @@ func (f *fake) ProductCollections(_ context.Context, c engine.Call, arg0 engine.
 	return &wire.List[wire.ProductCollection]{DataRef: wire.ListData}, f.record(c, "ProductCollections", arg0)
 }
 
+func (f *fake) ProductPromotions(_ context.Context, c engine.Call, arg0 string, arg1 engine.Page) (*wire.List[wire.ProductPromotion], error) {
+	return &wire.List[wire.ProductPromotion]{DataRef: wire.ListData}, f.record(c, "ProductPromotions", arg0, arg1)
+}
+
 func (f *fake) Products(_ context.Context, c engine.Call, arg0 engine.Page) (*wire.List[wire.Product], error) {
 	return &wire.List[wire.Product]{DataRef: wire.ListData}, f.record(c, "Products", arg0)
 }
@@ -576,6 +584,10 @@ func (f *fake) Project(_ context.Context, c engine.Call) (*wire.Project, error) 
 
 func (f *fake) Projects(_ context.Context, c engine.Call) (*wire.List[wire.ManagedProject], error) {
 	return &wire.List[wire.ManagedProject]{DataRef: wire.ListData}, f.record(c, "Projects")
+}
+
+func (f *fake) PromotionResults(_ context.Context, c engine.Call, arg0 string) (*wire.PromotionResults, error) {
+	return new(wire.PromotionResults), f.record(c, "PromotionResults", arg0)
 }
 
 func (f *fake) PromotionStack(_ context.Context, c engine.Call, arg0 string, arg1 string) (*wire.PromotionStack, error) {
@@ -712,6 +724,10 @@ func (f *fake) RuleAssignments(_ context.Context, c engine.Call, arg0 engine.Ass
 
 func (f *fake) SKU(_ context.Context, c engine.Call, arg0 string) (*wire.SKU, error) {
 	return new(wire.SKU), f.record(c, "SKU", arg0)
+}
+
+func (f *fake) SKUPromotions(_ context.Context, c engine.Call, arg0 string, arg1 engine.Page) (*wire.List[wire.ProductPromotion], error) {
+	return &wire.List[wire.ProductPromotion]{DataRef: wire.ListData}, f.record(c, "SKUPromotions", arg0, arg1)
 }
 
 func (f *fake) SKUs(_ context.Context, c engine.Call, arg0 string, arg1 engine.Page) (*wire.List[wire.SKU], error) {

@@ -70,6 +70,7 @@ func (x *exchange) query() *query {
 	for key, value := range q.args.All() {
 		name := string(key)
 		switch {
+		case x.route.idList != "" && name == x.route.idList && len(q.args.PeekMulti(name)) == 1: // the engine limits the count
 		case len(value) > queryValueBytesMax:
 			q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A parameter can have at most %d bytes", queryValueBytesMax))
 		case !utf8.Valid(key) || !utf8.Valid(value):

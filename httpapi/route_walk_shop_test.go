@@ -71,6 +71,8 @@ var plantedShop = []struct{ name, path, body string }{
 var walkPaths = strings.NewReplacer(
 	"/loyalties/{campaignId}", "/loyalties/{CLUB}",
 	"/promotions/{campaignId}", "/promotions/{PROMOTION}",
+	"/campaigns/{campaignId}/results", "/campaigns/{PROMOTION}/results",
+	"/promotions/results", "/promotions/results?campaign_ids={PROMOTION}",
 	"/referrals/{campaignId}/members/{memberId}", "/referrals/{FRIENDS}/members/{REFERRAL}",
 	"/referrals/members/{memberId}", "/referrals/members/{REFERRAL}",
 	"/campaigns/{campaignId}/transactions", "/campaigns/{GIFTS}/transactions",

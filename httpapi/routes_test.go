@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -23,6 +24,10 @@ var calls = map[string]struct {
 	"vouchers.activate":     {"/v1/vouchers/CARD/activation", `{"amount":2500,"source_id":"17"}`, "ActivateCard CARD {Amount:2500 SourceID:17}", 200},
 	"vouchers.replace":      {"/v1/vouchers/CARD/replacement", `{"reason":"lost"}`, "ReplaceCard CARD {Reason:lost}", 200},
 	"discount_costs":        {"/v1/discount-costs?from=2027-01-01&to=2027-01-31", "", "DiscountCosts {From:2027-01-01 To:2027-01-31}", 200},
+	"campaigns.results":     {"/v1/campaigns/tea/results", "", "PromotionResults tea", 200},
+	"promotions.results":    {"/v1/promotions/results?campaign_ids=" + strings.Repeat("camp_0123456789abcdef%2C", 99) + "camp_2", "", "ListPromotionResults [" + strings.Repeat("camp_0123456789abcdef ", 99) + "camp_2]", 200},
+	"products.promotions":   {"/v1/products/tea/promotions?page=2", "", "ProductPromotions tea {Limit:10 Number:2}", 200},
+	"skus.promotions":       {"/v1/skus/tea-s/promotions?limit=5", "", "SKUPromotions tea-s {Limit:5 Number:1}", 200},
 	"orders.changes":        {"/v1/orders/o-1/changes", "", "OrderChanges o-1", 200},
 	"vouchers.end_pin_wait": {"/v1/vouchers/CARD/pin-wait", "", "EndPINWait CARD", 200},
 	"async_actions.pins":    {"/v1/async-actions/job_1/pins.csv", "", "AsyncAction job_1; MayReadPINs; PINsCSV", 200},

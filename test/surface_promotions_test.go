@@ -37,6 +37,7 @@ func tellPromotions(s *surface) {
 		}
 	}
 	offered(first)
+	reportOnPromotion(s, made.ID)
 	inStore, err := s.c.StorePromotions(s.ctx, &wire.ValidateRequest{Order: &wire.Order{Amount: wire.Some[int64](5000)}})
 	s.ok(err)
 	if len(inStore.Promotions) != 0 {
@@ -158,5 +159,30 @@ func tellQualifications(s *surface, tier string) {
 		if status != 200 || !strings.Contains(answer, want) {
 			s.Errorf("%s: %d %s", path, status, answer)
 		}
+	}
+}
+
+// reportOnPromotion reads the reports of an unused promotion on the whole order.
+func reportOnPromotion(s *surface, id string) {
+	results, err := s.c.PromotionResults(s.ctx, id)
+	s.ok(err)
+	page, err := s.c.ListPromotionResults(s.ctx, id, "camp_none")
+	s.ok(err)
+
+	if len(results.Currencies) != 1 || len(page.Data) != 1 || page.Data[0].CampaignID != id {
+		s.Errorf("results = %+v and %+v, want one currency and one promotion", results, page.Data)
+	}
+
+	s.send("POST", "/v1/products", "application/json", `{"source_id":"rake"}`)
+	s.send("POST", "/v1/products/rake/skus", "application/json", `{"source_id":"rake-long"}`)
+	defer s.send("DELETE", "/v1/products/rake", "", "")
+
+	ofProduct, err := s.c.ProductPromotions(s.ctx, "rake", client.Page{})
+	s.ok(err)
+	ofSKU, err := s.c.SKUPromotions(s.ctx, "rake-long", client.Page{})
+	s.ok(err)
+
+	if slices.ContainsFunc(slices.Concat(ofProduct.Data, ofSKU.Data), func(p wire.ProductPromotion) bool { return p.CampaignID == id }) {
+		s.Errorf("a product lists a promotion on the whole order")
 	}
 }

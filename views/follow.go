@@ -213,6 +213,9 @@ func (f *follower) restart() error {
 	}
 	f.p = newProjector(f.shard, f.src, f.v.db, mark, len(f.v.followers))
 	f.p.ingester = f.v.newIngester(f.shard)
+	if newReader := f.v.cfg.NewItemReader; newReader != nil {
+		f.p.items = newReader(f.shard)
+	}
 	f.resetMemory()
 	f.generation, f.startSeq = f.v.generation, f.src.LastSeq()
 	return nil

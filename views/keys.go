@@ -24,6 +24,8 @@ import (
 //	24 shard order64                      rollback bitmap of a partly rolled back order
 //	25 shard part8 block32                suffix index partition
 //	26 shard project32 quarter32 branch32 till32 currency16 member32  15-minute takings
+//	27 shard campaign32 currency16        results of a promotion
+//	28 shard redemption64                 effect of returns on an active redemption's results
 //
 // A list is a scope followed by a class byte. Scopes:
 //
@@ -46,6 +48,8 @@ const (
 	keyReturned  = 0x24
 	keySuffix    = 0x25
 	keyTakings   = 0x26
+	keyResults   = 0x27
+	keyItemsBack = 0x28
 
 	partHead  = 0x00
 	partEntry = 0x01
@@ -234,6 +238,15 @@ func appendFlow(dst []byte, shard int, s scope, of fund) []byte {
 
 func appendReturned(dst []byte, shard int, order coupon.ID) []byte {
 	return binary.BigEndian.AppendUint64(appendShard(dst, keyReturned, shard), packID(order))
+}
+
+// appendResults appends the key prefix of a promotion's results.
+func appendResults(dst []byte, shard int, campaign uint32) []byte {
+	return binary.BigEndian.AppendUint32(appendShard(dst, keyResults, shard), campaign)
+}
+
+func appendReturnedItems(dst []byte, shard int, redemption coupon.ID) []byte {
+	return binary.BigEndian.AppendUint64(appendShard(dst, keyItemsBack, shard), packID(redemption))
 }
 
 // appendSuffix appends the key prefix of a suffix partition.

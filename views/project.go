@@ -1,6 +1,7 @@
 package views
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -12,7 +13,7 @@ import (
 func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	switch rec.Kind {
 	case shard.KindRedeem:
-		return true, p.redeem(rec)
+		return true, errors.Join(p.redeem(rec), p.addRedemptionResults(rec))
 	case shard.KindRollback:
 		return true, p.rollback(rec)
 	case shard.KindOrder:
@@ -37,7 +38,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindSale:
 		return true, p.sale(rec)
 	case shard.KindReturn:
-		return true, p.returnedCards(rec)
+		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec))
 	case shard.KindHappening:
 		return true, p.customEvent(rec)
 	case shard.KindMessage:
@@ -251,7 +252,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 		}
 	}
 	if !past {
-		if err := p.addRollbackTakings(rec, &red); err != nil {
+		if err := errors.Join(p.addRollbackTakings(rec, &red), p.addRollbackResults(rec, &red)); err != nil {
 			return err
 		}
 	}

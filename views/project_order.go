@@ -30,6 +30,7 @@ func withoutOrder(rec *shard.Record) *shard.Record {
 // would otherwise take a quadratic number of reads.
 type family struct {
 	parent    coupon.ID
+	details   []byte // of the parent
 	children  []coupon.ID
 	campaigns []uint32 // of the children read so far
 }
@@ -50,7 +51,12 @@ func (f *family) load(src Source, parent coupon.ID) bool {
 }
 
 func (f *family) start(parent *shard.Record) {
-	*f = family{parent: parent.ID, children: shard.Children(f.children[:0], parent), campaigns: f.campaigns[:0]}
+	*f = family{
+		parent:    parent.ID,
+		details:   append(f.details[:0], parent.Details...),
+		children:  shard.Children(f.children[:0], parent),
+		campaigns: f.campaigns[:0],
+	}
 }
 
 // note saves the read of a child that is being projected.

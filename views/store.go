@@ -15,7 +15,7 @@ import (
 )
 
 // formatVersion versions the key layout. Other versions are rebuilt, not migrated (V6).
-const formatVersion = 14
+const formatVersion = 15
 
 // Pebble tuning. Keys are scattered, so every flush overlaps all data on disk and write
 // amplification dominates the cost.

@@ -48,6 +48,8 @@ type Config struct {
 	Dir string
 	// Sources are the node's shards, in their order. They outlive the Views.
 	Sources []Source
+	// NewItemReader returns a reader for one of the Sources. Without it, promotions have no Results.
+	NewItemReader func(shard int) ItemReader
 
 	// Scarce reports low disk space, which pauses the followers. It may be nil.
 	Scarce func() bool

@@ -19,6 +19,7 @@ const (
 	flowsMax           = 512 // 2 KB each
 	rollbackMasksMax   = 1 << 10
 	takingsMax         = 8 << 10
+	resultsMax         = 16 << 10
 )
 
 const (
@@ -39,6 +40,7 @@ type anyCache interface {
 type projector struct {
 	shard int
 	src   Source
+	items ItemReader // nil: promotions have no results
 	db    *pebble.DB
 	mark  watermark // of the newest record that was projected
 
@@ -57,6 +59,7 @@ type projector struct {
 	flows                  cache[flow, *flow]
 	returned               cache[rollbackMask, *rollbackMask]
 	takings                cache[Takings, *Takings]
+	results                cache[Results, *Results]
 	exists                 *existenceFilter
 	nursery                nursery
 	recent                 *recentOrders // nil with several shards, since an order can span them
@@ -83,6 +86,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 
 		returned: newCache[rollbackMask](rollbackMasksMax / followers),
 		takings:  newCache[Takings](takingsMax / followers),
+		results:  newCache[Results](resultsMax / followers),
 	}
 	p.heads = newScopeCache[head](p, headsMax/followers)
 	p.shortLivedHeads = newScopeCache[head](p, shortLivedHeadsMax/followers)
@@ -90,7 +94,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 	if followers == 1 {
 		p.recent = &recentOrders{size: recentOrdersMax}
 	}
-	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
+	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings, &p.results}
 	return p
 }
 

@@ -53,6 +53,7 @@ func described() map[string]reflect.Type {
 		PermanentDeletion{}, DeletedData{}, Consent{}, RuleValidation{}, OrderCustomer{}, EarlierOrders{}, CustomEvent{}, CustomEventAnswer{}, CustomEventPerson{}, EventReferral{}, EventLoyalty{}, EarnedByEvent{}, ReferralProgram{}, ReferralEvent{}, ReferrerReward{}, RefereeReward{}, CardsSource{}, ReferralHolder{}, ReferralHoldersAdd{}, ReferralHoldersAdded{},
 		Demo{}, Refusal{}, RefusalCounts{}, RefusalCount{}, Liability{}, CurrencyLiability{}, OriginLiability{}, OwedCards{}, OwedCard{},
 		BacktestRequest{}, Backtest{}, BacktestReport{}, BacktestCoverage{}, BacktestDay{}, BacktestDecline{}, BacktestDiscount{}, BacktestCompetitor{}, BacktestCaveat{}, BacktestWarning{},
+		PromotionResults{}, CurrencyResults{}, ProductPromotion{}, CollectionName{},
 		DiscountCosts{}, CampaignCost{}, DiscountSums{}, OrderChanged{}, CardReplacement{}, EventWhy{},
 		Branch{}, BranchPut{}, Till{}, TillPut{}, BranchBudget{}, DaySums{}, DayRow{},
 		Product{}, SKUsOfProduct{}, SKU{}, ProductPut{}, SKUPut{}, ProductCollection{}, CollectionItem{}, ProductCollectionCreate{},

@@ -81,7 +81,10 @@ func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
 			s.accountant.Perform(op)
 		}
 	}
+
+	s.checkPromotionResults()
 	s.accountant.Close()
+	s.checkPromotionResults()
 
 	findings := s.accountant.Findings()
 	for _, violation := range findings.Violations[:min(len(findings.Violations), violationsShown)] {

@@ -11,7 +11,8 @@ func (b *Base) openViews() error {
 		sources[i] = &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log}
 	}
 	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
-		Logger: b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
+		NewItemReader: b.OrderState.NewItemReader,
+		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
 	if err != nil {
 		return err
 	}

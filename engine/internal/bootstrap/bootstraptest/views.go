@@ -41,6 +41,13 @@ func (w *World) DiscardViews() (resume func()) {
 	return w.replaceViews(w.journal(), func() bool { return true })
 }
 
+// RebuildViews replaces the views with ones that project the whole journal again.
+func (w *World) RebuildViews() (restore func()) {
+	w.Helper()
+
+	return w.replaceViews(w.journal(), nil)
+}
+
 func (w *World) journal() views.Source {
 	g := w.Core.Shards[0]
 
@@ -50,7 +57,8 @@ func (w *World) journal() views.Source {
 func (w *World) replaceViews(journal views.Source, paused func() bool) (restore func()) {
 	w.Helper()
 
-	replacement, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{journal}, Scarce: paused})
+	replacement, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{journal}, Scarce: paused,
+		NewItemReader: w.OrderState.NewItemReader})
 	w.OK(err)
 
 	original := w.Domain.Views

@@ -1,0 +1,128 @@
+package orderstate
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// itemReader decodes sales and returns for the results of promotions. It logs a record that it cannot
+// decode, since an error would stop all views for good.
+type itemReader struct {
+	core  *core.Core
+	group *core.ShardGroup
+
+	// The children of an order follow each other, and share its lines.
+	parent coupon.ID
+	lines  []promo.Volume
+}
+
+// NewItemReader implements views.Config.NewItemReader.
+func (svc *Service) NewItemReader(shard int) views.ItemReader {
+	return &itemReader{core: svc.core, group: svc.core.Shards[shard]}
+}
+
+// Sold satisfies views.ItemReader.
+func (r *itemReader) Sold(red *shard.Record, parent []byte) promo.Volume {
+	items, err := r.readSold(red, parent)
+	if err != nil {
+		r.logUndecodable(red, err)
+	}
+
+	return items
+}
+
+func (r *itemReader) readSold(red *shard.Record, parent []byte) (items promo.Volume, err error) {
+	if red.Flags&shard.RecordChild == 0 {
+		sale, err := ReadSingleSteps(red)
+		if err != nil {
+			return items, err
+		}
+
+		return sale.Steps[0].Coverage(sale.Order.Volumes()), nil
+	}
+
+	if r.parent != red.Ref {
+		r.parent = coupon.ID{}
+		if r.lines, err = appendVolumes(r.lines[:0], shard.DetailOf(parent, shard.TagItems)); err != nil {
+			return items, err
+		}
+		r.parent = red.Ref
+	}
+
+	step, err := promo.DecodeAllocatedStep(shard.DetailOf(red.Details, shard.TagStep), shard.DetailOf(red.Details, shard.TagAllocation))
+	if err != nil {
+		return items, err
+	}
+
+	return step.Coverage(r.lines), nil
+}
+
+// Kept satisfies views.ItemReader.
+func (r *itemReader) Kept(rec *shard.Record, visit func(*shard.Record, promo.Volume) error) error {
+	sold, kept, err := r.readKept(rec)
+	if isUndecodable(err) {
+		r.logUndecodable(rec, err)
+		return nil
+	}
+
+	for i := 0; err == nil && i < len(kept); i++ {
+		red := &sold.Children[i]
+
+		// A joined sale omits a gift that a later request added to other lines, so no return affects it.
+		if isOmitted := red.Applied > 0 && sold.Steps[i].Taken() == 0; !isOmitted {
+			err = visit(red, kept[i])
+		}
+	}
+
+	return err
+}
+
+// readKept returns nothing for a sale without promotions.
+func (r *itemReader) readKept(rec *shard.Record) (*render.StoredOrder, []promo.Volume, error) {
+	if !shard.HasField(rec.Details, shard.TagReturn) {
+		return nil, nil, nil
+	}
+
+	isTier := func(red shard.Record) bool { return shard.HasField(red.Details, shard.TagTier) }
+
+	sold, err := SaleOfReturn(r.group, rec)
+	if err != nil || sold == nil || !slices.ContainsFunc(sold.Children, isTier) {
+		return nil, nil, err
+	}
+
+	totals, err := DecodeReturn(rec)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	last := ledger.Return{Sale: SaleForLedger(sold), Refunded: totals.Sum}
+
+	kept, fits := last.Priced().Coverage()
+	if !fits {
+		return nil, nil, render.ErrSteps
+	}
+
+	return sold, kept, nil
+}
+
+// isUndecodable distinguishes the content of a record from a failure to read it, which a retry can fix.
+func isUndecodable(err error) bool {
+	var invalidLine *wire.FieldError
+
+	return errors.Is(err, render.ErrSteps) || errors.Is(err, promo.ErrCorrupt) || errors.Is(err, promo.ErrVersion) ||
+		errors.As(err, &invalidLine)
+}
+
+func (r *itemReader) logUndecodable(rec *shard.Record, err error) {
+	r.core.WarnThrottled("promotion_results", "failed to decode a record; omitting its items from promotion results",
+		"record", rec.Seq, "error", err)
+}

@@ -1,0 +1,93 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// TierMatch is a promotion tier in which some items can take part.
+type TierMatch struct {
+	*offerindex.Entry
+	Items       []int               // ascending
+	Best        promo.Participation // of any item
+	Collections []string            // those of the discount that have an item, by ID or name
+}
+
+// TiersFor returns the live tiers whose discount covers any of the items, whatever else it needs.
+func (svc *Service) TiersFor(v catalog.View, p *catalog.Project, items []wire.OrderItem, now int64) []TierMatch {
+	entries := svc.offers.At(v, p.Ordinal).All([]offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier})
+
+	matches := make([]TierMatch, 0, len(entries))
+	for _, e := range entries {
+		if e.Tier != nil {
+			matches = append(matches, TierMatch{Entry: e})
+		}
+	}
+
+	first := 0
+
+	for cart := range slices.Chunk(items, coupon.OrderItemsMax) {
+		ev := new(Evaluation)
+		ev.Input = &Input{Service: svc, View: v, Project: p}
+		ev.Now = now
+		ev.matchTiers(matches, cart, first)
+
+		first += len(cart)
+	}
+
+	return slices.DeleteFunc(matches, func(m TierMatch) bool { return len(m.Items) == 0 })
+}
+
+// matchTiers adds the lines of a cart to matches, numbered from first.
+func (ev *Evaluation) matchTiers(matches []TierMatch, cart []wire.OrderItem, first int) {
+	ev.resolved = ev.resolveCart(cart)
+
+	items := make([]promo.Item, len(cart))
+	for i := range cart {
+		it, line := &items[i], &ev.resolved.Lines[i]
+
+		*it = domain.ToItem(&cart[i])
+		it.Known = &resolvedLine{Line: line, ev: ev}
+		it.Role = domain.RoleOfProduct(ev.Project, &line.Item, domain.RoleOf(ev.Project, it))
+	}
+
+	matcher := promo.NewMatcher(items)
+
+	for i := range matches {
+		match := &matches[i]
+
+		discount := scopedDiscountOf(match.Tier)
+		ev.PurchasedOnly = discount.OfGoods
+
+		matcher.Each(discount, func(item int, as promo.Participation) {
+			match.Items, match.Best = append(match.Items, first+item), max(match.Best, as)
+			match.addCollections(discount, &items[item])
+		})
+	}
+}
+
+func scopedDiscountOf(tier *offerindex.Tier) *promo.Discount {
+	var code loadedCode
+	for _, rule := range tier.Rules {
+		code.Rules = append(code.Rules, PartRule{ValidationRule: rule.Stored, Rules: rule.Compiled})
+	}
+
+	return code.scoped(&tier.CompiledDiscount)
+}
+
+func (m *TierMatch) addCollections(d *promo.Discount, it *promo.Item) {
+	var mentions promo.Mentions
+	mentions.AddDiscount(d)
+
+	for _, collection := range mentions.Collections {
+		if !slices.Contains(m.Collections, collection) && it.Known.In(collection) == promo.Yes {
+			m.Collections = append(m.Collections, collection)
+		}
+	}
+}

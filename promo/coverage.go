@@ -1,0 +1,191 @@
+package promo
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
+)
+
+// Volume is a number of units and their price before any discount.
+type Volume struct{ Units, Amount int64 }
+
+// lineCoverage counts the units of one line that take part in a step.
+type lineCoverage struct {
+	discounted int64 // including added ones
+	required   int64 // and not discounted
+}
+
+// Coverage returns the units that the step discounted, added or required, given the ordered lines. Three
+// for two covers three of four teas at 5.00, worth 15.00. A step that records only amounts, such as one
+// on the whole order, covers all units of the lines that have a share.
+func (s *Step) Coverage(ordered []Volume) (total Volume) {
+	if s.Taken() == 0 && len(s.Units) == 0 {
+		return total
+	}
+
+	for line := range s.Lines {
+		s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
+	}
+
+	return total
+}
+
+func (s *Step) coverageOf(ordered []Volume, line int) lineCoverage {
+	covered := lineCoverage{discounted: s.DiscountedUnits(line)}
+	if covered.discounted == 0 && s.Lines[line] > 0 {
+		return lineCoverage{discounted: orderedAt(ordered, line).Units}
+	}
+
+	for _, span := range s.allocation.required {
+		if span.Line != line {
+			continue
+		}
+
+		covered.required += span.Count
+		for _, one := range s.allocation.onLine(line) {
+			covered.required -= max(min(span.End(), one.End())-max(span.First, one.First), 0)
+		}
+	}
+
+	return covered
+}
+
+// orderedAt returns nothing for a line that a step added. A line without a quantity is one unit.
+func orderedAt(ordered []Volume, line int) Volume {
+	if line >= len(ordered) {
+		return Volume{}
+	}
+
+	return Volume{max(ordered[line].Units, 1), ordered[line].Amount}
+}
+
+// addVolume prices the covered units of a line, starting with those that the step added.
+func (s *Step) addVolume(total *Volume, ordered []Volume, line int, covered lineCoverage) {
+	add := func(units int64, of Volume) int64 {
+		units = min(units, of.Units)
+		if units > 0 {
+			total.Units += units
+			total.Amount += owed.Prorate(of.Amount, units, of.Units)
+		}
+
+		return units
+	}
+
+	for i := range s.Units {
+		if free := &s.Units[i]; free.Line == line {
+			covered.discounted -= add(covered.discounted, Volume{free.Added, free.Cost})
+		}
+	}
+
+	add(covered.discounted+covered.required, orderedAt(ordered, line))
+}
+
+// Volumes returns the order's lines for Step.Coverage. o may be nil.
+func (o *Order) Volumes() []Volume {
+	if o == nil {
+		return nil
+	}
+
+	lines := make([]Volume, len(o.Items))
+	for i := range o.Items {
+		amount, _, _ := o.Items[i].amount()
+		lines[i] = Volume{o.Items[i].Quantity, amount}
+	}
+
+	return lines
+}
+
+// Coverage returns Step.Coverage for each step, net of the sale's returns. It returns false if the steps
+// do not match the order.
+func (s *Sale) Coverage() ([]Volume, bool) {
+	held := s.Held()
+	if held == nil {
+		return nil, false
+	}
+
+	ordered, all := s.Order.Volumes(), make([]Volume, len(s.Steps))
+
+	for i := range s.Steps {
+		step, refunded := &s.Steps[i], at(s.Refunded.Steps, i)
+		isUnpricedGift := step.Taken() == 0 && len(step.Units) > 0
+
+		if refunded < step.Taken() || isUnpricedGift {
+			all[i] = step.keptCoverage(ordered, step.heldLines(ordered, held, i))
+		}
+	}
+
+	return all, true
+}
+
+// heldLine is what a customer holds of one line.
+type heldLine struct{ units, discounted int64 }
+
+// heldLines reads the step with an index from a ledger.
+func (s *Step) heldLines(ordered []Volume, held *owed.Ledger, index int) []heldLine {
+	lines := make([]heldLine, len(s.Lines))
+
+	for _, entry := range held.Entries {
+		if entry.Line < len(lines) {
+			lines[entry.Line].units += entry.Count
+			lines[entry.Line].discounted += entry.Units[index]
+		}
+	}
+
+	for i, amount := range held.LinesOf(index, len(lines)) {
+		if line := &lines[i]; line.discounted <= 0 && amount > 0 {
+			line.discounted = min(line.units, s.unitsWorth(ordered, i, amount))
+		}
+	}
+
+	return lines
+}
+
+// unitsWorth returns the units of a line that have an amount of the step's discount. Some repriced ledgers
+// count units only under a unit limit, so they follow from the discount per unit at the sale.
+func (s *Step) unitsWorth(ordered []Volume, line int, amount int64) int64 {
+	sold := Volume{s.DiscountedUnits(line), s.Lines[line]}
+
+	if hasMoved := sold.Amount == 0; hasMoved {
+		sold = Volume{Amount: s.Taken()}
+		for other := range s.Lines {
+			sold.Units += s.DiscountedUnits(other)
+		}
+	}
+
+	if sold.Units == 0 {
+		return orderedAt(ordered, line).Units
+	}
+
+	return max(owed.Prorate(min(sold.Units, coupon.AmountMax), min(amount, sold.Amount), sold.Amount), 1)
+}
+
+// keptCoverage takes the discounted units from the ledger, which has no required ones. Those are the
+// other units that the sale covered, up to its ratio: if one of two free teas remains, so do two of the
+// four paid ones.
+func (s *Step) keptCoverage(ordered []Volume, held []heldLine) (total Volume) {
+	var sold lineCoverage
+	var stillDiscounted int64
+
+	for line := range held {
+		covered := s.coverageOf(ordered, line)
+		sold.discounted += covered.discounted
+		sold.required += covered.required
+		stillDiscounted += held[line].discounted
+	}
+
+	required := sold.required
+	if stillDiscounted < sold.discounted {
+		required = owed.Prorate(min(required, coupon.AmountMax), stillDiscounted, sold.discounted)
+	}
+
+	for line, kept := range held {
+		covered := s.coverageOf(ordered, line)
+		others := min(covered.discounted+covered.required, kept.units) - kept.discounted
+
+		covered = lineCoverage{discounted: kept.discounted, required: min(max(others, 0), required)}
+		required -= covered.required
+
+		s.addVolume(&total, ordered, line, covered)
+	}
+
+	return total
+}
