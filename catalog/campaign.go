@@ -12,6 +12,7 @@ type CreateCampaign struct {
 	Project       uint32          `json:"project"`
 	Name          string          `json:"name"`
 	Description   string          `json:"description,omitempty"`
+	SourceID      string          `json:"source_id,omitempty" since:"6"`
 	CampaignType  string          `json:"campaign_type"`
 	Type          string          `json:"type"`
 	Category      string          `json:"category,omitempty"`
@@ -86,6 +87,7 @@ func (b *CreateCampaign) check() error {
 	c.ordinal("project", b.Project)
 	c.text("name", b.Name, 1, RefBytesMax)
 	c.text("description", b.Description, 0, DescriptionBytesMax)
+	c.text("source_id", b.SourceID, 0, RefBytesMax)
 	c.word("campaign_type", b.CampaignType)
 	c.word("type", b.Type)
 	c.text("category", b.Category, 0, RefBytesMax)
@@ -151,7 +153,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	if x.project(b.Project) == nil {
 		return nil, coupon.ResourceNotFound
 	}
-	if _, taken := x.next.campaignNames.Get(keyName(b.Project, b.Name)); taken {
+	if _, taken := x.next.campaignNames.Get(keyName(b.Project, b.Name)); taken || x.isSourceTaken(b.Project, b.SourceID) {
 		return nil, coupon.DuplicateFound
 	}
 	for _, rule := range b.rules() {
@@ -178,14 +180,20 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 // Campaign returns the campaign that the command creates, without its identity, times and rules.
 func (b *CreateCampaign) Campaign() *Campaign {
 	return &Campaign{
-		Project: b.Project,
-		Name:    b.Name, Description: b.Description, DisplayName: b.DisplayName, DisplayNames: b.DisplayNames, CampaignType: b.CampaignType, Type: b.Type,
+		Project: b.Project, SourceID: b.SourceID,
+		Name: b.Name, Description: b.Description, DisplayName: b.DisplayName, DisplayNames: b.DisplayNames, CampaignType: b.CampaignType, Type: b.Type,
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
 		Automatic: b.Automatic, Sale: b.Sale, JoinBy: b.JoinBy,
 		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing,
 	}
+}
+
+func (x *txn) isSourceTaken(project uint32, sourceID string) bool {
+	_, taken := View{&x.next}.CampaignBySourceID(project, sourceID)
+
+	return taken
 }
 
 func (b *CreateCampaign) rules() []uint32 {

@@ -20,6 +20,7 @@ type UpdateCampaign struct {
 	Dated       bool                   `json:"dated,omitempty"`
 	Name        Patch[string]          `json:"name,omitzero"`
 	Description Patch[string]          `json:"description,omitzero"`
+	SourceID    Patch[string]          `json:"source_id,omitzero" since:"6"`
 	Type        Patch[string]          `json:"type,omitzero"`
 	Category    Patch[string]          `json:"category,omitzero"`
 	CategoryID  Patch[string]          `json:"category_id,omitzero"`
@@ -86,6 +87,7 @@ func (b *UpdateCampaign) check() error {
 	c.require(!b.Name.IsClear(), "name", "cannot be cleared")
 	c.require(!b.Type.IsClear(), "type", "cannot be cleared")
 	c.text("description", b.Description.value, 0, DescriptionBytesMax)
+	c.text("source_id", b.SourceID.value, 0, RefBytesMax)
 	c.text("category", b.Category.value, 0, RefBytesMax)
 	c.text("category_id", b.CategoryID.value, 0, RefBytesMax)
 	c.atLeast("start", b.Start.value, 0)
@@ -131,6 +133,9 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 			return reject(coupon.DuplicateFound)
 		}
 	}
+	if id := b.SourceID.value; id != old.SourceID && x.isSourceTaken(b.Project, id) {
+		return reject(coupon.DuplicateFound)
+	}
 	m := *old
 	changed := b.applyTo(&m)
 	if !b.Rules.IsZero() {
@@ -157,6 +162,7 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	var changed []string
 	b.Name.applyTo(&m.Name, "name", &changed)
+	b.SourceID.applyTo(&m.SourceID, "source_id", &changed)
 	b.Description.applyTo(&m.Description, "description", &changed)
 	b.DisplayName.applyTo(&m.DisplayName, "display_name", &changed)
 	b.DisplayNames.applyTo(&m.DisplayNames, "display_names", &changed)

@@ -43,6 +43,7 @@ const (
 	KindPutDocuments       Kind = 24
 	KindNote               Kind = 25
 	KindCancelJob          Kind = 26
+	KindApplyPlan          Kind = 27
 )
 
 // newBody returns an empty body of a kind, or nil for a kind that this version
@@ -101,6 +102,8 @@ func newBody(kind Kind) Body {
 		return new(Note)
 	case KindCancelJob:
 		return new(CancelJob)
+	case KindApplyPlan:
+		return new(ApplyPlan)
 	}
 	return nil
 }

@@ -85,6 +85,9 @@ const (
 
 	DocumentBacktest       DocumentKind = 60 // a backtest's parameters and progress
 	DocumentBacktestReport DocumentKind = 61 // a chunk of its report
+
+	DocumentPlan     DocumentKind = 62 // staged changes to promotions; see ApplyPlan
+	DocumentPlanPage DocumentKind = 63 // a chunk of their content
 )
 
 // documentKinds holds each kind's ID prefix and journal name. quiet, if nonzero, is the log version
@@ -142,6 +145,9 @@ var documentKinds = [...]struct {
 
 	DocumentBacktest:       {prefix: "bt_", name: "backtest", quiet: 1},
 	DocumentBacktestReport: {prefix: "btr_", name: "backtest_report", quiet: 1},
+
+	DocumentPlan:     {prefix: "plan_", name: "promotion_plan", quiet: 1},
+	DocumentPlanPage: {prefix: "plnp_", name: "promotion_plan_page", quiet: 1},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

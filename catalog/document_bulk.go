@@ -84,7 +84,9 @@ func (b *PutDocuments) apply(x *txn) Reply {
 		put[i] = d
 	}
 	first := put[0]
-	if first.Kind != DocumentDueState && first.Kind != DocumentBacktest { // their other writes are not journaled either
+	switch first.Kind {
+	case DocumentDueState, DocumentBacktest, DocumentPlanPage: // their other writes are not journaled either
+	default:
 		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 	}
 	return x.doneIfFits(first.ID, first.Ordinal)

@@ -67,7 +67,7 @@ func (j *Job) writesProducts() bool {
 func (k DocumentKind) isEvaluated() bool {
 	switch k {
 	case DocumentEarningRule, DocumentEarnings, DocumentReferral, DocumentReferee,
-		DocumentExport, DocumentImportAnswer, DocumentBacktest, DocumentBacktestReport,
+		DocumentExport, DocumentImportAnswer, DocumentBacktest, DocumentBacktestReport, DocumentPlan, DocumentPlanPage,
 		DocumentBackup, DocumentNode,
 		DocumentStaff, DocumentStaffSession, DocumentFormerStaff, DocumentSavedFilter, DocumentRequest,
 		DocumentKeyUse, DocumentPortalEnds, DocumentMail, DocumentMailText,

@@ -128,6 +128,8 @@ type Campaign struct {
 	Project     uint32 `json:"project"`
 	Name        string `json:"name"` // unique in the project among campaigns not deleted
 	Description string `json:"description,omitempty"`
+	// SourceID is the shop's own ID, if any. It is unique like Name.
+	SourceID string `json:"source_id,omitempty"`
 	// CampaignType and Type are opaque API values.
 	CampaignType string `json:"campaign_type"`
 	Type         string `json:"type"`

@@ -41,6 +41,7 @@ type root struct {
 	keyIDs           nameTree[Key]
 	projectKeys      tree[Key]          // by project and ordinal
 	campaignNames    nameTree[Campaign] // by project and name; no tombstones
+	campaignSources  nameTree[Campaign] // by project and source ID; no tombstones
 	campaignIDs      nameTree[Campaign] // with tombstones
 	projectCampaigns tree[Campaign]     // by project and ordinal; no tombstones
 	campaignCount    tree[int]          // by project; no tombstones
@@ -88,7 +89,7 @@ func (r *root) trees() []anyTree {
 		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal, &r.retained,
 		&r.receipts, &r.expiries, &r.mintedExpiries,
 		&r.projectNames, &r.projectIDs, &r.appIDs, &r.keyIDs, &r.projectKeys,
-		&r.campaignNames, &r.campaignIDs, &r.projectCampaigns, &r.campaignCount,
+		&r.campaignNames, &r.campaignSources, &r.campaignIDs, &r.projectCampaigns, &r.campaignCount,
 		&r.jobIDs, &r.projectJobs, &r.jobCount, &r.activeJobs, &r.finishedJobs,
 		&r.rules, &r.ruleIDs, &r.projectRules, &r.ruleCount, &r.assignments, &r.assignmentCount,
 		&r.documents, &r.documentIDs, &r.documentKeys, &r.documentLists, &r.documentCount, &r.documentChildren,
@@ -185,6 +186,10 @@ func (r *root) listCampaign(m *Campaign) {
 	r.campaignNames = r.campaignNames.Put(keyName(m.Project, m.Name), m)
 	r.projectCampaigns = r.projectCampaigns.Put(key, m)
 
+	if m.SourceID != "" {
+		r.campaignSources = r.campaignSources.Put(keyName(m.Project, m.SourceID), m)
+	}
+
 	if m.CampaignType != wire.CampaignPromotion {
 		r.codeCampaigns = r.codeCampaigns.Put(key, m)
 	}
@@ -199,6 +204,7 @@ func (r *root) unlistCampaign(m *Campaign) {
 
 	r.campaignCount = tally(r.campaignCount, m.Project, -1)
 	r.campaignNames = r.campaignNames.Delete(keyName(m.Project, m.Name))
+	r.campaignSources = r.campaignSources.Delete(keyName(m.Project, m.SourceID))
 	r.projectCampaigns = r.projectCampaigns.Delete(key)
 	r.codeCampaigns = r.codeCampaigns.Delete(key)
 

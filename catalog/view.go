@@ -96,6 +96,11 @@ func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 	return m, true
 }
 
+// CampaignBySourceID finds an undeleted campaign by the shop's own ID.
+func (v View) CampaignBySourceID(project uint32, sourceID string) (*Campaign, bool) {
+	return v.r.campaignSources.Get(keyName(project, sourceID))
+}
+
 // CampaignByID finds a campaign, which may be deleted.
 func (v View) CampaignByID(project uint32, id string) (*Campaign, bool) {
 	m, ok := v.r.campaignIDs.Get(id)

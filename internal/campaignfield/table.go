@@ -54,6 +54,7 @@ var table = []Field{
 
 	// Descriptions. Stacking rules use the category's name, not its ID.
 	{Path: "Name", Generous: Never, Shown: "name"},
+	{Path: "SourceID", Generous: Never},
 	{Path: "Description", Generous: Never},
 	{Path: "DisplayName", Generous: Never},
 	{Path: "DisplayNames", Generous: Never},

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// tierField is the policy of one field of domain.TierBody. Every field of a running tier is locked,
-// and any change outdates a request, so a row only states what the approver sees.
+// tierField is the policy of one field of domain.TierBody. Any change outdates a request, so a
+// row only states what the approver sees. tierEdit decides what needs approval.
 type tierField struct {
 	// shown is the field's name in an approval request, or empty if it cannot affect the cost.
 	shown string
@@ -104,6 +104,8 @@ var documentRoles = map[catalog.DocumentKind]documentRole{
 	catalog.DocumentMail:           roleUnrelated,
 	catalog.DocumentMailText:       roleUnrelated,
 	catalog.DocumentNode:           roleUnrelated,
+	catalog.DocumentPlan:           roleUnrelated, // reviewed when it is applied
+	catalog.DocumentPlanPage:       roleUnrelated,
 	catalog.DocumentPortalEnds:     roleUnrelated,
 	catalog.DocumentReferee:        roleUnrelated,
 	catalog.DocumentReferral:       roleUnrelated,
