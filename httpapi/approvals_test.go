@@ -164,7 +164,7 @@ func TestChangesRequiringApproval(t *testing.T) {
 	n.has(n.want(200, "olga", get, "/v1/vouchers/CARD-0001", ""), `"balance":10001`)
 	n.has(n.want(200, "olga", get, "/v1/campaigns/Runs", ""), `"percent_off":90`, "2098-01-02T00")
 	n.has(n.want(200, "olga", get, "/v1/promotions/tiers", ""), `"amount_off":5`)
-	n.has(n.want(403, "ravi", post, "/v1/promotions/{PROMOTION}/tiers", `{"name":"t","action":{"discount":{"type":"AMOUNT","amount_off":5}}}`), "pause it")
+	f("campaign", post, "/v1/promotions/{PROMOTION}/tiers", `{"name":"t","action":{"discount":{"type":"AMOUNT","amount_off":5}}}`)
 	if log := n.want(200, "olga", get, "/staff/v1/audit?event=request&limit=100", ""); !strings.Contains(log, `"after":"released"`) || strings.Contains(log, "CARD-0001") {
 		t.Errorf("the audit log has %s", log)
 	}

@@ -61,8 +61,12 @@ func TestRejectedTierUpdateKeepsItsRule(t *testing.T) {
 
 	n := startLadder(t)
 
-	for _, update := range []string{`{"validation_rules":[]}`, `{"validation_rules":["{RULE}"]}`, `{"active":false,"validation_rules":[]}`} {
-		n.has(n.want(403, "ivo", put, tier, update), wire.KeyForbidden)
+	for update, key := range map[string]string{
+		`{"validation_rules":[]}`:                wire.KeyReleaseRequired,
+		`{"validation_rules":["{RULE}"]}`:        wire.KeyReleaseRequired,
+		`{"active":false,"validation_rules":[]}`: wire.KeyForbidden,
+	} {
+		n.has(n.want(403, "ivo", put, tier, update), key)
 		n.has(n.want(200, "ivo", get, tier, ""), n.ids["MINIMUM"])
 	}
 
@@ -118,4 +122,73 @@ func TestApprovalOfNewCodeCampaignShowsItsSets(t *testing.T) {
 
 	request := n.asks("ivo", post, "/v1/campaigns", `{"name":"New","validation_rules":["{MINIMUM}"],"voucher":`+voucher+`}`)
 	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, "[20000]", `"collection":"cheap"`)
+}
+
+func TestGenerousTierEditNeedsApproval(t *testing.T) {
+	const (
+		tier     = "/v1/promotions/tiers/{TIER}"
+		discount = `{"action":{"discount":{"type":"PERCENT",%s}}}`
+		limit    = `{"limits":[{"scope":"per_code","redemptions":%d}]}`
+	)
+
+	n := startLadder(t)
+
+	for _, update := range []string{
+		`{"name":"best","banner":"Save"}`,
+		`{"start_date":"2090-01-01","expiration_date":"2096-01-01"}`,
+		fmt.Sprintf(limit, 10),
+		fmt.Sprintf(discount, `"percent_off":20`),
+	} {
+		n.want(200, "ivo", put, tier, update)
+	}
+
+	for _, update := range []string{
+		`{"start_date":null}`,
+		`{"expiration_date":null}`,
+		`{"expiration_date":"2096-01-02"}`,
+		`{"category":"joint"}`,
+		`{"action":{"discount":{"type":"AMOUNT","amount_off":1}}}`,
+		fmt.Sprintf(limit, 11),
+		fmt.Sprintf(discount, `"percent_off":20.01`),
+		fmt.Sprintf(discount, `"percent_off":10,"applicable_to":null`),
+	} {
+		n.has(n.want(403, "ivo", put, tier, update), wire.KeyReleaseRequired)
+	}
+
+	request := n.asks("ivo", put, tier, fmt.Sprintf(discount, `"percent_off":25`))
+	competing := n.asks("ravi", put, tier, fmt.Sprintf(discount, `"percent_off":30`))
+	n.has(n.want(200, "ivo", get, tier, ""), `"percent_off":20`)
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`, `"percent_off":20`, `"percent_off":25`)
+	n.want(409, "olga", post, competing+"/release", "")
+
+	request = n.asks("ivo", put, tier, `{"validation_rules":["{RULE}"]}`)
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`)
+	n.has(n.want(200, "ivo", get, tier, ""), `"percent_off":25`, n.ids["RULE"])
+}
+
+func TestStartingATierNeedsApproval(t *testing.T) {
+	const tiers = "/v1/promotions/{PROMOTION}/tiers"
+
+	n := startLadder(t)
+	n.want(200, "ivo", post, "/v1/promotions/tiers/{TIER}/disable", "")
+
+	for path, body := range map[string]string{"/v1/promotions/tiers/{TIER}/enable": "", tiers: tierWithRule} {
+		before := n.want(200, "ivo", get, tiers, "")
+		request := n.asks("ivo", post, path, body)
+
+		if after := n.want(200, "ivo", get, tiers, ""); after != before {
+			t.Errorf("%s: tiers before approval = %s, want %s", path, after, before)
+		}
+
+		done := n.want(200, "olga", post, request+"/release", "")
+		n.has(done, `"status":"done"`, `"field":"enabled_tiers"`, `"percent_off":87`, "[20000]")
+		n.has(n.want(200, "ivo", get, "/v1/promotions/tiers?is_available=true", ""), n.field(done, "result_id"))
+		n.has(n.want(200, "ivo", get, "/v1/promotions/tiers/"+n.field(done, "result_id"), ""), n.ids["MINIMUM"])
+	}
+
+	// The approver saw the rule as it was, although the promotion does not use it yet.
+	n.keep("UNUSED", "ivo", post, "/v1/validation-rules", strings.Replace(fmt.Sprintf(minimumOrder, 500), "minimum", "unused", 1))
+	request := n.asks("ivo", post, tiers, strings.Replace(tierWithRule, "MINIMUM", "UNUSED", 1))
+	n.want(200, "ivo", put, "/v1/validation-rules/{UNUSED}", `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[1]}}}}`)
+	n.want(409, "olga", post, request+"/release", "")
 }

@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// If one user requests both to edit and to start a campaign, approving either makes the other
-// stale. The other is resubmitted as a new request, so that an approver viewing the old one cannot
-// approve an unseen change.
+// One user may request to edit a campaign, to edit its tiers and to start it. Approving one of these
+// makes the others stale. They are resubmitted as new requests, so that an approver viewing an old one
+// cannot approve an unseen change.
 
 // companionsOf returns the pending requests to resubmit once the approved one is applied.
 func (p *Service) companionsOf(project uint32, released *approvalRequest) (all []*approvalRequest) {
@@ -19,12 +19,23 @@ func (p *Service) companionsOf(project uint32, released *approvalRequest) (all [
 		return nil
 	}
 	p.eachRequest(project, func(_ *catalog.Document, other *approvalRequest) {
-		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && other.Need.StartsCampaign() != released.Need.StartsCampaign() &&
+		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && other.complements(released) &&
 			other.Need.Campaign == released.Need.Campaign && other.Need.Version == released.Need.Version {
 			all = append(all, other)
 		}
 	})
 	return all
+}
+
+// complements reports whether two requests for one campaign change different things.
+func (r *approvalRequest) complements(other *approvalRequest) bool {
+	const tierParam = "promotionTierId"
+	const addTier = "POST /v1/promotions/{campaignId}/tiers"
+
+	addsTier := r.Call.Route == addTier || other.Call.Route == addTier
+	tiersDiffer := addsTier || r.Call.Params[tierParam] != other.Call.Params[tierParam]
+
+	return tiersDiffer || r.Need.StartsCampaign() != other.Need.StartsCampaign()
 }
 
 func editsCampaign(body *approvalRequest) bool {

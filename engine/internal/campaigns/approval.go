@@ -25,7 +25,7 @@ func (svc *Service) CheckCatalogApproval(c *core.Call, req any, body catalog.Bod
 	}
 
 	if edit, ok := documentEditOf(v, body); ok {
-		return svc.checkDocumentApproval(c, v, rules, edit, body)
+		return svc.checkDocumentApproval(c, v, rules, edit, req, body)
 	}
 
 	switch b := body.(type) {

@@ -36,10 +36,10 @@ func documentEditOf(v catalog.View, body catalog.Body) (edit documentEdit, ok bo
 func (e documentEdit) document() *catalog.Document { return cmp.Or(e.before, e.after) }
 
 // checkDocumentApproval guards a document according to its role in offers.
-func (svc *Service) checkDocumentApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit documentEdit, command catalog.Body) error {
+func (svc *Service) checkDocumentApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit documentEdit, req any, command catalog.Body) error {
 	switch documentRoles[edit.document().Kind] {
 	case roleTier:
-		return checkTierApproval(c, v, rules, edit)
+		return svc.checkTierApproval(c, v, rules, edit, req)
 	case roleAssignment:
 		return svc.vouchers.CheckApproval(c, svc.pendingAssignmentChange(v, rules, edit))
 	case roleSet:

@@ -2,6 +2,7 @@ package campaigns
 
 import (
 	"encoding/json"
+	"strconv"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -10,23 +11,68 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkTierApproval rejects tier changes in a running promotion. A tier is written in several steps
-// that cannot be approved separately, so the promotion is paused and its restart approved.
-func checkTierApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit documentEdit) error {
-	if edit.after == nil || !isGuarded(rules, v.Campaign(edit.document().Campaign)) {
+// checkTierApproval reviews a write to a tier of a running promotion. req is the caller's request.
+func (svc *Service) checkTierApproval(c *core.Call, v catalog.View, rules catalog.Releases, edit documentEdit, req any) error {
+	m := v.Campaign(edit.document().Campaign)
+	if edit.after == nil || !isGuarded(rules, m) {
 		return nil
 	}
 
-	var after domain.TierBody
-	if edit.before != nil && json.Unmarshal(edit.after.Body, &after) == nil && after.Off {
+	before := offerTier{body: &domain.TierBody{Off: true}}
+	if edit.before != nil {
+		before = svc.storedTier(v, edit.before)
+	}
+
+	after := offerTier{body: new(domain.TierBody), rule: before.rule}
+	if err := json.Unmarshal(edit.after.Body, after.body); err != nil {
+		return core.AsWire(c, err)
+	}
+
+	// A new tier is stored disabled until it has its rule, so review the outcome of all its writes.
+	if creation, ok := req.(tierCreation); ok && len(creation.ValidationRules) > 0 {
+		after.body.Off = !creation.Active.Or(true)
+		after.rule = ruleByID(v, m.Project, creation.ValidationRules[0])
+	}
+
+	if !(tierEdit{before.body, after.body}).isMoreGenerous() {
 		return nil
 	}
 
-	return errTierLocked(c)
+	// A node of v1.4.0 would fail to apply the approved request.
+	if !svc.core.AllowsVersion(catalog.Format6) {
+		return core.Fail(c, wire.KeyForbidden, "Approval is required to change a promotion's discount: pause it, change its tiers, then request approval to resume it")
+	}
+
+	return svc.vouchers.CheckApproval(c, svc.pendingTierChange(v, m, before, after))
 }
 
-// checkTierUpdateApproval runs before an update that writes a tier's rule and then the tier, so that
-// neither is written if one would be rejected.
+// pendingTierChange shows the changed fields of a running tier, and all terms of one that starts.
+func (svc *Service) pendingTierChange(v catalog.View, m *catalog.Campaign, before, after offerTier) *core.PendingChange {
+	o := svc.offerOf(v, m)
+
+	n := o.pendingChange()
+	n.Kind = wire.RequestCampaign
+
+	if before.body.Off {
+		n.Changes = []wire.RequestChange{vouchers.ChangeTo("enabled_tiers", []shownPart{shownTier(after)})}
+	} else {
+		n.Changes = []wire.RequestChange{vouchers.ChangeTo("tier", before.body.Name)}
+		n.Changes = append(n.Changes, fieldChanges(shownTier(before), shownTier(after))...)
+	}
+
+	// The offer's digest lacks a rule or set that only the new terms name.
+	o.tiers = []offerTier{after}
+	if after.rule != nil {
+		o.documentRules = append(o.documentRules, after.rule)
+	}
+
+	n.Basis = o.digest()
+
+	return n
+}
+
+// checkTierUpdateApproval rejects an update of both a tier's rule and the tier if either needs approval.
+// They are separate writes, and a crash between them would leave terms that nobody approved.
 func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, after *domain.TierBody, ruleID string) error {
 	v := svc.core.Catalog.View()
 
@@ -36,20 +82,19 @@ func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, a
 	}
 
 	tier, rule := svc.storedTier(v, d), ruleByID(v, d.Project, ruleID)
-	if rule == tier.rule {
+	if rule == tier.rule || domain.MustJSON(after) == domain.MustJSON(tier.body) {
 		return nil
 	}
 
-	editsEnabledTier := !after.Off && domain.MustJSON(after) != domain.MustJSON(tier.body)
-	if editsEnabledTier || tier.isLoosenedBy(rule) {
-		return errTierLocked(c)
+	if (tierEdit{tier.body, after}).isMoreGenerous() || tier.isLoosenedBy(rule) {
+		return core.Fail(c, wire.KeyForbidden, "Approval is required: change a tier's rule and its other terms separately, or disable the tier first")
 	}
 
 	return nil
 }
 
-// pendingAssignmentChange describes the removal of a running tier's rule. It returns nil for any other
-// change to the terms of a tier or code.
+// pendingAssignmentChange describes the removal or replacement of a running tier's rule. It returns nil for
+// any other change to the terms of a tier or code.
 func (svc *Service) pendingAssignmentChange(v catalog.View, rules catalog.Releases, edit documentEdit) *core.PendingChange {
 	m := v.Campaign(edit.document().Campaign)
 	if !domain.IsPromotion(m) || !isGuarded(rules, m) {
@@ -71,6 +116,10 @@ func (svc *Service) pendingAssignmentChange(v catalog.View, rules catalog.Releas
 			conditionsChange(tier.rule, rule),
 		}
 
+		if rule != nil { // not yet part of the offer's digest
+			n.Basis = strconv.FormatUint(rule.Version, 10)
+		}
+
 		return n
 	}
 
@@ -85,8 +134,4 @@ func (t offerTier) isLoosenedBy(rule *catalog.ValidationRule) bool {
 // isGuarded reports whether changes to the offer of m, which may be nil, can need approval.
 func isGuarded(rules catalog.Releases, m *catalog.Campaign) bool {
 	return rules.Campaigns && m != nil && m.Active
-}
-
-func errTierLocked(c *core.Call) error {
-	return core.Fail(c, wire.KeyForbidden, "Approval is required to change a promotion's discount: pause it, change its tiers, then request approval to resume it")
 }

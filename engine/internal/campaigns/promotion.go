@@ -54,6 +54,12 @@ func (svc *Service) CreatePromotionTier(ctx context.Context, c core.Call, campai
 	return out, nil
 }
 
+// tierCreation is a request to add a tier. Its JSON is the idempotency fingerprint.
+type tierCreation struct {
+	Campaign string
+	*wire.PromotionTierCreate
+}
+
 func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.PromotionTierCreate) (*catalog.Document, error) {
 	svc.domain.ResolveDates(domain.ProjectOf(c, svc.core.Catalog.View()), campaign, &req.StartDate, &req.ExpirationDate)
 	t, err := svc.compileTier(c, req)
@@ -80,10 +86,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	requested := struct {
-		Campaign string
-		*wire.PromotionTierCreate
-	}{campaign.ID, req}
+	requested := tierCreation{campaign.ID, req}
 	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: redemption.TierKind.Kind, Campaign: campaign.Ordinal, Body: text}
 	var d *catalog.Document
 	if rejection == nil { // validation is complete

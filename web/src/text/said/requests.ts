@@ -6,6 +6,7 @@ export const requests: Record<string, string> = {
   'Approval is required to change this many codes': 'Die Änderung so vieler Codes erfordert eine Freigabe',
   'Approval is required to relax the approval settings': 'Das Lockern der Freigaberegeln erfordert eine Freigabe',
   'Approval is required to change a promotion\'s discount: pause it, change its tiers, then request approval to resume it': 'Den Rabatt einer Aktion zu ändern, erfordert eine Freigabe: Pausieren Sie die Aktion, ändern Sie die Stufen und beantragen Sie den Neustart',
+  'Approval is required: change a tier\'s rule and its other terms separately, or disable the tier first': 'Eine Freigabe ist erforderlich: Ändern Sie die Regel einer Stufe und ihre übrigen Konditionen getrennt, oder deaktivieren Sie zuerst die Stufe',
   'The resource has changed since approval was requested': 'Das Objekt wurde seit der Anfrage geändert',
   'The request is no longer pending': 'Die Anfrage ist nicht mehr offen',
   'The request is approved and will be applied later: {}': 'Die Anfrage ist freigegeben und wird noch ausgeführt: {1}',
