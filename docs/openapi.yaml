@@ -4158,7 +4158,7 @@ paths:
       operationId: undoAsyncAction
       tags: [Jobs]
       summary: Undo a job
-      description: 'Starts a job that deletes the codes created by a finished import or generation job. Codes that were redeemed, assigned or reserved, or whose balance changed, are retained and reported as failed. The rest are declined immediately, with `voucher_disabled` until they are deleted. The import''s idempotency key is released. *Scrip extension.*'
+      description: 'Starts a job that deletes the codes created by a finished import or generation job. Codes that were redeemed, assigned or reserved, or whose balance changed, are retained and reported as failed. The rest are declined immediately, with `voucher_disabled` until they are deleted. The import''s idempotency key is released. For a bulk update or a promotion plan, it restores the previous values and skips what was edited since. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4590,6 +4590,143 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTierList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/importCSV:
+    post:
+      operationId: importPromotions
+      tags: [Promotions]
+      summary: Import a promotion plan
+      description: 'Each row of a CSV or XLSX file creates or updates an automatic promotion. All rows take effect together, and an invalid row changes nothing. See `docs/reference/import-formats.md` for the columns. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportMap'
+        - {name: selection, in: query, schema: {type: string}, description: 'The `selection` of a dry run. The import fails with `outdated_copy` if its effect has changed.'}
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema: {$ref: '#/components/schemas/CSVUpload'}
+      responses:
+        '200':
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionPlan'}
+        '202':
+          description: 'The changes are in effect. The job can be undone.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accepted'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/export.csv:
+    get:
+      operationId: exportPromotions
+      tags: [Promotions]
+      summary: Export the promotion plan
+      description: 'Lists automatic promotions, except drafts, with their results in the currency of the project. *Scrip extension.*'
+      parameters:
+        - {name: valid_after, in: query, schema: {type: string}, description: 'A date or timestamp. Omits promotions that ended earlier. Defaults to now.'}
+        - {name: valid_before, in: query, schema: {type: string}, description: 'A date or timestamp. Omits promotions that start later.'}
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Success.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/bulk/preview:
+    post:
+      operationId: previewPromotionsChange
+      tags: [Promotions]
+      summary: Preview ending or disabling promotions
+      description: 'Nothing is changed. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PromotionsChange'}
+            example: {action: end, search: Week 12}
+      responses:
+        '200':
+          description: 'Success.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionPlan'}
+              example: {object: promotion_plan, origin: bulk, selection: '…', needs_approval: false, currency: USD, changes: [], errors: [], skipped: [],
+                counts: {new: 0, changed: 0, ended: 0, unchanged: 0, overlaps: 0}, overlaps: [], never_wins: [], notes: []}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/bulk/matching:
+    post:
+      operationId: changePromotions
+      tags: [Promotions]
+      summary: End or disable promotions
+      description: 'Changes up to 5,000 promotions together. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PromotionsChange'}
+            example: {action: end, search: Week 12}
+      responses:
+        '202':
+          description: 'The changes are in effect. The job can be undone.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accepted'}
+              example: {async_action_id: aa_…}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/{planId}:
+    get:
+      operationId: getPromotionPlan
+      tags: [Promotions]
+      summary: Retrieve a promotion plan
+      description: 'Returns the preview of a plan that was applied, or whose approval was requested. The last 50 of each are kept. *Scrip extension.*'
+      parameters:
+        - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
+      responses:
+        '200':
+          description: 'Success.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionPlan'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/{planId}/apply:
+    post:
+      operationId: applyPromotionPlan
+      tags: [Promotions]
+      summary: Apply a stored promotion plan
+      description: 'Approving a request calls this. A plan applies once, and fails with `outdated_copy` if its promotions or collections have changed. *Scrip extension.*'
+      parameters:
+        - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '202':
+          description: 'The changes are in effect. The job can be undone.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accepted'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/{planId}/undo:
+    post:
+      operationId: undoPromotionPlan
+      tags: [Promotions]
+      summary: Undo a promotion plan
+      description: 'Restores the previous terms, and ends the promotions that the plan created. Those edited since are listed as `skipped` in the new plan. Undoing the job does the same, but also needs the right to change codes. *Scrip extension.*'
+      parameters:
+        - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '202':
+          description: 'The changes are in effect. The job can be undone.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accepted'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers/{promotionTierId}:
     get:
@@ -9753,6 +9890,7 @@ components:
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        source_id: {type: string, maxLength: 255, description: 'Your own ID of the campaign, unique in the project. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
@@ -9833,6 +9971,7 @@ components:
         sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        source_id: {type: string, maxLength: 255, description: 'Your own ID of the campaign, unique in the project. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
@@ -9870,6 +10009,7 @@ components:
         archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
         end_now: {type: boolean, description: 'Sets `expiration_date` to the current time, unless it has passed. The campaign must have started. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        source_id: {type: [string, 'null'], maxLength: 255, description: 'Your own ID of the campaign, unique in the project. *Scrip extension.*'}
         display_name: {type: [string, 'null'], maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
@@ -11883,7 +12023,7 @@ components:
       required: [column, kind, list, means]
       properties:
         id: {type: string}
-        list: {type: string, enum: [codes, customers, products, skus]}
+        list: {type: string, enum: [codes, customers, products, skus, promotions]}
         kind: {type: string, description: 'The type of question, or `mapping` for a saved mapping, whose entries are in `works`.'}
         column: {type: string}
         means: {type: string, description: 'The meaning of the answer, with the same values as `means` in `ImportChoice`.'}
@@ -12005,6 +12145,104 @@ components:
         change: {$ref: '#/components/schemas/CodeFields'}
         delete: {type: boolean, description: 'Deletes the codes. Use instead of `change`.'}
         selection: {type: string, description: 'The `selection` from a preview. The request is rejected if the set of matching codes has changed.'}
+    PromotionsChange:
+      description: 'Ends or disables promotions. Select them by `ids`, by `filters` and `search`, or by `all`. Drafts and ended promotions are left unchanged.'
+      type: object
+      required: [action]
+      properties:
+        action: {type: string, enum: [end, disable]}
+        ids: {type: array, maxItems: 5000, items: {type: string, maxLength: 255}, description: 'Campaign IDs or source IDs.'}
+        filters: {type: object, additionalProperties: true, description: 'As when listing campaigns.'}
+        search: {type: string, maxLength: 255}
+        all: {type: boolean}
+        selection: {type: string, maxLength: 255, description: 'From a preview. The request fails with `outdated_copy` if its effect has changed.'}
+    PromotionPlan:
+      description: Changes to promotions that take effect together.
+      type: object
+      required: [changes, counts, currency, errors, needs_approval, never_wins, notes, object, origin, overlaps, skipped]
+      properties:
+        id: {type: string, description: 'Absent in a preview.'}
+        object: {type: string, const: promotion_plan}
+        origin: {type: string, enum: [file, bulk, undo]}
+        async_action_id: {type: string, description: 'Set once the plan is applied.'}
+        selection: {type: string, description: 'Identifies the effect. Absent if the plan cannot be applied.'}
+        needs_approval: {type: boolean}
+        currency: {type: string}
+        counts: {$ref: '#/components/schemas/PlanCounts'}
+        changes: {type: array, items: {$ref: '#/components/schemas/PlanChange'}}
+        errors: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The invalid rows of a file.'}
+        skipped: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The promotions that an undo leaves alone.'}
+        overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file.'}
+        never_wins: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The rows that checkout selects for none of their products, at catalog prices.'}
+        notes: {type: array, items: {type: string}, description: 'Warnings that do not stop the plan.'}
+        file: {$ref: '#/components/schemas/ImportReport', description: 'How the file of a preview was read.'}
+    PlanCounts:
+      description: The summary of a plan.
+      type: object
+      required: [changed, ended, new, overlaps, unchanged]
+      properties:
+        new: {type: integer}
+        changed: {type: integer}
+        ended: {type: integer}
+        unchanged: {type: integer}
+        overlaps: {type: integer}
+    PlanPromotion:
+      description: A promotion in a plan.
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string, description: 'The `source_id` of the campaign, or else its ID.'}
+        name: {type: string}
+        campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
+    PlanChange:
+      description: The effect of a plan on one promotion.
+      type: object
+      required: [action, fields, id, name]
+      properties:
+        id: {type: string, description: 'The `source_id` of the campaign, or else its ID.'}
+        name: {type: string}
+        campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
+        line: {type: integer, description: 'The line in the file.'}
+        action: {type: string, enum: [new, changed, ended]}
+        fields: {type: array, items: {$ref: '#/components/schemas/PlanField'}, description: 'The changed columns, or all terms of a promotion that starts or resumes.'}
+    PlanField:
+      description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
+      type: object
+      required: [after, before, field]
+      properties:
+        field: {type: string}
+        before: {type: string}
+        after: {type: string}
+    PlanProblem:
+      description: The reason why a promotion cannot be changed.
+      type: object
+      required: [details, id, reason]
+      properties:
+        line: {type: integer, description: 'The line in the file.'}
+        id: {type: string}
+        field: {type: string}
+        reason: {type: string, description: 'An error key.'}
+        details: {type: string}
+    PlanOverlap:
+      description: Products that have the same promotions in a period, with the same winners.
+      type: object
+      required: [products, products_count, promotions]
+      properties:
+        products: {type: array, items: {type: string}, description: 'The source IDs of the first five products and SKUs.'}
+        products_count: {type: integer}
+        start_date: {type: string, format: date-time, description: 'Absent if the period has begun.'}
+        expiration_date: {type: string, format: date-time}
+        promotions: {type: array, items: {$ref: '#/components/schemas/PlanContender'}, description: 'Up to 20, the winners first.'}
+    PlanContender:
+      description: One promotion of an overlap.
+      type: object
+      required: [id, name, wins_at]
+      properties:
+        id: {type: string, description: 'The `source_id` of the campaign, or else its ID.'}
+        name: {type: string}
+        campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
+        wins_at: {type: integer, description: 'The smallest quantity of the product for which checkout selects the promotion, or 0.'}
+        conditional: {type: boolean, description: 'Whether it has rules, hours or stores. Its `wins_at` assumes that it is available, and that of the others that it is not.'}
     MatchingPreview:
       description: The projected effect of a bulk change.
       type: object
@@ -12031,6 +12269,7 @@ components:
         processing_time: {type: integer, description: 'Milliseconds since the job started.'}
         waits_for: {type: string, description: 'The condition that is blocking the job, such as a full disk. *Scrip extension.*'}
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Import questions that were left unanswered, without sample values. *Scrip extension.*'}
+        promotion_plan: {type: boolean, description: 'Whether the job belongs to a promotion plan. Its `type` is then `CAMPAIGN.VOUCHERS_UPDATE`. *Scrip extension.*'}
         can_undo: {type: boolean, description: 'Whether the job can be reversed with `POST /v1/async-actions/{id}/undo`. *Scrip extension.*'}
         file: {$ref: '#/components/schemas/ImportedFile', description: 'The file of a code import. *Scrip extension.*'}
         undone_at: {type: string, format: date-time, description: 'When the job that undid this one finished. *Scrip extension.*'}
@@ -12139,11 +12378,11 @@ components:
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time, description: 'The deadline for the decision, or for downloading or uploading the file.'}
     RequestAbout:
-      description: 'The subject of a request: a campaign, a card (by the end of its code) or the project. Objects that do not exist yet have no ID.'
+      description: 'The subject of a request: a campaign, a card (by the end of its code), a promotion plan or the project. Objects that do not exist yet have no ID.'
       type: object
       required: [type]
       properties:
-        type: {type: string, enum: [campaign, voucher, project]}
+        type: {type: string, enum: [campaign, voucher, project, promotion_plan]}
         id: {type: string}
         name: {type: string}
     RequestChange:

@@ -4,10 +4,6 @@ package engine
 
 import (
 	"context"
-	"io"
-	"net/netip"
-	"time"
-
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
@@ -21,6 +17,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
+	"io"
+	"net/netip"
+	"time"
 )
 
 // AuditQuery filters the audit log. Empty fields match everything.
@@ -1410,7 +1409,28 @@ func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format Import
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// UndoJob reverts a job. A ChangeMatching job is reverted to the previous values.
+// ImportPromotions applies all rows of a plan file together, or none. They are in effect on every node
+// when it returns (P7).
+func (e *Engine) ImportPromotions(ctx context.Context, c Call, req *wire.PlanImport, file io.Reader) (*wire.Accepted, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ImportPromotions(ctx, c, req, file)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PreviewPromotions returns the effect of ImportPromotions, or the errors of the file.
+func (e *Engine) PreviewPromotions(ctx context.Context, c Call, req *wire.PlanImport, file io.Reader) (*wire.PromotionPlan, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.PreviewPromotions(ctx, c, req, file)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// UndoJob reverts a job. A ChangeMatching job or a promotion plan is reverted to the previous values.
 //
 // For an import or generation, a new job deletes the created codes, which are unredeemable once
 // UndoJob returns. It keeps and lists codes that were since redeemed, assigned or reserved, or
@@ -1422,6 +1442,69 @@ func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted
 		return nil, failure
 	}
 	r0, failure := e.bulk.UndoJob(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ApplyPromotionPlan applies a stored plan, at most once. It is in effect on every node when the call
+// returns (P7).
+func (e *Engine) ApplyPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.ApplyPromotionPlan(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ChangePromotions ends or disables promotions together. Once it returns, no node applies them (P7).
+func (e *Engine) ChangePromotions(ctx context.Context, c Call, req *wire.PromotionsChange) (*wire.Accepted, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.ChangePromotions(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// ExportPromotions writes the automatic promotions that are valid at some time between two instants or
+// days, with their results. after defaults to now, and before to no bound. Drafts are omitted.
+func (e *Engine) ExportPromotions(ctx context.Context, c Call, after, before wire.Time, w io.Writer) error {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return failure
+	}
+	failure = e.plans.ExportPromotions(ctx, c, after, before, w)
+	return e.core.EndRequest(ctx, &c, failure)
+}
+
+// PreviewPromotionsChange returns the effect of ChangePromotions.
+func (e *Engine) PreviewPromotionsChange(ctx context.Context, c Call, req *wire.PromotionsChange) (*wire.PromotionPlan, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.PreviewPromotionsChange(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// PromotionPlan returns a stored plan by its ID or its job's.
+func (e *Engine) PromotionPlan(ctx context.Context, c Call, id string) (*wire.PromotionPlan, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.PromotionPlan(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// UndoPromotionPlan restores the terms that a plan changed, and ends the promotions that it created. It
+// skips those that were edited since. id is the ID of the plan or of its job.
+func (e *Engine) UndoPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.UndoPromotionPlan(ctx, c, id)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderchange"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
@@ -51,6 +52,7 @@ type Engine struct {
 	reports       *reports.Service
 
 	publications *publications.Service
+	plans        *plans.Service
 	loyalty      *loyalty.Loyalty
 	bulk         *bulk.Bulk
 	access       *access.Service
@@ -156,7 +158,8 @@ func newEngine(cfg Config) *Engine {
 	e.qualification = b.Qualification
 	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
 	e.loyalty = loyalty.New(b, h)
-	e.bulk = bulk.New(b, h, e.loyalty)
+	e.plans = plans.New(b)
+	e.bulk = bulk.New(b, h, e.plans, e.loyalty)
 	e.access = access.New(b, h, e.bulk, e.loyalty, cfg.Mail, cfg.ShowMails)
 	e.events = events.New(b, e.access, e.loyalty, cfg.Webhooks, cfg.Queues)
 	e.automation = automation.New(b, h, e.access)
@@ -168,7 +171,7 @@ func newEngine(cfg Config) *Engine {
 
 // connect sets the dependencies that are cyclic, and so cannot be constructor arguments.
 func (e *Engine) connect() {
-	e.domain.Hooks = domain.Hooks{Guesses: e.access, Team: e.access, Mail: e.access, Jobs: e.bulk, Loyalty: e.loyalty}
+	e.domain.Hooks = domain.Hooks{Guesses: e.access, Team: e.access, Mail: e.access, Jobs: e.bulk, Loyalty: e.loyalty, Plans: e.plans}
 	e.orderState.Cards = e.automation
 	e.access.Events, e.access.Cards = e.events, e.automation
 }

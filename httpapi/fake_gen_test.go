@@ -30,6 +30,10 @@ func (f *fake) AddReferees(_ context.Context, c engine.Call, arg0 string, arg1 s
 	return new(wire.ReferralHoldersAdded), f.record(c, "AddReferees", arg0, arg1, arg2)
 }
 
+func (f *fake) ApplyPromotionPlan(_ context.Context, c engine.Call, arg0 string) (*wire.Accepted, error) {
+	return new(wire.Accepted), f.record(c, "ApplyPromotionPlan", arg0)
+}
+
 func (f *fake) Ask(_ context.Context, c engine.Call) error {
 	return f.record(c, "Ask")
 }
@@ -160,6 +164,10 @@ func (f *fake) ChangePendingPoints(_ context.Context, c engine.Call, arg0 string
 
 func (f *fake) ChangePoints(_ context.Context, c engine.Call, arg0 string, arg1 string, arg2 *wire.PointsChange) (*wire.PointsChanged, error) {
 	return new(wire.PointsChanged), f.record(c, "ChangePoints", arg0, arg1, arg2)
+}
+
+func (f *fake) ChangePromotions(_ context.Context, c engine.Call, arg0 *wire.PromotionsChange) (*wire.Accepted, error) {
+	return new(wire.Accepted), f.record(c, "ChangePromotions", arg0)
 }
 
 func (f *fake) CollectionProducts(_ context.Context, c engine.Call, arg0 string, arg1 engine.Page) (*wire.List[wire.CollectionProduct], error) {
@@ -390,6 +398,10 @@ func (f *fake) ExportPointsExpiration(_ context.Context, c engine.Call, arg0 str
 	return new(wire.Export), f.record(c, "ExportPointsExpiration", arg0, arg1)
 }
 
+func (f *fake) ExportPromotions(_ context.Context, c engine.Call, arg0 wire.Time, arg1 wire.Time, arg2 io.Writer) error {
+	return f.record(c, "ExportPromotions", arg0, arg1, arg2)
+}
+
 func (f *fake) Exports(_ context.Context, c engine.Call, arg0 engine.Page) (*wire.List[wire.Export], error) {
 	return &wire.List[wire.Export]{DataRef: wire.ListData}, f.record(c, "Exports", arg0)
 }
@@ -408,6 +420,10 @@ func (f *fake) Guessers(_ context.Context, c engine.Call) (*wire.List[wire.Guess
 
 func (f *fake) ImportAnswers(_ context.Context, c engine.Call, arg0 engine.Page) (*wire.List[wire.ImportAnswer], error) {
 	return &wire.List[wire.ImportAnswer]{DataRef: wire.ListData}, f.record(c, "ImportAnswers", arg0)
+}
+
+func (f *fake) ImportPromotions(_ context.Context, c engine.Call, arg0 *wire.PlanImport, arg1 io.Reader) (*wire.Accepted, error) {
+	return new(wire.Accepted), f.record(c, "ImportPromotions", arg0, arg1)
 }
 
 func (f *fake) IntrospectToken(_ context.Context, c engine.Call, arg0 string) (*wire.OAuthTokenState, error) {
@@ -550,6 +566,14 @@ func (f *fake) PreviewMatching(_ context.Context, c engine.Call, arg0 *wire.Matc
 	return new(wire.MatchingPreview), f.record(c, "PreviewMatching", arg0)
 }
 
+func (f *fake) PreviewPromotions(_ context.Context, c engine.Call, arg0 *wire.PlanImport, arg1 io.Reader) (*wire.PromotionPlan, error) {
+	return new(wire.PromotionPlan), f.record(c, "PreviewPromotions", arg0, arg1)
+}
+
+func (f *fake) PreviewPromotionsChange(_ context.Context, c engine.Call, arg0 *wire.PromotionsChange) (*wire.PromotionPlan, error) {
+	return new(wire.PromotionPlan), f.record(c, "PreviewPromotionsChange", arg0)
+}
+
 func (f *fake) Prices(_ context.Context, c engine.Call, arg0 *wire.PricesRequest) (*wire.Prices, error) {
 	return new(wire.Prices), f.record(c, "Prices", arg0)
 }
@@ -584,6 +608,10 @@ func (f *fake) Project(_ context.Context, c engine.Call) (*wire.Project, error) 
 
 func (f *fake) Projects(_ context.Context, c engine.Call) (*wire.List[wire.ManagedProject], error) {
 	return &wire.List[wire.ManagedProject]{DataRef: wire.ListData}, f.record(c, "Projects")
+}
+
+func (f *fake) PromotionPlan(_ context.Context, c engine.Call, arg0 string) (*wire.PromotionPlan, error) {
+	return new(wire.PromotionPlan), f.record(c, "PromotionPlan", arg0)
 }
 
 func (f *fake) PromotionResults(_ context.Context, c engine.Call, arg0 string) (*wire.PromotionResults, error) {
@@ -852,6 +880,10 @@ func (f *fake) Transactions(_ context.Context, c engine.Call, arg0 string, arg1 
 
 func (f *fake) UnassignValidationRule(_ context.Context, c engine.Call, arg0 string, arg1 string) error {
 	return f.record(c, "UnassignValidationRule", arg0, arg1)
+}
+
+func (f *fake) UndoPromotionPlan(_ context.Context, c engine.Call, arg0 string) (*wire.Accepted, error) {
+	return new(wire.Accepted), f.record(c, "UndoPromotionPlan", arg0)
 }
 
 func (f *fake) UpdateAssignment(_ context.Context, c engine.Call, arg0 string, arg1 string, arg2 *wire.RewardAssign) (*wire.RewardAssignment, error) {

@@ -22,7 +22,7 @@ var describedAndIgnored = map[string]bool{"force": true}
 
 // readers are the methods of query that read the parameter of their first
 // argument.
-var readers = map[string]bool{"text": true, "texts": true, "number": true, "oneOf": true, "instant": true, "Has": true}
+var readers = map[string]bool{"text": true, "texts": true, "number": true, "oneOf": true, "instant": true, "day": true, "Has": true}
 
 // holdQuery holds the parameters that a handler reads against those described, in
 // both directions. What is refused as not built is neither read nor described.

@@ -62,6 +62,7 @@ var plantedShop = []struct{ name, path, body string }{
 	{"asyncActionId", "/v1/campaigns/{campaignId}/import", `[{"code":"ZZCODE-0001"},{"code":"{F}","redemption":{"quantity":-5}}]`},
 	{"PINS", "/v1/campaigns/{GIFTS}/vouchers?vouchers_count=2", `{"draw_pin":true}`},
 	{"backtestId", "/v1/campaigns/{campaignId}/backtests", `{}`},
+	{"planId", "/v1/promotion-plans/importCSV", "id,name,type,value,products\nP-1,{F},percent_off,5,*\n"},
 	{"exportId", "/v1/exports", `{"exported_object":"order"}`},
 	{"", "/v1/campaigns/{RUNS}/vouchers/ZZCODE-0005", `{}`},
 	{"requestId", "/v1/requests", `{"campaign_id":"{RUNS}"}`},

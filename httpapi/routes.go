@@ -83,7 +83,7 @@ const (
 // routes returns the route table (H4). A new endpoint needs an entry with its policy, and a
 // description in docs/openapi.yaml. Write a handler only if no adapter in route_adapters.go fits.
 func routes() []route {
-	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), demoRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), automationRoutes(), pinRoutes(), approvalRoutes(), liabilityRoutes(), promotionReportRoutes(), backtestRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
+	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), demoRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), automationRoutes(), pinRoutes(), approvalRoutes(), liabilityRoutes(), promotionReportRoutes(), backtestRoutes(), planRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
 }
 
 // keyRoutes returns the main routes, for API keys and for users whose role permits.

@@ -55,6 +55,7 @@ func TestGoClient(t *testing.T) {
 		{"batch", tellBatch},
 		{"refusals in order", tellPrecedence},
 		{"promotions", tellPromotions},
+		{"plans", tellPlans},
 		{"customers", tellCustomers},
 		{"products", tellProducts},
 		{"files of customers and products", tellFiles},

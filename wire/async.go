@@ -100,6 +100,8 @@ type AsyncAction struct {
 	// PINsUntil is when the generated PINs at GET /v1/async-actions/{id}/pins.csv expire. Scrip
 	// extension.
 	PINsUntil Time `json:"pins_until,omitzero"`
+	// PromotionPlan marks the job of a promotion plan. Scrip extension.
+	PromotionPlan bool `json:"promotion_plan,omitempty"`
 	// Campaign names the job's campaign. It is empty if there are several. Scrip extension.
 	Campaign  string       `json:"campaign,omitempty"`
 	Result    *AsyncResult `json:"result,omitempty"`

@@ -139,6 +139,8 @@ type CampaignTerms struct {
 	AskPIN string `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 	// BranchIDs restricts the codes to these stores, if set.
 	BranchIDs []string `json:"branch_ids,omitempty" max:"255"`
+	// SourceID is the shop's own ID of the campaign. It is unique in the project.
+	SourceID string `json:"source_id,omitempty" max:"255"`
 	// DisplayName is the customer-facing name. DisplayNames maps language tags such as de or pt-BR
 	// to translations.
 	DisplayName  string `json:"display_name,omitempty"`
@@ -187,6 +189,7 @@ type CampaignUpdate struct {
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
 	AskPIN            string                 `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 	BranchIDs         Opt[[]string]          `json:"branch_ids,omitzero" null:"keep" max:"255"`
+	SourceID          Opt[string]            `json:"source_id,omitzero" null:"keep" max:"255"`
 	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
 	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`

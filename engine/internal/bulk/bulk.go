@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -36,6 +37,7 @@ type Bulk struct {
 	campaigns    *campaigns.Service
 	reports      *reports.Service
 	publications *publications.Service
+	plans        *plans.Service
 	Jobs         *jobRunner
 	loyalty      earningRules
 
@@ -52,9 +54,9 @@ type earningRules interface {
 }
 
 // New returns a Bulk. Call OpenJobs before starting a job.
-func New(b *bootstrap.Base, h *publications.Service, loyalty earningRules) *Bulk {
+func New(b *bootstrap.Base, h *publications.Service, p *plans.Service, loyalty earningRules) *Bulk {
 	return &Bulk{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
-		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
+		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h, plans: p,
 		loyalty: loyalty, exportKick: make(chan struct{}, 1)}
 }

@@ -23,6 +23,9 @@ func (b *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.Asy
 	if job.Kind == wire.AsyncCampaignDelete {
 		return nil, core.Fail(&c, wire.KeyNotSupported, "The campaign and its codes have already been deleted")
 	}
+	if job.Kind == wire.AsyncPromotionsUpdate {
+		return nil, core.Fail(&c, wire.KeyNotSupported, "The plan is already in effect: undo it instead")
+	}
 	input := struct{ Cancel string }{id}
 	if _, err := b.core.ChangeCatalog(ctx, &c, core.OpJob, input, &catalog.CancelJob{Project: job.Project, Job: job.Ordinal}); err != nil {
 		return nil, err

@@ -33,6 +33,8 @@ func (b *Bulk) isUndoable(job *catalog.Job) bool {
 	switch job.Kind {
 	case wire.AsyncVoucherImport, wire.AsyncCampaignImport, wire.AsyncGenerate:
 		return true
+	case wire.AsyncPromotionsUpdate:
+		return b.plans.CanUndo(job)
 	case wire.AsyncVouchersMatching:
 		for _, stored := range b.core.Catalog.View().FinishedJobs(job.Kind, jobs.UndoableMax) {
 			if stored.Ordinal == job.Ordinal {
@@ -45,6 +47,9 @@ func (b *Bulk) isUndoable(job *catalog.Job) bool {
 
 // undoneAt returns when the job was undone, or 0.
 func (b *Bulk) undoneAt(job *catalog.Job) (at int64) {
+	if job.Kind == wire.AsyncPromotionsUpdate {
+		return b.plans.UndoneAt(job)
+	}
 	for _, undo := range b.core.Catalog.View().FinishedJobs(wire.AsyncVouchersUndo, importsComparedMax) {
 		if undo.Project != job.Project || undo.Ordinal < job.Ordinal || undo.Status != catalog.JobDone {
 			continue
@@ -74,6 +79,8 @@ func (b *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	switch j.Kind {
 	case wire.AsyncCampaignDelete, wire.AsyncVouchersUndo, wire.AsyncVouchersMatchingDelete:
 		out.Type = wire.AsyncVouchersDelete
+	case wire.AsyncPromotionsUpdate:
+		out.Type, out.PromotionPlan = wire.AsyncCampaignUpdate, true
 	case wire.AsyncHistoryImport:
 		out.Type = wire.AsyncOrdersImport
 	case wire.AsyncVouchersMatching:

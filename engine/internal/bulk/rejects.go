@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/csvout"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,6 +28,9 @@ func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 	job, ok := v.JobByID(c.Caller.Project, id)
 	if !ok {
 		return core.Missing(&c, "async_action", id)
+	}
+	if job.Kind == wire.AsyncPromotionsUpdate {
+		return domain.WireError(&c, b.writeSkippedPromotions(job, w))
 	}
 	if err := b.syncRejects(ctx, job); err != nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on an unreachable node. Try again later")

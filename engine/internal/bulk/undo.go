@@ -19,7 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// UndoJob reverts a job. A ChangeMatching job is reverted to the previous values.
+// UndoJob reverts a job. A ChangeMatching job or a promotion plan is reverted to the previous values.
 //
 // For an import or generation, a new job deletes the created codes, which are unredeemable once
 // UndoJob returns. It keeps and lists codes that were since redeemed, assigned or reserved, or
@@ -34,6 +34,8 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 		return nil, core.Missing(&c, "async_action", id)
 	}
 	switch job.Kind {
+	case wire.AsyncPromotionsUpdate:
+		return b.plans.UndoPromotionPlan(ctx, c, id)
 	case wire.AsyncVoucherImport, wire.AsyncCampaignImport, wire.AsyncGenerate, wire.AsyncVouchersMatching:
 	default:
 		return nil, core.Fail(&c, wire.KeyNotSupported, "Only jobs that create or bulk-edit codes can be undone")

@@ -23,6 +23,10 @@ func (r WaitingRequest) createsCampaign() bool {
 
 // IsStale reports whether the request's offer has changed since approval was requested.
 func (svc *Service) IsStale(v catalog.View, r WaitingRequest) bool {
+	if r.Change.About.Type == wire.ObjectPromotionPlan {
+		return svc.domain.Hooks.Plans.IsStale(v, r.Document.Project, r.Change.About.ID)
+	}
+
 	if r.Change.Campaign == 0 && !r.createsCampaign() {
 		return false
 	}

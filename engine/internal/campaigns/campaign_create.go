@@ -145,7 +145,7 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 	}
 	voucher.SharesSchema = sharesSchema
 	body := &catalog.CreateCampaign{
-		Project: p.Ordinal, Name: req.Name, Description: req.Description, CampaignType: req.CampaignType, Type: cmp.Or(req.Type, wire.CampaignStatic),
+		Project: p.Ordinal, Name: req.Name, SourceID: req.SourceID, Description: req.Description, CampaignType: req.CampaignType, Type: cmp.Or(req.Type, wire.CampaignStatic),
 		Category: category, Start: int64(req.StartDate), End: int64(req.ExpirationDate),
 		Inactive: !req.Active.Or(true), Draft: req.Draft.Or(false), Metadata: json.RawMessage(req.Metadata), Voucher: *voucher,
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),

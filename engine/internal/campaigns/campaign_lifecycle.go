@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,6 +25,9 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 	}
 	if err := svc.patchName(c, m, req.Name, body); err != nil {
 		return err
+	}
+	if req.SourceID.Value != m.SourceID { // older nodes cannot decode the field
+		body.SourceID = domain.PatchOf(req.SourceID)
 	}
 	if err := checkInStore(c, m.CampaignType, req.InStore); err != nil {
 		return err

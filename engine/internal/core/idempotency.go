@@ -90,6 +90,8 @@ const (
 
 	OpBranch   Operation = 90
 	OpRegister Operation = 91
+
+	OpPlan Operation = 92
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

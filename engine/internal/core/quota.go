@@ -99,3 +99,8 @@ func (co *Core) CheckProductRoom(c *Call, count int, bytes int64) error {
 
 	return co.CheckRoom(c, map[catalog.Quota]int64{countQuota: int64(count), bytesQuota: bytes + int64(count)*envelopeBytes})
 }
+
+// QuotaError returns the error of a command that exceeds a quota of format 6.
+func QuotaError(c *Call, q catalog.QuotaUsage) error {
+	return exceededQuota{QuotaUsage: q}.wireError(c)
+}

@@ -18,6 +18,7 @@ type Hooks struct {
 	Mail    mailQueue
 	Jobs    jobRunner
 	Loyalty debtLedger
+	Plans   planStore
 }
 
 // guessDetector detects brute-force attempts.
@@ -63,6 +64,12 @@ type debtLedger interface {
 	HasEarnings(project uint32) bool
 }
 
+// planStore holds the promotion plans that wait for approval.
+type planStore interface {
+	// IsStale reports whether a plan can no longer be applied as it was previewed.
+	IsStale(v catalog.View, project uint32, id string) bool
+}
+
 // noFeatures is the default for every hook, so that packages can be tested in isolation.
 type noFeatures struct{}
 
@@ -87,3 +94,5 @@ func (noFeatures) Debts(context.Context, *core.ShardGroup, uint64) ([]wire.Debt,
 }
 
 func (noFeatures) HasEarnings(uint32) bool { return false }
+
+func (noFeatures) IsStale(catalog.View, uint32, string) bool { return true }

@@ -229,6 +229,10 @@ func (ld *loader) lookUpCode(p *loadedCode, clock int64) {
 	// The customer may have been created or resolved since the last read.
 	p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
 	p.Ref.Lookup(p.Look)
+
+	if ld.Call.Stale && !p.Look.View.Found {
+		ld.assumeUnusedTier(p)
+	}
 }
 
 // loadOffer reads the terms and counters of a code that has been looked up.

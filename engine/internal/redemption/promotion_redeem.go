@@ -117,7 +117,7 @@ func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error)
 			continue
 		}
 		d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
-		if !ok || ld.Call.Stale { // a stale read precedes the tier's creation
+		if !ok {
 			continue
 		}
 		if err := ld.requireBarrier(); err != nil {
@@ -129,6 +129,21 @@ func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error)
 		created = true
 	}
 	return created, nil
+}
+
+// assumeUnusedTier replaces the missing code of a tier in a stale read, which cannot create it. Leaving
+// the tier out would show only part of a plan.
+func (ld *loader) assumeUnusedTier(p *loadedCode) {
+	if !p.isTier() || !p.Ref.Known {
+		return
+	}
+
+	if d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID); ok {
+		p.Look.View = shard.CodeView{
+			Found: true, Code: []byte(d.ID), Project: d.Project, Campaign: d.Campaign, Ordinal: shard.NoCode,
+			Limit: shard.Unlimited, From: shard.AlwaysFrom, Until: shard.AlwaysUntil,
+		}
+	}
 }
 
 // MakeTierCode creates a tier's hidden code. Nodes may race, so a duplicate is not an error.

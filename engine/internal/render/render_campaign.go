@@ -177,6 +177,7 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	for i := range m.Limits {
 		out.Limits = append(out.Limits, Limit(&m.Limits[i]))
 	}
+	out.SourceID = m.SourceID
 	out.TimeZone, out.AskPIN, out.BranchIDs = m.TimeZone, m.AskPIN, m.Branches
 	out.DisplayName, out.DisplayNames = m.DisplayName, wire.Raw(m.DisplayNames)
 	out.JoinBy = wire.Time(m.JoinBy)

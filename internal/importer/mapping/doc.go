@@ -9,7 +9,7 @@
 //     Uncovered values raise one, and their codes are disabled until it is answered.
 //   - Q4 Questions never contain secret cells. Columns named like secrets are dropped until
 //     answered.
-//   - Q5 Memory use is independent of file size.
+//   - Q5 Memory use is independent of file size, except for a Plan.
 //
 // The package does no I/O: package jobs supplies rows, and the engine supplies saved answers.
 package mapping

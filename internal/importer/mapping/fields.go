@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,6 +24,7 @@ const (
 const (
 	codeFile  = "codes"
 	orderFile = "orders"
+	planFile  = "promotions"
 )
 
 // columnFields lists the fields that a column can be mapped to, by file type.
@@ -49,7 +51,7 @@ type setting struct{ name, files, options string }
 var settings = [...]setting{
 	{"format", "codes orders", "none"},
 	{wire.QuestionAmounts, "codes orders", "major minor"},
-	{wire.QuestionDates, "codes customers", "dmy mdy ymd"},
+	{wire.QuestionDates, "codes customers promotions", "dmy mdy ymd"},
 	{wire.QuestionDates, orderFile, "dmy mdy"},
 	{wire.QuestionGives, codeFile, "card discount percent_off"},
 	{wire.QuestionLimited, codeFile, "card discount"},
@@ -89,6 +91,10 @@ func valueOptions(file, field, value string) []string {
 	const types = "percent_off amount_off discount card free_shipping metadata"
 	options := keep
 	switch {
+	case file == planFile:
+		if field == planfile.Type {
+			options = strings.Join(planfile.Types(), " ")
+		}
 	case field == "status" && file == orderFile:
 		options = "paid fulfilled pending cancelled refunded"
 	case field == "status":

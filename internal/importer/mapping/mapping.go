@@ -146,7 +146,7 @@ func (t *Talk) set(e entry) {
 
 // unused is the meaning of a column without a field.
 func (t *Talk) unused() string {
-	if t.list == orderFile {
+	if t.list == orderFile || t.list == planFile {
 		return ignore
 	}
 	return metadata

@@ -163,8 +163,8 @@ func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
 	if slices.Contains(t.locked, c.header) {
 		row.Options = nil
 	}
-	// Ignored columns may contain passwords or personal data. In order files, they are merely unknown.
-	if len(c.values) > 0 && !secret && (row.Means != ignore || t.list == orderFile && !IsSecret(c.header)) {
+	// Ignored columns may contain passwords or personal data. In orders and plans, they are merely unknown.
+	if len(c.values) > 0 && !secret && (row.Means != ignore || t.unused() == ignore && !IsSecret(c.header)) {
 		row.Example = truncate(c.values[0].text, exampleBytesMax)
 	}
 	if read.Field != "" && t.list == codeFile {

@@ -1,0 +1,131 @@
+package plans
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// draft is a plan that has not been stored.
+type draft struct {
+	shop // at the current time
+	call *core.Call
+
+	// These two are parallel to preview.Changes.
+	changes   []catalog.PromotionChange
+	reversals []reversal
+
+	preview   wire.PromotionPlan
+	unchanged []uint32        // campaign ordinals
+	names     map[string]bool // that the changes give to campaigns
+	basis     string          // see campaigns.PlanReview
+	undoes    string          // a job ID, if any
+}
+
+// buildDraft returns the draft with the edits that fill adds.
+func (svc *Service) buildDraft(ctx context.Context, c *core.Call, origin string, fill func(*draft) error) (*draft, error) {
+	select {
+	case svc.drafting <- struct{}{}:
+		defer func() { <-svc.drafting }()
+	default:
+		return nil, core.Fail(c, wire.KeyTooManyRequests, "Other plans are being checked. Try again in a few seconds")
+	}
+
+	applied := svc.core.Catalog.View()
+
+	s, err := svc.shopOf(c, applied.At(svc.core.Clock.UnixMilli()))
+	if err != nil {
+		return nil, err
+	}
+
+	d := &draft{shop: s, call: c, names: map[string]bool{}, preview: wire.PromotionPlan{
+		Object: wire.ObjectPromotionPlan, Origin: origin, Currency: s.project.Currency, Notes: []string{},
+		Changes: []wire.PlanChange{}, Errors: []wire.PlanProblem{}, Skipped: []wire.PlanProblem{},
+		Overlaps: []wire.PlanOverlap{}, NeverWins: []wire.PlanPromotion{},
+	}}
+
+	if err := fill(d); err != nil {
+		return nil, err
+	}
+
+	if d.isValid() {
+		err = d.complete(ctx, applied)
+	}
+
+	return d, err
+}
+
+func (d *draft) isValid() bool {
+	file := d.preview.File
+
+	return len(d.preview.Errors) == 0 && (file == nil || len(file.Refused) == 0)
+}
+
+// complete tries the changes, and adds what depends on their result.
+func (d *draft) complete(ctx context.Context, applied catalog.View) error {
+	if len(d.changes) > catalog.PlanChangesMax {
+		return core.Fail(d.call, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can change at most %d promotions, and this one changes %d: split it", catalog.PlanChangesMax, len(d.changes)))
+	}
+
+	if err := d.checkMemory(d.call, d.preview.Counts.New); err != nil {
+		return err
+	}
+
+	trial := d.view.TryPlan(d.project.Ordinal, d.changes)
+
+	switch {
+	case trial.Exceeded.Quota != "":
+		return core.QuotaError(d.call, trial.Exceeded)
+	case trial.Outcome != coupon.OK:
+		return core.Declined(d.call, trial.Outcome, "The promotion "+d.preview.Changes[len(trial.Campaigns)].ID+" cannot be saved")
+	}
+
+	for i, ordinal := range trial.Campaigns {
+		d.reversals[i].Result = fingerprint(trial.View, trial.View.Campaign(ordinal), trial.View.Time())
+	}
+
+	review, err := d.review(d.call, d.view, d.changes)
+	if err != nil {
+		return err
+	}
+
+	d.basis = review.Basis
+	d.preview.NeedsApproval = review.Kind != ""
+	d.preview.Selection = digestOf(d.changes, review.Basis)
+
+	if d.preview.Origin != wire.PlanOfFile {
+		return nil
+	}
+
+	contest := d.redemption.NewContest(d.call, applied, trial.View)
+
+	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
+}
+
+// review reviews changes under the approval settings that apply to the caller.
+func (svc *Service) review(c *core.Call, v catalog.View, changes []catalog.PromotionChange) (campaigns.PlanReview, error) {
+	rules, _ := svc.vouchers.ApprovalSettings(c) // empty for an exempt caller
+	review, err := svc.campaigns.ReviewPlan(v, rules, changes)
+
+	return review, domain.WireError(c, err)
+}
+
+// problemOf describes the error of one promotion.
+func (d *draft) problemOf(line int64, id string, err error) wire.PlanProblem {
+	if invalid, ok := errors.AsType[*wire.FieldError](err); ok {
+		err = core.Field(d.call, invalid.Key, invalid.Field, invalid.Message)
+	}
+
+	failure := core.AsWire(d.call, err)
+
+	return wire.PlanProblem{Line: line, ID: id, Field: failure.Field, Reason: failure.Key, Details: cmp.Or(failure.Details, failure.Message)}
+}

@@ -1,0 +1,213 @@
+package plans
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// edit is the requested change of one promotion.
+type edit struct {
+	*promotion
+	line  int64 // in the file, if any
+	after terms
+
+	// endsNow ends the promotion at the moment when the plan is applied.
+	endsNow bool
+}
+
+// add compiles an edit, unless it changes nothing.
+func (d *draft) add(e *edit) error {
+	e.endsNow = e.endsNow && !e.terms.hasEndedBy(d.view.Time())
+
+	fields := d.changedFields(e)
+	if len(fields) == 0 {
+		d.preview.Counts.Unchanged++
+		d.unchanged = append(d.unchanged, e.campaign.Ordinal)
+
+		return nil
+	}
+
+	change, err := d.compile(e)
+	if err != nil {
+		return err
+	}
+
+	// Nothing may prevent a promotion from being stopped.
+	if onlyStops := e.endsNow || d.preview.Origin == wire.PlanOfBulk; !onlyStops {
+		if err := d.campaigns.CheckPromotionChange(d.call, d.view, change); err != nil {
+			return err
+		}
+	}
+
+	shown := wire.PlanChange{PlanPromotion: d.identify(e.campaign), Line: e.line, Action: d.count(e), Fields: fields}
+	shown.Name = cmp.Or(e.after.DisplayName, e.after.Name)
+
+	d.changes = append(d.changes, *change)
+	d.reversals = append(d.reversals, reversalOf(e.promotion))
+	d.preview.Changes = append(d.preview.Changes, shown)
+
+	return nil
+}
+
+// count adds an edit to the preview's counts, and returns its action.
+func (d *draft) count(e *edit) string {
+	now, counts := d.view.Time(), &d.preview.Counts
+
+	switch {
+	case e.isNew():
+		counts.New++
+		return wire.PlanNew
+	case e.endsNow, e.after.hasEndedBy(now) && !e.terms.hasEndedBy(now):
+		counts.Ended++
+		return wire.PlanEnded
+	}
+
+	counts.Changed++
+
+	return wire.PlanChanged
+}
+
+// changedFields lists the columns that differ. If the edit starts the promotion, it lists all of its
+// terms, since the approver has not seen them.
+func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
+	before, after := d.cellsOf(e.promotion, &e.terms), d.cellsOf(e.promotion, &e.after)
+	if e.endsNow {
+		after[planfile.End] = "now"
+	}
+
+	now := d.view.Time()
+	resumes := e.after.Active && !e.terms.Active
+	reopens := e.terms.hasEndedBy(now) && !e.after.hasEndedBy(now)
+
+	if e.isNew() {
+		before = planfile.Cells{}
+	}
+
+	for _, column := range planfile.Columns() {
+		isSet := column != planfile.ID && !isDefault(column, after[column])
+
+		isShown := before[column] != after[column] || isSet && (resumes || reopens)
+		if e.isNew() {
+			isShown = isSet
+		}
+
+		if isShown {
+			fields = append(fields, wire.PlanField{Field: column, Before: before[column], After: after[column]})
+		}
+	}
+
+	return fields
+}
+
+func isDefault(column, cell string) bool {
+	switch column {
+	case planfile.Active:
+		return cell == planfile.FormatFlag(true)
+	case planfile.InStore, planfile.Sale, planfile.ExcludeSaleItems:
+		return cell != planfile.FormatFlag(true)
+	case planfile.Priority:
+		return cell == "" || cell == "1"
+	}
+
+	return cell == ""
+}
+
+func (d *draft) compile(e *edit) (change *catalog.PromotionChange, err error) {
+	if e.after.Name != e.terms.Name {
+		e.after.Name = d.takeName(e.after.Name)
+	}
+
+	change = &catalog.PromotionChange{EndNow: e.endsNow}
+	tier := domain.MustJSON(&e.after.Tier)
+
+	if e.isNew() {
+		change.Tier = &catalog.TierChange{Body: json.RawMessage(tier)}
+		change.Create, err = d.compileCreation(e)
+
+		return change, err
+	}
+
+	if e.tier != nil && tier != domain.MustJSON(&e.terms.Tier) {
+		change.Tier = &catalog.TierChange{Document: e.tier.Ordinal, Basis: e.tier.Version, Body: json.RawMessage(tier)}
+	}
+
+	change.Update = d.compileUpdate(e)
+	change.Enabled = patch(e.terms.Active, e.after.Active)
+
+	return change, nil
+}
+
+// takeName returns a campaign name that is free, by numbering it if necessary.
+func (d *draft) takeName(wanted string) string {
+	name := wanted
+
+	for number := 2; ; number++ {
+		if _, exists := d.view.CampaignByRef(d.project.Ordinal, name); !exists && !d.names[name] {
+			d.names[name] = true
+			return name
+		}
+
+		name = wanted + " " + strconv.Itoa(number)
+	}
+}
+
+func (d *draft) compileCreation(e *edit) (*catalog.CreateCampaign, error) {
+	t := &e.after
+
+	create, err := d.campaigns.CompileCampaign(d.call, d.project, &wire.CampaignCreate{Name: t.Name, CampaignType: wire.CampaignPromotion})
+	if err != nil {
+		return nil, err
+	}
+
+	create.SourceID, create.DisplayName = e.campaign.SourceID, t.DisplayName
+	create.Start, create.End, create.Inactive = t.Start, t.End, !t.Active
+	create.Automatic, create.Sale, create.InStore = true, t.Sale, t.InStore
+	create.Branches, create.Limits = t.Stores, t.Limits
+
+	return create, nil
+}
+
+func (d *draft) compileUpdate(e *edit) *catalog.UpdateCampaign {
+	m, after := e.campaign, &e.after
+	mayRun := after.Active && !after.hasEndedBy(d.view.Time())
+
+	return &catalog.UpdateCampaign{
+		Project: m.Project, Campaign: m.Ordinal, Basis: m.Version, Dated: true,
+
+		Name:        patch(m.Name, after.Name),
+		DisplayName: patch(m.DisplayName, after.DisplayName),
+		Start:       patch(m.Start, after.Start),
+		End:         patch(m.End, after.End),
+		InStore:     patch(m.InStore, after.InStore),
+		Sale:        patch(m.Sale, after.Sale),
+		Archived:    patch(m.Archived, m.Archived && !mayRun),
+		Branches:    patchList(m.Branches, after.Stores),
+		Limits:      patchList(m.Limits, after.Limits),
+	}
+}
+
+func patch[T comparable](before, after T) catalog.Patch[T] {
+	if before == after {
+		return catalog.Patch[T]{}
+	}
+
+	return catalog.Set(after)
+}
+
+func patchList[T comparable](before, after []T) catalog.Patch[[]T] {
+	switch {
+	case slices.Equal(before, after):
+		return catalog.Patch[[]T]{}
+	case len(after) == 0:
+		return catalog.Clear[[]T]()
+	}
+
+	return catalog.Set(after)
+}

@@ -1,0 +1,196 @@
+package plans
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/messages"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Upload is a plan file with its options.
+type Upload struct {
+	wire.PlanImport
+	File io.Reader
+
+	// Saved holds the project's saved mappings. Reading the file sets Learned to those to add.
+	Saved, Learned map[string]wire.ImportAnswer
+}
+
+// PreviewFile returns the effect of a file. Invalid content is part of the result.
+func (svc *Service) PreviewFile(ctx context.Context, c *core.Call, u *Upload) (*wire.PromotionPlan, error) {
+	file, err := svc.receive(ctx, c, u.File)
+	if err != nil {
+		return nil, err
+	}
+
+	d, err := svc.buildDraft(ctx, c, wire.PlanOfFile, func(d *draft) error { return d.addFile(file, u) })
+	if err != nil {
+		return nil, err
+	}
+
+	return &d.preview, nil
+}
+
+// ApplyFile applies all rows of a file, or none.
+func (svc *Service) ApplyFile(ctx context.Context, c *core.Call, u *Upload) (*wire.Accepted, error) {
+	file, err := svc.receive(ctx, c, u.File)
+	if err != nil {
+		return nil, err
+	}
+
+	r := request{origin: wire.PlanOfFile, digest: digestOf(sha256.Sum256(file), u.PlanImport), selection: u.Selection}
+
+	return svc.submit(ctx, c, r, func(d *draft) error { return d.addFile(file, u) })
+}
+
+func (svc *Service) receive(ctx context.Context, c *core.Call, body io.Reader) ([]byte, error) {
+	if err := svc.authorize(ctx, c); err != nil {
+		return nil, err
+	}
+
+	file, err := io.ReadAll(io.LimitReader(body, planfile.BytesMax+1))
+	if len(file) > planfile.BytesMax {
+		return nil, core.Fail(c, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can have at most %d rows and %d MiB", planfile.RowsMax, planfile.BytesMax>>20))
+	}
+
+	return file, domain.WireError(c, err)
+}
+
+func (d *draft) addFile(file []byte, u *Upload) error {
+	if domain.EvaluationOf(d.project) < wire.Evaluation3 {
+		return core.Fail(d.call, wire.KeyNotSupported, "Automatic promotions need evaluation 3: raise evaluation in the project first")
+	}
+
+	if len(d.core.Shards) > 1 {
+		return core.FailWith(d.call, wire.KeyNotSupported, messages.PromotionsNeedOneLog)
+	}
+
+	report := jobs.NewReport()
+	report.Format = jobs.FormatCSV
+
+	plan := mapping.ReadPlan(file, u.Map, u.Saved, report)
+	d.preview.File, u.Learned = report, plan.Learned
+
+	if len(report.Refused) > 0 {
+		return nil
+	}
+
+	problems, lines := append(d.preview.Errors, plan.Unreadable...), map[string]int64{}
+
+	var notes fileNotes
+
+	for _, row := range plan.Rows {
+		e, err := d.editOfRow(row, plan.DateOrder, lines)
+		if err == nil {
+			notes.add(e, d.view.Time())
+			err = d.add(e)
+		}
+
+		if err != nil {
+			problems = append(problems, d.problemOf(row.Line, row.Cells[planfile.ID], err))
+		}
+	}
+
+	slices.SortStableFunc(problems, func(a, b wire.PlanProblem) int { return cmp.Compare(a.Line, b.Line) })
+
+	d.preview.Errors, report.Rejected = problems, int64(len(problems))
+	d.preview.Notes = notes.appendTo(d.preview.Notes)
+
+	return nil
+}
+
+// editOfRow parses a row. lines holds the line of each promotion so far.
+func (d *draft) editOfRow(row planfile.Row, dateOrder string, lines map[string]int64) (*edit, error) {
+	p, err := d.promotionByID(row.Cells[planfile.ID])
+	if err != nil {
+		return nil, err
+	}
+
+	if first, isRepeated := lines[idOf(p.campaign)]; isRepeated {
+		return nil, planfile.Invalid(planfile.ID, fmt.Sprintf("is already in line %d", first))
+	}
+
+	lines[idOf(p.campaign)] = row.Line
+
+	after, err := d.parseRow(p, row.Cells, dateOrder)
+	if err != nil {
+		return nil, err
+	}
+
+	return &edit{promotion: p, line: row.Line, after: *after}, nil
+}
+
+func (d *draft) promotionByID(id string) (*promotion, error) {
+	m, exists := d.findCampaign(id)
+	damage := headers.CheckIdentifier("source_id", id)
+
+	switch {
+	case id == "":
+		return nil, planfile.Invalid(planfile.ID, "is required")
+	case len(id) > catalog.RefBytesMax:
+		return nil, planfile.Invalid(planfile.ID, fmt.Sprintf("is longer than %d bytes", catalog.RefBytesMax))
+	case !exists && damage != "":
+		return nil, planfile.Invalid(planfile.ID, damage)
+	case !exists:
+		return newPromotion(id), nil
+	case m.Deleted != 0:
+		return nil, planfile.Invalid(planfile.ID, "refers to a deleted campaign")
+	case !m.Automatic:
+		return nil, planfile.Invalid(planfile.ID, "refers to a campaign that is not an automatic promotion")
+	}
+
+	return d.promotionOf(m), nil
+}
+
+// fileNotes counts the valid rows that may not do what their author expects.
+type fileNotes struct {
+	idle, prioritized, tiny, free int
+}
+
+func (n *fileNotes) add(e *edit, now int64) {
+	const onePercent = 100
+
+	isIdle := func(t *terms) bool { return !t.Active || t.hasEndedBy(now) }
+	if isIdle(&e.after) && (e.isNew() || isIdle(&e.terms)) {
+		n.idle++
+	}
+
+	if e.after.Tier.Hierarchy != e.terms.Tier.Hierarchy {
+		n.prioritized++
+	}
+
+	switch d := discountOf(&e.after); {
+	case slices.Equal(e.after.Tier.Discount, e.terms.Tier.Discount):
+	case d.PercentOff.Set && d.PercentOff.Value < onePercent:
+		n.tiny++
+	case d.FixedAmount == wire.Some[int64](0), d.PercentOff.Value == 100*onePercent && len(d.Bundle) < 2:
+		n.free++
+	}
+}
+
+func (n *fileNotes) appendTo(notes []string) []string {
+	add := func(count int, format string) {
+		if count > 0 {
+			notes = append(notes, fmt.Sprintf(format, count))
+		}
+	}
+
+	add(n.free, "Rows that make their products free: %d")
+	add(n.tiny, "Rows with less than one percent off: %d. Write 20 for twenty percent, not 0.2")
+	add(n.idle, "Rows that will not run, because they have ended or are paused: %d")
+	add(n.prioritized, "Rows with a new priority: %d. It orders lists only; checkout selects the largest saving")
+
+	return notes
+}

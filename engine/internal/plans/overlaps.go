@@ -1,0 +1,285 @@
+package plans
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	// overlapWorkMax bounds the search to a few seconds. Looking up a product costs lookupWork, and a
+	// selection costs one for each promotion.
+	overlapWorkMax = 2_000_000
+	lookupWork     = 5
+
+	// The size of the result.
+	overlapsMax   = 1_000
+	productsMax   = 5
+	contendersMax = 20
+)
+
+// overlapSearch prices each product of a plan alone, in each period in which its promotions differ.
+type overlapSearch struct {
+	*draft
+	contest *redemption.Contest
+
+	rows    map[uint32]*rowRecord // by campaign ordinal
+	visited map[*catalog.Document]bool
+	groups  map[string]*wire.PlanOverlap // nil for one that is only counted
+	listed  []*wire.PlanOverlap
+	work    int
+}
+
+// rowRecord holds the results so far of one of the plan's promotions.
+type rowRecord struct {
+	hasLost, mayWin bool
+}
+
+// findOverlaps completes the preview for the campaigns of a file.
+func (d *draft) findOverlaps(ctx context.Context, contest *redemption.Contest, planned []uint32) error {
+	s := &overlapSearch{draft: d, contest: contest, rows: map[uint32]*rowRecord{}, visited: map[*catalog.Document]bool{}, groups: map[string]*wire.PlanOverlap{}}
+	for _, ordinal := range planned {
+		s.rows[ordinal] = new(rowRecord)
+	}
+
+	for _, item := range s.items() {
+		if ctx.Err() != nil {
+			return core.Fail(d.call, wire.KeyUnavailable, "The request timed out while the offers were being evaluated")
+		}
+
+		s.visit(item)
+	}
+
+	d.preview.Counts.Overlaps = int64(len(s.groups))
+	for _, overlap := range s.listed {
+		d.preview.Overlaps = append(d.preview.Overlaps, *overlap)
+	}
+
+	if s.isSpent() {
+		d.preview.Notes = append(d.preview.Notes, fmt.Sprintf("Overlaps were checked for only %d products, so rows that never win are not listed", len(s.visited)))
+		return nil
+	}
+
+	for _, c := range contest.All() {
+		if row := s.rows[c.Campaign.Ordinal]; row != nil && row.hasLost && !row.mayWin {
+			d.preview.NeverWins = append(d.preview.NeverWins, d.identify(c.Campaign))
+		}
+	}
+
+	d.preview.NeverWins = slices.Compact(d.preview.NeverWins) // a campaign may have several tiers
+
+	return nil
+}
+
+func (s *overlapSearch) isSpent() bool { return s.work > overlapWorkMax }
+
+// items returns the products and SKUs that any promotion names. If one of the plan's has a collection or
+// no products, they are followed by the whole catalog.
+func (s *overlapSearch) items() (items []*catalog.Document) {
+	needsCatalog := false
+
+	for _, c := range s.contest.All() {
+		benefit, targets := planfile.BenefitOf(c.Discount.Wire(), s.currency)
+		named, isComplete := s.namedItems(targets)
+		items = append(items, named...)
+
+		if row := s.rows[c.Campaign.Ordinal]; row != nil {
+			needsCatalog = needsCatalog || !isComplete
+
+			// Such a discount may need a cart with several products.
+			row.mayWin = row.mayWin || benefit.Type == planfile.Custom
+		}
+	}
+
+	if needsCatalog {
+		s.view.EachDocument(s.project.Ordinal, catalog.DocumentProduct, func(d *catalog.Document) { items = append(items, d) })
+	}
+
+	return items
+}
+
+// namedItems also reports whether the targets include no other products.
+func (s *overlapSearch) namedItems(targets []wire.DiscountTarget) (items []*catalog.Document, isComplete bool) {
+	isComplete = len(targets) > 0
+
+	for _, target := range targets {
+		if target.Object == objectCollection {
+			isComplete = false
+			continue
+		}
+
+		for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
+			if d, found := s.view.DocumentByRef(s.project.Ordinal, kind, cmp.Or(target.SourceID, target.ID)); found {
+				items = append(items, d)
+			}
+		}
+	}
+
+	return items, isComplete
+}
+
+func (s *overlapSearch) isPlanned(c *redemption.Contender) bool {
+	return s.rows[c.Campaign.Ordinal] != nil
+}
+
+func (s *overlapSearch) isUndecided(c *redemption.Contender) bool {
+	return s.isPlanned(c) && !s.rows[c.Campaign.Ordinal].mayWin
+}
+
+func (s *overlapSearch) visit(item *catalog.Document) {
+	if s.visited[item] || s.isSpent() {
+		return
+	}
+
+	contenders, hasPrice := s.contest.For(item)
+	s.visited[item] = true
+	s.work += lookupWork + len(contenders)
+
+	for _, p := range periodsOf(contenders, s.view.Time()) {
+		running := slices.DeleteFunc(slices.Clone(contenders), func(c *redemption.Contender) bool { return !c.RunsAt(p.start) })
+		overlaps := slices.ContainsFunc(running, s.isPlanned) && running[0].Campaign != running[len(running)-1].Campaign
+
+		if s.isSpent() || !overlaps && !slices.ContainsFunc(running, s.isUndecided) {
+			continue
+		}
+
+		winsAt := s.compete(item, running)
+		s.score(running, winsAt, hasPrice)
+
+		if overlaps {
+			s.record(item, p, running, winsAt)
+		}
+	}
+
+	// SKUs have prices of their own, at which a promotion may still win.
+	if slices.ContainsFunc(contenders, s.isUndecided) {
+		for _, sku := range s.view.DocumentsOfParent(item.Ordinal) {
+			s.visit(sku)
+		}
+	}
+}
+
+func (s *overlapSearch) score(running []*redemption.Contender, winsAt map[uint32]int64, hasPrice bool) {
+	for _, c := range running {
+		switch row := s.rows[c.Campaign.Ordinal]; {
+		case row == nil:
+		case winsAt[c.Campaign.Ordinal] > 0 || !hasPrice:
+			row.mayWin = true
+		default:
+			row.hasLost = true
+		}
+	}
+}
+
+// period is an interval in Unix milliseconds. An end of 0 means never.
+type period struct{ start, end int64 }
+
+// periodsOf splits the future wherever a contender starts or ends.
+func periodsOf(contenders []*redemption.Contender, now int64) []period {
+	starts := []int64{now}
+	for _, c := range contenders {
+		starts = append(starts, max(c.Start, now), max(c.End, now))
+	}
+
+	slices.Sort(starts)
+	starts = slices.Compact(starts)
+
+	periods := make([]period, len(starts))
+	for i, start := range starts {
+		periods[i].start = start
+		if i > 0 {
+			periods[i-1].end = start
+		}
+	}
+
+	return periods
+}
+
+// compete returns the smallest quantity at which each campaign wins, among those that the contenders
+// need. A conditional promotion must beat the unconditional ones, but does not displace them.
+func (s *overlapSearch) compete(item *catalog.Document, running []*redemption.Contender) map[uint32]int64 {
+	winsAt := map[uint32]int64{}
+	winners := map[int64][]*redemption.Contender{} // among the unconditional, by quantity
+
+	for _, c := range running {
+		if s.isSpent() {
+			break
+		}
+
+		selected, isKnown := winners[c.Quantity]
+		if c.IsConditional || !isKnown {
+			rivals := slices.DeleteFunc(slices.Clone(running), func(other *redemption.Contender) bool { return other.IsConditional && other != c })
+			selected = s.contest.Select(item, c.Quantity, rivals)
+			s.work += len(running)
+		}
+
+		if !c.IsConditional {
+			winners[c.Quantity] = selected
+		}
+
+		if campaign := c.Campaign.Ordinal; slices.Contains(selected, c) {
+			winsAt[campaign] = min(c.Quantity, cmp.Or(winsAt[campaign], c.Quantity))
+		}
+	}
+
+	return winsAt
+}
+
+// record adds an item to the overlap with the same period, promotions and winners.
+func (s *overlapSearch) record(item *catalog.Document, p period, running []*redemption.Contender, winsAt map[uint32]int64) {
+	if s.isSpent() { // winsAt may be incomplete
+		return
+	}
+
+	key := fmt.Append(nil, p)
+	for _, c := range running {
+		key = fmt.Appendf(key, " %d:%d", c.Campaign.Ordinal, winsAt[c.Campaign.Ordinal])
+	}
+
+	overlap, isKnown := s.groups[string(key)]
+	if !isKnown && len(s.listed) < overlapsMax {
+		overlap = s.newOverlap(p, running, winsAt)
+		s.listed = append(s.listed, overlap)
+	}
+
+	s.groups[string(key)] = overlap
+	if overlap == nil {
+		return
+	}
+
+	overlap.ProductsCount++
+	if len(overlap.Products) < productsMax {
+		overlap.Products = append(overlap.Products, cmp.Or(item.Key, item.ID))
+	}
+}
+
+// newOverlap lists the winners first.
+func (s *overlapSearch) newOverlap(p period, running []*redemption.Contender, winsAt map[uint32]int64) *wire.PlanOverlap {
+	overlap := &wire.PlanOverlap{ExpirationDate: wire.Time(p.end)}
+	if p.start > s.view.Time() {
+		overlap.StartDate = wire.Time(p.start)
+	}
+
+	var all []wire.PlanContender
+	for _, c := range running {
+		all = append(all, wire.PlanContender{PlanPromotion: s.identify(c.Campaign), WinsAt: winsAt[c.Campaign.Ordinal], Conditional: c.IsConditional})
+	}
+
+	all = slices.CompactFunc(all, func(a, b wire.PlanContender) bool { return a.ID == b.ID })
+
+	slices.SortStableFunc(all, func(a, b wire.PlanContender) int {
+		return cmp.Compare(cmp.Or(a.WinsAt, math.MaxInt64), cmp.Or(b.WinsAt, math.MaxInt64))
+	})
+
+	overlap.Promotions = all[:min(len(all), contendersMax)]
+
+	return overlap
+}

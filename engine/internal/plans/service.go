@@ -1,0 +1,67 @@
+package plans
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// draftsMax bounds the drafts that a node builds at once. Each can take a core for seconds.
+const draftsMax = 2
+
+// Service previews, applies and exports promotion plans.
+type Service struct {
+	core       *core.Core
+	domain     *domain.Service
+	lists      *lists.Service
+	redemption *redemption.Service
+	vouchers   *vouchers.Service
+	campaigns  *campaigns.Service
+	reports    *reports.Service
+
+	drafting  chan struct{} // semaphore
+	wake      chan struct{} // signals a new job
+	freshness core.Decoded[catalog.Document, freshness]
+}
+
+// New returns a Service.
+func New(b *bootstrap.Base) *Service {
+	return &Service{
+		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption,
+		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports,
+		drafting: make(chan struct{}, draftsMax),
+		wake:     make(chan struct{}, 1),
+	}
+}
+
+// authorize rejects a caller or a cluster that cannot apply a plan.
+func (svc *Service) authorize(ctx context.Context, c *core.Call) error {
+	if err := svc.domain.MayEdit(ctx, c); err != nil {
+		return err
+	}
+
+	if !c.Caller.May(staff.Offers, staff.Change) {
+		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot change promotions")
+	}
+
+	return svc.core.CheckWrite(c, catalog.Format6)
+}
+
+// digestOf identifies values that have a JSON form.
+func digestOf(values ...any) string {
+	sum := sha256.Sum256([]byte(domain.MustJSON(values)))
+
+	return hex.EncodeToString(sum[:16])
+}

@@ -1,0 +1,116 @@
+package plans
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// reversal holds what is needed to undo one change.
+type reversal struct {
+	ID string `json:"id"` // as in a file
+
+	// Campaign and Before are empty for a promotion that the plan creates.
+	Campaign uint32 `json:"campaign,omitempty"`
+	Before   *terms `json:"before,omitempty"`
+
+	// Result is the promotion's fingerprint after the change.
+	Result string `json:"result"`
+}
+
+func reversalOf(p *promotion) reversal {
+	if p.isNew() {
+		return reversal{ID: idOf(p.campaign)}
+	}
+
+	return reversal{ID: idOf(p.campaign), Campaign: p.campaign.Ordinal, Before: &p.terms}
+}
+
+// fingerprint identifies a promotion's content rather than its version, so that several plans can be
+// undone in turn. It is the same in a trial and after the real plan, whose time is appliedAt.
+func fingerprint(v catalog.View, stored *catalog.Campaign, appliedAt int64) string {
+	m := *stored
+	m.ID, m.Ordinal, m.CreatedIndex, m.Version = "", 0, 0, 0
+	m.Created, m.Updated, m.Terms, m.Archived = 0, 0, 0, false
+
+	if endedByPlan := m.End == appliedAt; endedByPlan {
+		m.Start, m.End = 0, -1
+	}
+
+	parts := []any{&m}
+	for _, d := range v.DocumentsOfCampaign(stored.Ordinal) {
+		parts = append(parts, d.Body)
+	}
+
+	return digestOf(parts...)
+}
+
+// UndoPromotionPlan restores the terms that a plan changed, and ends the promotions that it created. It
+// skips those that were edited since. id is the ID of the plan or of its job.
+func (svc *Service) UndoPromotionPlan(ctx context.Context, c core.Call, id string) (*wire.Accepted, error) {
+	if err := svc.authorize(ctx, &c); err != nil {
+		return nil, err
+	}
+
+	r := request{origin: wire.PlanOfUndo, digest: digestOf(wire.PlanOfUndo, id)}
+
+	return svc.submit(ctx, &c, r, func(d *draft) error { return d.addReversals(id) })
+}
+
+func (d *draft) findApplied(id string) (*catalog.Document, error) {
+	if plan, found := findPlan(d.view, d.project.Ordinal, id); found && isApplied(plan) {
+		return plan, nil
+	}
+
+	switch job, found := d.view.JobByID(d.project.Ordinal, id); {
+	case !found || job.Kind != wire.AsyncPromotionsUpdate:
+		return nil, core.Missing(d.call, "applied promotion plan", id)
+	case job.Total == 0:
+		return nil, core.Fail(d.call, wire.KeyNotSupported, "The job changed nothing, so there is nothing to undo")
+	}
+
+	return nil, core.Fail(d.call, wire.KeyNotSupported, fmt.Sprintf("Only the last %d bulk changes can be undone", storedPlansMax))
+}
+
+func (d *draft) addReversals(id string) error {
+	plan, err := d.findApplied(id)
+	if err != nil {
+		return err
+	}
+
+	var reversals []reversal
+	if err := d.view.ReadPlan(plan, partReversals, &reversals); err != nil {
+		return core.AsWire(d.call, err)
+	}
+
+	d.undoes = plan.Key
+
+	for _, r := range reversals {
+		if err := d.addReversal(plan, r); err != nil {
+			d.preview.Skipped = append(d.preview.Skipped, d.problemOf(0, r.ID, err))
+		}
+	}
+
+	return nil
+}
+
+func (d *draft) addReversal(plan *catalog.Document, r reversal) error {
+	m := d.view.Campaign(r.Campaign)
+	if created, found := d.view.CampaignBySourceID(plan.Project, r.ID); found && created.CreatedIndex == plan.Version {
+		m = created
+	}
+
+	if m == nil || fingerprint(d.view, m, plan.Updated) != r.Result {
+		return core.Fail(d.call, wire.KeyOutdatedCopy, "It has been modified since")
+	}
+
+	p := d.promotionOf(m)
+	if r.Before == nil {
+		return d.add(&edit{promotion: p, after: p.terms, endsNow: true})
+	}
+
+	return d.add(&edit{promotion: p, after: *r.Before})
+}

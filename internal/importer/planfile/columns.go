@@ -1,0 +1,84 @@
+package planfile
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The columns that an import reads.
+const (
+	ID               = "id"
+	Name             = "name"
+	Type             = "type"
+	Value            = "value"
+	Quantity         = "quantity"
+	Products         = "products"
+	Collections      = "collections"
+	Start            = "start_date"
+	End              = "expiration_date"
+	Active           = "active"
+	Budget           = "budget"
+	Priority         = "priority"
+	Stores           = "stores"
+	InStore          = "in_store"
+	Sale             = "sale"
+	ExcludeSaleItems = "exclude_sale_items"
+	Same             = "same"
+
+	// OtherTerms names the restrictions that no column expresses. A row with any cannot create a
+	// promotion, which would lack them.
+	OtherTerms = "other_terms"
+)
+
+// The limits of a file.
+const (
+	BytesMax = 16 << 20
+	RowsMax  = 20_000
+)
+
+// Columns returns the columns that an import reads, in the order of an export.
+func Columns() []string {
+	return []string{
+		ID, Name, Type, Value, Quantity, Products, Collections, Start, End, Active,
+		Budget, Priority, Stores, InStore, Sale, ExcludeSaleItems, Same, OtherTerms,
+	}
+}
+
+// ResultColumns returns the columns that an export appends, and an import ignores.
+func ResultColumns() []string { return []string{"uses", "units", "item_sales", "cost"} }
+
+// aliases holds other headers of each column, as folded by wire.ColumnName.
+var aliases = map[string]string{
+	ID:          "sourceid promotionid",
+	Name:        "displayname promotionname",
+	Quantity:    "qty",
+	Products:    "product productids",
+	Collections: "collection",
+	Start:       "start validfrom",
+	End:         "end enddate expirydate validuntil",
+	Stores:      "store",
+}
+
+// ColumnOf returns the column or result column that a header names, or "".
+func ColumnOf(header string) string {
+	folded := wire.ColumnName(header)
+
+	for _, column := range slices.Concat(Columns(), ResultColumns()) {
+		if folded == wire.ColumnName(column) || slices.Contains(strings.Fields(aliases[column]), folded) {
+			return column
+		}
+	}
+
+	return ""
+}
+
+// Cells holds the text of a row by column. It has no entry for a column that the file lacks.
+type Cells map[string]string
+
+// Row is one promotion of a file.
+type Row struct {
+	Line  int64
+	Cells Cells
+}

@@ -1,0 +1,145 @@
+package wire
+
+// AsyncPromotionsUpdate is the stored type of a promotion plan's job. Responses report it as
+// AsyncCampaignUpdate, which clients recognize.
+const (
+	AsyncPromotionsUpdate = "PROMOTIONS.BULK_UPDATE"
+	AsyncCampaignUpdate   = "CAMPAIGN.VOUCHERS_UPDATE"
+)
+
+// ObjectPromotionPlan is the object of a PromotionPlan, and the subject of its approval request.
+const ObjectPromotionPlan = "promotion_plan"
+
+// Values of PromotionPlan.Origin.
+const (
+	PlanOfFile = "file"
+	PlanOfBulk = "bulk"
+	PlanOfUndo = "undo"
+)
+
+// PromotionPlan is a set of changes to promotions that take effect together.
+type PromotionPlan struct {
+	// ID is empty in a preview. A plan is stored when it is applied, or its approval is requested.
+	ID     string `json:"id,omitempty"`
+	Object string `json:"object"`
+	Origin string `json:"origin" enum:"file,bulk,undo"`
+	// AsyncActionID is set once the plan is applied.
+	AsyncActionID string `json:"async_action_id,omitempty"`
+	// Selection identifies the changes, and the state that they apply to. It is empty if the plan
+	// cannot be applied.
+	Selection     string `json:"selection,omitempty"`
+	NeedsApproval bool   `json:"needs_approval"`
+	Currency      string `json:"currency"`
+
+	Counts  PlanCounts   `json:"counts"`
+	Changes []PlanChange `json:"changes"`
+
+	// Errors lists the invalid rows of a file. Skipped lists the promotions that an undo leaves alone.
+	Errors  []PlanProblem `json:"errors"`
+	Skipped []PlanProblem `json:"skipped"`
+
+	// Overlaps holds the first of Counts.Overlaps.
+	Overlaps  []PlanOverlap   `json:"overlaps"`
+	NeverWins []PlanPromotion `json:"never_wins"`
+	// Notes are warnings that do not stop the plan.
+	Notes []string `json:"notes"`
+
+	// File describes how the file of a preview was read.
+	File *ImportReport `json:"file,omitempty"`
+}
+
+// PlanCounts summarizes a plan.
+type PlanCounts struct {
+	New       int64 `json:"new"`
+	Changed   int64 `json:"changed"`
+	Ended     int64 `json:"ended"`
+	Unchanged int64 `json:"unchanged"`
+	Overlaps  int64 `json:"overlaps"`
+}
+
+// PlanPromotion identifies a promotion.
+type PlanPromotion struct {
+	// ID is the campaign's source ID, or else its ID.
+	ID   string `json:"id"`
+	Name string `json:"name"`
+	// CampaignID is empty for a promotion that the plan creates.
+	CampaignID string `json:"campaign_id,omitempty"`
+}
+
+// Values of PlanChange.Action.
+const (
+	PlanNew     = "new"
+	PlanChanged = "changed"
+	PlanEnded   = "ended"
+)
+
+// PlanChange is the effect of a plan on one promotion.
+type PlanChange struct {
+	PlanPromotion
+	Line   int64       `json:"line,omitempty"` // in the file
+	Action string      `json:"action" enum:"new,changed,ended"`
+	Fields []PlanField `json:"fields"`
+}
+
+// PlanField is a changed column. Its values are written as in an exported plan.
+type PlanField struct {
+	Field  string `json:"field"`
+	Before string `json:"before"`
+	After  string `json:"after"`
+}
+
+// PlanProblem explains why a promotion cannot be changed.
+type PlanProblem struct {
+	Line    int64  `json:"line,omitempty"` // in the file
+	ID      string `json:"id"`
+	Field   string `json:"field,omitempty"`
+	Reason  string `json:"reason"` // an error key
+	Details string `json:"details"`
+}
+
+// PlanOverlap is a group of products that have the same promotions in a period, with the same winners.
+type PlanOverlap struct {
+	// Products holds the source IDs of the first of ProductsCount products and SKUs.
+	Products       []string        `json:"products"`
+	ProductsCount  int64           `json:"products_count"`
+	StartDate      Time            `json:"start_date,omitzero"`
+	ExpirationDate Time            `json:"expiration_date,omitzero"`
+	Promotions     []PlanContender `json:"promotions"`
+}
+
+// PlanContender is one promotion of an overlap.
+type PlanContender struct {
+	PlanPromotion
+	// WinsAt is the smallest quantity of the product for which checkout selects the promotion, or 0.
+	WinsAt int64 `json:"wins_at"`
+	// Conditional marks a promotion with rules, hours or stores. WinsAt assumes that it is available.
+	// For the other promotions, WinsAt assumes that it is not.
+	Conditional bool `json:"conditional,omitempty"`
+}
+
+// PlanImport holds the options of a plan file.
+type PlanImport struct {
+	// Map is as in ImportHints.
+	Map []string `json:"map,omitempty"`
+	// Selection is the token from a preview. The import is rejected if its effect has changed.
+	Selection string `json:"selection,omitempty"`
+}
+
+// Values of PromotionsChange.Action.
+const (
+	PromotionsEnd     = "end"
+	PromotionsDisable = "disable"
+)
+
+// PromotionsChange ends or disables promotions. Drafts and ended promotions never match.
+type PromotionsChange struct {
+	Action string `json:"action" enum:"end,disable"`
+	// IDs are campaign IDs or source IDs. Filters and Search work as when listing campaigns.
+	IDs     []string `json:"ids,omitempty" max:"255" most:"5000"`
+	Filters Raw      `json:"filters,omitempty"`
+	Search  string   `json:"search,omitempty" max:"255"`
+	// All selects every promotion in the project. Omitting the filters does not.
+	All bool `json:"all,omitempty"`
+	// Selection is the token from a preview. The request is rejected if its effect has changed.
+	Selection string `json:"selection,omitempty" max:"255"`
+}
