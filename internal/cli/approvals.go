@@ -92,11 +92,14 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 		for _, change := range r.Changes {
 			printRequestChange(t, change, r.Currency)
 		}
+		if r.About.Type == wire.ObjectPromotionPlan {
+			t.field("Preview", "scrip promotions show "+r.About.ID+a.connectionFlags())
+		}
 	})
 }
 
 // offerParts are the changes that list the parts of an offer.
-var offerParts = []string{"tiers", "campaign_rules", "sets"}
+var offerParts = []string{"tiers", "enabled_tiers", "campaign_rules", "sets"}
 
 // printRequestChange prints a change in one row, or a row for each field of each part that it lists.
 func printRequestChange(t *table, change wire.RequestChange, currency string) {

@@ -55,12 +55,13 @@ type grammar struct {
 	Offers   offersCmd   `cmd:"" group:"checkout" help:"List a customer's eligible offers for a cart, best first."`
 	Order    orderCmd    `cmd:"" group:"checkout" help:"Show an order's items and redemptions."`
 
-	Import    importCmds   `cmd:"" group:"data" help:"Import codes from a file, or undo an import."`
-	Export    exportCmd    `cmd:"" group:"data" help:"Export vouchers, redemptions, customers or ledgers."`
-	Customers customersCmd `cmd:"" group:"data" help:"Import and export customers."`
-	Products  productsCmd  `cmd:"" group:"data" help:"Import products and SKUs."`
-	History   historyCmd   `cmd:"" group:"data" help:"Import the orders and redemptions of another system."`
-	Jobs      jobsCmd      `cmd:"" group:"data" help:"List jobs, or cancel one."`
+	Import     importCmds    `cmd:"" group:"data" help:"Import codes from a file, or undo an import."`
+	Export     exportCmd     `cmd:"" group:"data" help:"Export vouchers, redemptions, customers or ledgers."`
+	Customers  customersCmd  `cmd:"" group:"data" help:"Import and export customers."`
+	Products   productsCmd   `cmd:"" group:"data" help:"Import products and SKUs."`
+	Promotions promotionsCmd `cmd:"" group:"data" help:"Import and export promotion plans, or end many promotions."`
+	History    historyCmd    `cmd:"" group:"data" help:"Import the orders and redemptions of another system."`
+	Jobs       jobsCmd       `cmd:"" group:"data" help:"List jobs, or cancel one."`
 
 	Events    eventsCmds   `cmd:"" group:"reports" help:"Print events, or send a test event."`
 	Webhook   webhookCmds  `cmd:"" group:"reports" help:"Test a webhook receiver locally."`

@@ -36,6 +36,9 @@ func (c *importUndoCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
+	if done.PromotionPlan {
+		return showUndonePlan(a, cl, done)
+	}
 	result := done.Result
 	if result == nil {
 		result = &wire.AsyncResult{}

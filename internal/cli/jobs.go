@@ -30,6 +30,9 @@ func (c *jobsListCmd) Run(a *app) error {
 	return a.show(list.Data, func(t *table) {
 		t.row("ID", "JOB", "STATUS", "PERCENT", "SINCE", "CAMPAIGN", "WAIT REASON")
 		for _, j := range list.Data {
+			if j.PromotionPlan {
+				j.Type = wire.AsyncPromotionsUpdate
+			}
 			t.row(j.ID, j.Type, jobStatus(&j), j.Progress, j.CreatedAt, j.Campaign, firstSentence(j.WaitsFor))
 		}
 	})

@@ -1,0 +1,138 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// planRowsMax bounds each list of a plan's text output.
+const planRowsMax = 25
+
+func showStoredPlan(a *app, cl *client.Client, id string) error {
+	plan, err := cl.PromotionPlan(a.ctx, id)
+	if err != nil {
+		return err
+	}
+
+	return showPlan(a, plan)
+}
+
+// showUndonePlan prints the result of an undo job. Skipped promotions make it a partial failure.
+func showUndonePlan(a *app, cl *client.Client, job *wire.AsyncAction) error {
+	if job.Result.Requested.Value == 0 {
+		return a.show(job, func(t *table) { t.row("Nothing was left to undo.") })
+	}
+
+	if err := showStoredPlan(a, cl, job.ID); err != nil || job.Result.FailedCount == 0 {
+		return err
+	}
+
+	return errPartialFailure
+}
+
+func showPlan(a *app, plan *wire.PromotionPlan) error {
+	return a.show(plan, func(t *table) {
+		showFirst(t, plan.Changes, func(c wire.PlanChange) { t.row(c.Action, c.ID, c.Name, formatPlanFields(c.Fields)) })
+		showFirst(t, plan.Overlaps, func(o wire.PlanOverlap) { t.row("overlap", formatOverlapScope(&o), formatContenders(o.Promotions)) })
+		showFirst(t, plan.NeverWins, func(p wire.PlanPromotion) { t.row("never wins", p.ID, p.Name) })
+		showFirst(t, plan.Skipped, func(p wire.PlanProblem) { t.row("skipped", p.ID, p.Details) })
+
+		notes := plan.Notes
+		if plan.File != nil {
+			notes = append(notes, plan.File.Notes...)
+		}
+
+		showFirst(t, notes, func(note string) { t.row(note) })
+
+		n := plan.Counts
+		t.field("Promotions", fmt.Sprintf("%d new, %d changed, %d ended, %d unchanged", n.New, n.Changed, n.Ended, n.Unchanged))
+
+		if plan.Origin == wire.PlanOfFile {
+			t.field("Overlaps", n.Overlaps)
+		}
+
+		if plan.File != nil && len(plan.Changes) > 0 {
+			t.field("Selection", plan.Selection)
+		}
+
+		if plan.NeedsApproval && plan.AsyncActionID == "" {
+			t.field("Approval", "required")
+		}
+
+		t.field("Job", plan.AsyncActionID)
+	})
+}
+
+// showFirst prints the start of a list as a paragraph.
+func showFirst[T any](t *table, list []T, show func(T)) {
+	if len(list) == 0 {
+		return
+	}
+
+	for _, entry := range list[:min(len(list), planRowsMax)] {
+		show(entry)
+	}
+
+	if len(list) > planRowsMax {
+		t.row(fmt.Sprintf("… and %d more; use --output json", len(list)-planRowsMax))
+	}
+
+	t.blank()
+}
+
+func formatPlanFields(fields []wire.PlanField) string {
+	var parts []string
+
+	for _, f := range fields {
+		switch {
+		case f.Before != "" && f.Before != f.After:
+			parts = append(parts, f.Field+" "+f.Before+" → "+cmp.Or(f.After, "none"))
+		case f.Field != "name": // it has a column of its own
+			parts = append(parts, f.Field+" "+f.After)
+		}
+	}
+
+	return strings.Join(parts, ", ")
+}
+
+func formatOverlapScope(o *wire.PlanOverlap) string {
+	text := strings.Join(o.Products, ", ")
+	if more := o.ProductsCount - int64(len(o.Products)); more > 0 {
+		text += fmt.Sprintf(" and %d more", more)
+	}
+
+	if o.StartDate != 0 {
+		text += " from " + o.StartDate.String()
+	}
+
+	if o.ExpirationDate != 0 {
+		text += " until " + o.ExpirationDate.String()
+	}
+
+	return text
+}
+
+func formatContenders(contenders []wire.PlanContender) string {
+	parts := make([]string, len(contenders))
+
+	for i, c := range contenders {
+		switch c.WinsAt {
+		case 0:
+			parts[i] = c.ID + " loses"
+		case 1:
+			parts[i] = c.ID + " wins"
+		default:
+			parts[i] = fmt.Sprintf("%s wins at %d units", c.ID, c.WinsAt)
+		}
+
+		if c.Conditional && c.WinsAt > 0 {
+			parts[i] += " if eligible"
+		}
+	}
+
+	return strings.Join(parts, ", ")
+}
