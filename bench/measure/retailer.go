@@ -46,6 +46,7 @@ var retailerStages = []retailerStage{
 	{"cpu", (*retailerRun).compareCPU},
 	{"import", (*retailerRun).measureImport},
 	{"capacity", (*retailerRun).compareCapacity},
+	{"plan", (*retailerRun).measurePlan},
 	{"restart", (*retailerRun).measureRestarts},
 }
 

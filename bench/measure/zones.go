@@ -27,6 +27,7 @@ type zonesRun struct {
 	delays    []time.Duration // one way
 	workloads []workload
 	faults    []leaderFault
+	plans     bool
 	clusters  []*zonedCluster // one for each build
 	report    zonesReport
 }
@@ -69,7 +70,8 @@ func newZonesRun(args []string) (_ *zonesRun, err error) {
 
 	z.workloads = slices.DeleteFunc(zonesWorkloads(z.retailer.Shop()), func(w workload) bool { return !strings.Contains(w.label(), z.only) })
 	z.faults = slices.DeleteFunc(slices.Clone(leaderFaults), func(f leaderFault) bool { return !strings.Contains(f.name, z.only) })
-	if len(z.workloads)+len(z.faults) == 0 {
+	z.plans = *baseline == "" && strings.Contains(planWorkload, z.only) // a baseline may lack them
+	if len(z.workloads)+len(z.faults) == 0 && !z.plans {
 		return nil, fmt.Errorf("-only: no workload name contains %q", z.only)
 	}
 
@@ -110,6 +112,12 @@ func (z *zonesRun) measureAll(ctx context.Context) (err error) {
 	for _, w := range z.workloads {
 		if err := z.measureLoad(ctx, &w); err != nil {
 			return fmt.Errorf("%s: %w", w.label(), err)
+		}
+	}
+
+	if z.plans {
+		if err := z.measurePlan(ctx); err != nil {
+			return fmt.Errorf("%s: %w", planWorkload, err)
 		}
 	}
 

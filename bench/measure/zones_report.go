@@ -11,6 +11,7 @@ import (
 type zonesReport struct {
 	Loads  []zonesRow `json:"loads"`
 	Faults []zonesRow `json:"faults"`
+	Plans  []zonesRow `json:"plans"`
 }
 
 // zonesRow holds the results of a workload or fault, for one delay and build.
@@ -20,6 +21,7 @@ type zonesRow struct {
 	System    string        `json:"system"`
 	Rounds    []round       `json:"rounds,omitempty"`
 	Failovers []float64     `json:"failover_ms,omitempty"`
+	Plan      planSeconds   `json:"plan_seconds,omitzero"`
 }
 
 func (r *zonesRow) line(figures ...string) string {
@@ -37,6 +39,13 @@ func (r *zonesReport) tables() string {
 	text += "\n| failover | delay each way | system | ms until a redemption succeeds |\n| --- | ---: | --- | ---: |\n"
 	for _, row := range r.Faults {
 		text += row.line(spreadText(bench.SpreadOf(row.Failovers)))
+	}
+
+	if len(r.Plans) > 0 {
+		text += "\n| promotion plan | delay each way | system | preview s | import s | undo s |\n| --- | ---: | --- | ---: | ---: | ---: |\n"
+	}
+	for _, row := range r.Plans {
+		text += row.line(secondsText(row.Plan.Preview), secondsText(row.Plan.Apply), secondsText(row.Plan.Undo))
 	}
 
 	return text
