@@ -1,5 +1,5 @@
 import type { Voucher } from './api/client'
-import { perOf, shippingUnit } from './cart/labels'
+import { discountOptions, perOf, shippingUnit } from './cart/labels'
 import { useFormat } from './format'
 import { useText } from './text'
 import { unhandled } from './unhandled'
@@ -11,6 +11,14 @@ const spentOf = ({ redemption: r }: Terms) => (r && 'redeemed_amount' in r ? Num
 
 /** Returns a short label for the benefit of a code or campaign. */
 export function useBenefitLabel() {
+  const value = useValueLabel()
+  const { t } = useText()
+
+  return (v: Terms | null | undefined): string => [value(v), ...discountOptions(t.cart, v?.discount)].join(', ')
+}
+
+/** The same without the options. */
+export function useValueLabel() {
   const { t } = useText()
   const { money, percent } = useFormat()
   return (v: Terms | null | undefined): string => {

@@ -101,7 +101,7 @@ export function settler(page) {
 }
 
 /** Two addresses are of one page if only the thing differs that it shows. */
-export const kind = (path) => path.replace(/[?].*/, '').replace(/\/(campaigns|codes|customers|orders|redemptions|rules|jobs|live)\/(?!new|calendar|import)[^/]+/, '/$1/*')
+export const kind = (path) => path.replace(/[?].*/, '').replace(/\/(campaigns|codes|customers|orders|products|redemptions|rules|jobs|live)\/(?!new|calendar|import)[^/]+/, '/$1/*')
 
 /** Runs axe. Passed checks stay in the page, because describing and transferring them is slow. */
 async function violations(page, runOnly) {

@@ -27,7 +27,7 @@ await test(async () => {
   await olga.getByLabel('Maximum value').fill('250')
   await examine(olga, 'a product that is a gift card')
   await olga.getByRole('button', { name: 'Save' }).click()
-  await olga.getByRole('button', { name: 'present' }).waitFor()
+  await olga.getByRole('link', { name: 'present' }).waitFor()
   const { gift_card: card } = await asks(olga, 'GET', '/v1/products/present')
   expect('the product is another card', card.campaign === presents.id && card.min_amount === 1000 && card.max_amount === 25000)
 

@@ -21,7 +21,7 @@ async function reviewInWizard(page) {
   await page.getByRole('link', { name: 'New campaign' }).click()
   await choose('Amount off order')
   await fill('Campaign name', 'Dead stock')
-  await choose('Automatic discount')
+  await choose('Promotion')
   await next(2)
 
   await fill('Discount value', '20%')

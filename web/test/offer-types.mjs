@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { address, asks, issuedCode, opened, owner, person, provoked, scan, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
-const prices = { camera: 40000, lens: 10000, film: 500 }
+const prices = { camera: 40000, lens: 10000, film: 500, strap: 1000, cloth: 200, case: 800 }
 let page
 let orders = 0
 
@@ -41,9 +41,10 @@ async function launch() {
 }
 
 /** Creates a discount whose shared code is its name, or an automatic one. */
-async function create(type, name, { value, eligibility, review, automatic = false }) {
+async function create(type, name, { options, value, eligibility, review, automatic = false }) {
   await begin(type, name)
-  await choose(automatic ? 'Automatic discount' : 'Shared code')
+  await choose(automatic ? 'Promotion' : 'Shared code')
+  await options?.()
   await next(2)
   await value?.()
   await next(3)
@@ -69,6 +70,34 @@ async function act(action, prepare) {
   await prepare?.(dialog)
   await press(action, dialog)
   await dialog.waitFor({ state: 'detached' })
+}
+
+/** A sale, a multibuy code that skips its items and counts per product, and free shipping with that code. */
+async function saleWithCode() {
+  const check = (name) => page.getByRole('checkbox', { name }).check()
+
+  await create('Amount off products', 'Strap sale', { automatic: true, options: () => check('Treat as a sale price'), value: async () => {
+    await fill('Discount value', '$3')
+    await pick('strap')
+  } })
+
+  await create('Buy X get Y', 'PAIRS', { value: async () => {
+    for (const product of ['strap', 'cloth', 'case']) await pick(product)
+    await choose('Only the same product')
+    await check('Exclude sale items')
+  } })
+
+  await create('Free shipping', 'Pairs ship free', { automatic: true, eligibility: async () => {
+    await choose('Customers who meet all conditions')
+    await page.getByRole('combobox', { name: 'Require a code from' }).fill('PAIRS')
+    await page.getByRole('option', { name: 'PAIRS', exact: true }).click()
+    await page.locator('.head').getByText('Order uses a code from PAIRS').waitFor()
+  } })
+
+  const items = [...cart({ strap: 2, cloth: 1, case: 2 }).items, { product_id: 'prod_5h1pp1ng', quantity: 1, price: 700 }]
+  const savings = async (body) => (await api('POST', 'validations', { ...body, options: { automatic_promotions: true } })).order.offers.map((offer) => [offer.name ?? offer.id, offer.amount])
+  assert.deepEqual(await savings(request('PAIRS', { items })), [['Strap sale', 600], ['PAIRS', 800], ['Pairs ship free', 700]])
+  assert.deepEqual(await savings({ order: { items } }), [['Strap sale', 600]])
 }
 
 async function discounts() {
@@ -270,5 +299,6 @@ await test(async () => {
   await overlapAtTill()
   await lifecycle()
   await discounts()
+  await saleWithCode()
   await approval()
 })

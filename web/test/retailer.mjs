@@ -47,7 +47,7 @@ async function home(running) {
 }
 
 async function promotionLists(promotion, all) {
-  await go(page, 'Automatic discounts')
+  await go(page, 'Promotions')
   await main().getByText(`1 to 50 of ${all.length}`).waitFor()
   assert.equal(await main().locator('tbody .state:not(.running)').count(), 0)
   await button('Next').click()
@@ -108,7 +108,7 @@ async function catalog() {
   await visit('products')
   for (const text of Object.values(product)) {
     await search(text)
-    await button(product.name).waitFor()
+    await link(product.name).waitFor()
   }
 
   await page.getByRole('tab', { name: 'Collections' }).click()
@@ -133,7 +133,7 @@ async function globalSearch() {
   await page.getByRole('option', { name: `Campaign ${promotionName}`, exact: true }).waitFor()
   await field.fill(product.barcode)
   await page.getByRole('option').getByText(product.name, { exact: true }).click()
-  await button(product.name).waitFor()
+  await page.getByRole('heading', { name: product.name, exact: true }).waitFor()
 }
 
 async function productPickers() {
@@ -150,7 +150,7 @@ async function productPickers() {
 
   await visit('campaigns/new')
   await page.getByRole('textbox', { name: 'Campaign name' }).fill('Oldest')
-  await page.getByRole('radio', { name: 'Automatic discount', exact: true }).check()
+  await page.getByRole('radio', { name: 'Promotion', exact: true }).check()
   await button('Next').click()
   await page.getByRole('radio', { name: /^Specific products/ }).check()
   await pick('Products and collections', product.id, product.name)

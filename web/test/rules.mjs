@@ -20,7 +20,7 @@ await test(async () => {
   await olga.getByText('Minimum number of orders: 3').waitFor()
   await examine(olga, 'segments')
   await olga.getByRole('tab', { name: 'Products' }).click()
-  await olga.getByRole('button', { name: 'Rain jacket' }).waitFor()
+  await olga.getByRole('link', { name: 'Rain jacket' }).waitFor()
   await examine(olga, 'products')
 
   await go(olga, 'Rules')
@@ -74,7 +74,7 @@ await test(async () => {
 
   // The order of promotions changes by keyboard, and the server has it.
   const { id: campaign } = await asks(olga, 'POST', '/v1/campaigns', { name: 'Steps', campaign_type: 'PROMOTION', promotion: { tiers: [tier('Small'), tier('Large')] } })
-  await go(olga, 'Automatic discounts')
+  await go(olga, 'Promotions')
   await olga.getByRole('button', { name: 'Move Large up' }).focus()
   await olga.keyboard.press('Enter')
   await olga.getByText('Large moved to position 1.').waitFor()

@@ -31,7 +31,7 @@ export const requestApproval = ({ request }: RequestError) => change(async (reas
 }, 'requests')
 
 export const requestExport = change((body: components['schemas']['FileRequest']) => unwrap(api.POST('/v1/requests', { body })), 'requests')
-export const approve = (id: string) => change(() => unwrap(api.POST('/v1/requests/{requestId}/release', path(id))), 'requests', 'campaigns', 'codes', 'exports', 'gift-cards', 'jobs', 'project', 'rules')
+export const approve = (id: string) => change(() => unwrap(api.POST('/v1/requests/{requestId}/release', path(id))), 'requests', 'campaigns', 'codes', 'exports', 'gift-cards', 'jobs', 'project', 'promotions', 'rules')
 export const reject = (id: string) => change((reason: string) => unwrap(api.POST('/v1/requests/{requestId}/decline', { ...path(id), body: { reason } })), 'requests')
 export const withdraw = (id: string) => change(() => unwrap(api.DELETE('/v1/requests/{requestId}', path(id))), 'requests')
 

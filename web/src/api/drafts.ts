@@ -92,6 +92,8 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
   const newRules = JSON.stringify(rules) === JSON.stringify(now.rules) ? undefined : rules
   const extra = extraIn(form, amount)
   const changes = changesOf(now.body, body, newRules)
+  const becomesSale = changes.sale === true // accepted only once the tier has a sale's discount
+  if (becomesSale) delete changes.sale
   if (JSON.stringify(extra) !== JSON.stringify(now.extra)) await note(now.id, extra)
   if (Object.keys(changes).length > 0) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))
   const [was, discount] = [now.body, body].map((one) => one.promotion?.tiers?.[0]?.action?.discount)
@@ -99,6 +101,7 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
   if (action && now.tier && JSON.stringify(now.body.promotion) !== JSON.stringify(body.promotion)) {
     await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, action } }))
   }
+  if (becomesSale) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: { sale: true } }))
   return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
 }
 

@@ -10,6 +10,9 @@ const at = (asyncActionId: string) => ({ params: { path: { asyncActionId } } })
 
 export const isFinished = (j: Job) => j.status === 'DONE' || j.status === 'FAILED'
 
+/** The API reports a plan's job under a type that older clients accept. */
+export const kindOf = (j: Job): string => (j.promotion_plan ? 'PROMOTIONS.BULK_UPDATE' : j.type)
+
 export const page = (cursor: string) => queryOptions({
   queryKey: keys.page(cursor),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/async-actions', { signal, params: { query: { limit: 25, ...(cursor && { cursor }) } } })),

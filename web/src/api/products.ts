@@ -49,5 +49,6 @@ export const create = change(async (body: { source_id: string; name: string; pri
   if (there) throw new Taken(there.name || body.source_id)
   return unwrap(api.POST('/v1/products', { body }))
 }, 'products')
-export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => unwrap(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
-export const remove = (id: string) => change(() => unwrap(api.DELETE('/v1/products/{productId}', at(id))), 'products')
+export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => unwrap(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products', 'promotions')
+/** The deleted product's page is still open, so it is not refetched. */
+export const remove = (id: string) => change(() => unwrap(api.DELETE('/v1/products/{productId}', at(id))), ['products', 'page'], ['products', 'name'])

@@ -32,6 +32,9 @@ export type Per = (typeof pers)[keyof typeof pers]
 export const perOf = (d: Discount | null | undefined) =>
   (d?.type === 'AMOUNT' && !d.bundle?.length ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
+/** Describes the options that any type of discount can have. */
+export const discountOptions = (t: CartText, d: Discount | null | undefined) => [d?.same && t.countedPer[d.same], d?.exclude_sale_items && t.exceptSaleItems].filter(Boolean)
+
 /** The paid and discounted units of a "buy X, get Y" discount. Other discounts have none. */
 function buyGetOf(d: Discount): [buy: number, get: number] | undefined {
   const inBundle = (fullPrice: boolean) => (d.bundle ?? []).reduce((sum, item) => sum + (Boolean(item.full_price) === fullPrice ? item.quantity : 0), 0)
@@ -60,7 +63,7 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, productsS
   const measure = (n: Requirement, value: number) => (n.kind === 'amount' ? f.money(value, currency) : t.articles(value))
 
   /** "20% off, at most €30.00" */
-  const gives = (d: Discount | null | undefined): string => {
+  const benefitOf = (d: Discount | null | undefined): string => {
     const most = capOf(d)
     const perBundle = (benefit: string) => (d?.bundle?.length ? t.perBundle(benefit) : benefit)
     const capped = d?.bundle?.length ? t.offPerBundleAtMost : t.offAtMost
@@ -83,6 +86,8 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, productsS
       default: return unhandled(d as never, '')
     }
   }
+
+  const gives = (d: Discount | null | undefined): string => [benefitOf(d), ...discountOptions(t, d)].join(', ')
 
   /** "From €60.00 of Winter shoes" */
   const need = (n: Requirement): string => {

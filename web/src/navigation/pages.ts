@@ -28,7 +28,7 @@ const sections: { Icon: Icon; title?: 'reports' | 'technical'; entries: Entry[] 
   ] },
   { Icon: IconShoppingBag, entries: [['goods', '/products', 'offers']] },
   { Icon: IconChartBar, title: 'reports', entries: [
-    ['discountCosts', '/discounts', 'liability'],
+    ['discountCosts', '/discounts', 'offers'],
     ['branches', '/branches', 'liability'],
     ['jobs', '/jobs', 'offers'],
     ['audit', '/audit', 'audit'],
@@ -55,6 +55,7 @@ const permissions: Record<string, [area: string, right: 'own' | 'read' | 'change
   '/campaigns/new': ['offers', 'change'],
   '/codes/$id': ['code', 'read'],
   '/jobs/import': ['codes', 'change'],
+  '/promotions/import': ['offers', 'change'],
   '/rules/new': ['offers', 'change'],
   ...Object.fromEntries(sections.flatMap((s) => s.entries.map(([, to, area]) => [to, [area, 'own']]))),
 }

@@ -100,12 +100,13 @@ export const en = {
     fixed_month: 'month', fixed_day: 'day', multiplier: 'multiplier', exchange_ratio: 'value', points_ratio: 'points per unit of value',
     product: 'product', campaigns: 'campaigns', key_id: 'API key', past: 'include past events', asked_at: 'resent',
     additional_info: 'note', attributes: 'attributes', filter: 'conditions', properties: 'fields', allow_defined_only: 'defined fields only',
+    sale: 'sale price', exclude_sale_items: 'excludes sale items', same: 'counted per',
     unit_off: 'free items', aggregated_quantity_limit: 'items per order', quantity_limit: 'maximum items', validity_day_of_week: 'days of the week', message: 'message',
     discount: 'discount', definition: 'conditions', schedule: 'schedule', exclusive_categories: 'exclusive categories', joint_categories: 'always combinable categories',
     applicable_redeemables_limit: 'maximum combined codes', applicable_redeemables_per_category_limit: 'codes per category', redeemables_application_mode: 'if a code is declined', conflict_rule: 'conflicting discounts', redeemables_sorting_rule: 'application order',
   } as Record<string, string>,
   auditValues: {
-    DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'automatic discount', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
+    DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'promotion', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
     STATIC: 'fixed number of codes', AUTO_UPDATE: 'updates automatically', PERCENT: 'percentage', AMOUNT: 'amount', APPLY_TO_ORDER: 'the entire order', APPLY_TO_ITEMS: 'each eligible product', APPLY_TO_ITEMS_PROPORTIONALLY: 'eligible products, once per order', APPLY_TO_ITEMS_BY_QUANTITY: 'each eligible item', unlimited: 'unlimited',
     'evaluation.1': 'all line items', 'evaluation.2': 'products only', 'evaluation.3': 'products only, calculated per product', product: 'a product', products_collection: 'a collection', sku: 'a variant', FIXED: 'a fixed price', UNIT: 'free items',
     order: 'the order', redemption: 'a redemption', event: 'event', LAST: 'last', SKIP: 'skipped',
@@ -119,7 +120,7 @@ export const en = {
     BEST_DEAL: 'best deal', FIRST: 'in order', scrip: 'Scrip', voucherify: 'Voucherify',
   } as Record<string, string>,
   auditAreas: {
-    campaign: 'Campaign', voucher: 'Code', vouchers: 'Multiple codes', validation_rule: 'Rule', promotion_tier: 'Automatic discount', product: 'Product', segment: 'Segment',
+    campaign: 'Campaign', voucher: 'Code', vouchers: 'Multiple codes', validation_rule: 'Rule', promotion_tier: 'Promotion', product: 'Product', segment: 'Segment',
     customer: 'Customer', project: 'Settings', key: 'API key', staff_member: 'Team member', staff_session: 'Session', mail_text: 'Email template', automations: 'Automations', branch: 'Store', till: 'Register', job: 'Job', request: 'Approval', kept_codes: 'Reserved codes', code_list: 'Code list', pin_list: 'PIN list',
   } as Record<string, string>,
   /** Resource types that are not offered as filters. */
@@ -295,12 +296,13 @@ export const de: typeof en = {
     fixed_month: 'Monat', fixed_day: 'Tag', multiplier: 'Faktor', exchange_ratio: 'Wert', points_ratio: 'Punkte je Werteinheit',
     product: 'Produkt', campaigns: 'Kampagnen', key_id: 'Schlüssel', past: 'mit früheren Ereignissen', asked_at: 'erneut gesendet',
     additional_info: 'Bemerkung', attributes: 'Merkmale', filter: 'Bedingungen', properties: 'Felder', allow_defined_only: 'keine anderen Felder',
+    sale: 'Sale-Preis', exclude_sale_items: 'ohne Sale-Artikel', same: 'gezählt je',
     unit_off: 'Gratisartikel', aggregated_quantity_limit: 'Artikel je Bestellung', quantity_limit: 'maximale Artikelzahl', validity_day_of_week: 'Wochentage', message: 'Meldung',
     discount: 'Rabatt', definition: 'Bedingungen', schedule: 'Zeitplan', exclusive_categories: 'exklusive Kategorien', joint_categories: 'immer kombinierbare Kategorien',
     applicable_redeemables_limit: 'Codes, die zusammen gelten', applicable_redeemables_per_category_limit: 'Codes einer Kategorie', redeemables_application_mode: 'wenn ein Code abgelehnt wird', conflict_rule: 'nicht kombinierbare Rabatte', redeemables_sorting_rule: 'Reihenfolge der Codes',
   },
   auditValues: {
-    DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'automatischer Rabatt', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
+    DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'Aktion', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
     STATIC: 'eine feste Zahl von Codes', AUTO_UPDATE: 'wird automatisch ergänzt', PERCENT: 'Prozent', AMOUNT: 'Betrag', APPLY_TO_ORDER: 'die ganze Bestellung', APPLY_TO_ITEMS: 'jedes von bestimmten Produkten', APPLY_TO_ITEMS_PROPORTIONALLY: 'bestimmte Produkte, einmal je Bestellung', APPLY_TO_ITEMS_BY_QUANTITY: 'jedes Stück bestimmter Produkte', unlimited: 'unbegrenzt',
     'evaluation.1': 'alle Zeilen einer Bestellung zählen', 'evaluation.2': 'nur Waren zählen', 'evaluation.3': 'nur Waren, je Produkt berechnet', product: 'ein Produkt', products_collection: 'eine Kollektion', sku: 'eine Variante', FIXED: 'ein fester Preis', UNIT: 'Gratisartikel',
     order: 'der Bestellung', redemption: 'einer Einlösung', event: 'Ereignis', LAST: 'zuletzt', SKIP: 'wird übersprungen',
@@ -314,7 +316,7 @@ export const de: typeof en = {
     BEST_DEAL: 'günstigster Preis', FIRST: 'der Reihe nach', scrip: 'Scrip', voucherify: 'Voucherify',
   },
   auditAreas: {
-    campaign: 'Kampagne', voucher: 'Code', vouchers: 'Mehrere Codes', validation_rule: 'Regel', promotion_tier: 'Automatischer Rabatt', product: 'Produkt', segment: 'Segment',
+    campaign: 'Kampagne', voucher: 'Code', vouchers: 'Mehrere Codes', validation_rule: 'Regel', promotion_tier: 'Aktion', product: 'Produkt', segment: 'Segment',
     customer: 'Kunde', project: 'Einstellungen', key: 'API-Schlüssel', staff_member: 'Teammitglied', staff_session: 'Sitzung', mail_text: 'E-Mail-Vorlage', automations: 'Automatisierungen', branch: 'Filiale', till: 'Kasse', job: 'Aufgabe', request: 'Freigabe', kept_codes: 'Reservierte Codes', code_list: 'Codeliste', pin_list: 'PIN-Liste',
   },
   auditOthers: {

@@ -4,7 +4,7 @@ export const en = {
   discountCosts: 'Discount costs',
   costs: {
     tooLong: (days: string) => `Select up to ${days} days. For longer periods, view one year at a time.`,
-    lead: 'The cost of codes and automatic discounts, by campaign.',
+    lead: 'The cost of codes and promotions, by campaign.',
     inShort: (period: string, sum: string) => `${period}: discounts cost ${sum}.`,
     byCampaign: 'By campaign, highest cost first',
     given: 'Discounts',
@@ -145,7 +145,7 @@ export const de: typeof en = {
   discountCosts: 'Rabattkosten',
   costs: {
     tooLong: (days) => `Wählen Sie höchstens ${days} Tage. Rufen Sie längere Zeiträume jahresweise ab.`,
-    lead: 'Kosten von Codes und automatischen Rabatten nach Kampagne.',
+    lead: 'Kosten von Codes und Aktionen nach Kampagne.',
     inShort: (period, sum) => `${period}: Rabatte haben ${sum} gekostet.`,
     byCampaign: 'Nach Kampagne, höchste Kosten zuerst',
     given: 'Rabatte',

@@ -9,7 +9,7 @@ export const en = {
   lastDay: 'Orders through (optional)',
   uptake: 'Orders that enter the code',
   competitors: 'Competing campaigns',
-  automatic: 'Compete with active automatic discounts',
+  automatic: 'Compete with active automatic promotions',
   file: {
     label: 'Order file',
     choose: 'Upload order export…',
@@ -72,7 +72,7 @@ export const de: typeof en = {
   lastDay: 'Bestellungen bis (optional)',
   uptake: 'Bestellungen mit Code-Eingabe',
   competitors: 'Konkurrierende Kampagnen',
-  automatic: 'Aktive automatische Rabatte einbeziehen',
+  automatic: 'Aktive automatische Aktionen einbeziehen',
   file: {
     label: 'Bestelldatei',
     choose: 'Bestellexport hochladen …',

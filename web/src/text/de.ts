@@ -6,6 +6,8 @@ import { de as rules } from './rules'
 import { de as navigation } from './navigation'
 import { de as report } from './report'
 import { de as lists } from './lists'
+import { de as tiers } from './tiers'
+import { de as promotionPlan } from './promotion-plans'
 import { de as cart } from './cart'
 import { de as tried } from './try'
 import { de as errors } from './errors'
@@ -42,6 +44,8 @@ export const de: Text = {
   navigation,
   report,
   lists,
+  promotionPlan,
+  tiers,
   ...jobs,
   ...rules,
   ...running,

@@ -6,6 +6,8 @@ import { en as rules } from './rules'
 import { en as navigation } from './navigation'
 import { en as report } from './report'
 import { en as lists } from './lists'
+import { en as tiers } from './tiers'
+import { en as promotionPlan } from './promotion-plans'
 import { en as cart } from './cart'
 import { en as tried } from './try'
 import { en as errors } from './errors'
@@ -41,6 +43,8 @@ export const en = {
   navigation,
   report,
   lists,
+  promotionPlan,
+  tiers,
   ...jobs,
   ...rules,
   ...running,

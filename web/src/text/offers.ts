@@ -44,7 +44,7 @@ export const en = {
   needsName: 'Enter a campaign name.',
   nameTaken: 'A campaign with this name already exists.',
   kind: 'Method',
-  kindNames: { each: 'Unique codes', shared: 'Shared code', promotion: 'Automatic discount', cards: 'Gift cards' },
+  kindNames: { each: 'Unique codes', shared: 'Shared code', promotion: 'Promotion', cards: 'Gift cards' },
   kindHelp: {
     each: 'Each customer gets their own code. Ideal for mailings, newsletters and apologies.',
     shared: 'One code anyone can use, like SUMMER20. Ideal for posters and podcasts.',
@@ -319,7 +319,7 @@ export const de: typeof en = {
   needsName: 'Geben Sie einen Kampagnennamen ein.',
   nameTaken: 'Eine Kampagne mit diesem Namen existiert bereits.',
   kind: 'Methode',
-  kindNames: { each: 'Individuelle Codes', shared: 'Gemeinsamer Code', promotion: 'Automatischer Rabatt', cards: 'Geschenkkarten' },
+  kindNames: { each: 'Individuelle Codes', shared: 'Gemeinsamer Code', promotion: 'Aktion', cards: 'Geschenkkarten' },
   kindHelp: {
     each: 'Jeder Kunde erhält einen eigenen Code. Ideal für Mailings, Newsletter und Entschuldigungen.',
     shared: 'Für Plakate und Podcasts, wie SOMMER20. Wer ihn kennt, kann ihn verwenden.',

@@ -45,10 +45,12 @@ export const en = {
     or: ' or ',
     subjects: {
       'order.amount': 'Order amount', 'order.items.count': 'Item quantity', 'order.items.any': 'Order contains any of', 'order.items.every': 'Order contains only', 'order.items.none': 'Order contains none of',
+      'order.applied_campaigns': 'Order uses a code from',
       'customer.segment': 'Customer segment', 'customer.first_order': 'Customer’s first order', 'customer.orders.count': 'Number of previous orders', 'customer.email': 'Customer email',
       'customer.address.country': 'Customer country', 'customer.address.city': 'Customer city', 'redemption.day_of_week': 'Day of the week', 'publication.redeemable_by_linked_customer': 'Code is assigned to the customer',
     } as Record<string, string>,
     operators: { $more_than_or_equal: 'at least', $less_than_or_equal: 'at most', $is: 'is', $is_not: 'is not', $ends_with: 'ends with' } as Record<string, string>,
+    shippingOnly: 'Only for automatic promotions that discount shipping',
     textsHelp: 'Press Enter after each value',
   },
 }
@@ -95,10 +97,12 @@ export const de: typeof en = {
     or: ' oder ',
     subjects: {
       'order.amount': 'Bestellwert', 'order.items.count': 'Artikelanzahl', 'order.items.any': 'Bestellung enthält', 'order.items.every': 'Bestellung enthält nur', 'order.items.none': 'Bestellung enthält nicht',
+      'order.applied_campaigns': 'Bestellung nutzt einen Code aus',
       'customer.segment': 'Kundensegment', 'customer.first_order': 'Erstbestellung des Kunden', 'customer.orders.count': 'Anzahl früherer Bestellungen', 'customer.email': 'E-Mail-Adresse des Kunden',
       'customer.address.country': 'Land des Kunden', 'customer.address.city': 'Ort des Kunden', 'redemption.day_of_week': 'Wochentag', 'publication.redeemable_by_linked_customer': 'Code ist dem Kunden zugewiesen',
     },
     operators: { $more_than_or_equal: 'mindestens', $less_than_or_equal: 'höchstens', $is: 'ist', $is_not: 'ist nicht', $ends_with: 'endet auf' },
+    shippingOnly: 'Nur für automatische Aktionen, die den Versand rabattieren',
     textsHelp: 'Jeden Wert mit Enter bestätigen',
   },
 }

@@ -351,7 +351,7 @@ export const de: typeof en = {
     allCameBack: 'Alle Artikel wurden retourniert.',
     freeCodes: 'Vollständige Retoure: Codes des Kunden wieder freigeben',
     freeCodesHelp: 'Sonst bleiben sie verwendet. Karten erhalten ihr Geld in jedem Fall zurück.',
-    applyPromotions: 'Automatische Rabatte anwenden',
+    applyPromotions: 'Automatische Aktionen anwenden',
     applyPromotionsHelp: 'Neue Artikel erhalten die aktuellen Rabatte. Galt beim Verkauf „Neu berechnen“, kann dadurch ein Größentausch zu einer Erstattung führen.',
     changeLead: 'Tauschen, ergänzen oder entfernen Sie Artikel. Die Bestellung wird mit ihren Codes und Karten neu berechnet. Den gezahlten Preis eines Artikels erstatten Sie mit „Retoure erfassen“.',
     keeps: 'Verbleibende Menge',

@@ -123,10 +123,10 @@ export const en = {
 
   valid: 'Valid',
   partly: 'Partial payment', // unused, but released language files have this key
-  automatic: 'Automatic discount',
+  automatic: 'Promotion',
   automaticHelp: 'Scan any other products, codes or cards first.',
-  automaticFailed: 'Automatic discounts couldn’t be checked.',
-  automaticDeclined: 'Automatic discount unavailable',
+  automaticFailed: 'Promotions couldn’t be checked.',
+  automaticDeclined: 'Promotion unavailable',
   recalculate: 'Recalculate total',
   notYet: 'Not redeemed yet.',
   onCard: (what: string) => `${what} balance`,
@@ -392,10 +392,10 @@ export const de: typeof en = {
 
   valid: 'Gültig',
   partly: 'Teilzahlung',
-  automatic: 'Automatischer Rabatt',
+  automatic: 'Aktion',
   automaticHelp: 'Weitere Artikel, Codes oder Karten bitte vorher scannen.',
-  automaticFailed: 'Automatische Rabatte konnten nicht geprüft werden.',
-  automaticDeclined: 'Automatischer Rabatt nicht verfügbar',
+  automaticFailed: 'Aktionen konnten nicht geprüft werden.',
+  automaticDeclined: 'Aktion nicht verfügbar',
   recalculate: 'Neu berechnen',
   notYet: 'Noch nicht eingelöst.',
   onCard: (what) => `${what} Guthaben`,

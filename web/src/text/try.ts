@@ -2,16 +2,17 @@ import { plural } from './plural'
 
 export const en = {
   automatic: {
-    include: 'Include automatic discounts',
+    include: 'Include automatic promotions',
     includeHelp: 'Shows which discount each item gets, and why others don’t apply.',
     check: 'Check cart',
     needsCart: 'Enter an amount or add a product.',
     total: (money: string) => `${money} off automatically`,
-    none: 'No automatic discount applies',
-    noMatch: 'None of the active discounts that Scrip selects matches these products and this location.',
+    none: 'No promotion applies',
+    noMatch: 'No active automatic promotion matches these products and this location.',
     applied: 'Discounts by item',
     undiscounted: 'No product discount',
     units: (name: string, count: string, of: string) => `${name} (${count} of ${of})`,
+    sale: (name: string) => `Sale price: ${name}`,
     alsoMatches: (names: string) => `Also matches, but not applied here: ${names}`,
     order: 'Whole order',
     payment: 'Payment',
@@ -26,7 +27,7 @@ export const en = {
     reasons: {
       ineligible: 'Its conditions aren’t met',
       exhausted: 'Too little of its budget is left',
-      better_tier: 'Another tier of its campaign saves more',
+      better_tier: 'Another tier of this promotion saves more',
       outbid: 'Other discounts save at least as much on these items',
       excluded: 'It can’t be combined with the applied discounts',
       limit: 'The order has reached its maximum number of discounts',
@@ -170,16 +171,17 @@ export const en = {
 
 export const de: typeof en = {
   automatic: {
-    include: 'Automatische Rabatte einbeziehen',
+    include: 'Automatische Aktionen einbeziehen',
     includeHelp: 'Zeigt, welchen Rabatt jeder Artikel erhält und warum andere nicht gelten.',
     check: 'Warenkorb prüfen',
     needsCart: 'Geben Sie einen Betrag ein oder fügen Sie ein Produkt hinzu.',
-    total: (money) => `${money} automatischer Rabatt`,
-    none: 'Es gilt kein automatischer Rabatt',
+    total: (money) => `${money} Rabatt durch Aktionen`,
+    none: 'Es gilt keine Aktion',
     noMatch: 'Keiner der aktiven Rabatte, die Scrip auswählt, passt zu diesen Produkten und diesem Ort.',
     applied: 'Rabatte je Artikel',
     undiscounted: 'Kein Produktrabatt',
     units: (name, count, of) => `${name} (${count} von ${of})`,
+    sale: (name) => `Sale-Preis: ${name}`,
     alsoMatches: (names) => `Passt auch, gilt hier aber nicht: ${names}`,
     order: 'Gesamte Bestellung',
     payment: 'Zahlung',
@@ -194,7 +196,7 @@ export const de: typeof en = {
     reasons: {
       ineligible: 'Die Bedingungen sind nicht erfüllt',
       exhausted: 'Das restliche Budget reicht nicht aus',
-      better_tier: 'Eine andere Stufe der Kampagne spart mehr',
+      better_tier: 'Eine andere Stufe der Aktion spart mehr',
       outbid: 'Andere Rabatte sparen bei diesen Artikeln mindestens ebenso viel',
       excluded: 'Nicht mit den angewendeten Rabatten kombinierbar',
       limit: 'Die Bestellung hat die Höchstzahl an Rabatten erreicht',

@@ -161,6 +161,7 @@ function Row({ request: r }: { request: Approval }) {
       <div className="acts">
         {!waits && <span className={`state ${tones[met ? 'done' : r.status] ?? ''}`}>{met ? t.rq.met : t.rq.states[r.status]}</span>}
         {waits && r.mine && <ActionButton label={t.rq.takeBack} change={approvals.withdraw(r.id)} />}
+        {r.about.type === 'promotion_plan' && r.result_id && <Link to="/jobs/$id" params={{ id: r.result_id }}>{t.promotionPlan.toJob}</Link>}
         {isReady(r) && <DownloadExport request={r} />}
         {r.about.type === 'voucher' && !r.about.id && r.result_id && may('code') && <Link to="/codes/$id" params={{ id: r.result_id }}>{t.rq.open}</Link>}
       </div>

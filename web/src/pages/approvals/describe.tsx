@@ -28,12 +28,22 @@ export function raiseOf(r: Approval): number | undefined {
 export const outdatedBy = (campaign: string | undefined, all: Approval[]) =>
   all.filter((r) => campaign && r.about.id === campaign && r.status === 'waiting' && r.kind !== 'file' && !isBulkChange(r))
 
-/** An edit and a start by the same requester: approving one makes the server resubmit the other. */
-export const areLinked = (a: Approval, b: Approval) => a.asked_by.id === b.asked_by.id && starts(a) !== starts(b) && ![a, b].some((r) => changeOf(r, 'job'))
+/** Names the part of a campaign that r changes: its start, one tier, or its other terms. */
+export function partOf(r: Approval): string {
+  const tier = changeOf(r, 'tier') ?? changeOf(r, 'enabled_tiers')
+  if (tier) return JSON.stringify(tier.after)
+
+  return starts(r) ? 'start' : 'terms'
+}
+
+/** Whether the server resubmits r after approving its requester's change to another part of the campaign. */
+export const isResubmittable = (r: Approval) => !changeOf(r, 'job') && !changeOf(r, 'conditions')
+
+export const areLinked = (a: Approval, b: Approval) => a.asked_by.id === b.asked_by.id && partOf(a) !== partOf(b) && [a, b].every(isResubmittable)
 
 /** all is sorted newest first. */
 export const isResubmitted = (r: Approval, all: Approval[]) =>
-  all.slice(0, all.indexOf(r)).some((later) => later.about.id === r.about.id && starts(later) === starts(r) && r.changes.every((c) => starts(r) || changeOf(later, c.field)))
+  all.slice(0, all.indexOf(r)).some((later) => later.about.id === r.about.id && partOf(later) === partOf(r) && r.changes.every((c) => starts(r) || changeOf(later, c.field)))
 
 /** Formats actors' names and comments. */
 export function usePeople() {
@@ -68,6 +78,7 @@ export function useSubject() {
   return (r: Approval): [words: string, name: string] => {
     const name = r.about.name ?? ''
     if (r.about.type === 'voucher') return r.about.id ? [t.rq.topUp(f.money(r.money, r.currency)), name] : [t.rq.newCard(f.money(r.money, r.currency)), name && `(${name})`]
+    if (r.about.type === 'promotion_plan') return [t.promotionPlan.subject, '']
     if (isBulkChange(r)) return [t.rq.many[actionOf(r)](r.codes_count ?? 0), r.about.type === 'campaign' ? `(${name})` : '']
     if (r.about.type === 'project') return [r.kind === 'setting' ? t.rq.fewerReleases : (t.j.types[String(changeOf(r, 'job')?.after)] ?? t.rq.many.change(r.codes_count ?? 0)), '']
     if (starts(r)) return [resumes(r) ? t.rq.goOn : t.rq.start, name]

@@ -1,8 +1,6 @@
-import { IconArrowNarrowRight } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
-import type { Campaign } from '../../api/client'
 import * as cards from '../../api/codes'
 import { useLookup } from '../../api/lookup'
 import * as overview from '../../api/overview'
@@ -19,15 +17,18 @@ import { useLimitLabels } from '../offers/limit-labels'
 import { useRelativeTime } from '../live/relative-time'
 import { usePlainRule } from '../offers/plain-rules'
 import { cityOf, useDateTimeLabel } from '../offers/summary'
-import { useOffer } from '../offers/terms'
+import { useDiscountLabel } from '../offers/terms'
+import { StoredPlan } from '../promotions/plan-preview'
 import { linesOf } from '../rules/conditions'
 import { useLineSentence } from '../rules/sentence'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
+import { BeforeAfter } from './before-after'
 import { useExportCodes } from './export-count'
 import { filterText, type Filter } from './filter-text'
 import { useMultiUseWarning } from './multi-use'
 import { listsParts, OfferParts } from './offer-parts'
+import { TargetChanges } from './target-changes'
 import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
 import { changeOf, resumes, isBulkChange, nameOf, starts } from './describe'
 
@@ -51,7 +52,7 @@ function useValue(r: Approval) {
   const { t, locale } = useText()
   const f = useFormat()
   const gives = useBenefitLabel()
-  const offer = useOffer()
+  const discountLabel = useDiscountLabel()
   const dateTime = useDateTimeLabel()
   const when = (wall: Wall) => `${dateTime(wall)} (${cityOf(f.zone)})`
   const rule = useConditionsText()
@@ -66,7 +67,7 @@ function useValue(r: Approval) {
   const limits = useLimitLabels(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
   const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
-  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no, automatic: t.rq.no }
+  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no, automatic: t.rq.no, sale: t.rq.no }
   return (field: string, value: unknown): string => {
     if (value === undefined) return isBulkChange(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
     if (value === 'as_before' && isBulkChange(r)) return t.rq.asBefore
@@ -74,7 +75,7 @@ function useValue(r: Approval) {
     if (typeof value === 'boolean') return value ? t.rq.yes : t.rq.no
     if (typeof value === 'number') return amounts.test(field) ? f.money(value, r.currency) : f.count(value)
     if (typeof value === 'string') return field === 'expiration_date' || field === 'join_by' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
-    if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
+    if (field === 'discount') return discountLabel(value as components['schemas']['Discount'])
     if (field === 'gift') return gives({ gift: value as never })
     if (field === 'limits') return limits(value as Limit[], everywhere)
     if (field === 'rules') return (value as string[]).map(localized).join(', ')
@@ -87,15 +88,10 @@ function useValue(r: Approval) {
 
 const Line = ({ name, children }: { name: string; children: ReactNode }) => <div><dt>{name}</dt><dd>{children}</dd></div>
 
-function BeforeAfter({ from, to }: { from: string; to: string }) {
-  const { t } = useText()
-  return <><span className="was">{from}</span> <IconArrowNarrowRight size={16} stroke={1.6} role="img" aria-label={t.rq.becomes} /> <b>{to}</b></>
-}
-
 /** Fields that describe a change, and so have no previous value. */
 const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns']
 
-const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
+const order = ['job', 'undoes', 'tier', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
 
 /** A request's changes and their consequences. */
@@ -105,6 +101,7 @@ export function Facts({ request: r }: { request: Approval }) {
   const value = useValue(r)
   const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
   if (r.kind === 'file') return <FileFacts request={r} />
+  if (r.about.type === 'promotion_plan' && r.about.id) return <StoredPlan id={r.about.id} />
   const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // no previous values
   const inTitle = (field: string) => (isBulkChange(r) ? ['job', 'active'].includes(field) : field === 'active' && starts(r))
   const plain = (c: Approval['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
@@ -115,6 +112,7 @@ export function Facts({ request: r }: { request: Approval }) {
           {whole || withoutPrevious.includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
       ))}
+      <TargetChanges change={changeOf(r, 'discount')} />
       {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
       {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
       {r.changes.filter(listsParts).map((c) => <OfferParts key={c.field} change={c} format={value} />)}

@@ -6,7 +6,8 @@ type Part = Record<string, unknown>
 type Format = (field: string, value: unknown) => string
 
 /** Reports whether a change lists an offer's tiers, rules or sets. */
-export const listsParts = (change: Change) => ['tiers', 'campaign_rules', 'sets'].includes(change.field)
+export const listsParts = (change: Change) =>
+  ['tiers', 'enabled_tiers', 'campaign_rules', 'sets'].includes(change.field)
 
 /** Fields that are not listed here follow them, so that the approver sees everything. */
 const leading = ['name', 'collection', 'segment', 'discount', 'rule', 'conditions', 'start_date', 'expiration_date']

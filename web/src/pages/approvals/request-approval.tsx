@@ -10,7 +10,7 @@ import { useErrorDetails } from '../../server-message'
 import { useText } from '../../text'
 import { useAsSent } from './as-sent'
 import './approvals.css'
-import { changeOf, outdatedBy, starts, useSubjects } from './describe'
+import { isResubmittable, outdatedBy, partOf, useSubjects } from './describe'
 import { PendingCredit } from './pending-credit'
 
 /** Draft reasons by request URL, preserved while the form is corrected and resubmitted. */
@@ -35,7 +35,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
   const list = useQuery({ ...approvals.all, staleTime: 0 }).data
   const subjects = useSubjects()
   const competitors = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
-    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // the user's own edit and start are linked
+    .filter((r) => !r.mine || !isResubmittable(r) || partOf(r) === (url.endsWith('/enable') ? 'start' : 'terms'))
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
   if (request.data) return request.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === request.data.waits)} />
   const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]

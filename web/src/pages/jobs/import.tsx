@@ -1,6 +1,5 @@
 import { Button, CopyButton, Loader, SegmentedControl } from '@mantine/core'
 import { useMediaQuery } from '@mantine/hooks'
-import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
@@ -16,6 +15,7 @@ import { useText } from '../../text'
 import { CampaignPicker } from '../offers/campaign-picker'
 import { SavedAnswers, useReportAmount } from './answers'
 import { Conflicts } from './conflicts'
+import { DropZone } from './drop-zone'
 import { Mapping } from './mapping'
 import { Problems } from './problems'
 import type { Correcting } from './props'
@@ -111,7 +111,7 @@ function StackingNotice({ report }: { report: components['schemas']['ImportRepor
   const { t } = useText()
   const column = report.columns.find((c) => c.field?.includes('combinations are set by'))
   if (!column || report.codes_count === 0) return null
-  return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/promotions" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
+  return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/combinations" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
 }
 
 /** Warns that the project still uses UTC. The link opens a new tab to preserve the selected file. */
@@ -122,35 +122,4 @@ function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => v.start_date ?? v.expiration_date)
   if (useFormat().zone !== 'UTC' || !days) return null
   return <Note action={may('project', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/settings" target="_blank" {...props} />}>{t.j.setZone}</Button>}>{t.j.inUTC}</Note>
-}
-
-/**
- * A keyboard-accessible file input. Drops elsewhere are accepted too, since the browser would
- * navigate to the file.
- */
-function DropZone({ onFile, help }: { onFile: (file: File | undefined) => void; help: string }) {
-  const { t } = useText()
-  const [over, setOver] = useState(false)
-  useEffect(() => {
-    const hover = (e: DragEvent) => e.preventDefault()
-    const drop = (e: DragEvent) => {
-      e.preventDefault()
-      setOver(false)
-      onFile(e.dataTransfer?.files[0])
-    }
-    window.addEventListener('dragover', hover)
-    window.addEventListener('drop', drop)
-    return () => {
-      window.removeEventListener('dragover', hover)
-      window.removeEventListener('drop', drop)
-    }
-  }, [onFile])
-  return (
-    <label className={over ? 'drop over' : 'drop'} onDragEnter={() => setOver(true)} onDragLeave={() => setOver(false)}>
-      <IconFileImport size={32} stroke={1.4} aria-hidden="true" />
-      <b>{t.j.dropHere}</b>
-      <span>{help}</span>
-      <input type="file" className="hidden" aria-label={t.j.dropHere} accept=".csv,.tsv,.txt,.xlsx,.json,text/csv,application/json" onChange={(e) => onFile(e.currentTarget.files?.[0])} />
-    </label>
-  )
 }

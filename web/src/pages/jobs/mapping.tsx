@@ -10,6 +10,8 @@ import { RowPreview } from './review'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportMapping']
+/** Names for the meanings of one kind of file, which take precedence over the general ones. */
+type Labels = Record<string, string>
 
 const keyOf = (entry: string) => entry.slice(0, entry.lastIndexOf('='))
 const entryOf = (row: Row) => `${row.key}=${row.means}`
@@ -25,7 +27,7 @@ export function Mapping({ report, hints, say, busy }: ReportProps & { busy: bool
 }
 
 /** `map` has the user's entries. While `busy`, the report does not reflect them yet. */
-export function MappingTable({ report, map, busy, onMap }: { report: Report; map: string[]; busy: boolean; onMap: (map: string[]) => void }) {
+export function MappingTable({ report, map, busy, labels = {}, onMap }: { report: Report; labels?: Labels; map: string[]; busy: boolean; onMap: (map: string[]) => void }) {
   const { t } = useText()
   const w = t.j.mapping
   if (!report.mapping) return null
@@ -39,7 +41,7 @@ export function MappingTable({ report, map, busy, onMap }: { report: Report; map
         <thead><tr><th>{t.j.inFile}</th><th>{t.j.example}</th><th>{t.j.becomes}</th><th>{t.j.l.fields['status']}</th></tr></thead>
         <tbody>
           {report.mapping.filter((row, i, all) => all.findIndex((other) => other.key === row.key) === i).map((row) => (
-            <MappingRow key={row.key} row={row} report={report} pending={pending(row)} onChange={(means) => change([`${row.key}=${means}`])} />
+            <MappingRow key={row.key} row={row} report={report} labels={labels} pending={pending(row)} onChange={(means) => change([`${row.key}=${means}`])} />
           ))}
         </tbody>
       </table>
@@ -52,20 +54,20 @@ export function MappingTable({ report, map, busy, onMap }: { report: Report; map
   )
 }
 
-function useMeaningLabel({ kind }: Row) {
+function useMeaningLabel({ kind }: Row, labels: Labels) {
   const { t } = useText()
   const serverMessage = useServerMessage()
   const w = t.j.mapping
   return (means: string) => {
     const specific = { column: undefined, value: means === 'skip' ? w.skipRows : t.j.l.kinds[means], setting: t.j.l.gaps[means]?.[0] }[kind]
-    return specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? serverMessage(means)
+    return labels[means] ?? specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? serverMessage(means)
   }
 }
 
-function MappingRow({ row, report, pending, onChange }: { row: Row; report: Report; pending: string | undefined; onChange: (means: string) => void }) {
+function MappingRow({ row, report, labels, pending, onChange }: { row: Row; labels: Labels; report: Report; pending: string | undefined; onChange: (means: string) => void }) {
   const { t } = useText()
   const w = t.j.mapping
-  const label = useMeaningLabel(row)
+  const label = useMeaningLabel(row, labels)
   const hint = useHint()
   const open = row.state === 'open'
   const name = { column: row.key, value: row.example ?? t.j.q.empty, setting: w.settings[row.key] ?? row.key }[row.kind]

@@ -25,6 +25,8 @@ import { useRelativeTime } from '../live/relative-time'
 import { CampaignApprovals, useApprovalLabels, useToggleWarning } from '../approvals/campaign'
 import { LoyaltyFigures, RewardFigures } from '../programs/figures'
 import { ProgramSettings } from '../programs/settings'
+import { Results } from '../promotions/results'
+import { Tiers } from '../promotions/tiers'
 import { useCountsSince } from './counts-since'
 import { Settings } from './edit'
 import { isPlain } from './form'
@@ -100,7 +102,7 @@ export function Campaign() {
         <Tabs.Panel value="refused"><Declines campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="given"><Assignments campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="history"><History campaign={c.id} /></Tabs.Panel>
-        <Tabs.Panel value="settings">{isProgramCampaign(c) ? <ProgramSettings key={c.id} campaign={c} /> : <Settings campaign={c} />}</Tabs.Panel>
+        <Tabs.Panel value="settings">{c.campaign_type === 'PROMOTION' && <Tiers campaign={c} />}{isProgramCampaign(c) ? <ProgramSettings key={c.id} campaign={c} /> : <Settings campaign={c} />}</Tabs.Panel>
       </Tabs>
     </>
   )
@@ -196,7 +198,7 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
       {c.codes_warning && <Note tone="warn">{t.o.guessShort}</Note>}
       <div className="cols campaign">
         <div>
-          {c.campaign_type === 'LOYALTY_PROGRAM' ? <LoyaltyFigures totals={s?.loyalty} /> : <Figures c={c} summary={s} />}
+          <KeyFigures c={c} summary={s} />
           {isProgramCampaign(c) && <RewardFigures program={c} />}
           <DayByDay campaign={c} />
           {may('redemptions') && <DeclineReasons campaign={c} linked />}
@@ -212,6 +214,13 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
       </div>
     </>
   )
+}
+
+function KeyFigures({ c, summary }: { c: Shown; summary: Summary | undefined }) {
+  if (c.campaign_type === 'LOYALTY_PROGRAM') return <LoyaltyFigures totals={summary?.loyalty} />
+  if (c.campaign_type === 'PROMOTION') return <Results campaignId={c.id} />
+
+  return <Figures c={c} summary={summary} />
 }
 
 /** Matches the chart: gross redemptions, and amounts net of refunds. */

@@ -2,6 +2,7 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useChoices } from '../../api/choices'
+import type { Campaign } from '../../api/client'
 import { useLookup } from '../../api/lookup'
 import { Picker } from '../../picker'
 import { minimumPrefixes, usePlainRule } from './plain-rules'
@@ -15,6 +16,7 @@ import { UnitInput } from '../../unit-input'
 import { CurrencyAmounts } from './currency-amounts'
 import { minimumOrderOf, type Form } from './form'
 import type { StepProps } from './problems'
+import { RequiredCode } from './required-code'
 
 /** Creates minimum-order and first-order rules, reusing equivalent ones. On failure, error is set. */
 export function useCommonRules() {
@@ -34,6 +36,7 @@ export function useCommonRules() {
     error: make.error,
     pending: make.isPending,
     firstOrder: (form: Form) => withRule(form, t.o.firstOrder, 'customer.first_order', { $is: [true] }),
+    withCode: (form: Form, campaign: Campaign) => withRule(form, t.wizard.codeRule(campaign.name), 'order.applied_campaigns', { $in: [campaign.id] }),
     /** Converts an entered minimum into a rule. Call it before saving the form. */
     settled: async (form: Form): Promise<Form | undefined> => {
       const least = f.amount(minimumOrderOf(form))
@@ -85,12 +88,15 @@ export function Conditions({ form, wrong, set }: StepProps) {
     setPressed(ids.find((id) => !form.rules.includes(id)) ?? pressed)
     set({ rules: ids })
   }
+  const canRequireCode = form.offer === 'shipping' && form.kind === 'promotion' && form.automatic
+  const requireCode = (campaign: Campaign) => void common.withCode(form, campaign).then((ids) => ids && set({ rules: ids }))
   const options = choices.items.map((rule) => ({ value: rule.id, label: plain(rule).shown }))
   const labelOf = (id: string) => plainOf(id)?.shown ?? (lookUp(id).isPending ? '…' : t.going.furtherRules(1))
   const error = common.error ?? form.rules.map((id) => lookUp(id).error).find(Boolean)
   return (
     <>
       <Picker multiple label={t.o.conditions} choices={choices} options={options} labelOf={labelOf} value={form.rules} error={wrong.rules} onChange={choose} />
+      {canRequireCode && <RequiredCode onPick={requireCode} />}
       <MinimumOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
       <CurrencyAmounts label={t.wizard.addMinimum} help={t.wizard.minimumsHelp(f.currency)} rows={form.minimums} error={wrong.minimums} onChange={(minimums) => set({ minimums, least, rules: others })} />
       <Button variant="default" onClick={() => void common.firstOrder(form).then(takeFirst)}>{t.o.firstOrder}</Button>

@@ -18,7 +18,8 @@ import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './
 import { useOtherZone } from './other-zone'
 import { Forecast } from './forecast'
 import { Preflight, usePreflight } from './preflight'
-import { problemsOf, type Problems } from './problems'
+import { offerProblems, problemsOf, type Problems } from './problems'
+import { PromotionOptions } from './promotion-options'
 import { versionOf } from './reloaded'
 import { useSummary } from './summary'
 import { Spent, useSpent } from './spent'
@@ -32,7 +33,8 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const sentence = useSummary()
+  const isPromotion = campaign.campaign_type === 'PROMOTION' // its discounts are edited with their tiers
+  const sentence = useSummary(isPromotion ? campaign : undefined)
   const [was, setWas] = useState(campaign) // the version being edited
   const before = formOf(was, f)
   const [form, setForm] = useState(before)
@@ -61,9 +63,10 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     onError: (e) => isVersionConflict(e) && reload(),
   })
   // A campaign that the form cannot fully represent is read-only, to avoid data loss.
-  const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
+  const isEditable = isPromotion || isPlain(campaign)
+  const said = <p className="pad">{(isEditable && sentence(before)) || t.o.notHere}</p>
   if (!may('offers', 'change')) return said
-  if (!isPlain(campaign)) return <>{said}<OnlyNames campaign={campaign} /></>
+  if (!isEditable) return <>{said}<OnlyNames campaign={campaign} /></>
   const set = (changes: Partial<Form>) => {
     setForm((now) => ({ ...now, ...changes }))
     setWrong({})
@@ -71,13 +74,14 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     put.reset()
   }
   const check = async (typed: Form) => {
-    const found = Object.assign({}, ...[2, 3, 4].map((step) => problemsOf(step, typed, t, f, begun))) as Problems
+    const found = Object.assign(isPromotion ? offerProblems(typed, t) : problemsOf(2, typed, t, f), ...[3, 4].map((step) => problemsOf(step, typed, t, f, begun))) as Problems
     setWrong(found)
     const form = Object.keys(found).length === 0 && (await common.settled(typed))
     if (!form) return
     setForm(form)
     const rules = form.who === 'some' ? form.rules : []
     const changes = changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), String(rules.toSorted()) === String(before.rules.toSorted()) ? undefined : rules)
+    if (isPromotion) delete changes.voucher
     if (changes.voucher) {
       const { code_config: _, ...voucher } = changes.voucher // fixed once codes exist
       changes.voucher = voucher
@@ -98,7 +102,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       <form ref={body} noValidate onSubmit={(e) => { e.preventDefault(); void check(form) }}>
         <div className="fields">
           <NameForCustomers {...step} />
-          {campaign.campaign_type === 'PROMOTION' ? <OfferLimits {...step} /> : <ValueStep {...step} />}
+          {isPromotion ? <><PromotionOptions {...step} /><OfferLimits {...step} /></> : <ValueStep {...step} />}
           <EligibilityStep {...step} begun={begun} />
           <Spent value={spent}><LimitsStep {...step} /></Spent>
           {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}

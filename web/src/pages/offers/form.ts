@@ -4,7 +4,7 @@ import { readInteger, type Formats } from '../../formats'
 import { perOf, shippingUnit } from '../../cart/labels'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 import {
-  amountEffects, blankOffer, bundleOf, buyGetDiscount, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
+  amountEffects, blankOffer, bundleOf, buyGetDiscount, canCountSeparately, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
   perUnitEffect, readPercent, setsPrice, toTargets, type CurrencyAmount, type OfferFields, type OfferType,
 } from './offer-types'
 
@@ -51,6 +51,7 @@ export type Form = OfferFields & {
   exclusive: boolean
   inStore: boolean
   automatic: boolean
+  sale: boolean
   count: string // the number of codes
   text: string // the shared code
   prefix: string
@@ -58,7 +59,7 @@ export type Form = OfferFields & {
 }
 
 export const blank: Form = {
-  ...blankOffer, values: [], currency: '', minimums: [], inStore: false, automatic: false, signUps: 'open', joinBy: { date: '', time: '24:00' },
+  ...blankOffer, values: [], currency: '', minimums: [], inStore: false, automatic: false, sale: false, signUps: 'open', joinBy: { date: '', time: '24:00' },
   name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', per: 'order', who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', inAll: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
@@ -84,10 +85,24 @@ export const readCount = (typed: string) => readInteger(typed) || undefined
 
 export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget) : undefined)
 
+/** A sale reduces each unit by itself, which rules out multibuys and caps. */
+export const canBeSale = (form: Form) => form.kind === 'promotion' && form.automatic && (hasScope(form) || form.offer === 'flash')
+export const isSale = (form: Form) => form.sale && canBeSale(form)
+
+export function canExcludeSaleItems(form: Form): boolean {
+  const discountsItems = !isProgram(form.offer) && form.offer !== 'shipping' && form.offer !== 'cards'
+
+  return discountsItems && !isSale(form)
+}
+
 /** Returns how often a product amount applies, or undefined for other discounts. */
 export function perIn(form: Form, amount: Amount) {
   const off = readDiscount(form, amount)
-  return hasScope(form) && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
+  const isAmount = typeof off === 'object' && 'money' in off
+  if (!isAmount || !hasScope(form)) return undefined
+  if (isSale(form)) return 'piece'
+
+  return form.products === 'some' ? form.per : undefined
 }
 
 /** Reports whether the discount grows with the order, so that a cap is useful. */
@@ -96,7 +111,9 @@ export function grows(form: Form, amount: Amount): boolean {
   return hasScope(form) && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
 }
 
-export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
+export const canBeCapped = (form: Form, amount: Amount) => grows(form, amount) && !isSale(form)
+
+export const readCap = (form: Form, amount: Amount) => (canBeCapped(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
 
 /** Returns the maximum discount per use, if bounded. */
 export function maxDiscountOf(form: Form, amount: Amount) {
@@ -137,6 +154,16 @@ function valueOf(form: Form, amount: Amount): Discount | undefined {
 }
 
 export function discountOf(form: Form, amount: Amount): Discount | undefined {
+  const discount = offerDiscount(form, amount)
+
+  return discount && {
+    ...discount,
+    ...(canCountSeparately(form) && form.counting !== 'together' && { same: form.counting }),
+    ...(canExcludeSaleItems(form) && form.excludeSaleItems && { exclude_sale_items: true }),
+  }
+}
+
+function offerDiscount(form: Form, amount: Amount): Discount | undefined {
   if (form.offer === 'shipping') return { type: 'UNIT', unit_off: 1, unit_type: shippingUnit, effect: 'ADD_MISSING_ITEMS' }
   if (form.offer === 'buyGet') return buyGetDiscount(form)
   const value = valueOf(form, amount)
@@ -144,7 +171,7 @@ export function discountOf(form: Form, amount: Amount): Discount | undefined {
   if (form.offer === 'bundle') return { ...value, effect: 'APPLY_TO_ITEMS', bundle: bundleOf(form.bundle) }
   if (form.offer === 'flash') return { ...value, effect: perUnitEffect(value), applicable_to: toTargets(form.targets) }
   const cap = readCap(form, amount)
-  if (form.products !== 'some') return { ...value, ...(cap && { amount_limit: cap }), effect: 'APPLY_TO_ORDER' }
+  if (form.products !== 'some') return { ...value, ...(cap && { amount_limit: cap }), effect: isSale(form) ? perUnitEffect(value) : 'APPLY_TO_ORDER' }
   return { ...value, ...(cap && { aggregated_amount_limit: cap }), effect: amountEffects[perIn(form, amount) ?? 'line'], applicable_to: toTargets(form.targets) }
 }
 
@@ -192,6 +219,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
     draft: true,
     ...(form.kind === 'promotion' && form.inStore && { in_store: true }),
     ...(form.kind === 'promotion' && form.automatic && { automatic: true }),
+    ...(isSale(form) && { sale: true }),
     ...(form.kind === 'promotion' && discount
       ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), action: { discount } }] } }
       : form.kind === 'cards'
@@ -208,7 +236,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
 
 const differ = (a: unknown, b: unknown) => JSON.stringify(a ?? null) !== JSON.stringify(b ?? null)
 
-const clearable = ['amount_limit', 'aggregated_amount_limit', 'aggregated_quantity_limit', 'applicable_to', 'buy', 'bundle', 'amounts'] as const
+const clearable = ['amount_limit', 'aggregated_amount_limit', 'aggregated_quantity_limit', 'applicable_to', 'buy', 'bundle', 'amounts', 'same', 'exclude_sale_items'] as const
 
 /** An update that keeps the type is merged into the stored discount, so removed fields must be null. */
 export function discountPatch(was: Discount | undefined, now: Discount): Discount {
@@ -228,6 +256,7 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
   if (differ(was.exclusive, now.exclusive)) out.exclusive = now.exclusive ?? null
   if (differ(was.in_store, now.in_store)) out.in_store = now.in_store ?? null
   if (differ(was.automatic, now.automatic)) out.automatic = now.automatic ?? null
+  if (differ(was.sale, now.sale)) out.sale = now.sale ?? null
   if (differ(was.join_by, now.join_by)) out.join_by = now.join_by ?? null
   if (rules) out.validation_rules = rules.length ? rules : null
   if (now.voucher && differ(was.voucher, now.voucher)) {
@@ -304,6 +333,7 @@ export function formOf(c: Campaign, formats: Formats): Form {
     exclusive: c.exclusive ?? false,
     inStore: c.in_store ?? false,
     automatic: c.automatic ?? false,
+    sale: c.sale ?? false,
     signUps: c.join_by ? 'until' : 'open',
     joinBy: c.join_by ? endOf(c.join_by, zone) : blank.joinBy,
     prefix: /^(.+)-#+$/.exec(pattern)?.[1] ?? '',

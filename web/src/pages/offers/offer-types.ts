@@ -33,6 +33,9 @@ export type OfferFields = {
   getPercent: string
   oncePerOrder: boolean
   bundle: BundleRow[]
+  /** Whether a multibuy may mix products and SKUs. */
+  counting: 'together' | 'PRODUCT' | 'SKU'
+  excludeSaleItems: boolean
   units: string
   unitsPerCustomer: string
   months: string
@@ -52,7 +55,7 @@ export type OfferFields = {
 export const blankOffer: OfferFields = {
   offer: 'order', targets: [], pricing: 'price', price: '',
   buyQuantity: '1', getQuantity: '1', getFrom: 'same', getTargets: [], getPercent: '100', oncePerOrder: false,
-  bundle: [{ quantity: '2', targets: [], fullPrice: false }],
+  bundle: [{ quantity: '2', targets: [], fullPrice: false }], counting: 'together', excludeSaleItems: false,
   units: '', unitsPerCustomer: '', months: '', subscribers: '', points: '1', rewardPoints: '', reward: '',
   usesPerMember: '', programUses: '', newCustomersOnly: true, friendMinimum: '', friendBudget: '', expiryMonths: '',
 }
@@ -63,8 +66,17 @@ export const hasDiscountValue = (form: OfferFields) => !setsPrice(form) && !['sh
 /** Whether the user chooses between the order and products, and can cap the discount. */
 export const hasScope = ({ offer }: OfferFields) => offer === 'order' || offer === 'products' || offer === 'subscription'
 
-export const toTargets = (keys: string[]): Target[] => keys.map((key) => ({ object: key.split(' ')[0] as 'product' | 'products_collection', id: key.split(' ')[1] ?? '' }))
-const toKeys = (targets: Target[] | null | undefined) => (targets ?? []).map((t) => `${t.object ?? 'product'} ${t.id ?? t.source_id}`)
+/** Counting per product or SKU needs one list of products throughout the offer. */
+export function canCountSeparately(form: OfferFields): boolean {
+  const areEqual = (lists: string[][]) => new Set(lists.map((keys) => String(keys.toSorted()))).size === 1
+  if (form.offer === 'buyGet') return form.getFrom === 'same' || areEqual([form.targets, form.getTargets])
+
+  return form.offer === 'bundle' && areEqual(form.bundle.map((row) => row.targets))
+}
+
+export const toTargets = (keys: string[]): Target[] => keys.map((key) => ({ object: key.split(' ')[0] as Target['object'], id: key.slice(key.indexOf(' ') + 1) }))
+export const targetKey = (t: Target) => `${t.object ?? 'product'} ${t.id ?? t.source_id}`
+const toKeys = (targets: Target[] | null | undefined) => (targets ?? []).map(targetKey)
 
 export function readPercent(typed: string): number | undefined {
   const found = /^(\d{1,3})(?:[.,](\d{1,2}))?$/.exec(typed.replace(/%|percent|prozent|\s/gi, ''))
@@ -139,6 +151,7 @@ export function offerTypeOf(c: Campaign): OfferType | undefined {
   if (d.bundle?.length) return !capped && d.bundle.every((item) => arePickable(item.of)) ? 'bundle' : undefined
   const hasLimit = (offer: OfferType, field: string) => c.limits?.some((l) => limitFieldOf(offer, l)?.field === field)
   if (hasLimit('flash', 'units') && !capped && d.effect === perUnitEffect(d) && arePickable(d.applicable_to)) return 'flash'
+  if (c.sale && d.type !== 'FIXED' && d.effect === perUnitEffect(d)) return d.applicable_to?.length ? 'products' : 'order'
   const onItems = d.type === 'PERCENT' ? d.effect === 'APPLY_TO_ITEMS' : Boolean(d.applicable_to?.length) && Object.values(amountEffects).some((e) => e === d.effect)
   if (d.type === 'FIXED' || (d.effect && d.effect !== 'APPLY_TO_ORDER' && !onItems)) return undefined
   if (hasLimit('subscription', 'months')) return 'subscription'
@@ -153,7 +166,7 @@ export const perUnitEffect = (d: Discount) => (d.type === 'AMOUNT' ? amountEffec
 export function offerFieldsOf(c: Campaign, { currency, field, typed, point }: Formats): OfferFields {
   const d = discountIn(c)
   const offer = offerTypeOf(c) ?? 'order'
-  const form = { ...blankOffer, offer, targets: toKeys(d?.applicable_to) }
+  const form: OfferFields = { ...blankOffer, offer, targets: toKeys(d?.applicable_to), counting: d?.same ?? 'together', excludeSaleItems: d?.exclude_sale_items ?? false }
   for (const l of c.limits ?? []) {
     const found = limitFieldOf(offer, l)
     if (found) form[found.field] = String(l[found.measure])

@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { grows, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
+import { canBeCapped, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
 import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type CurrencyAmount } from './offer-types'
 
 export type Problems = Partial<Record<keyof Form, string>>
@@ -18,7 +18,7 @@ const countFields = [
 ] as const
 
 /** Missing or unreadable quantities and products. The server validates the resulting offer. */
-function offerProblems(form: Form, { wizard: w }: Text): Problems {
+export function offerProblems(form: Form, { wizard: w }: Text): Problems {
   const out: Problems = {}
   const { offer } = form
   const counts = countFields.find((one) => one.offer === offer)
@@ -55,7 +55,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     say(off === 'unit', 'unit', o.unanswered(o.percentOrMoney(form.off.trim())))
   }
   if (step === 2 && hasScope(form)) {
-    if (grows(form, amount)) {
+    if (canBeCapped(form, amount)) {
       say(!form.capped, 'capped', o.unanswered(o.cap))
       say(form.capped === 'yes' && !amount(form.cap), 'cap', noMoney(form.cap))
     }

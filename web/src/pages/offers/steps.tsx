@@ -1,4 +1,4 @@
-import { Checkbox, SegmentedControl, Stack, TextInput } from '@mantine/core'
+import { Checkbox, SegmentedControl, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useFormat } from '../../format'
 import { useProject } from '../../session'
@@ -12,19 +12,14 @@ import { kinds, readPrefix, withKind } from './form'
 import { isProgram } from './offer-types'
 import { BudgetCoverage, OtherLimits, TotalUses } from './limit-fields'
 import { hasBlank, type StepProps } from './problems'
+import { PromotionOptions } from './promotion-options'
 import { SharedCodeInput } from './shared-code'
 import { SignUpDeadline } from './sign-up-deadline'
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const inStore = <Checkbox label={t.wizard.inStore} description={t.wizard.inStoreHelp} checked={form.inStore} onChange={(e) => set({ inStore: e.currentTarget.checked })} />
   const selectable = (useProject()?.evaluation ?? 1) >= 3
-  const channels = (
-    <Stack gap="sm">
-      {(selectable || form.automatic) && <Checkbox label={t.wizard.automatic} description={t.wizard.automaticHelp} checked={form.automatic} onChange={(e) => set({ automatic: e.currentTarget.checked })} />}
-      {inStore}
-    </Stack>
-  )
+  const channels = <PromotionOptions form={form} wrong={wrong} set={set} />
   return (
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />

@@ -1,11 +1,12 @@
 import type { Campaign } from '../../api/client'
+import { discountOptions } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { codesOf, discountOf, spendUnit, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
+import { codesOf, discountOf, formOf, isPlain, isSale, spendUnit, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
 import { useLimitLabels } from './limit-labels'
-import { hasScope, isProgram, offerLimits } from './offer-types'
-import { useConditions, useDates, useOffer, useProductNames } from './terms'
+import { hasScope, isProgram, offerLimits, toTargets } from './offer-types'
+import { useConditions, useDates, useDiscountLabel, useProductNames } from './terms'
 
 /** Formats a date and time in the project's time zone. */
 export function useDateTimeLabel() {
@@ -23,7 +24,7 @@ function useParts() {
   const conditions = useConditions()
   const dates = useDates()
   const dateTime = useDateTimeLabel()
-  const offer = useOffer()
+  const discountLabel = useDiscountLabel()
   const limits = useLimitLabels(false)
   const s = t.o.s
   return (form: Form) => {
@@ -36,15 +37,17 @@ function useParts() {
     const person = form.person === 'some' && readCount(form.personSome)
     const isSome = form.kind !== 'cards' && form.products === 'some'
     const worth = isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : ''
-    const products = isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : s.all
+    const products = isSome ? names(toTargets(form.targets)) || '…' : s.all
     const discount = discountOf(form, f.amount)
-    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && s.off(worth, products) : offer({ voucher: { discount } } as Campaign)
+    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && joined(s.off(worth, products), ...discountOptions(t.cart, discount)) : discountLabel(discount)
     const others = discount?.amounts?.map((a) => f.money(a.amount_off ?? a.fixed_amount, a.currency)).join(' / ')
+    const quantities = joined(...offerLimits(form).map((l) => limits([l], false)))
     return {
+      quantities,
       pending: (form.targets.length > 0 && products === '…') || (form.who === 'some' && conditions.isPending(form.rules)),
       worth,
-      benefit: benefit && joined(others ? `${benefit} (${others})` : benefit, ...offerLimits(form).map((l) => limits([l], false))),
-      channel: form.kind === 'promotion' && (form.inStore ? t.wizard.alsoInStores : t.wizard.onlineOnly),
+      benefit: benefit && (others ? `${benefit} (${others})` : benefit),
+      channel: form.kind === 'promotion' && joined(isSale(form) && t.wizard.asSale, form.inStore ? t.wizard.alsoInStores : t.wizard.onlineOnly),
       per: per && s.per[per],
       inAll: inAll && s.inAll(inAll),
       cap: cap && s.cap(f.money(cap)),
@@ -58,10 +61,10 @@ function useParts() {
   }
 }
 
-const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
+const joined = (...parts: (string | number | false | null | undefined)[]) => parts.filter(Boolean).join(', ')
 
-/** Summarizes the form in one sentence. */
-export function useSummary() {
+/** Summarizes the form in one sentence. A stored promotion provides the discount, since its form does not edit that. */
+export function useSummary(promotion?: Campaign) {
   const { t } = useText()
   const f = useFormat()
   const partsOf = useParts()
@@ -74,10 +77,11 @@ export function useSummary() {
       if (form.offer === 'referral') return p.worth && t.wizard.referralSummary(p.worth, f.money(reward))
       return points && price ? t.wizard.loyaltySummary(f.money(reward), f.money(Math.ceil(price / points) * spendUnit(f.amount))) : ''
     }
-    if (!p.benefit) return ''
+    const offer = !promotion ? p : isPlain(promotion) ? partsOf(formOf(promotion, f)) : { benefit: promotion.name, per: '', cap: '' }
+    if (!offer.benefit) return ''
     if (p.pending) return '…'
     const isCards = form.kind === 'cards'
-    return `${joined(p.benefit, p.per, p.cap, p.who, p.joinBy, p.channel, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+    return `${joined(offer.benefit, p.quantities, offer.per, offer.cap, p.who, p.joinBy, p.channel, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
       p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
   }
 }
@@ -96,7 +100,7 @@ export function useAnswers() {
     const prefix = readPrefix(form.prefix)
     return [
       [t.wizard.types[form.offer], form.offer !== 'cards' && joined(t.o.kindNames[form.kind], p.channel)].filter(Boolean).join(' · '),
-      p.pending ? '…' : joined(p.benefit, p.per, p.cap),
+      p.pending ? '…' : joined(p.benefit, p.quantities, p.per, p.cap),
       p.pending ? '…' : joined(p.who, p.joinBy, p.dates, form.ends === 'never' && t.o.s.open),
       (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,
       form.kind === 'shared' ? form.text.trim() : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),

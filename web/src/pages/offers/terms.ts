@@ -10,8 +10,8 @@ import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { name as targetName } from '../../api/targets'
 import { useFormat } from '../../format'
-import { perOf } from '../../cart/labels'
-import { useBenefitLabel } from '../../benefit'
+import { discountOptions, perOf } from '../../cart/labels'
+import { useValueLabel } from '../../benefit'
 import { useText } from '../../text'
 import { useRelativeTime } from '../live/relative-time'
 import { linesOf } from '../rules/conditions'
@@ -70,14 +70,22 @@ function useDealLabel() {
 export function useOffer() {
   const benefit = useCampaignBenefit()
   const limits = useLimitLabels(false)
-  return (c: Campaign) => [benefit(c), ...(c.limits ?? []).filter((l) => !l.branch_id && (l.units ?? l.customers ?? l.duration_in_months)).map((l) => limits([l], false))].join(', ')
+  const { t } = useText()
+  return (c: Campaign) => [benefit(c), ...discountOptions(t.cart, termsOf(c).discount), ...(c.sale ? [t.wizard.asSale] : []), ...(c.limits ?? []).filter((l) => !l.branch_id && (l.units ?? l.customers ?? l.duration_in_months)).map((l) => limits([l], false))].join(', ')
+}
+
+/** Describes a discount with its products. */
+export function useDiscountLabel() {
+  const offer = useOffer()
+
+  return (discount: Discount | undefined) => offer({ voucher: { discount } } as Campaign)
 }
 
 function useCampaignBenefit() {
   const dealLabel = useDealLabel()
   const { t } = useText()
   const f = useFormat()
-  const gives = useBenefitLabel()
+  const gives = useValueLabel()
   const names = useProductNames()
   return (c: Campaign) => {
     const terms = termsOf(c)

@@ -4,21 +4,27 @@ import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { CurrencyAmounts } from './currency-amounts'
+import { DiscountOptions } from './discount-options'
 import { Choice } from './fields'
-import { grows, hasFixedValue, perIn, readCount, readDiscount, spendUnit, type Form } from './form'
+import { canBeCapped, hasFixedValue, isSale, perIn, readCount, readDiscount, spendUnit, type Form } from './form'
 import type { BundleRow, OfferType } from './offer-types'
 import type { StepProps } from './problems'
 import { ProductField } from './product-field'
 
 const fieldsByOffer: Record<OfferType, ComponentType<StepProps>> = {
   order: AmountOff, products: AmountOff, shipping: FreeShipping, buyGet: BuyGet, flash: FlashSale,
-  bundle: Bundle, subscription: Subscription, cards: GiftCards, loyalty: Loyalty, referral: Referral,
+  bundle: Bundle, subscription: AmountOff, cards: GiftCards, loyalty: Loyalty, referral: Referral,
 }
 
 /** The fields that define the value of the selected offer type. */
 export function ValueStep(step: StepProps) {
+  return <><DiscountFields {...step} /><OfferLimits {...step} /></>
+}
+
+/** The same without the campaign's limits. */
+export function DiscountFields(step: StepProps) {
   const Fields = fieldsByOffer[step.form.offer]
-  return <Fields {...step} />
+  return <><Fields {...step} /><DiscountOptions {...step} /></>
 }
 
 type TextField = { [K in keyof Form]: string extends Form[K] ? K : never }[keyof Form]
@@ -63,8 +69,8 @@ function AmountOff(step: StepProps) {
       <DiscountField {...step} />
       <Choice label={t.o.products} value={form.products} error={wrong.products} onChange={setScope}
         options={[{ value: 'all', label: t.o.productsAll }, { value: 'some', label: t.o.productsSome, more: <Products {...step} /> }]} />
-      {perIn(form, f.amount) && <Choice label={t.o.per} value={form.per} onChange={(per) => set({ per })} options={pers.map((value) => ({ value, label: t.o.perNames[value], help: t.o.perHelp[value] }))} />}
-      {grows(form, f.amount) && (
+      {perIn(form, f.amount) && !isSale(form) && <Choice label={t.o.per} value={form.per} onChange={(per) => set({ per })} options={pers.map((value) => ({ value, label: t.o.perNames[value], help: t.o.perHelp[value] }))} />}
+      {canBeCapped(form, f.amount) && (
         <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
           { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capField} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
           { value: 'no', label: t.o.capNo },
@@ -76,7 +82,8 @@ function AmountOff(step: StepProps) {
 }
 
 function FreeShipping() {
-  return <p>{useText().t.wizard.shippingHelp}</p>
+  const { wizard: w } = useText().t
+  return <><p>{w.shippingHelp}</p><p className="dim">{w.shippingWithCode}</p></>
 }
 
 function GiftCards(step: StepProps) {
@@ -136,11 +143,7 @@ export function OfferLimits(step: StepProps) {
 
 function FlashSale(step: StepProps) {
   const { wizard: w } = useText().t
-  return <><Pricing {...step} priceLabel={w.salePrice} discountLabel={w.unitDiscount} /><Products {...step} /><OfferLimits {...step} /></>
-}
-
-function Subscription(step: StepProps) {
-  return <><AmountOff {...step} /><OfferLimits {...step} /></>
+  return <><Pricing {...step} priceLabel={w.salePrice} discountLabel={w.unitDiscount} /><Products {...step} /></>
 }
 
 const bundleItemsMax = 5

@@ -1,6 +1,6 @@
 import { Button, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useNavigate, useSearch } from '@tanstack/react-router'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useRef, useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { useChoices } from '../../api/choices'
@@ -25,14 +25,14 @@ export function Products() {
   const may = usePermission()
   const { q, cursor, tab } = useSearch({ from: '/in/products' })
   const navigate = useNavigate({ from: '/products' })
-  const [edited, setEdited] = useState<Product | 'new'>()
+  const [isAdding, setAdding] = useState(false)
   const list = useQuery(products.page(q, cursor))
   const change = may('offers', 'change')
   return (
     <>
       <div className="filters">
         <Search value={q} label={t.g.searchProducts} onSearch={(next) => void navigate({ search: { tab, q: next, cursor: '' } })} />
-        {change && <div className="acts"><Button variant="default" onClick={() => setEdited('new')}>{t.g.addProduct}</Button></div>}
+        {change && <div className="acts"><Button variant="default" onClick={() => setAdding(true)}>{t.g.addProduct}</Button></div>}
       </div>
       <List query={list} items={list.data?.products} paging={{ cursor, go: (next: string) => void navigate({ search: { tab, q, cursor: next } }) }}
         empty={<EmptyState title={q ? t.nothingFound : t.g.noProducts}>{!q && <p>{t.g.noProductsHelp}</p>}</EmptyState>}
@@ -40,21 +40,22 @@ export function Products() {
         <tbody>
           {list.data?.products.map((p) => (
             <tr key={p.id}>
-              <td className="a1">{change ? <button type="button" className="link" onClick={() => setEdited(p)}>{p.name || p.source_id || p.id}</button> : p.name || p.source_id || p.id}{(p.skus?.total ?? 0) > 0 && <span className="sub">{t.g.variants(p.skus?.total ?? 0)}</span>}</td>
+              <td className="a1"><Link to="/products/$id" params={{ id: p.id }} className="row">{p.name || p.source_id || p.id}</Link>{(p.skus?.total ?? 0) > 0 && <span className="sub">{t.g.variants(p.skus?.total ?? 0)}</span>}</td>
               <td className="mono a3">{p.source_id}</td>
               <td className="num a2">{p.price != null && f.money(p.price)}</td>
             </tr>
           ))}
         </tbody>
       </List>
-      {edited && <Edit key={edited === 'new' ? 'new' : edited.id} product={edited === 'new' ? undefined : edited} close={() => setEdited(undefined)} />}
+      {isAdding && <EditProduct product={undefined} close={() => setAdding(false)} />}
     </>
   )
 }
 
-function Edit({ product: p, close }: { product: Product | undefined; close: () => void }) {
+export function EditProduct({ product: p, close }: { product: Product | undefined; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
+  const navigate = useNavigate()
   const [name, setName] = useState(p?.name ?? '')
   const [id, setId] = useState('')
   const [price, setPrice] = useState(p?.price != null ? f.field(p.price) : '')
@@ -96,7 +97,7 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
         ))}
         {error && <Failed error={error} />}
         <div className="acts end">
-          {p && <ActionButton label={t.remove} danger question={t.g.removeProduct(p.name || p.id)} change={products.remove(p.id)} then={close} />}
+          {p && <ActionButton label={t.remove} danger question={t.g.removeProduct(p.name || p.id)} change={products.remove(p.id)} then={() => navigate({ to: '/products', search: { tab: '', q: '', cursor: '' } })} />}
           <Button type="submit" loading={make.isPending || save.isPending || cardCampaign.isLoading}>{t.save}</Button>
         </div>
       </form>

@@ -2,7 +2,7 @@ import { readInteger } from '../../formats'
 import type { Amount } from '../offers/form'
 
 /** The input type of a condition's values. */
-export type Kind = 'money' | 'count' | 'goods' | 'segments' | 'texts' | 'days' | 'yes'
+export type Kind = 'money' | 'count' | 'goods' | 'segments' | 'campaigns' | 'texts' | 'days' | 'yes'
 
 /** The conditions that the form supports, by API name, with their input type and operators. */
 export const subjects = {
@@ -11,6 +11,7 @@ export const subjects = {
   'order.items.any': ['goods', ['$is']],
   'order.items.every': ['goods', ['$is']],
   'order.items.none': ['goods', ['$is']],
+  'order.applied_campaigns': ['campaigns', ['$in']],
   'customer.segment': ['segments', ['$is', '$is_not']],
   'customer.first_order': ['yes', ['$is']],
   'customer.orders.count': ['count', ['$more_than_or_equal', '$less_than_or_equal']],

@@ -1,5 +1,6 @@
 import { ActionIcon } from '@mantine/core'
 import { IconTrash } from '@tabler/icons-react'
+import * as campaigns from '../../api/campaigns'
 import { useChoices } from '../../api/choices'
 import { useLookup } from '../../api/lookup'
 import * as segments from '../../api/segments'
@@ -10,6 +11,7 @@ import { Picker } from '../../picker'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { UnitInput } from '../../unit-input'
+import { campaignOption, useCampaignName } from '../offers/campaign-picker'
 import { targetOption, useTargetName } from '../products/targets'
 import { kindOf, operatorsOf, subjectNames, type Line, type Subject } from './conditions'
 import { useWeekdays } from './sentence'
@@ -44,6 +46,8 @@ function Values({ line, error, onChange }: Field) {
       return <ProductPicker line={line} error={error} onChange={onChange} />
     case 'segments':
       return <Segments line={line} error={error} onChange={onChange} />
+    case 'campaigns':
+      return <Campaigns line={line} error={error} onChange={onChange} />
     case 'days':
       return <MultiSelect label={t.r.value} value={line.values} error={error} onChange={onChange} data={weekdays.map(([value, label]) => ({ value, label }))} />
     case 'texts':
@@ -67,6 +71,14 @@ function ProductPicker({ line, error, onChange }: Field) {
   const nameOf = useTargetName()
 
   return <Picker multiple label={t.r.value} choices={choices} options={choices.items.map(targetOption)} labelOf={nameOf} value={line.values} error={error} onChange={onChange} />
+}
+
+function Campaigns({ line, error, onChange }: Field) {
+  const { t } = useText()
+  const choices = useChoices(campaigns.choices('DISCOUNT_COUPONS'))
+  const nameOf = useCampaignName()
+
+  return <Picker multiple label={t.r.value} description={t.r.shippingOnly} choices={choices} options={choices.items.map(campaignOption)} labelOf={nameOf} value={line.values} error={error} onChange={onChange} />
 }
 
 /** Segments are referenced by name, because they are edited by recreating them. */

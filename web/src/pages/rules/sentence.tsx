@@ -2,6 +2,7 @@ import { useLookup } from '../../api/lookup'
 import * as segments from '../../api/segments'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
+import { useCampaignName } from '../offers/campaign-picker'
 import { useTargetName } from '../products/targets'
 import { kindOf, linesOf, rawOf, type Line } from './conditions'
 
@@ -18,11 +19,13 @@ export function useLineSentence() {
   const f = useFormat()
   const targetName = useTargetName()
   const segmentName = useLookup(segments.name)
+  const campaignName = useCampaignName()
   const days = new Map(useWeekdays())
   const shown = (l: Line) => (value: string) => {
     const kind = kindOf(l.subject)
     if (kind === 'goods') return targetName(value)
     if (kind === 'segments') return segmentName(value).data ?? value
+    if (kind === 'campaigns') return campaignName(value)
     if (kind === 'days') return days.get(value) ?? value
 
     const minor = kind === 'money' ? f.amount(value) : undefined

@@ -126,7 +126,7 @@ function useResultOf(query: string, holderOf: (code: string | undefined) => stri
       case 'campaign':
         return { ...result, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
       case 'product':
-        return { ...result, kind: t.g.product, group: t.g.products, Sign: IconPackage, title: o.name || o.source_id || id, more: words(o.source_id), go: () => navigate({ to: '/products', search: { tab: '', q: o.source_id || id, cursor: '' } }) }
+        return { ...result, kind: t.g.product, group: t.g.products, Sign: IconPackage, title: o.name || o.source_id || id, more: words(o.source_id), go: () => navigate({ to: '/products/$id', params: { id } }) }
       case 'refusal':
         return { ...result, group: t.redemptions, Sign: IconX, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), go: () => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: query, cursor: '' } }) }
       case 'redemption':

@@ -82,10 +82,12 @@ function Item({ item, name, matching, offers, currency }: ItemProps) {
   const adjustments = item.adjustments ?? []
   const others = matching.filter((promotion) => !adjustments.some(({ offer }) => offer === promotion.id))
 
-  const label = ({ offer, quantity }: Schemas['Adjustment']) =>
-    quantity === item.quantity
-      ? nameOf(offers, offer)
-      : text.units(nameOf(offers, offer), f.count(quantity), f.count(item.quantity))
+  const label = ({ offer: id, quantity }: Schemas['Adjustment']) => {
+    const isSale = offers.some((offer) => offer.id === id && offer.sale)
+    const offer = isSale ? text.sale(nameOf(offers, id)) : nameOf(offers, id)
+
+    return quantity === item.quantity ? offer : text.units(offer, f.count(quantity), f.count(item.quantity))
+  }
 
   return (
     <li>

@@ -1,0 +1,94 @@
+import { queryOptions } from '@tanstack/react-query'
+import { api, ignoreNotFound, omitEmpty, unwrap } from './client'
+import { change, readOnly, type Key } from './mutation'
+import type { components } from './schema'
+
+type Schemas = components['schemas']
+export type Plan = Schemas['PromotionPlan']
+export type BulkChange = Schemas['PromotionsChange']
+
+/** A chosen file. id tells it from an earlier choice of the same file. */
+export type PlanFile = { id: string; file: File; map: string[] }
+
+/** A preview, with the idempotency key for applying it. */
+export type Preview = { plan: Plan; key: string }
+
+export const changeCount = ({ counts }: Plan): number => counts.new + counts.changed + counts.ended
+
+const previewOf = (plan: Plan): Preview => ({ plan, key: crypto.randomUUID() })
+
+function bodyOf(file: File) {
+  const form = new FormData()
+  form.append('file', file)
+
+  return form as unknown as { file: string } // OpenAPI types binary content as a string
+}
+
+/** Dates depend on the project's time zone, so it is part of the query key. */
+export const previewFile = ({ id, file, map }: PlanFile, zone: string) =>
+  queryOptions({
+    queryKey: ['imports', 'plan', id, map, zone] as Key,
+    queryFn: async ({ signal }) => {
+      const params = { query: { dry: true, map } }
+      const response = await unwrap(api.POST('/v1/promotion-plans/importCSV', { signal, params, body: bodyOf(file) }))
+
+      return previewOf(response as Plan)
+    },
+    staleTime: Infinity,
+    gcTime: 0,
+    retry: false,
+  })
+
+/** Applies exactly the previewed changes, and returns the job ID. */
+export const applyFile = change(
+  async ({ file, map, selection, key }: PlanFile & { selection: string; key: string }) => {
+    const params = { query: { map, selection }, header: { 'Idempotency-Key': key } }
+    const response = await unwrap(api.POST('/v1/promotion-plans/importCSV', { params, body: bodyOf(file) }))
+    if (!response.async_action_id) throw new Error('the import returned no job')
+
+    return response.async_action_id
+  },
+  'campaigns',
+  'promotions',
+  'jobs',
+)
+
+export const previewBulk = readOnly(async (body: BulkChange) =>
+  previewOf(await unwrap(api.POST('/v1/promotion-plans/bulk/preview', { body }))),
+)
+
+export const applyBulk = change(
+  ({ key, ...body }: BulkChange & { key: string }) =>
+    unwrap(api.POST('/v1/promotion-plans/bulk/matching', { params: { header: { 'Idempotency-Key': key } }, body })),
+  'campaigns',
+  'promotions',
+  'jobs',
+)
+
+/** The plan with an ID or job ID, or null once the server has discarded it. */
+export const stored = (planId: string) =>
+  queryOptions({
+    queryKey: ['jobs', 'plan', planId] as Key,
+    queryFn: async ({ signal }) =>
+      (await unwrap(api.GET('/v1/promotion-plans/{planId}', { signal, params: { path: { planId } } })).catch(
+        ignoreNotFound,
+      )) ?? null,
+  })
+
+export const exportFile = readOnly((period: { valid_after: string; valid_before: string }) =>
+  unwrap(
+    api.GET('/v1/promotion-plans/export.csv', {
+      params: { query: { ...omitEmpty(period), for: 'spreadsheet' } },
+      parseAs: 'blob',
+    }),
+  ),
+)
+
+/** Takes a plan's ID or its job's, and returns the undo job. */
+export const undo = (planId: string) =>
+  change(
+    () => unwrap(api.POST('/v1/promotion-plans/{planId}/undo', { params: { path: { planId } } })),
+    'campaigns',
+    'promotions',
+    'jobs',
+  )
