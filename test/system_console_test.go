@@ -71,6 +71,14 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 
 func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") }
 
+// The shop starts empty, so that only the plan prices its carts.
+func TestSystemConsolePromotionPlan(t *testing.T) {
+	t.Parallel()
+
+	prefix, offset := pinClock(t)
+	runPages(t, "promotion-plan.mjs", startUnder(t, prefix, t.TempDir()), offset)
+}
+
 // With 5,100 products, 105 collections and 122 promotions a week, every list has several pages.
 // The generator dates promotions by the real clock, so the server's is not pinned.
 func TestSystemConsoleRetailer(t *testing.T) {

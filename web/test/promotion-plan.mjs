@@ -1,0 +1,177 @@
+// A merchandiser's week: a plan is approved, sells, is edited, ended and undone.
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { address, asks, examine, go, opened, owner, person, test } from './browser.mjs'
+
+const prices = { TEA: 500, MINT: 400, MUG: 900 }
+const plan = `id,name,type,value,quantity,products,Buyer
+P-101,Tea week,percent_off,20,,TEA|MINT,Mia
+P-102,Mug price,unit_price,6.00,,MUG,Mia
+P-103,Three teas,bundle_price,10.00,3,TEA,Mia
+`
+
+let approver
+let marketer
+
+const press = (name, within = marketer) => within.getByRole('button', { name, exact: true }).click()
+const follow = (name, page = marketer) => page.locator('main').getByRole('link', { name, exact: true }).first().click()
+const row = (text, page = marketer) => page.getByRole('row').filter({ hasText: text }).first().waitFor()
+const figures = (text, page = marketer) => page.locator('.figs').filter({ hasText: text }).waitFor()
+
+const cart = (quantities) => ({
+  options: { automatic_promotions: true },
+  order: {
+    source_id: crypto.randomUUID(),
+    items: Object.entries(quantities).map(([id, quantity]) => ({ product_id: id, quantity, price: prices[id] })),
+  },
+})
+const total = async (quantities) =>
+  (await asks(approver, 'POST', '/v1/validations', cart(quantities))).order.total_amount
+
+async function download(button) {
+  const [file] = await Promise.all([marketer.waitForEvent('download'), press(button)])
+
+  return readFile(await file.path(), 'utf8')
+}
+
+async function join(name, role) {
+  const { token } = await asks(approver, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name, role })
+  const page = await person()
+  await asks(page, 'POST', '/staff/v1/links', { token, password: 'another good password' })
+
+  return page
+}
+
+async function requestApproval() {
+  await press('Request approval')
+  await marketer.getByText('Approval requested.').waitFor()
+  await approver.goto(`${address}/console/requests`)
+}
+
+async function approve() {
+  await press('Approve', approver)
+  await approver.getByText(/^Approved: /).waitFor()
+}
+
+const upload = (csv) =>
+  marketer
+    .getByLabel('Drop a file here or browse')
+    .setInputFiles({ name: 'week.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
+
+/** Returns the URL of the plan's job. */
+async function importPlan() {
+  await marketer.goto(`${address}/console/promotions`)
+  await follow('Import plan')
+
+  await upload('id,name,type,value,products\nP-100,Typo,percent_off,20,TAE\n')
+  assert.match(await download('Download errors'), /2,P-100,Products,.*TAE/)
+  assert.equal(await marketer.getByRole('button', { name: 'Apply plan' }).count(), 0)
+
+  await press('Change file')
+  await upload(plan)
+  await marketer.getByLabel('Meaning of Buyer').selectOption('ignore')
+  await figures('New3Changed0')
+  await row(/^TEA.*Three teas \(P-103\): applies to 3 units/)
+  await examine(marketer, 'plan preview')
+  const changes = await marketer.getByRole('table', { name: 'Changes' }).textContent()
+
+  await press('Apply plan')
+  await requestApproval()
+  assert.equal(await approver.getByRole('table', { name: 'Changes' }).textContent(), changes)
+  await row(/^TEA.*applies to 3 units/, approver)
+  assert.equal(await total({ TEA: 1, MUG: 1 }), 1400)
+
+  await approve()
+  await follow('View changes', approver)
+  await approver.waitForURL(/\/jobs\//)
+
+  return approver.url()
+}
+
+async function sellAndReadResults() {
+  const sale = await asks(approver, 'POST', '/v1/redemptions', cart({ TEA: 2, MUG: 1 }))
+  assert.equal(sale.order.total_amount, 1400)
+
+  await follow('Promotions')
+  await row(/^Tea week.*12US\$10\.00US\$2\.00/)
+  await press('Export plan')
+  const exported = await download('Download')
+
+  await follow('Import plan')
+  await upload(exported)
+  await figures('New0Changed0Ended0Unchanged3')
+
+  await go(marketer, 'Products')
+  await follow('MINT')
+  await row(/^Tea week.*20% off.*Discounted/)
+  await follow('Tea week (P-101)')
+  await figures('Uses1Units2Item salesUS$10.00CostUS$2.00')
+}
+
+async function raiseDiscount() {
+  await press('Edit')
+  await press('Edit discount: Tea week')
+  const dialog = await opened(marketer)
+  await dialog.getByRole('textbox', { name: 'Discount value' }).fill('25%')
+
+  // The owner's concurrent edit is shown, and survives.
+  const { promotion } = await asks(approver, 'GET', '/v1/campaigns/Tea week (P-101)')
+  const tier = `/v1/promotions/tiers/${promotion.tiers[0].id}`
+  await asks(approver, 'PUT', tier, { name: 'Tea time' })
+  await press('Save', dialog)
+  await dialog.getByText(/^Tea time: 20%/).waitFor()
+  await press('Save my version', dialog)
+
+  await requestApproval()
+  await approver.getByText(/20% off TEA and MINT\s+25% off TEA and MINT/).waitFor()
+  assert.equal(await total({ TEA: 1 }), 400)
+
+  await approve()
+  assert.equal(await total({ TEA: 1 }), 375)
+  assert.equal((await asks(approver, 'GET', tier)).name, 'Tea time')
+}
+
+async function undo() {
+  await press('Undo')
+  await press('Undo', await opened(marketer))
+}
+
+async function undoPlan(job) {
+  await marketer.goto(job)
+  await undo()
+
+  await figures('Ended2')
+  await marketer.getByRole('table', { name: 'Skipped' }).getByText('P-101').waitFor()
+  assert.equal(await total({ TEA: 3, MUG: 1 }), 2025)
+}
+
+async function endAndUndo() {
+  await follow('View promotions')
+  await marketer.getByRole('checkbox', { name: 'Select Tea week' }).check()
+  await press('End or disable')
+  await press('Preview')
+  await press('End 1 promotion')
+  await marketer.waitForURL(/\/jobs\//)
+  assert.equal(await total({ TEA: 1 }), 500)
+
+  await undo()
+  await requestApproval()
+  await approve()
+  assert.equal(await total({ TEA: 1 }), 375)
+}
+
+await test(async () => {
+  approver = await owner()
+  marketer = await join('Mia', 'marketer')
+  await join('Ravi', 'admin') // approvals need two approvers
+
+  await asks(approver, 'PUT', '/v1/project', { releases: { campaigns: true } })
+  for (const [id, price] of Object.entries(prices))
+    await asks(approver, 'POST', '/v1/products', { source_id: id, name: id, price })
+
+  const job = await importPlan()
+  await sellAndReadResults()
+  await raiseDiscount()
+  await undoPlan(job)
+  await endAndUndo()
+})
