@@ -22,6 +22,7 @@ type Bid struct {
 	declined coupon.Outcome // a decline that follows from the lines alone
 
 	promised    units.Set   // units that other codes of the request will make free
+	unselected  units.Set   // units that qualify, but get no discount; see grantPerGroup
 	sameBenefit units.Steps // earlier steps with the discount's benefit
 }
 
@@ -156,6 +157,10 @@ func (b *Bid) matchLines(memory *Bids) {
 
 // match tests one line. gifts are the free units of a UNIT discount.
 func (d *Discount) match(item *Item, gifts []FreeUnits) (match lineMatch) {
+	if !d.Same.admits(item) {
+		return lineMatch{discountable: !d.Effect.onItems() && d.inScope(item)}
+	}
+
 	match.qualifies = d.countsTowardBuy(item)
 
 	switch {
@@ -233,6 +238,8 @@ func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
 	switch {
 	case b.discount.Kind == Unit:
 		return b.grantFreeUnits(pool)
+	case b.discount.Same != 0 && b.discount.Effect.onItems():
+		return b.grantPerGroup(pool)
 	case len(b.discount.bundle) > 0:
 		return b.grantBundles(pool)
 	}

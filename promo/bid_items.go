@@ -15,6 +15,9 @@ import (
 func (b *Bid) grantItems(pool units.Runs) (grant, coupon.Outcome) {
 	d := b.discount
 	qualifying := b.qualifying(pool)
+	if d.Same != 0 {
+		qualifying = b.largestGroup(qualifying)
+	}
 
 	rounds := int64(1)
 	if d.Buy.Quantity > 0 {
@@ -60,7 +63,7 @@ func (b *Bid) discountable(pool units.Runs) units.Runs {
 		runs = b.withinScope(&b.discount.Scopes[i], runs)
 	}
 
-	return runs
+	return runs.NotIn(b.unselected)
 }
 
 // choose applies the discount's limits on the number of units.

@@ -123,7 +123,7 @@ func (d *Discount) Demand() string {
 	if len(needs) == 0 { // a unit limit needs items to count
 		needs = append(needs, "an item of "+describeTargets(nil))
 	}
-	demand := "The order must have " + strings.Join(needs, " and ")
+	demand := "The order must have " + strings.Join(needs, " and ") + d.Same.describe()
 	if d.ExcludeSaleItems {
 		demand += ". Sale items do not count"
 	}

@@ -16,6 +16,9 @@ func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 		}
 		return coupon.OK
 	}
+	if d.Same != 0 {
+		return d.evaluateByUnit(*o, r)
+	}
 	outcome := o.price(r)
 	if outcome == coupon.OK {
 		outcome = d.apply(o, r)
@@ -37,6 +40,8 @@ func (d *Discount) apply(o *Order, r *Result) coupon.Outcome {
 
 func (d *Discount) applyEffect(o *Order, r *Result) coupon.Outcome {
 	switch {
+	case d.Same != 0: // only a stack that prices by unit has groups
+		return coupon.OrderRules
 	case d.Kind == Unit:
 		return d.freeUnits(o, r)
 	case !d.coversWholeOrder():

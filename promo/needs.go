@@ -196,6 +196,9 @@ func (d *Discount) For() (of, except []wire.NamedGoods) {
 // Needs returns the discount's own unmet requirements. With all, a met purchase requirement is
 // included.
 func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
+	if d.Same != 0 {
+		return d.sameNeeds(items, all)
+	}
 	if len(d.bundle) > 0 {
 		return d.bundleNeeds(items, all)
 	}

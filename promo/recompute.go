@@ -73,6 +73,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund, kept *owed.Ledger) ret
 		}
 		if outcome == coupon.OK {
 			retained.Steps[i] = max(recomputed.steps[len(recomputed.steps)-1].Taken()-unwanted, 0)
+			s.reportIfApplies(i, &recomputed.steps[len(recomputed.steps)-1])
 		} else {
 			recomputed.Nothing(step.Discount)
 		}
@@ -84,6 +85,12 @@ func (s *Sale) recomputed(sold *Result, returned *Refund, kept *owed.Ledger) ret
 	gifts.chargeUnearned(r, &retained)
 	s.keepDiscountsOnGifts(kept, &retained)
 	return retained
+}
+
+func (s *Sale) reportIfApplies(step int, recomputed *Step) {
+	if s.Applies != nil && recomputed.Discount != nil && recomputed.StillApplies(s.Steps[step].Taken()) {
+		s.Applies(step)
+	}
 }
 
 // freeUnits returns the free units per line, excluding one step.

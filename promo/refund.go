@@ -44,6 +44,8 @@ type Sale struct {
 	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
 	// Recompute uses it; nil skips the check.
 	Meets func(step int, retained *Goods) bool
+	// Applies, if set, is called with each discount that still applies, before Meets for the next.
+	Applies func(step int)
 }
 
 // Refund is the result of one return, or the sum of several.

@@ -17,6 +17,7 @@ type Rules struct {
 	scope      *Scope // nil: all lines
 
 	hasCurrencies bool
+	codeCampaigns []string // see CodeCampaigns
 }
 
 // RuleRequest is the input to rule evaluation.
@@ -42,6 +43,8 @@ type RuleRequest struct {
 	UTCBounds bool
 	// Context supplies stored data. If nil, that data is unknown.
 	Context RuleContext
+	// Codes supplies the order's discount codes. If nil, it has none.
+	Codes AppliedCodes
 	// Room has an entry for each of Rules.Limits.
 	Room []RuleRoom
 	// OfGoods restricts conditions to purchased merchandise. The amounts and Items then come from
@@ -176,6 +179,8 @@ type condition struct {
 	limit    int     // index into Rules.limits
 	message  Message // decline message
 
+	campaigns []string // IDs, one of which must have a code on the order
+
 	byCurrency map[coupon.Currency][]test // replaces tests; see testsIn
 
 	// waived replaces the result of the tests, unless it is isUnknown; see ForRenewal.
@@ -190,6 +195,7 @@ const (
 	orderInitialAmount
 	orderTotalAmount
 	orderMetadata
+	orderCodes   // the campaigns of the applied discount codes
 	linePresence // which lines the order has
 	lineCount    // the units of the lines
 	lineAmount   // their sum
@@ -317,6 +323,8 @@ func (c *condition) verdict(q *RuleRequest) verdict {
 		return c.evalCustomer(q)
 	case c.subject.ofRedemption():
 		return c.evalRedemption(q)
+	case c.subject == orderCodes:
+		return verdictOf(c.hasCode(q))
 	case c.subject == orderMetadata:
 		return verdictOf(c.meetsMember(q, q.Order.Metadata))
 	case c.subject <= orderTotalAmount:

@@ -26,6 +26,8 @@ func (c *condition) describeActual(q *RuleRequest) string {
 		return notKnown
 	case c.subject <= orderTotalAmount:
 		return strconv.FormatInt(c.amount(q), 10)
+	case c.subject == orderCodes:
+		return c.describeCodes(q)
 	case c.subject == orderMetadata:
 		return c.describeMetadata(q.Order.Metadata)
 	case c.subject.ofCustomer():
@@ -144,6 +146,8 @@ func (c *condition) describeExpected(q *RuleRequest) string {
 	switch c.subject {
 	case orderMetadata, redemptionMetadata, eventMetadata, customerMetadata:
 		return quoted(c.property) + " " + text
+	case orderCodes:
+		return "a code of " + strings.Join(truncateList(c.campaigns), " or ")
 	case customerSegment:
 		return isOrIsNot(c.except) + "in " + strings.Join(truncateList(c.segments), " or ")
 	case customerIsHolder:

@@ -49,6 +49,8 @@ var ruleNames = map[string]ruleName{
 	"product.id":                 {subject: linePresence, only: objectProduct},
 	"sku.id":                     {subject: linePresence, only: objectSKU},
 
+	"order.applied_campaigns": {subject: orderCodes},
+
 	"order.items.price":               {subject: linePrice, nesting: nested},
 	"order.items.quantity":            {subject: lineQuantity, nesting: nested},
 	"order.items.metadata":            {subject: lineMetadata, nesting: anywhere},

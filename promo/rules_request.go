@@ -40,8 +40,11 @@ func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.rules.negatesLimit(&l, false) {
+	if r.rules.negates(limitUsage, &l, false) { // a minimum usage cannot be guaranteed to persist
 		return nil, badRule("rules.logic", "cannot negate a usage or budget rule")
+	}
+	if r.rules.negates(orderCodes, &l, false) { // entering a code must not take an offer away
+		return nil, badRule("rules.logic", "cannot negate order.applied_campaigns")
 	}
 	r.rules.markPurchaseConditions(&l, false)
 	r.rules.logic, r.rules.logicText = l, words
@@ -238,6 +241,8 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 	switch c.subject {
 	case linePresence:
 		return c.parseLines(field, o, values, name)
+	case orderCodes:
+		return r.parseCampaigns(field, c, o, values)
 	case customerSegment:
 		return c.parseSegments(field, o, values)
 	case customerIsHolder:

@@ -336,14 +336,13 @@ func asBadRule(err error) error {
 	return err
 }
 
-// negatesLimit reports whether a usage or budget condition is negated. That would require minimum
-// usage, which cannot be guaranteed to persist.
-func (r *Rules) negatesLimit(l *logic, denied bool) bool {
+// negates reports whether a condition on a subject is negated.
+func (r *Rules) negates(s subject, l *logic, denied bool) bool {
 	if l.join == isCondition {
-		return denied && r.conditions[l.leaf].subject == limitUsage
+		return denied && r.conditions[l.leaf].subject == s
 	}
 	for i := range l.parts {
-		if r.negatesLimit(&l.parts[i], denied || l.join == joinNot) {
+		if r.negates(s, &l.parts[i], denied || l.join == joinNot) {
 			return true
 		}
 	}

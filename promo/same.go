@@ -1,6 +1,13 @@
 package promo
 
-import "github.com/scrip-engine/scrip/wire"
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
+)
 
 // Same selects the units that count together toward a purchase condition. The zero value counts all
 // matching units together. Values are persisted: never renumber, only append.
@@ -37,9 +44,124 @@ func (s Same) render() wire.Opt[string] {
 }
 
 func (d *Discount) validateSame() error {
-	if d.Same > SameProduct {
+	switch {
+	case d.Same == 0:
+		return nil
+	case d.Same > SameProduct:
 		return invalid("discount.same", "must be SKU or PRODUCT")
+	case d.Kind == Unit:
+		return foreignField("same", d.Kind)
+	case !d.mergesLines:
+		return invalid("discount.same", "needs evaluation 3: set it in the project, then in the discount")
+	case d.Buy.Quantity == 0 && len(d.bundle) == 0:
+		return invalid("discount.same", "requires buy or bundle")
 	}
 
 	return nil
+}
+
+// validateSameTargets is no part of decoding, because an exchange can extend one list of a recorded discount.
+func (d *Discount) validateSameTargets() error {
+	if d.Same == 0 {
+		return nil
+	}
+
+	differ := len(d.bundle) == 0 && d.Effect.onItems() && !haveSameMembers(d.ApplicableTo, d.Buy.Of)
+	for _, item := range d.bundle {
+		differ = differ || !haveSameMembers(item.targets, d.bundle[0].targets)
+	}
+
+	if differ {
+		return invalid("discount.same", "requires the same products in applicable_to and buy.of, or in all items of the bundle")
+	}
+
+	return nil
+}
+
+func haveSameMembers(a, b []Target) bool {
+	isSubset := func(some, all []Target) bool {
+		return !slices.ContainsFunc(some, func(t Target) bool { return !slices.Contains(all, t) })
+	}
+
+	return isSubset(a, b) && isSubset(b, a)
+}
+
+// groupKey identifies a SKU or product. A line without any ID has an empty one.
+type groupKey struct {
+	id    string
+	isSKU bool
+}
+
+func (k groupKey) compare(other groupKey) int {
+	return cmp.Or(strings.Compare(k.id, other.id), falseFirst(k.isSKU, other.isSKU))
+}
+
+// keyOf reads only the IDs that an order records, so that a return forms the groups of its sale.
+func (s Same) keyOf(it *Item) groupKey {
+	product := cmp.Or(it.ProductID, it.SourceID)
+	if it.SKUID != "" && (s == SameSKU || product == "") {
+		return groupKey{it.SKUID, true}
+	}
+
+	return groupKey{id: product}
+}
+
+// admits reports whether a line belongs to any group.
+func (s Same) admits(it *Item) bool { return s == 0 || s.keyOf(it).id != "" }
+
+// describe completes a sentence about required units.
+func (s Same) describe() string {
+	return [...]string{SameSKU: ", all of the same SKU", SameProduct: ", all of the same product"}[s]
+}
+
+// sameNeeds is Needs for a discount with Same. An unmet need names the group that is nearest to it.
+func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
+	counted := *d
+	counted.Same, counted.bundle = 0, nil
+
+	for _, item := range d.bundle {
+		counted.Buy = Buy{Of: item.targets, Quantity: sumUnits(counted.Buy.Quantity, item.quantity)}
+	}
+
+	var nearest groupKey
+
+	bought := map[groupKey]int64{}
+
+	for i := range items {
+		it, key := &items[i], d.Same.keyOf(&items[i])
+		if key.id == "" || !counted.countsTowardBuy(it) || it.isFree() {
+			continue
+		}
+
+		if bought[key] = sumUnits(bought[key], it.Quantity); bought[key] > bought[nearest] {
+			nearest = key
+		}
+	}
+
+	if !all && bought[nearest] >= counted.Buy.Quantity {
+		return counted.Needs(items, false)
+	}
+
+	need := wire.Need{Kind: wire.NeedQuantity, Of: namedTargets(counted.Buy.Of)}
+	if !all && nearest.id != "" {
+		need.Of = namedTargets([]Target{{SKU: nearest.isSKU, ID: nearest.id}})
+	}
+	setBounds(&need, []test{{operator: opAtLeast, numbers: []int64{counted.Buy.Quantity}}}, bought[nearest], len(items) > 0)
+
+	return []wire.Need{need}
+}
+
+// evaluateByUnit is Evaluate for a discount that the arithmetic of whole lines cannot express.
+func (d *Discount) evaluateByUnit(o Order, r *Result) coupon.Outcome {
+	o.ByUnit = true
+
+	var stack Stack
+	stack.Start(&o)
+
+	outcome := stack.Discount(d) // repeats a decline of the order
+	if outcome == coupon.OK {
+		*r = *stack.Result()
+	}
+
+	return outcome
 }

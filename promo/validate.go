@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -17,7 +18,7 @@ func (d *Discount) Validate() error {
 	if err := d.validate(); err != nil {
 		return err
 	}
-	return d.validateSize()
+	return cmp.Or(d.validateSameTargets(), d.validateSize())
 }
 
 // validate is Validate without the size limit.

@@ -212,6 +212,9 @@ func discountText(d *wire.Discount, currency string) string {
 	if buy := d.Buy; buy != nil {
 		text += fmt.Sprintf(", for %d paid units", buy.Quantity.Or(0))
 	}
+	if same := d.Same.Or(""); same != "" {
+		text += ", counted per " + same
+	}
 	return text
 }
 

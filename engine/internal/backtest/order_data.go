@@ -47,7 +47,7 @@ func (needs *orderData) require(d *promo.Discount) {
 		d.Gives(&promo.Item{ProductID: promo.ShippingUnit, SourceID: promo.ShippingSource})
 
 	needs.shipping = needs.shipping || onShipping
-	needs.products = needs.products || onProducts
+	needs.products = needs.products || onProducts || d.Same != 0
 	needs.items = needs.items || d.Buy.Quantity > 0 || d.NeedsOrder() && !onShipping
 }
 

@@ -75,6 +75,29 @@ func TestSalesPrecedeTheOtherOffers(t *testing.T) {
 	w.equal("a code at sale prices", r.GrossCost, 200)
 }
 
+func TestFreeShippingFollowsACode(t *testing.T) {
+	const orders = linesHeader + "1,2025-03-03,coat,1,60.00\n1,2025-03-03,prod_5h1pp1ng,1,5.00\n" +
+		"2,2025-03-03,cap,1,20.00\n2,2025-03-03,prod_5h1pp1ng,1,5.00\n"
+
+	w := newWorld(t)
+	code := w.draft(`{"type":"PERCENT","percent_off":10}`, w.rule("order.amount", "$more_than", 5000))
+	shipping := w.promotion(automatic+w.rule("order.applied_campaigns", "$in", code), percentOn(100, "prod_5h1pp1ng"))
+
+	r := w.backtest(code, withSelection, orders).Report
+	w.equal("costs of the code", []int64{r.GrossCost, r.NetCost}, "[600 1100]")
+
+	w.equal("shipping without the code", w.backtest(shipping, withSelection, orders).Report.GrossCost, 0)
+	w.equal("shipping with it", w.backtest(shipping, `{"automatic_promotions":true,"with":["`+code+`"]}`, orders).Report.GrossCost, 500)
+}
+
+func TestBundlesOfTheSameSKU(t *testing.T) {
+	const orders = linesHeader + "1,2025-03-03,tea,1,10.00\n1,2025-03-03,mint,3,4.00\n"
+
+	w := newWorld(t)
+	pairs := w.promotion(automaticDraft, `{"type":"PERCENT","percent_off":50,"bundle":[{"quantity":2}],"same":"SKU"}`)
+	w.equal("cost", w.backtest(pairs, withSelection, orders).Report.GrossCost, 400)
+}
+
 func TestMoreLivePromotionsThanCodes(t *testing.T) {
 	w := newWorld(t)
 	order := linesHeader

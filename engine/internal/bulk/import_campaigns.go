@@ -125,12 +125,23 @@ func (b *Bulk) campaignRequest(c *core.Call, f *jobs.CampaignFound) (*campaignCo
 		return nil, campaigns.TooManyRules(c)
 	}
 	for i := range input.Rules {
-		if _, err := campaigns.EncodeRule(c, definitionOf(&input.Rules[i])); err != nil {
+		if err := checkRuleOfCodes(c, definitionOf(&input.Rules[i])); err != nil {
 			return nil, err
 		}
 	}
 	input.Campaign.Name, input.Campaign.VouchersCount = f.Name, wire.Opt[int64]{}
 	return input, nil
+}
+
+// checkRuleOfCodes validates a rule for a new campaign of codes.
+func checkRuleOfCodes(c *core.Call, d *domain.RuleDefinition) error {
+	if rules, err := d.Compile(); err == nil && len(rules.CodeCampaigns()) > 0 {
+		return domain.ErrCannotFollowCodes(c, "validation_rules")
+	}
+
+	_, err := campaigns.EncodeRule(c, d)
+
+	return err
 }
 
 // hoistRules moves rules shared by all codes to their campaign.
@@ -139,6 +150,9 @@ func (b *Bulk) hoistRules(c *core.Call, f *jobs.CampaignFound, input *campaignCo
 	for _, id := range f.Rules {
 		// otherwise each row is rejected
 		if rule, ok := v.ValidationRuleByID(c.Caller.Project, id); ok {
+			if err := checkRuleOfCodes(c, new(domain.ReadDefinition(rule))); err != nil {
+				return err
+			}
 			input.Rules = append(input.Rules, *domain.CopyRule(rule))
 		}
 	}

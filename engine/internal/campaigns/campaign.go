@@ -1,6 +1,7 @@
 package campaigns
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -145,7 +146,7 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	if body.Rules, err = svc.rulesOfUpdate(c, req); err != nil {
 		return body, err
 	}
-	return body, svc.checkUpdatedSale(c, campaign, body)
+	return body, cmp.Or(svc.checkUpdatedSale(c, campaign, body), svc.checkUpdatedFollowers(c, campaign, body))
 }
 
 func (svc *Service) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {

@@ -70,7 +70,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
 		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount),
-			svc.CheckSale(c, campaign, t, rule))
+			svc.CheckSale(c, campaign, t, rule), svc.checkFollowerTier(c, campaign, t, rule))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -189,6 +189,9 @@ func (svc *Service) editTier(ctx context.Context, c *core.Call, id string, reque
 	d, err := svc.core.EditDocument(ctx, c, redemption.TierKind, id, requested, func(old *catalog.Document) (string, json.RawMessage, error) {
 		changed, s, err := svc.editedTier(c, old, &copied, edit)
 		saved = s
+		if err == nil {
+			err = svc.checkEditedFollower(c, old, changed)
+		}
 		if err != nil {
 			return "", nil, err
 		}
@@ -279,7 +282,8 @@ func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string,
 		return err
 	}
 
-	if err := svc.CheckSale(c, svc.core.Catalog.View().Campaign(d.Campaign), edited, rule); err != nil {
+	campaign := svc.core.Catalog.View().Campaign(d.Campaign)
+	if err := cmp.Or(svc.CheckSale(c, campaign, edited, rule), svc.checkFollowerTier(c, campaign, edited, rule)); err != nil {
 		return err
 	}
 

@@ -62,7 +62,12 @@ func (svc *Service) DefineRule(ctx context.Context, c *core.Call, req *wire.Vali
 	if err != nil {
 		return nil, err
 	}
-	return EncodeRule(c, &domain.RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: storedRuleType(req.Type)})
+	d := &domain.RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: storedRuleType(req.Type)}
+	text, err := EncodeRule(c, d)
+	if err != nil {
+		return nil, err
+	}
+	return text, svc.checkCodeConditions(ctx, c, nil, d)
 }
 
 // FindRule reads a validation rule, linearizably.
@@ -178,7 +183,7 @@ func (svc *Service) editRule(ctx context.Context, c *core.Call, rule *catalog.Va
 	if req.ContextType != "" {
 		d.ContextType = req.ContextType
 	}
-	if err := svc.checkSalesOfRule(c, rule, &d); err != nil {
+	if err := cmp.Or(svc.checkSalesOfRule(c, rule, &d), svc.checkCodeConditions(ctx, c, rule, &d)); err != nil {
 		return nil, err
 	}
 	return EncodeRule(c, &d)

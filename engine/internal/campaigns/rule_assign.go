@@ -1,6 +1,7 @@
 package campaigns
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -96,7 +97,7 @@ func (svc *Service) assignment(ctx context.Context, c *core.Call, id string, req
 		return body, TooManyRules(c)
 	}
 	body.Rule, body.Campaign = rule.Ordinal, campaign.Ordinal
-	return body, svc.checkSaleRule(c, campaign, rule)
+	return body, cmp.Or(svc.checkSaleRule(c, campaign, rule), svc.checkAssignedFollowers(c, campaign, rule))
 }
 
 func TooManyRules(c *core.Call) error {
@@ -115,11 +116,13 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 	var campaign uint32
 	var code *wire.Voucher // nil for a tier
 	if req.RelatedObjectType == wire.ObjectPromotionTier {
-		tier, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
+		v := svc.core.Catalog.View()
+		tier, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
 		if !ok {
 			return nil, core.Missing(c, "promotion tier", related)
 		}
-		if err := svc.checkSaleRule(c, svc.core.Catalog.View().Campaign(tier.Campaign), rule); err != nil {
+		owner := v.Campaign(tier.Campaign)
+		if err := cmp.Or(svc.checkSaleRule(c, owner, rule), svc.checkFollowerTier(c, owner, svc.storedTier(v, tier).body, rule.ID)); err != nil {
 			return nil, err
 		}
 		object, issued, campaign = wire.ObjectPromotionTier, tier.ID, tier.Campaign
@@ -227,7 +230,7 @@ func (svc *Service) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch
 func (svc *Service) ResolveCampaignRule(ctx context.Context, c *core.Call, req *wire.CampaignCreate, body *catalog.CreateCampaign) error {
 	switch len(req.ValidationRules) {
 	case 0:
-		return nil
+		return svc.checkNewFollowers(c, body, req)
 	case 1:
 	default:
 		return core.Field(c, wire.KeyInvalidCampaignParams, "validation_rules", "can have at most one ID; assign further rules after creating the campaign")
@@ -237,7 +240,7 @@ func (svc *Service) ResolveCampaignRule(ctx context.Context, c *core.Call, req *
 		return err
 	}
 	body.Rule = rule.Ordinal
-	return nil
+	return svc.checkNewFollowers(c, body, req)
 }
 
 // ruleOfNewTier verifies a tier's rule before the tier is written, and returns its ID or "".

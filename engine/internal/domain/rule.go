@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,4 +32,10 @@ func ReadDefinition(rule *catalog.ValidationRule) (d RuleDefinition) {
 		return RuleDefinition{}
 	}
 	return d
+}
+
+// ErrCannotFollowCodes rejects the condition order.applied_campaigns on anything that precedes some codes.
+func ErrCannotFollowCodes(c *core.Call, field string) error {
+	return core.Field(c, wire.KeyInvalidValidationRules, field,
+		"Only an automatic promotion that discounts nothing but shipping can have a rule on order.applied_campaigns")
 }

@@ -130,6 +130,9 @@ func (ly *Loyalty) earningBody(c *core.Call, at string, r *domain.EarningContent
 		if rules, ok := ly.redemption.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
 			return nil, core.Field(c, wire.KeyNotSupported, at+"validation_rule_id", "refers to a rule that counts redemptions, which cannot be used to earn points")
 		}
+		if ly.redemption.FollowsCodes(rule) {
+			return nil, domain.ErrCannotFollowCodes(c, at+"validation_rule_id")
+		}
 	}
 	if field, reason := domain.CheckPointsExpiry(r.Ends); reason != "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"expiration_rules"+field, reason)

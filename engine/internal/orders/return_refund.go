@@ -58,7 +58,7 @@ func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64
 		return promo.Refund{}, domain.HistoryError(r.Call, err)
 	}
 
-	sale.Meets = terms.meets
+	sale.Meets, sale.Applies = terms.meets, terms.markApplied
 
 	if terms.AsSold {
 		kept, err := r.priceAsSold(ctx, sale, units)

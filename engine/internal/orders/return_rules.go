@@ -3,6 +3,7 @@ package orders
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -21,11 +22,23 @@ type returnTerms struct {
 
 	cart   *saleterms.Cart
 	offers []*saleterms.Offer // by step; nil if its rules are not checked again
+
+	campaigns []*catalog.Campaign // by step; nil for a standalone code
+	applied   []string            // IDs of those that still apply to the remaining items
 }
 
 func (t *returnTerms) meets(step int, remaining *promo.Goods) bool {
-	return t.offers[step] == nil || t.cart.Meets(t.offers[step], remaining)
+	return t.offers[step] == nil || t.cart.Meets(t.offers[step], remaining, t)
 }
+
+func (t *returnTerms) markApplied(step int) {
+	if campaign := t.campaigns[step]; campaign != nil {
+		t.applied = append(t.applied, campaign.ID)
+	}
+}
+
+// HasCodeOf satisfies promo.AppliedCodes.
+func (t *returnTerms) HasCodeOf(campaign string) bool { return slices.Contains(t.applied, campaign) }
 
 // loadTerms reads the terms of r.Sold, which must have an order.
 func (r *ItemReturn) loadTerms() (*returnTerms, error) {
@@ -38,9 +51,12 @@ func (r *ItemReturn) loadTerms() (*returnTerms, error) {
 	}
 
 	offers := make([]*saleterms.Offer, len(sale.Children))
+	campaigns := make([]*catalog.Campaign, len(sale.Children))
 
 	for i := range sale.Children {
 		rec, discount := &sale.Children[i], sale.Steps[i].Discount
+		campaigns[i] = view.Campaign(rec.Campaign)
+
 		if discount == nil || !discount.OfGoods || rec.PaysWithPoints() {
 			continue
 		}
@@ -50,7 +66,7 @@ func (r *ItemReturn) loadTerms() (*returnTerms, error) {
 		}
 	}
 
-	return &returnTerms{terms, terms.Cart(sale.AsRequest(), sale.Parent.Stamp), offers}, nil
+	return &returnTerms{Terms: terms, cart: terms.Cart(sale.AsRequest(), sale.Parent.Stamp), offers: offers, campaigns: campaigns}, nil
 }
 
 // soldRequests returns the requests that r.Sold consists of, oldest first.

@@ -75,6 +75,7 @@ func evaluateAutomatic(in *Input) *Evaluation {
 
 	rules := ev.selectionRules(named, tiers)
 	ev.applyBest(named, tiers, ev.codeSets(rules, tiers, sales), rules)
+	ev.declineFollowers(tiers)
 
 	if ev.quote && ev.req.Options.NearMisses {
 		ev.measureNearMisses(tiers)
@@ -159,6 +160,9 @@ func (ev *Evaluation) screenTiers() (tiers []*Part, sales []appliedSale) {
 
 // screen checks tiers against the cart as it is now.
 func (ev *Evaluation) screen(tiers []*Part) {
+	ev.assumesCode = anyCode
+	defer func() { ev.assumesCode = nil }()
+
 	for _, p := range tiers {
 		switch {
 		case ev.automatic.cancelled != nil && ev.automatic.cancelled() != nil:
@@ -278,6 +282,8 @@ func (ev *Evaluation) selectBest(tiers []*Part, sets []codeSet, rules *selection
 	var best selection.Result
 
 	for i, set := range sets {
+		ev.screenFollowers(eligible, offers, set)
+
 		result := selection.Select(&ev.Stack, append(offers, set.offers...), rules, work)
 		if i == 0 || result.Saving > best.Saving {
 			best, chosen = result, set
@@ -331,6 +337,10 @@ func comparePositions(a, b *Part) int {
 
 		if p.stage() == promo.StageItems && !p.automatic {
 			return 2*int(promo.StageGifts) + 1
+		}
+
+		if p.stage() == promo.StageShipping && p.isFollower() {
+			return 2*int(promo.StageShipping) + 1
 		}
 
 		return 2 * int(p.stage())

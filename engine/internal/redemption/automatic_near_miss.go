@@ -42,6 +42,10 @@ func (ev *Evaluation) measureNearMisses(tiers []*Part) {
 			continue
 		}
 
+		if p.isFollower() { // screening assumed its code, which may not apply
+			state.missingAmount = 0
+		}
+
 		state.missingAmount = max(state.missingAmount, trial.shortfallAmong(ev.sequenceWith(p), p))
 
 		if state.missingAmount > 0 {

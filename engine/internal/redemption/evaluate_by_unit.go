@@ -32,7 +32,7 @@ func (in *Input) pricesByUnit() bool {
 	}
 
 	requested := in.requestedArithmetic()
-	if requested.hasSale || stored.hasSale {
+	if requested.needsUnits || stored.needsUnits {
 		return true
 	}
 
@@ -40,7 +40,7 @@ func (in *Input) pricesByUnit() bool {
 }
 
 // arithmetic records which kinds of discounts were found.
-type arithmetic struct{ byUnit, byLine, hasSale bool }
+type arithmetic struct{ byUnit, byLine, needsUnits bool }
 
 func (a *arithmetic) add(byUnit bool) {
 	a.byUnit = a.byUnit || byUnit
@@ -52,7 +52,7 @@ func (in *Input) storedArithmetic() (found arithmetic) {
 	for i := range in.paid.steps {
 		if step := &in.paid.steps[i]; step.Discount != nil || step.ByUnit {
 			found.add(step.ByUnit)
-			found.hasSale = found.hasSale || step.Discount.IsSale()
+			found.needsUnits = found.needsUnits || step.Discount.IsSale() || step.Discount != nil && step.Discount.Same != 0
 		}
 	}
 
@@ -71,7 +71,7 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 		switch code := &in.Codes[i]; {
 		case code.discount != nil:
 			found.add(code.discount.PricesByUnit())
-			found.hasSale = found.hasSale || code.isSale()
+			found.needsUnits = found.needsUnits || code.isSale() || code.discount.Same != 0
 		case code.paysWithPoints() && domain.EvaluationOf(in.Project) >= wire.Evaluation3:
 			found.add(true)
 		}

@@ -154,9 +154,10 @@ func (ev *Evaluation) RuleRequest(p *Part, rule *PartRule) promo.RuleRequest {
 
 // orderRequest is RuleRequest without the limits of a rule.
 func (ev *Evaluation) orderRequest(p *Part) promo.RuleRequest {
+	context := &ruleContext{ev, p}
 	q := promo.RuleRequest{Order: ev.Order, Items: ev.Cart.Order.Items, Metadata: ev.req.Metadata, Unpriced: ev.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
-		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.zoneOf(p.Campaign), Context: &ruleContext{ev, p}, AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
+		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.zoneOf(p.Campaign), Context: context, Codes: context, AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
 		UTCBounds: ev.Service.core.IsLegacy(ev.Project), AnySale: ev.assume.AnyChannel, FirstOrder: ev.assume.FirstOrder, HideCustomer: core.AsShopper(ev.Call) != nil || !ev.Call.Caller.May(staff.Customers, staff.Read)}
 	if ev.priced == coupon.OK {
 		q.Currency = ev.Cart.Currency

@@ -37,6 +37,8 @@ type evaluationState struct {
 
 	change *cartChange // see Evaluation.cartChange
 
+	assumesCode func(*Part) bool // until the codes are applied, which of them followers count on
+
 	screening         bool // codes are checked without being applied
 	omittedPromotions int  // see selection.Result.Omitted
 }
@@ -88,6 +90,7 @@ type Part struct {
 
 	granted    *grantedStep // in an order that is repriced as sold
 	isRestored bool         // see restore
+	hasLapsed  bool         // a retained discount no longer applies, though it stays used
 
 	selection *tierSelection // set for an automatic tier, unless it comes from a quote
 }

@@ -142,7 +142,9 @@ func (ev *Evaluation) discountByTerms(p *Part) {
 	}
 	if !ok || ev.Stack.DiscountAtMost(ev.limitUnits(p, d), maximum, had) != coupon.OK {
 		ev.Stack.Nothing(p.discount)
+		ok = false
 	}
+	p.hasLapsed = !ok || !ev.lastStep().StillApplies(p.previous.remaining)
 }
 
 func (p *Part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }

@@ -50,6 +50,9 @@ func (ev *Evaluation) sortParts() {
 	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
 		slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(a.paymentRank(), b.paymentRank()) })
 	}
+	if ev.req.Sold && slices.ContainsFunc(ev.sorted, (*Part).isFollower) { // returns check them in this order
+		slices.SortStableFunc(ev.sorted, followersLast)
+	}
 	if slices.ContainsFunc(ev.sorted, (*Part).isSale) {
 		slices.SortStableFunc(ev.sorted, salesFirst)
 	}
@@ -197,7 +200,7 @@ func (ev *Evaluation) orderFilter() stackingFilter {
 
 // isDisplacedByExclusive reports whether an exclusive campaign in the same request displaces the code.
 func (f *stackingFilter) isDisplacedByExclusive(p *Part) bool {
-	return f.alone != nil && p != f.alone && p.paymentRank() == 0
+	return f.alone != nil && p != f.alone && p.paymentRank() == 0 && !p.stackedCode().follows(f.alone.stackedCode())
 }
 
 // conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.
@@ -205,6 +208,9 @@ func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
 	excludes := func(a, b stackedCode) bool {
 		if a.automatic && !b.discount {
 			return false // the customer did not choose the promotion, and must be able to pay
+		}
+		if a.follows(b) || b.follows(a) {
+			return false
 		}
 		return a.alone && b.discount || slices.Contains(f.ExclusiveCategories, a.category) &&
 			!slices.Contains(f.ExclusiveCategories, b.category) && !slices.Contains(f.JointCategories, b.category)
@@ -221,7 +227,7 @@ func (f *stackingFilter) skip(p *Part) string {
 	code := p.stackedCode()
 	isOrdinary := !slices.Contains(f.ExclusiveCategories, code.category) && !slices.Contains(f.JointCategories, code.category)
 
-	if f.isDisplacedByExclusive(p) || f.conflictsWithOrder(code) || f.excludes && isOrdinary {
+	if f.isDisplacedByExclusive(p) || f.conflictsWithOrder(code) || f.excludes && isOrdinary && code.followed == nil {
 		return wire.SkipExclusion
 	}
 

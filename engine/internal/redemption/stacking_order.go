@@ -29,6 +29,9 @@ type stackedCode struct {
 	alone     bool // a discount of an exclusive campaign
 	automatic bool // a promotion that Scrip selected, or that an offline sale reports
 	sale      bool // it sets sale prices
+
+	campaign string   // see codeCampaign
+	followed []string // see followedCampaigns
 }
 
 func (p *loadedCode) stackedCode() stackedCode {
@@ -39,7 +42,7 @@ func (p *loadedCode) stackedCode() stackedCode {
 		exclusive = p.sold().Class.Exclusive
 	}
 
-	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported, p.isSale()}
+	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported, p.isSale(), p.codeCampaign(), p.followedCampaigns()}
 }
 
 // loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.
@@ -97,6 +100,9 @@ func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
 	}
 	stacked := p.stackedCode()
 	stacked.sale = promo.IsSale(shard.DetailOf(red.Details, shard.TagAllocation))
+	if p.automatic && ld.namesDiscountCode() {
+		stacked.followed = ld.followedByTier(string(p.Look.View.Code))
+	}
 	return stacked
 }
 

@@ -11,7 +11,7 @@ import (
 
 // Meets reports whether purchased goods meet an offer's conditions on the order. Their items are
 // parallel to the cart's lines.
-func (c *Cart) Meets(offer *Offer, goods *promo.Goods) bool {
+func (c *Cart) Meets(offer *Offer, goods *promo.Goods, codes promo.AppliedCodes) bool {
 	return c.MeetsRequest(offer, promo.RuleRequest{
 		Items:         goods.Items,
 		Amount:        goods.Amount,
@@ -19,6 +19,7 @@ func (c *Cart) Meets(offer *Offer, goods *promo.Goods) bool {
 		TotalAmount:   goods.Left,
 		Currency:      c.priced.Currency,
 		OfGoods:       true,
+		Codes:         codes,
 	})
 }
 

@@ -12,6 +12,8 @@ type Class struct {
 	Category  string
 	Exclusive bool // it combines with no other discount
 	Sale      bool // no count limit includes it
+
+	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
 }
 
 // Rules holds the stacking rules, and the state of the order that they apply to.
@@ -41,6 +43,12 @@ func (r *Rules) IsJoint(c Class) bool {
 
 func (r *Rules) excludes(a, b Class) bool {
 	return a.Exclusive || r.hasExclusiveCategory(a) && !r.hasExclusiveCategory(b) && !r.IsJoint(b)
+}
+
+func (r *Rules) conflicts(offer *Offer, other Class) bool {
+	isExcluded := r.excludes(offer.Class, other) || r.excludes(other, offer.Class)
+
+	return isExcluded && !slices.Contains(offer.Follows, other.CodeCampaign)
 }
 
 // fixed returns the discounts that every combination has.
@@ -76,11 +84,10 @@ const leadersMax = 4
 func (s *selector) combinations(lost []string) [][]string {
 	rules, fixed := s.rules, s.fixed()
 
-	conflicts := func(c Class) bool {
-		return slices.ContainsFunc(fixed, func(other Class) bool { return rules.excludes(c, other) || rules.excludes(other, c) })
-	}
-	for _, i := range s.candidates(lost, conflicts) {
-		lost[i] = wire.LostExcluded
+	for _, i := range s.candidates(lost, func(Class) bool { return true }) {
+		if slices.ContainsFunc(fixed, func(other Class) bool { return rules.conflicts(&s.offers[i], other) }) {
+			lost[i] = wire.LostExcluded
+		}
 	}
 
 	only := func(lists ...[]int) []string {

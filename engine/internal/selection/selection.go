@@ -17,6 +17,11 @@ type Offer struct {
 
 	// IsHeld marks a candidate that a changed order has already. A count limit removes it last.
 	IsHeld bool
+
+	// LacksCode rules out a promotion whose rules need a code that is not among the offers.
+	LacksCode bool
+	// Follows has the campaigns that those rules name. It combines with their codes, even exclusive ones.
+	Follows []string
 }
 
 // Role determines whether Select may leave an offer out.
@@ -96,6 +101,9 @@ func (s *selector) bid() (lost []string) {
 
 		switch {
 		case offer.Role == Code && s.stage(i) != promo.StageGifts:
+			continue
+		case offer.LacksCode:
+			lost[i] = wire.LostIneligible
 			continue
 		case offer.Role == Candidate && s.work.isCancelled():
 			lost[i] = wire.LostLimit

@@ -117,8 +117,12 @@ func (svc *Service) SetTermsRule(c *core.Call, t *domain.CodeTerms, rule string)
 		return nil
 	}
 	if rule != "" {
-		if _, ok := svc.core.Catalog.View().ValidationRuleByID(c.Caller.Project, rule); !ok {
+		stored, ok := svc.core.Catalog.View().ValidationRuleByID(c.Caller.Project, rule)
+		if !ok {
 			return core.Missing(c, "validation rule", rule)
+		}
+		if svc.redemption.FollowsCodes(stored) && !svc.domain.IsTierID(t.Code) { // package campaigns checks tiers
+			return domain.ErrCannotFollowCodes(c, "validation_rules")
 		}
 	}
 	if t.Rule, t.Assigned = rule, svc.core.Clock.UnixMilli(); rule == "" {
