@@ -134,6 +134,9 @@ func importCall(campaign string, file io.Reader, hints wire.ImportHints, opts []
 	for _, fix := range hints.Fix {
 		q.query.Add("fix", fix)
 	}
+	if hints.KeepFreeShipping {
+		q.query.Set("keep_free_shipping", "true")
+	}
 	for name, value := range map[string]string{"from": hints.From, "answers": hints.Answers, "amounts": hints.Amounts, "dates": hints.Dates, "drop": strings.Join(hints.Drop, ","), "skip": strings.Join(hints.Skip, ",")} {
 		if value != "" {
 			q.query.Set(name, value)

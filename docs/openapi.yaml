@@ -162,6 +162,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportKeepFreeShipping'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -198,6 +199,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportKeepFreeShipping'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -1818,6 +1820,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportKeepFreeShipping'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -1854,6 +1857,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportKeepFreeShipping'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -8539,6 +8543,7 @@ components:
     ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'Hyphen-separated answers to import questions. Each is a question ID followed by the letters of the choices, as in `4821b-0937a`. Answers are saved in the project. JSON imports have no questions. *Scrip extension.*'}
     ImportMap: {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'Overrides a row of the dry run''s `mapping`, and can be repeated, up to 4,096 bytes in total. Examples: `pct=percent_off`, `Type[fixed]=amount_off`, `@limit=once`. An import saves its mapping for files with the same columns. Not supported for JSON. *Scrip extension.*'}
     ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'Corrects one row, and can be repeated. Specify a code or line, a colon, and `on`, `off`, `skip`, `free_shipping`, `undo` or `column=value`. Examples: `FIVER:minimum_order_amount=20`, `line 7:skip`. *Scrip extension.*'}
+    ImportKeepFreeShipping: {name: keep_free_shipping, in: query, schema: {type: boolean}, description: 'Keeps the free shipping of WooCommerce and PrestaShop codes that also have a discount. They join a campaign of their own, which an automatic promotion follows, so it cannot be combined with a target campaign. *Scrip extension.*'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'Comma-separated columns. Codes that would lose a condition from one of these columns are skipped. *Scrip extension.*'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate, for requests without side effects. Same as `now` in the body. *Scrip extension.*'}
   schemas:
@@ -12113,6 +12118,7 @@ components:
         column: {type: string, description: 'The column name to use in `drop` or `skip`.'}
         reason: {type: string}
         accepted: {type: boolean, description: 'Whether the request drops the column.'}
+        keepable: {type: boolean, description: 'Whether `keep_free_shipping` would avoid the loss.'}
         codes_count: {type: integer, description: 'The number of codes imported without the condition if all losses are accepted.'}
         rows: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 1,000 affected rows as they would be imported, including those that are `rejected` regardless. Jobs may truncate this list.'}
     ImportReject:

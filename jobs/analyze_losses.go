@@ -166,7 +166,7 @@ func lossesForJob(all []wire.ImportLoss) (retained []wire.ImportLoss) {
 			continue
 		}
 		rows := l.Rows
-		l.Rows = nil
+		l.Rows, l.Keepable = nil, false
 		for _, row := range rows {
 			if row.As != nil {
 				l.Rows = append(l.Rows, wire.ImportRow{Line: row.Line, Code: row.Code})

@@ -123,9 +123,10 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 		c.Conditions = nil
 	}
 
-	if c.Name == wire.ExclusiveCampaign { // later imports share only the exclusivity
+	isExclusive := c.Name == wire.ExclusiveCampaign || c.Name == wire.ExclusiveFreeShippingCampaign
+	if isExclusive || c.Name == wire.FreeShippingCampaign { // later imports share none of the codes' terms
 		all.StartDate, all.ExpirationDate, all.Category, all.CategoryID, all.Schedule = 0, 0, "", "", wire.Schedule{}
-		all.Exclusive, all.Voucher.HolderOnly, all.Voucher.Redemption, c.Rules, c.Conditions = wire.Some(true), wire.Opt[bool]{}, wire.RedemptionLimit{}, nil, nil
+		all.Exclusive, all.Voucher.HolderOnly, all.Voucher.Redemption, c.Rules, c.Conditions = wire.Some(isExclusive), wire.Opt[bool]{}, wire.RedemptionLimit{}, nil, nil
 	}
 
 	entry := wire.CampaignVoucher{Type: row.Type}

@@ -37,6 +37,8 @@ type translatedRows struct {
 	from   *dialect.Origin
 	header []string
 	cells  []string // current row, untranslated
+
+	hasCampaign bool // the request names one for all codes
 }
 
 // translate detects the source system and returns its adapter, or nil for a generic file.
@@ -63,6 +65,9 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 	if reading.Legacy {
 		from = from.WithPersonalData()
 	}
+	if reading.KeepFreeShipping {
+		from = from.KeepingFreeShipping(wire.FreeShippingCampaign)
+	}
 	reading.From = from.Name()
 	switch from.Unit() {
 	case dialect.Major:
@@ -71,7 +76,7 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 		reading.Amounts, reading.Decimal = wire.AmountsMinor, "."
 	case dialect.UnknownUnit:
 	}
-	t := &translatedRows{rows: rows, from: from, header: header}
+	t := &translatedRows{rows: rows, from: from, header: header, hasCampaign: reading.Type != ""}
 	for i, name := range header {
 		if slices.ContainsFunc(reading.Skip, func(skip string) bool { return dialect.SameName(skip, name) }) {
 			from.Skip(i)
@@ -134,11 +139,24 @@ func (t *translatedRows) addToReport(r *wire.ImportReport) {
 		columns = append(columns, entry)
 	}
 	r.Columns = columns
+	t.offerToKeep(r)
 	for _, l := range t.from.Lost() {
 		codes := l.Code
 		if l.Rows > 1 {
 			codes = fmt.Sprintf("%s and %d more", l.Code, l.Rows-1)
 		}
 		r.Refused = append(r.Refused, fmt.Sprintf("%s cannot be carried over (%s): %s. To import the codes without it, use --drop %s", l.Column, codes, l.Reason, wire.ShellWord(l.Column)))
+	}
+}
+
+// offerToKeep marks the loss that ImportHints.KeepFreeShipping would avoid.
+func (t *translatedRows) offerToKeep(r *wire.ImportReport) {
+	for i := range r.Losses {
+		loss := &r.Losses[i]
+		loss.Keepable = !t.hasCampaign && t.from.CanKeep(loss.Column)
+
+		if loss.Keepable && !loss.Accepted {
+			r.Notes = append(r.Notes, "to keep free shipping beside a discount, use --keep-free-shipping")
+		}
 	}
 }

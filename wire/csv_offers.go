@@ -134,6 +134,12 @@ func extractEmail(cell string) string {
 // exclusive.
 const ExclusiveCampaign = "Not with other discounts"
 
+// These name the campaigns of ImportHints.KeepFreeShipping.
+const (
+	FreeShippingCampaign          = "Imported with free shipping"
+	ExclusiveFreeShippingCampaign = "Imported with free shipping, not with other discounts"
+)
+
 // finishOffer sets a discount's minimum item count, owner and exclusivity. Cards always stack.
 func (row *csvRow) finishOffer() *FieldError {
 	if d := row.out.Discount; row.minItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
@@ -151,6 +157,8 @@ func (row *csvRow) finishOffer() *FieldError {
 	}
 	switch {
 	case !row.exclusive.Or(!row.combinable.Or(true)):
+	case row.analyzer.KeepFreeShipping && row.out.Campaign == FreeShippingCampaign:
+		row.out.Campaign = ExclusiveFreeShippingCampaign
 	case row.analyzer.Type != "" || row.out.Campaign != "":
 		return fieldErr(KeyInvalidPayload, "", "is exclusive, but its campaign is not: make the campaign exclusive, or import the code without it")
 	default:

@@ -30,6 +30,9 @@ type ImportHints struct {
 	// Map overrides rows of ImportReport.Mapping. Each entry is KEY=MEANING. In a job's ImportReading
 	// it holds only the entries that rewrite cells, which need format 4.
 	Map []string `json:"map,omitempty"`
+	// KeepFreeShipping keeps the free shipping of WooCommerce and PrestaShop codes that also have a
+	// discount, through an automatic promotion. It needs format 6.
+	KeepFreeShipping bool `json:"keep_free_shipping,omitempty"`
 }
 
 // Skips reports whether a column is in h.Skip.
@@ -162,6 +165,8 @@ type ImportLoss struct {
 	ImportLost
 	// Accepted reports whether the request drops the column.
 	Accepted bool `json:"accepted,omitempty"`
+	// Keepable reports that ImportHints.KeepFreeShipping would avoid the loss. Jobs omit it.
+	Keepable bool `json:"keepable,omitempty"`
 	// Codes counts the affected codes if all losses are accepted. Rows samples them and includes
 	// rejected rows.
 	Codes int64       `json:"codes_count"`

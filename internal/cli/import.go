@@ -33,6 +33,8 @@ type importCmd struct {
 	Create   string   `help:"Create the campaign from this JSON file if it does not exist." placeholder:"FILE"`
 	Again    bool     `help:"Reimport a file, for example after deleting its codes or undoing the import."`
 	Rejects  string   `help:"Write rejected rows to this file. Defaults to FILE.rejects.csv." placeholder:"FILE"`
+
+	KeepFreeShipping bool `help:"Keep the free shipping of WooCommerce and PrestaShop codes that also have a discount, through an automatic promotion."`
 }
 
 // Run uploads the file and waits for the job. The idempotency key derives from the file and

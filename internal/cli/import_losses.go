@@ -16,20 +16,41 @@ func (a *app) promptLosses(rejected []string, all []wire.ImportLoss, codes *impo
 		}
 		a.notef("\n%s", server.OneLine(reason))
 		a.printLosses(all, unquoted(found[1]))
-		a.notef("      a  skip the codes that would lose it\n      b  import them without it")
-		for line, ok := "", true; line != "a" && line != "b"; {
-			switch line, ok = a.prompt("Answer (a or b): "); {
-			case !ok:
-				return false, errUnanswered
-			case line == "a":
-				codes.Skip = append(codes.Skip, unquoted(found[1]))
-			case line == "b":
-				codes.Drop = append(codes.Drop, unquoted(found[1]))
-			}
+		if err := a.promptLoss(unquoted(found[1]), all, codes); err != nil {
+			return false, err
 		}
 		rerun = true
 	}
 	return rerun, nil
+}
+
+// promptLoss adds the answer for one column to codes.
+func (a *app) promptLoss(column string, all []wire.ImportLoss, codes *importCmd) error {
+	a.notef("      a  skip the codes that would lose it\n      b  import them without it")
+	question := "Answer (a or b): "
+
+	canKeep := slices.ContainsFunc(all, func(l wire.ImportLoss) bool { return l.Column == column && l.Keepable })
+	if canKeep {
+		a.notef("      c  keep it, through an automatic promotion")
+		question = "Answer (a, b or c): "
+	}
+
+	for {
+		switch line, ok := a.prompt(question); {
+		case !ok:
+			return errUnanswered
+		case line == "a":
+			codes.Skip = append(codes.Skip, column)
+		case line == "b":
+			codes.Drop = append(codes.Drop, column)
+		case line == "c" && canKeep:
+			codes.KeepFreeShipping = true
+		default:
+			continue
+		}
+
+		return nil
+	}
 }
 
 // printLosses previews the codes that would lose a column.

@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -63,6 +64,9 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, err
 	}
 	if err := b.core.CheckWritable(&c); err != nil {
+		return nil, nil, err
+	}
+	if err := b.checkKeepsShipping(ctx, c, req); err != nil {
 		return nil, nil, err
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncVoucherImport}}
@@ -173,6 +177,7 @@ func (b *Bulk) reportCampaigns(c *core.Call, i *fileImport) {
 		i.Params.Into = i.req.Create.Name
 	}
 	r.Campaigns, r.Notes, r.Refused = i.plan.shown, append(r.Notes, i.plan.notes...), append(r.Refused, i.plan.rejected...)
+	r.Notes = append(r.Notes, b.shippingNotes(c, i)...)
 }
 
 func (b *Bulk) startImport(ctx context.Context, c *core.Call, i *fileImport) (*wire.Accepted, error) {
@@ -208,7 +213,7 @@ func (b *Bulk) startImport(ctx context.Context, c *core.Call, i *fileImport) (*w
 		return nil, err
 	}
 	b.Jobs.wake()
-	if err := b.makeEarningRules(ctx, c, i, reply.Job); err != nil {
+	if err := cmp.Or(b.makeEarningRules(ctx, c, i, reply.Job), b.makeShippingPromotions(ctx, c, i, reply.ID)); err != nil {
 		return nil, err
 	}
 	accepted := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}

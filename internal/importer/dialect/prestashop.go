@@ -37,9 +37,10 @@ var prestashop = system{
 		{name: "minimum_amount_tax", parse: maybeUnsupported, doc: "whether the minimum amount excludes tax"},
 		{name: "priority|minimum_amount_shipping|gift_product_attribute|highlight|date_add|date_upd", parse: ignored, doc: "not needed"},
 	},
-	sets:     []target{kind, used, discountType, value, effect, unitType},
-	required: []string{"reduction_percent|reduction_amount"},
-	finish:   finishPrestaShop,
+	sets:         []target{kind, used, discountType, value, effect, unitType},
+	required:     []string{"reduction_percent|reduction_amount"},
+	finish:       finishPrestaShop,
+	addsShipping: true,
 	notes: []string{"amounts are read in the project's currency",
 		"the file does not list who used a code: per-customer limits are reset"},
 }
@@ -60,7 +61,7 @@ func finishPrestaShop(r *row) (rejection string) {
 	r.checkTaxAndCurrency("minimum_amount")
 	ships := !isNeutral(r.cell("free_shipping"))
 	if ships && !(isNeutral(percent) && isNeutral(amount)) {
-		r.addLoss("free_shipping", "free shipping")
+		r.addFreeShipping()
 	}
 	switch {
 	case !isNeutral(percent):

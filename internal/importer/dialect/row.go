@@ -42,6 +42,7 @@ const (
 	applicableTo
 	onlyEmails
 	firstOrder
+	campaign
 	targetsEnd
 )
 
@@ -53,7 +54,7 @@ var targetNames = [targetsEnd]string{
 	end: "Expiration Date", holder: "Holder Source Id", holderEmail: "Holder Email", info: "Additional Info",
 	minimumAmount: "Minimum Order Amount", maximumAmount: "Maximum Order Amount", withProducts: "With Products",
 	withoutProducts: "Without Products", applicableTo: "Applicable To", onlyEmails: "Only Emails", firstOrder: "First Order",
-	unitType: "Discount Unit Type",
+	unitType: "Discount Unit Type", campaign: "Campaign",
 }
 
 // Output values.

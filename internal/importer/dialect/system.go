@@ -29,6 +29,9 @@ type system struct {
 	bare         bool   // the file has no values
 	rejectReason string // applies unless a code column was added
 	notes        []string
+
+	addsShipping     bool   // a code can have free shipping beside its discount
+	shippingCampaign string // for such codes; see KeepingFreeShipping
 }
 
 // column defines a source column.

@@ -46,9 +46,10 @@ var woocommerceCoupons = system{
 		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
 			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", parse: ignored, doc: "not needed"},
 	},
-	sets:     []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
-	required: []string{"discount_type", "coupon_amount|amount"},
-	finish:   finishWooCommerce,
+	sets:         []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
+	required:     []string{"discount_type", "coupon_amount|amount"},
+	finish:       finishWooCommerce,
+	addsShipping: true,
 	notes: []string{"codes expire at the start of their expiration day, as in WooCommerce",
 		"products and customers are identified by their WooCommerce IDs: use the same IDs in your orders"},
 }
@@ -84,6 +85,7 @@ func finishWooCommerce(r *row) (rejection string) {
 	if r.couponProducts(ships || couponType(r) == "fixed_cart"); ships {
 		return r.setFreeShipping()
 	}
+	r.couponShipping(credit)
 	switch how := couponType(r); how {
 	case "percent", "percent_product":
 		return r.setDiscount(percentOff, off)
@@ -98,6 +100,16 @@ func finishWooCommerce(r *row) (rejection string) {
 		return rejection
 	default:
 		return "has the unsupported discount type " + truncate(how)
+	}
+}
+
+// couponShipping handles the free shipping of a coupon that has a value. A gift card cannot keep it.
+func (r *row) couponShipping(isCredit bool) {
+	switch cell := r.cell(shippingColumn); {
+	case isYes(cell) && !isCredit:
+		r.addFreeShipping()
+	case !isNeutral(cell):
+		r.addLoss(shippingColumn, "free shipping")
 	}
 }
 
