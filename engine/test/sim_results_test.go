@@ -2,14 +2,23 @@ package test
 
 import (
 	"slices"
+	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
+
+//test:norace
+func TestAccountantWithGrocerOffers(t *testing.T) {
+	t.Parallel()
+
+	auditShop(t, shopsim.FirstGrocerSeed+1)
+}
 
 type resultsKey struct {
 	campaign uint32

@@ -146,3 +146,21 @@ func TestImportOffersUndoOnlyForCreatedCodes(t *testing.T) {
 		}
 	}
 }
+
+func TestTerminalOffersToKeepFreeShipping(t *testing.T) {
+	const path = "POST /v1/vouchers/importCSV?"
+
+	server := newFake(t, map[string]reply{
+		path + "dry=true":                         {200, `{"refused":["use --drop 'free_shipping'"],"losses":[{"column":"free_shipping","keepable":true}]}`},
+		path + "dry=true&keep_free_shipping=true": {200, `{"rows_count":1}`},
+		path + "keep_free_shipping=true":          {202, `{"async_action_id":"aa_1"}`},
+		"GET /v1/async-actions/aa_1":              done(`{"id":"aa_1","status":"DONE","result":{"done_count":1}}`),
+	})
+
+	var out, prompts bytes.Buffer
+	terminal := &app{ctx: t.Context(), out: &out, err: &prompts, stdin: strings.NewReader("c\nyes\n")}
+
+	if code := run(terminal, server.connected(t, "import", write(t, "codes.csv", "Code\nTEN\n"))); code != 0 {
+		t.Errorf("exit code = %d, want 0\n%s", code, &prompts)
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -30,7 +31,7 @@ func newWorld(t *testing.T, shards int, change ...func(*bootstrap.Config)) *worl
 
 func (w *world) begin() {
 	w.Helper()
-	w.Bulk = New(w.Base, publications.New(w.Base), nil)
+	w.Bulk = New(w.Base, publications.New(w.Base), plans.New(w.Base), nil)
 	w.OK(w.OpenJobs())
 	w.World.Lead(w.Bulk.Lead())
 }

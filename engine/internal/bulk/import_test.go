@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,7 +15,7 @@ import (
 func TestImportResumesAfterRestart(t *testing.T) {
 	w := bootstraptest.New(t, 4)
 	begin := func() *Bulk {
-		part := New(w.Base, publications.New(w.Base), nil)
+		part := New(w.Base, publications.New(w.Base), plans.New(w.Base), nil)
 		w.OK(part.OpenJobs())
 		return part
 	}

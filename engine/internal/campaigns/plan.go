@@ -74,7 +74,8 @@ func (svc *Service) CheckPromotionChange(c *core.Call, v catalog.View, change *c
 
 	if tier := o.newTier; tier != nil {
 		old := cmp.Or(o.oldTier, new(domain.TierBody))
-		if err := cmp.Or(svc.checkTier(c, old.Metadata, tier), checkTierBytes(c, tier), checkTierDiscount(c, m, old.Discount, tier.Discount)); err != nil {
+		if err := cmp.Or(svc.checkTier(c, old.Metadata, tier), checkTierBytes(c, tier), checkTierDiscount(c, m, old.Discount, tier.Discount),
+			svc.checkFollowers(c, o.after)); err != nil {
 			return err
 		}
 	}

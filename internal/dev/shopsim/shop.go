@@ -95,6 +95,10 @@ func newShop(seed uint64) *shop {
 	s.addAutomaticPromotions()
 	s.addSeason(newDice(seed, seasonStream))
 
+	if seed >= FirstGrocerSeed {
+		s.addGrocerOffers()
+	}
+
 	return s
 }
 
