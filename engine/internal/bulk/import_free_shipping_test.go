@@ -67,7 +67,7 @@ func TestKeepingFreeShippingIsGuarded(t *testing.T) {
 	w.Wants(err, wire.KeyInvalidQueryParams)
 
 	approvals := &catalog.UpdateProject{Project: w.Call.Caller.Project, Releases: catalog.Set(catalog.Releases{Campaigns: true})}
-	_, err = w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpProject, approvals, approvals)
+	_, err = w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpRule, approvals, approvals)
 	w.OK(err)
 
 	w.Call.Caller.Key = 0 // an embedding program, whose import needs no approval
