@@ -35,6 +35,9 @@ func (c *Client) Exchange(ctx context.Context, r Request) (status int, body []by
 	}
 
 	request.Header.Set("Content-Type", "application/json")
+	if strings.HasSuffix(r.Path, "CSV") {
+		request.Header.Set("Content-Type", "text/csv")
+	}
 	request.Header.Set("X-App-Id", c.AppID)
 	request.Header.Set("X-App-Token", c.AppToken)
 	if r.Key != "" {

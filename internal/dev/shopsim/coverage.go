@@ -14,7 +14,7 @@ var (
 		kindPay, kindChange, kindReturn, kindRollBack, kindRollBackCode, kindCancel, kindRetry, kindResend,
 	}
 	staffKinds     = []Kind{kindEdit, kindTopUp, kindErase}
-	catalogKinds   = []Kind{kindStartOffer, kindWithdraw, kindEditTier, kindEditRule, kindEditProduct, kindBulkEdit, kindEditCollection}
+	catalogKinds   = []Kind{kindStartOffer, kindWithdraw, kindEditTier, kindEditRule, kindEditProduct, kindBulkEdit, kindPlan, kindEditCollection}
 	interludeKinds = []Kind{kindEditProfile, kindEcho, kindReopen}
 )
 

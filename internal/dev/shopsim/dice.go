@@ -8,6 +8,7 @@ type dice struct{ *rand.Rand }
 // Streams of a seed. Drivers use the numbers in between.
 const (
 	mainStream       = 0
+	planStream       = 99
 	variationStream  = 100
 	accountantStream = 101
 	stockStream      = 102

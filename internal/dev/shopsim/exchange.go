@@ -184,7 +184,7 @@ type omission struct {
 func (o omission) key() string { return cmp.Or(o.Result.Error.Key, o.Result.Details.Key) }
 
 func (x *exchange) decodeRequest(body string) error {
-	hasOtherShape := !strings.HasPrefix(body, "{") || x.Path == "/v1/publications"
+	hasOtherShape := !strings.HasPrefix(body, "{") || x.Path == "/v1/publications" || x.Kind == kindPlan
 	if hasOtherShape {
 		return nil
 	}

@@ -111,6 +111,7 @@ const (
 // Operations that occur only in interludes.
 const (
 	kindBulkEdit    Kind = "bulk edit"
+	kindPlan        Kind = "apply plan"
 	kindEditProfile Kind = "edit profile"
 	kindEcho        Kind = "redeem echoed order"
 	kindReopen      Kind = "reopen referral"

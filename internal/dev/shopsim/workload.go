@@ -68,6 +68,7 @@ func Generate(seed uint64, operations int) Workload {
 	g := generator{shop: newShop(seed), repricing: RepricingOf(seed)}
 	w := g.generate(seed, func(steps, _ int) bool { return steps < operations })
 	g.addInterludes(&w)
+	g.addPlans(&w)
 
 	return w
 }

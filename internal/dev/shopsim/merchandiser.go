@@ -1,0 +1,78 @@
+package shopsim
+
+import (
+	"fmt"
+	"net/http"
+)
+
+const plansPath = "/v1/promotion-plans/"
+
+// merchandiser applies, stops and undoes promotion plans for products of its own. A sale of all of them
+// follows each, so a node that has only part of a plan differs from the twin.
+type merchandiser struct {
+	dice
+	plans int
+}
+
+func plannedProducts() []string { return []string{"kettle", "teapot", "strainer"} }
+
+// addPlans attaches plans to a finished workload's steps (G4).
+func (g *generator) addPlans(w *Workload) {
+	m := &merchandiser{dice: newDice(w.seed, planStream)}
+
+	var s shop
+	for _, product := range plannedProducts() {
+		s.setUp(post("/v1/products", object{"source_id": product, "name": product, "price": 1200}))
+	}
+
+	w.Setup = append(w.Setup, g.scheduleAll(s.setup)...)
+
+	for i := range w.Traffic {
+		if step := &w.Traffic[i]; m.chance(3) {
+			step.Extras = append(step.Extras, g.scheduleAll(m.planAndSell())...)
+		}
+	}
+}
+
+// planAndSell also returns an item of the previous sale, which the plan must not affect.
+func (m *merchandiser) planAndSell() []Operation {
+	change := m.file()
+	if m.plans > 0 {
+		undo := post("/v1/async-actions/"+placeholder(m.name("plan"))+"/undo", object{})
+		stop := post(plansPath+"bulk/matching", object{"action": pick(m.dice, "end", "disable"), "search": "Planned"})
+		change = pick(m.dice, change, change, undo, stop)
+	}
+
+	previous := m.name("planned")
+	refund := post("/v1/redemptions/"+placeholder(previous)+"/returns", object{"items": []object{{"line": 0, "quantity": 1}}, "policy": "RECOMPUTE"})
+
+	m.plans++
+
+	var lines []object
+	for _, product := range plannedProducts() {
+		lines = append(lines, object{"product_id": product, "quantity": m.between(1, 4), "price": 1200})
+	}
+
+	order := m.name("planned")
+	sale := object{"options": object{"automatic_promotions": true}, "order": object{"source_id": order, "items": lines}}
+
+	return []Operation{
+		{Kind: kindPlan, Request: change, Binds: m.name("plan")},
+		{Kind: kindRedeem, Request: post("/v1/redemptions", sale), Binds: order, order: order},
+		{Kind: kindReturn, Request: refund, order: previous},
+	}
+}
+
+func (m *merchandiser) name(prefix string) string { return fmt.Sprint(prefix, "-", m.plans) }
+
+// file creates some promotions, and changes or reopens others.
+func (m *merchandiser) file() Request {
+	file := "id,name,products,active,expiration_date,type,value,quantity,sale\n"
+
+	for _, product := range plannedProducts() {
+		benefit := pick(m.dice, "percent_off,15,,no", "percent_off,30,,yes", "amount_off,2.50,,no", "unit_price,9.99,,yes", "bundle_price,20,2,no", "free_units,1,3,no")
+		file += fmt.Sprintf("%s-%d,Planned,%s,yes,,%s\n", product, m.IntN(2), product, benefit)
+	}
+
+	return Request{Method: http.MethodPost, Path: plansPath + "importCSV", Body: file}
+}
