@@ -120,6 +120,10 @@ func formatContenders(contenders []wire.PlanContender) string {
 	parts := make([]string, len(contenders))
 
 	for i, c := range contenders {
+		if c.ID == c.CampaignID { // it has no ID that the shop knows
+			c.ID = c.Name
+		}
+
 		switch c.WinsAt {
 		case 0:
 			parts[i] = c.ID + " loses"

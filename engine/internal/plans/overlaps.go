@@ -20,6 +20,9 @@ const (
 	overlapWorkMax = 2_000_000
 	lookupWork     = 5
 
+	// recheckedMax bounds the products of one row whose SKUs are priced too.
+	recheckedMax = 50
+
 	// The size of the result.
 	overlapsMax   = 1_000
 	productsMax   = 5
@@ -41,6 +44,9 @@ type overlapSearch struct {
 // rowRecord holds the results so far of one of the plan's promotions.
 type rowRecord struct {
 	hasLost, mayWin bool
+
+	// lostOnPrice holds the products on which it might win at another price.
+	lostOnPrice []*catalog.Document
 }
 
 // findOverlaps completes the preview for the campaigns of a file.
@@ -55,7 +61,11 @@ func (d *draft) findOverlaps(ctx context.Context, contest *redemption.Contest, p
 			return core.Fail(d.call, wire.KeyUnavailable, "The request timed out while the offers were being evaluated")
 		}
 
-		s.visit(item)
+		s.visit(item, s.isOverlap)
+	}
+
+	for _, ordinal := range planned {
+		s.recheckSKUs(s.rows[ordinal])
 	}
 
 	d.preview.Counts.Overlaps = int64(len(s.groups))
@@ -69,7 +79,7 @@ func (d *draft) findOverlaps(ctx context.Context, contest *redemption.Contest, p
 	}
 
 	for _, c := range contest.All() {
-		if row := s.rows[c.Campaign.Ordinal]; row != nil && row.hasLost && !row.mayWin {
+		if row := s.rows[c.Campaign.Ordinal]; row != nil && row.hasLost {
 			d.preview.NeverWins = append(d.preview.NeverWins, d.identify(c.Campaign))
 		}
 	}
@@ -134,7 +144,12 @@ func (s *overlapSearch) isUndecided(c *redemption.Contender) bool {
 	return s.isPlanned(c) && !s.rows[c.Campaign.Ordinal].mayWin
 }
 
-func (s *overlapSearch) visit(item *catalog.Document) {
+func (s *overlapSearch) isOverlap(running []*redemption.Contender) bool {
+	return slices.ContainsFunc(running, s.isPlanned) && running[0].Campaign != running[len(running)-1].Campaign
+}
+
+// visit scores the promotions of an item, and records the periods for which isReported is true.
+func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*redemption.Contender) bool) {
 	if s.visited[item] || s.isSpent() {
 		return
 	}
@@ -145,37 +160,50 @@ func (s *overlapSearch) visit(item *catalog.Document) {
 
 	for _, p := range periodsOf(contenders, s.view.Time()) {
 		running := slices.DeleteFunc(slices.Clone(contenders), func(c *redemption.Contender) bool { return !c.RunsAt(p.start) })
-		overlaps := slices.ContainsFunc(running, s.isPlanned) && running[0].Campaign != running[len(running)-1].Campaign
 
-		if s.isSpent() || !overlaps && !slices.ContainsFunc(running, s.isUndecided) {
+		matters := isReported(running) || slices.ContainsFunc(running, s.isUndecided)
+		if !matters || s.isSpent() {
 			continue
 		}
 
 		winsAt := s.compete(item, running)
-		s.score(running, winsAt, hasPrice)
+		s.score(item, running, winsAt, hasPrice)
 
-		if overlaps {
+		if isReported(running) {
 			s.record(item, p, running, winsAt)
-		}
-	}
-
-	// SKUs have prices of their own, at which a promotion may still win.
-	if slices.ContainsFunc(contenders, s.isUndecided) {
-		for _, sku := range s.view.DocumentsOfParent(item.Ordinal) {
-			s.visit(sku)
 		}
 	}
 }
 
-func (s *overlapSearch) score(running []*redemption.Contender, winsAt map[uint32]int64, hasPrice bool) {
-	for _, c := range running {
-		switch row := s.rows[c.Campaign.Ordinal]; {
-		case row == nil:
-		case winsAt[c.Campaign.Ordinal] > 0 || !hasPrice:
-			row.mayWin = true
-		default:
-			row.hasLost = true
+// recheckSKUs gives a row that lost on all products another chance, since SKUs have prices of their own.
+func (s *overlapSearch) recheckSKUs(row *rowRecord) {
+	never := func([]*redemption.Contender) bool { return false }
+
+	for _, product := range row.lostOnPrice {
+		for _, sku := range s.view.DocumentsOfParent(product.Ordinal) {
+			if !row.mayWin {
+				s.visit(sku, never)
+			}
 		}
+	}
+}
+
+func (s *overlapSearch) score(item *catalog.Document, running []*redemption.Contender, winsAt map[uint32]int64, hasPrice bool) {
+	dependsOnPrice := slices.ContainsFunc(running, func(c *redemption.Contender) bool { return c.HasAmounts })
+
+	for _, c := range running {
+		row := s.rows[c.Campaign.Ordinal]
+		if row == nil || row.mayWin {
+			continue
+		}
+
+		if dependsOnPrice && item.Kind == catalog.DocumentProduct {
+			row.lostOnPrice = append(row.lostOnPrice, item)
+		}
+
+		isUnknown := dependsOnPrice && !hasPrice || len(row.lostOnPrice) > recheckedMax
+		row.mayWin = isUnknown || winsAt[c.Campaign.Ordinal] > 0
+		row.hasLost = !row.mayWin
 	}
 }
 

@@ -37,6 +37,8 @@ type Contender struct {
 
 	// Quantity is the fewest units of one product to which the discount can apply.
 	Quantity int64
+	// HasAmounts reports whether the discount is more than a percentage.
+	HasAmounts bool
 	// IsConditional reports whether it depends on a rule, the time of day or the store.
 	IsConditional bool
 
@@ -85,6 +87,7 @@ func (t *Contest) newContender(entry *offerindex.Entry) *Contender {
 		End:      min(cmp.Or(m.End, tier.End), cmp.Or(tier.End, m.End)),
 		Quantity: leastQuantity(tier.CompiledDiscount.Wire()),
 
+		HasAmounts:    tier.CompiledDiscount.Wire().HasAmounts(),
 		IsConditional: len(tier.Rules)+len(m.Branches)+len(m.Schedule)+len(tier.Schedule) > 0,
 	}
 
