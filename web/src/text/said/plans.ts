@@ -43,6 +43,7 @@ export const plans: Record<string, string> = {
   'is not a percentage from 0.01 to 100': 'ist kein Prozentsatz von 0,01 bis 100',
   'is not a date: leave the cell empty for none': 'ist kein Datum: Lassen Sie die Zelle leer, wenn keines gilt',
   'is before 1970': 'liegt vor 1970',
+  'is longer than {} bytes': 'ist länger als {1} Bytes',
   'is none of {}': 'ist keiner der Werte {1}',
   'is already in line {}': 'steht bereits in Zeile {1}',
   'is custom, which a file cannot set: use the console or the API':
