@@ -11,7 +11,9 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,6 +58,7 @@ func ReadPlan(file []byte, entries []string, saved map[string]wire.ImportAnswer,
 		r.Refused = append(r.Refused, err.Error())
 	}
 
+	p.skipTotal(r)
 	r.Rows, r.Notes = int64(len(p.Rows)+len(p.Unreadable)), append(r.Notes, table.Notes()...)
 
 	p.settleDates(&reading, r)
@@ -143,6 +146,21 @@ func (p *planReader) addRow(line int, cells []string) {
 	}
 
 	p.Rows = append(p.Rows, planfile.Row{Line: int64(line), Cells: row})
+}
+
+// skipTotal drops a last row that sums the others. Its empty type shows that it is no promotion.
+func (p *planReader) skipTotal(r *wire.ImportReport) {
+	if len(p.Rows) < 2 {
+		return
+	}
+
+	last := p.Rows[len(p.Rows)-1].Cells
+	kind, hasType := last[planfile.Type]
+
+	if hasType && kind == "" && vocabulary.Has(vocabulary.SumWords, spelling.Fold(last[planfile.ID])) {
+		p.Rows = p.Rows[:len(p.Rows)-1]
+		r.Notes = append(r.Notes, "the total in the last row was skipped")
+	}
 }
 
 // settleDates determines the order of day and month from both date columns, unless it is mapped.

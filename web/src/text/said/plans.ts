@@ -38,6 +38,7 @@ export const plans: Record<string, string> = {
     'Zeilen mit neuer Priorität: {1}. Sie ordnet nur Listen; an der Kasse gilt die größte Ersparnis',
   'Overlaps were checked for only {} products, so rows that never win are not listed':
     'Überschneidungen wurden nur für {1} Produkte geprüft, daher fehlen die Zeilen, die nie zum Zug kommen',
+  'the total in the last row was skipped': 'Die Summe in der letzten Zeile wurde übersprungen',
   'is neither yes nor no': 'ist weder ja noch nein',
   'is not a whole number of at least 1': 'ist keine ganze Zahl ab 1',
   'is not a percentage from 0.01 to 100': 'ist kein Prozentsatz von 0,01 bis 100',
