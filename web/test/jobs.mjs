@@ -274,6 +274,15 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Replace' }).click()
   await olga.getByRole('dialog').waitFor({ state: 'detached' })
 
+  // A WooCommerce code keeps its free shipping.
+  await olga.goto(`${address}/console/jobs/import`)
+  const coupons = 'post_title,discount_type,coupon_amount,free_shipping,usage_limit\nSHIPS-TOO,percent,10,yes,0\n'
+  await olga.getByLabel('Drop a file here or browse').setInputFiles({ name: 'coupons.csv', mimeType: 'text/csv', buffer: Buffer.from(coupons) })
+  await olga.getByRole('button', { name: 'Keep free shipping' }).click()
+  await olga.getByRole('button', { name: /1 code$/ }).click()
+  await olga.getByText('Completed', { exact: true }).waitFor()
+  expect('the code has lost its free shipping', /free shipping/.test((await asks(olga, 'GET', '/v1/vouchers/SHIPS-TOO')).campaign))
+
   // A job that runs can be stopped, and says what it has done.
   const sale = await asks(olga, 'POST', '/v1/campaigns', { name: 'Too many', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } } })
   const long = await asks(olga, 'POST', `/v1/campaigns/${sale.id}/vouchers?vouchers_count=1000000`, {})

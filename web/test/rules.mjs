@@ -1,5 +1,5 @@
 // What a marketer sets up beside campaigns: rules, the order of promotions, products, segments; and who has changed what.
-import { address, asks, examine, expect, go, owner, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, owner, provoked, test } from './browser.mjs'
 
 const discount = { type: 'PERCENT', percent_off: 5 }
 const tier = (name) => ({ name, action: { discount } })
@@ -81,6 +81,27 @@ await test(async () => {
   const { tiers } = await asks(olga, 'GET', `/v1/promotions/${campaign}/tiers`)
   expect(`the order is ${tiers.map((one) => one.name)}`, tiers[0].name === 'Large')
   await examine(olga, 'promotions')
+
+  // A running ladder gets a third step and a budget.
+  await olga.getByRole('link', { name: 'Steps', exact: true }).click()
+  await olga.getByRole('button', { name: 'Edit', exact: true }).click()
+  await olga.getByRole('button', { name: 'Add tier' }).click()
+  const step = await opened(olga)
+  await step.getByRole('textbox', { name: 'Name' }).fill('Top')
+  await step.getByRole('textbox', { name: 'Discount value' }).fill('$30')
+  await step.getByRole('radio', { name: 'Customers who meet all conditions' }).check()
+  await step.getByRole('textbox', { name: 'Minimum purchase amount' }).fill('300')
+  await step.getByRole('button', { name: 'Save' }).click()
+  await olga.locator('.tiers').getByText(/30\.00 off.*300\.00/).waitFor()
+  await olga.getByRole('radio', { name: 'Stop when discounts reach' }).check()
+  await olga.getByRole('textbox', { name: 'Stop when discounts reach' }).fill('900')
+  await olga.getByRole('button', { name: 'Review changes' }).click()
+  await olga.getByRole('button', { name: 'Save' }).click()
+  await olga.locator('.settings .note.ok').waitFor()
+  const ladder = await asks(olga, 'GET', `/v1/campaigns/${campaign}`)
+  expect('the ladder lacks its step or budget', ladder.promotion.tiers.length === 3 && ladder.limits[0].discount_amount === 90000)
+
+  await go(olga, 'Promotions')
   await olga.getByRole('link', { name: 'Combinations' }).click()
   await olga.getByLabel('Maximum codes per order').fill('0')
   await olga.getByRole('button', { name: 'Save' }).click()

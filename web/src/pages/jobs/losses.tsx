@@ -9,7 +9,7 @@ import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { useReason } from './answers'
 import type { ReportProps } from './props'
-import { accepting, importedRowsOf, isForWholeOrder, lossOf, correctionOfLoss, refusing, unnamedOf, usersColumn, type Loss } from './questions'
+import { accepting, importedRowsOf, isForWholeOrder, lossOf, correctionOfLoss, refusing, unnamedOf, usersColumn, withdrawing, type Loss } from './questions'
 
 type Row = components['schemas']['ImportRow']
 
@@ -61,6 +61,7 @@ export function LossDecision({ column, details, report, hints, say, correct }: R
         {column !== usersColumn && <span className="sub sentence">{reason(lossOf(details))}</span>}
         {loss && <span className="sub">{w.concerns(loss.codes_count)} {loss.accepted && w.askedAnew}</span>}
         <div className="ways">
+          {loss?.keepable && <button type="button" className="way" onClick={() => say({ ...withdrawing(hints, column), keepFreeShipping: true })}>{t.j.keepShipping} <span className="sub">{t.j.keepShippingHelp}</span></button>}
           {next && fix && <button type="button" className="way" onClick={() => correct({ line: next.line, first: fix })}>{w.sayFor(next.code ?? '')} <span className="sub">{w.sayForHelp}</span></button>}
           <button type="button" className="way" onClick={() => say(refusing(hints, column))}>{t.j.skipThem} <span className="sub">{w.gaps['skip']?.[1]}</span></button>
           <button type="button" className="way" onClick={() => say(accepting(hints, column, loss))}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>

@@ -21,6 +21,8 @@ export function Problems({ report, hints, say, correct }: ReportProps) {
     loss: report.losses?.find((loss) => loss.accepted && loss.column === column),
     back: () => say(withdrawing(hints, column)),
   })))
+  const keepsShipping = hints.keepFreeShipping && !report.losses?.some((loss) => loss.column === 'free_shipping')
+  if (keepsShipping) settled.push({ what: t.freeShipping, is: t.j.keepShippingHelp, loss: undefined, back: () => say({ keepFreeShipping: false }) })
   if (errors.length + open.length + settled.length === 0) return null
   const title = errors.every((text) => text.startsWith('the correction ')) ? t.j.l.wrongFix : report.mapping ? t.j.mapping.cannotImport : t.j.mustChange
   return (
