@@ -1,1 +1,0 @@
-import{ni as e}from"./index-DGwIfkHn.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{Li as e,Ur as t,gi as n,xr as r}from"./index-DGwIfkHn.js";import{ot as i}from"./labels-quIgBZ5c.js";var a=i();function o({of:i}){let{t:o}=t();return r()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

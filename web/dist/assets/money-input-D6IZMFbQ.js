@@ -1,1 +1,0 @@
-import{ji as e}from"./index-DGwIfkHn.js";import{ct as t,dt as n,ot as r}from"./labels-quIgBZ5c.js";import{n as i}from"./typing-BwAysDNv.js";var a=n(t(),1),o=r();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

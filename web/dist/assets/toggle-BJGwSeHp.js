@@ -1,1 +1,0 @@
-import{d as e}from"./campaigns-CB1okbtz.js";import{Br as t,Ur as n,fi as r}from"./index-DGwIfkHn.js";function i(){let{t:i}=n();return(n,a)=>r(e(n.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
