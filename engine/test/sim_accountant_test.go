@@ -65,6 +65,13 @@ func TestAccountant(t *testing.T) {
 	}
 }
 
+//test:norace
+func TestAccountantWithSales(t *testing.T) {
+	t.Parallel()
+
+	auditShop(t, shopsim.FirstSaleSeed+1)
+}
+
 // auditShop runs one shop on a new server. It skips the barriers, since no invariant depends on
 // when points are earned.
 func auditShop(t *testing.T, seed uint64) *shopsim.Findings {

@@ -68,6 +68,45 @@ func (a *Accountant) checkStock(o *order, evidence *trail) {
 	for _, id := range soldOut {
 		evidence.equal(giftsInStock, "added units of "+id, added[id], 0)
 	}
+
+	a.checkPage(body, &priced.reply.Order, evidence)
+}
+
+// checkPage compares what sales took off each line of a priced cart with the prices of its page.
+func (a *Accountant) checkPage(request object, cart *pricedOrder, evidence *trail) {
+	var page struct {
+		Data []struct {
+			Price     int
+			SalePrice int `json:"sale_price"`
+		}
+	}
+	a.fetch(post("/v1/prices", request), &page)
+
+	sales := map[string]bool{}
+	for _, offer := range cart.Offers {
+		if offer.Sale {
+			sales[offer.ID] = true
+		}
+	}
+
+	mayBeExcluded := len(sales) == 0 && len(cart.Offers) > 0
+
+	compare := evidence.equal
+	if mayBeExcluded || a.shop.season.limitsSales {
+		compare = evidence.atMost
+	}
+
+	for i, shown := range page.Data {
+		l, saving := cart.Items[i], 0
+
+		for _, adjustment := range l.Adjustments {
+			if sales[adjustment.Offer] {
+				saving += adjustment.Amount
+			}
+		}
+
+		compare(pagesMatch, "saving on "+l.String(), saving, (shown.Price-shown.SalePrice)*(l.Quantity-l.addedUnits()))
+	}
 }
 
 // rearranged returns an order for the same units, with its lines split and shuffled.

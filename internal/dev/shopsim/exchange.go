@@ -106,8 +106,9 @@ type pricedOrder struct {
 	Total    int `json:"total_amount"`
 	Items    []pricedLine
 	Offers   []struct {
-		Automatic bool
-		Amount    int
+		ID              string
+		Automatic, Sale bool
+		Amount          int
 	}
 
 	Redemptions map[string]struct{ Stacked []string } // by parent ID
@@ -124,6 +125,11 @@ type pricedLine struct {
 	Quantity        int
 	InitialQuantity *int `json:"initial_quantity"`
 	Returned        int  `json:"returned_quantity"`
+
+	Adjustments []struct {
+		Offer  string
+		Amount int
+	}
 }
 
 func (l pricedLine) String() string {

@@ -18,6 +18,7 @@ const (
 	retriesReplay  invariant = "a retry refunds nothing more"
 	quotesHold     invariant = "a quote equals its redemption"
 	layoutIsFree   invariant = "splitting and reordering lines changes no total"
+	pagesMatch     invariant = "a cart has the sale prices of its page"
 	giftsInStock   invariant = "promotions add no unavailable gift"
 	previewsMatch  invariant = "previews equal checkout"
 	backtestsMatch invariant = "backtests equal checkout"
@@ -42,7 +43,7 @@ var asSoldInvariants = []invariant{
 
 var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
-	layoutIsFree, giftsInStock, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
+	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing,
 }
 

@@ -12,6 +12,8 @@ import (
 type season struct {
 	dice
 	hasPromotions bool
+	hasSales      bool
+	limitsSales   bool // a cart may cost more than its page
 
 	running []*seasonalOffer // the code comes first
 	serial  int
@@ -27,6 +29,7 @@ type seasonalOffer struct {
 	rules      []assignedRule
 	collection string // placeholder; empty without one
 	isStatic   bool   // the collection lists its products
+	isPerUnit  bool   // it started as a sale, and may become one again
 }
 
 type assignedRule struct {
@@ -38,8 +41,8 @@ func (o *seasonalOffer) path() string { return "/v1/campaigns/" + o.name }
 
 func tierPath(name string) string { return "/v1/promotions/tiers/" + placeholder(name) }
 
-func (s *shop) addSeason(d dice) {
-	n := &season{dice: d, hasPromotions: d.chance(65)}
+func (s *shop) addSeason(d dice, hasSales bool) {
+	n := &season{dice: d, hasPromotions: d.chance(65) || hasSales, hasSales: hasSales}
 	s.season = n
 
 	for _, p := range sample(d, 3, products) {
@@ -49,6 +52,11 @@ func (s *shop) addSeason(d dice) {
 	builders := []func(*seasonalOffer){n.buildCode}
 	if n.hasPromotions {
 		builders = append(builders, n.buildLadder, n.buildMarkdown, n.buildMultiBuy)
+	}
+
+	if hasSales {
+		n.limitsSales = d.chance(40)
+		builders = append(builders, n.buildSale, n.buildSale, n.buildFullPriceOffer)
 	}
 
 	for _, build := range builders {
@@ -110,6 +118,10 @@ func (n *season) buildCode(o *seasonalOffer) {
 	case n.chance(50):
 		condition := object{"name": "order.items.any", "conditions": object{"$is": n.addCollection(o)}}
 		rule = object{"rules": object{"1": condition}}
+	}
+
+	if n.hasSales && n.chance(50) {
+		discount["exclude_sale_items"] = true
 	}
 
 	body := object{"name": o.name, "voucher": reusable(discount), "validation_rules": n.addRule(o, o.path(), rule)}

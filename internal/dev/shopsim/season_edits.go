@@ -17,6 +17,9 @@ func (n *season) maybeEdit() []Operation {
 	if len(o.tiers) > 0 {
 		edits = append(edits, n.editTier, n.withdrawTier)
 	}
+	if o.isPerUnit {
+		edits = append(edits, n.editSaleFlag, n.editSaleFlag)
+	}
 	if o.collection != "" {
 		edits = append(edits, n.editMembers, n.editMembers, n.editMembers, n.deleteCollection)
 	}
@@ -75,6 +78,9 @@ func (o *seasonalOffer) forgetRule(owner string) {
 
 func (n *season) editTier(o *seasonalOffer) {
 	discount := pick(n.dice, amountOff, percentOff)(n.dice)
+	if o.isPerUnit {
+		discount = unitDiscount(n.dice)
+	}
 
 	// An edit keeps the fields that it omits, and another effect may not allow them.
 	for _, field := range []string{"applicable_to", "aggregated_quantity_limit", "buy"} {

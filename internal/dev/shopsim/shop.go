@@ -93,7 +93,7 @@ func newShop(seed uint64) *shop {
 		s.addReferralProgram()
 	}
 	s.addAutomaticPromotions()
-	s.addSeason(newDice(seed, seasonStream))
+	s.addSeason(newDice(seed, seasonStream), hasSales(seed))
 
 	if seed >= FirstGrocerSeed {
 		s.addGrocerOffers()
