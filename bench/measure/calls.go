@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
@@ -18,6 +19,7 @@ const (
 	serverContainer = "one code, TLS, no io_uring"
 	serverUnit      = "three lines, baseline"
 	serverBrowsed   = "browsing"
+	serverSales     = "retailer with sales"
 )
 
 // callsCommand measures the cost of each call that a shop makes.
@@ -25,8 +27,12 @@ func callsCommand(ctx context.Context, args []string) (err error) {
 	c := callCosts{promotions: [2]int{1000, shopload.PromotionsMax}}
 	f := flag.NewFlagSet(partCalls, flag.ContinueOnError)
 	f.StringVar(&c.baseline, "baseline", "", "the binary whose three-line redemption is the unit; defaults to -scrip")
+	f.Float64Var(&c.scale, "scale", 1, "fraction of the reference retailer's full size; -quick uses the smallest")
 	if err := c.parse(f, args, 5000); err != nil {
 		return err
+	}
+	if c.quick {
+		c.scale = retailer.ScaleMin
 	}
 	defer func() { err = errors.Join(err, c.close()) }()
 
@@ -44,8 +50,9 @@ func callsCommand(ctx context.Context, args []string) (err error) {
 type callCosts struct {
 	callsRun
 	baseline   string
-	promotions [2]int // browsing uses the first number, and memory the second
-	memory     string // a table
+	scale      float64 // of the retailer
+	promotions [2]int  // browsing uses the first number, and memory the second
+	memory     string  // a table
 }
 
 func promotionsName(n int) string { return thousands(float64(n)) + " promotions" }
@@ -63,6 +70,7 @@ func (c *callCosts) prepare(ctx context.Context) error {
 		{serverUnit, func() error { return c.startUnit(ctx) }},
 		{promotionsName(few), func() error { return c.startPromotions(ctx, few) }},
 		{promotionsName(many), func() error { return c.startPromotions(ctx, many) }},
+		{serverSales, func() error { return c.startSales(ctx) }},
 		{serverBrowsed, func() error { return c.startBrowsing(ctx, few) }},
 	} {
 		if server.name != serverUnit && !strings.Contains(server.name, c.only) {

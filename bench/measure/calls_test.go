@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/retailer"
 	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
@@ -22,7 +23,7 @@ func smallCalls(t *testing.T, dir string) callsRun {
 func TestCalls(t *testing.T) {
 	t.Parallel()
 
-	c := callCosts{callsRun: smallCalls(t, t.TempDir()), promotions: [2]int{10, 40}}
+	c := callCosts{callsRun: smallCalls(t, t.TempDir()), promotions: [2]int{10, 40}, scale: retailer.ScaleMin}
 	err := c.prepare(t.Context())
 	if err == nil {
 		err = c.takeTurns(t.Context())
@@ -32,7 +33,7 @@ func TestCalls(t *testing.T) {
 	}
 
 	text := c.costTable() + c.browsingTable() + c.memory
-	for _, want := range []string{serverContainer + " | " + allFourCalls, "40 promotions | price", "\n| qualify |", "index and caches"} {
+	for _, want := range []string{serverContainer + " | " + allFourCalls, "40 promotions | price", serverSales + " | price-page", "\n| qualify |", "index and caches"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("missing %q in\n%s", want, text)
 		}

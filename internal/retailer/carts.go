@@ -64,13 +64,17 @@ func distinct(n int, draw func() int) []int {
 // AppendCart appends a visit's customer and order. Every third visit has v.Customer, which should be
 // new, and the others have a regular.
 func (r *Retailer) AppendCart(dst []byte, v *shopload.Visit) []byte {
+	return r.appendVisit(dst, v, r.carts[v.Number%visitCarts])
+}
+
+func (r *Retailer) appendVisit(dst []byte, v *shopload.Visit, lines string) []byte {
 	if v.Number%newEvery == 0 {
 		dst = appendCustomer(dst, v.Customer, customerDomain)
 	} else {
 		dst = r.appendNumberedCustomer(dst, int(v.Number%uint64(r.size.Regulars)))
 	}
 
-	return r.appendOrder(append(dst, ','), v.ID, r.carts[v.Number%visitCarts])
+	return r.appendOrder(append(dst, ','), v.ID, lines)
 }
 
 // appendNumberedCustomer appends a regular or, from Size.Regulars on, a customer of the history.

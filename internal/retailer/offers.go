@@ -30,6 +30,7 @@ type promotion struct {
 	name    string
 	tiers   []tier
 	expires wire.Time // 0 for a permanent offer
+	isSale  bool
 }
 
 // promotionName has the form that shopload.Shop.HasForeignPromotion recognizes.
@@ -50,6 +51,10 @@ func (p *promotion) request() (*wire.CampaignCreate, error) {
 	req, err := decode[wire.CampaignCreate](`{"name":%q,"campaign_type":"PROMOTION","automatic":true,
 		"limits":[{"scope":"per_campaign","discount_amount":%d}],"promotion":{"tiers":[%s]}}`, p.name, int64(budget), strings.Join(tiers, ","))
 	req.ExpirationDate = p.expires
+
+	if p.isSale {
+		req.Sale = wire.Some(true)
+	}
 
 	return req, err
 }
@@ -207,8 +212,9 @@ func (b *builder) createMemberPrices(ctx context.Context) error {
 
 	return shopload.InParallel(b.size.MemberPrices, func(i int) error {
 		return b.createPromotion(ctx, &promotion{
-			name:  b.promotionName(fmt.Sprintf("members-%d", i+1)),
-			tiers: []tier{{discount: percentOff(percent, b.collectionTarget(categories[i])), ruleID: ruleID}},
+			name:   b.promotionName(fmt.Sprintf("members-%d", i+1)),
+			tiers:  []tier{{discount: percentOff(percent, b.collectionTarget(categories[i])), ruleID: ruleID}},
+			isSale: b.config.SalePrices,
 		})
 	})
 }

@@ -21,6 +21,8 @@ type Config struct {
 	Scale float64
 	// Weeks is the length of the history. With 0, the retailer is in its first week.
 	Weeks int
+	// SalePrices makes sales of the member prices and of the weekly promotions that are no multibuys.
+	SalePrices bool
 	// OwnsProject is set if the project has no other promotions, so that sales need not check for them.
 	OwnsProject bool
 }
@@ -76,6 +78,7 @@ const (
 	streamMemberPrices
 	streamCarts
 	streamSales
+	streamPages
 )
 
 // random returns the generator of one object, so that objects can be generated in any order.

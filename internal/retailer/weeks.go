@@ -63,9 +63,16 @@ func (b *builder) startWeek(ctx context.Context, week int) error {
 	expires := wire.Time(time.Now().Add(weekLength).UnixMilli())
 
 	return shopload.InParallel(len(discounts), func(i int) error {
-		return b.createPromotion(ctx, &promotion{name: b.WeeklyPromotion(week, i), tiers: []tier{{discount: discounts[i]}}, expires: expires})
+		return b.createPromotion(ctx, &promotion{
+			name:    b.WeeklyPromotion(week, i),
+			tiers:   []tier{{discount: discounts[i]}},
+			expires: expires,
+			isSale:  b.config.SalePrices && !isMultibuy(i),
+		})
 	})
 }
+
+func isMultibuy(promotion int) bool { return promotion%multibuyEvery == 0 }
 
 // weeklyDiscounts returns the JSON of each promotion's discount.
 func (b *builder) weeklyDiscounts(week int) []string {
@@ -75,7 +82,7 @@ func (b *builder) weeklyDiscounts(week int) []string {
 	discounts := make([]string, len(targets))
 	for i, target := range targets {
 		switch {
-		case i%multibuyEvery != 0:
+		case !isMultibuy(i):
 			discounts[i] = percentOff(10+5*rng.IntN(4), target)
 		case rng.IntN(2) == 0:
 			discounts[i] = `{"type":"PERCENT","percent_off":30,"bundle":[{"quantity":3,"of":[` + target + `]}]}`

@@ -14,15 +14,19 @@ const (
 	MarkPaid
 	RedeemCart // without a reservation
 	Qualify
+	PricePage // the sale prices of a product list
 )
 
 // String returns the name in reports.
 func (c Call) String() string {
-	return [...]string{"price", "reserve", "reserve-for-payment", "redeem", "mark-paid", "redeem-cart", "qualify"}[c]
+	return [...]string{"price", "reserve", "reserve-for-payment", "redeem", "mark-paid", "redeem-cart", "qualify", "price-page"}[c]
 }
 
 // Redeems reports whether the call creates a redemption.
 func (c Call) Redeems() bool { return c == Redeem || c == RedeemCart }
+
+// isList reports whether the call names no code, and returns a list instead of a total.
+func (c Call) isList() bool { return c == Qualify || c == PricePage }
 
 // Checkout returns the calls of a checkout, in order.
 func Checkout() []Call { return []Call{Reserve, ReserveForPayment, Redeem, MarkPaid} }
@@ -46,7 +50,7 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 	}
 
 	dst = s.appendCart(append(dst, '{'), v)
-	if call == Qualify {
+	if call.isList() {
 		return append(dst, '}')
 	}
 
@@ -99,6 +103,8 @@ func (e *Encoder) Append(dst []byte, call Call, v *Visit) []byte {
 	switch {
 	case call == MarkPaid:
 		dst = append(append(dst, "PUT /v1/orders/"...), v.ID...)
+	case call == PricePage:
+		dst = append(dst, "POST /v1/prices"...)
 	case call == Qualify:
 		dst = append(dst, "POST /v1/qualifications"...)
 	case call.Redeems():

@@ -14,7 +14,7 @@ func (c Call) Succeeded(body []byte) bool {
 	switch {
 	case c == MarkPaid:
 		return bytes.Contains(body, []byte(`"status":"PAID"`))
-	case c == Qualify:
+	case c.isList():
 		return bytes.Contains(body, []byte(`"object":"list"`))
 	case c.Redeems():
 		return bytes.Contains(body, []byte(`"result":"SUCCESS"`))
@@ -73,7 +73,7 @@ func (s *Shop) Check(call Call, visit uint64, body []byte) error {
 	if !call.Succeeded(body) {
 		return fmt.Errorf("%s did not succeed: %.400s", call, body)
 	}
-	if call == Qualify || s.source != nil {
+	if call.isList() || s.source != nil {
 		return nil
 	}
 
