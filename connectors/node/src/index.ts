@@ -4,6 +4,7 @@
 //   money     minor units, rounding and proration
 //   scrip     the checkout API; quote and allocation parse responses, fallback covers outages, circuit-breaker bounds the wait
 //   gift-stock  repeats a quote without the gifts that are out of stock
+//   prices    sale prices for product pages
 //   stale     bounds the age of quotes that need no quorum
 //   reasons   decline messages for shoppers
 //   outbox    order scheduling; store is its table, and delivery sends one order

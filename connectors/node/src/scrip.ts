@@ -5,12 +5,13 @@ import { type Address, httpTransport, type Transport } from './http'
 import { basisOf, keptQuote, promotionIds } from './fallback'
 import { type GiftCheck, quoteAvailable } from './gift-stock'
 import { whole } from './money'
+import { listPrices, salePrices } from './prices'
 import { type Log, CircuitBreaker } from './circuit-breaker'
 import {
   dryChange, mayBeCode, needsSession, orderOf, readQuote, partitionCodes, selectsPromotions, validation, codeResultsOf, withoutUnsupported, withSoldNames,
 } from './quote'
 import { refusal, tagOf } from './reasons'
-import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
+import type { CardPayment, Cart, Listing, Minor, Prices, Quote, Refusal } from './shapes'
 import { allowStale, withMaxAge } from './stale'
 import { type Reservation, UnconfirmedReservations } from './unconfirmed'
 import {
@@ -74,7 +75,7 @@ export class Scrip {
   /** Applies `Options.requireReservation`. */
   readonly requiresReservation: (code: string) => boolean
   private readonly breaker: CircuitBreaker
-  /** For validations without a session. Scrip delays them under load, which must not pause checkouts. */
+  /** For prices and validations without a session. Scrip delays them under load, which must not pause checkouts. */
   private readonly browsing: CircuitBreaker
   private readonly allowsStale: boolean
   private readonly unconfirmed?: UnconfirmedReservations
@@ -121,6 +122,17 @@ export class Scrip {
     if (startsPayment || awaitsRelease) quote.basis.paymentStarted = true
 
     return { ...quote, refused: [...quote.refused, ...unasked], ...!responded && cart.placed ? { unanswered: true } : {} }
+  }
+
+  /** Returns the sale price of each item, or list prices during an outage. It reserves nothing. */
+  async prices(listing: Listing, { scope = {} }: Pick<Asking, 'scope'> = {}): Promise<Prices> {
+    const send = async (request: Request, subject: string): Promise<object | undefined> => {
+      const response = await this.browsing.request(this.allowsStale ? allowStale(request) : request, subject, scope)
+
+      return this.usable(response) ? response.body : undefined
+    }
+
+    return await this.guarded('prices', () => salePrices(listing, send)) ?? listPrices(listing)
   }
 
   /** Releases the reservations of a merged, deleted or abandoned cart. */

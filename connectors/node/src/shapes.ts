@@ -64,6 +64,30 @@ export interface Cart extends Basket {
   unavailableGifts?: string[]
 }
 
+/** A product or variant on display. Describe it like its cart line, so that the same sales apply. */
+export interface ListedItem extends Pick<Line, 'productId' | 'skuId' | 'name' | 'metadata'> {
+  /** The list price of one unit. */
+  price: Minor
+}
+
+/** The items of a product page, category or search result. */
+export interface Listing extends Pick<Basket, 'currency' | 'customer' | 'metadata'> {
+  items: ListedItem[]
+}
+
+/** The price of one unit. `salePrice` equals `price` unless a sale applies. */
+export interface Price {
+  price: Minor
+  salePrice: Minor
+}
+
+export interface Prices {
+  /** `list` if the request failed, in which case no item has a reduced price. Do not cache such a result. */
+  source: 'scrip' | 'list'
+  /** In the order of `Listing.items`. */
+  items: Price[]
+}
+
 /** An automatic promotion. */
 export interface Promotion {
   /** The campaign's translated display name, or else the tier's name. It need not be unique. */

@@ -24,6 +24,7 @@ final class Input
             'id' => 'name', 'productId' => 'name', 'quantity' => 'count', 'amount' => 'count',
             'skuId' => '?text', 'name' => '?text', 'giftOf' => '?text', 'metadata' => '?map', 'returned' => '?count', 'tax' => '?whole',
         ],
+        'item' => ['productId' => 'name', 'price' => 'count', 'skuId' => '?text', 'name' => '?text', 'metadata' => '?map'],
         'customer' => ['id' => '?text', 'email' => '?text', 'phone' => '?text', 'name' => '?text', 'metadata' => '?map'],
         'discount' => ['code' => 'name', 'amount' => 'count', 'lines' => 'shares', 'shipping' => 'count', 'promotion' => '?promotion'],
         'promotion' => ['name' => 'text'],
@@ -36,6 +37,11 @@ final class Input
     public static function cart(array $cart): array
     {
         return self::requireUniqueLineIds(self::fields($cart, self::BASKET + self::CART + ['codes' => '?text[]'], 'cart'), 'cart');
+    }
+
+    public static function listing(array $listing): array
+    {
+        return self::fields($listing, ['currency' => 'currency', 'items' => 'item[]', 'customer' => '?customer', 'metadata' => '?map'], 'listing');
     }
 
     public static function card(array $card): array

@@ -191,6 +191,11 @@ final class QuoteRequest
         return array_merge($redeemed, $body['redeemables'] ?? [], $body['inapplicable_redeemables'] ?? [], $body['skipped_redeemables'] ?? []);
     }
 
+    public static function cardVerdict(array $body): array
+    {
+        return self::verdicts($body)[0] ?? throw new UnexpectedValueException('the response has no result for the gift card');
+    }
+
     public function refusal(string $code, array $verdict): array
     {
         return Reasons::refusal($code, $verdict['result']['error'] ?? $verdict['result']['details'] ?? [], $this->language);

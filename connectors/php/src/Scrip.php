@@ -6,7 +6,6 @@ namespace Scrip\Connector;
 
 use Closure;
 use Throwable;
-use UnexpectedValueException;
 
 /**
  * The checkout API. Create one per shop request: its calls are deduplicated and share one timeout. No method throws, so a failure
@@ -22,7 +21,7 @@ final class Scrip
     /** @var Closure(): int Unix milliseconds */
     public readonly Closure $now;
     private readonly CircuitBreaker $breaker;
-    /** For validations without a session. Scrip delays them under load, which must not pause checkouts. */
+    /** For prices and validations without a session. Scrip delays them under load, which must not pause checkouts. */
     private readonly CircuitBreaker $browsing;
 
     /**
@@ -65,6 +64,19 @@ final class Scrip
         }
 
         return $quote;
+    }
+
+    /**
+     * Returns the sale price of each item, or list prices during an outage. It reserves nothing.
+     *
+     * @return array{source: 'scrip'|'list', items: list<array{price: int, salePrice: int}>}
+     */
+    public function prices(array $listing): array
+    {
+        $send = fn (array $request, string $subject): ?array => $this->usable($this->browsing->request($request, $subject));
+        $prices = $this->guarded('prices', fn (): ?array => Prices::salePrices($listing, $send, allowStale: $this->staleMaxAgeMs !== null));
+
+        return $prices ?? Prices::listPrices($listing);
     }
 
     /** Releases the reservations of a merged, deleted or abandoned cart, or a card payment's "session". */
@@ -238,7 +250,7 @@ final class Scrip
 
     private function holdOf(QuoteRequest $query, array $body, array $payment): array|string
     {
-        $verdict = QuoteRequest::verdicts($body)[0] ?? throw new UnexpectedValueException('the response has no result for the gift card');
+        $verdict = QuoteRequest::cardVerdict($body);
         if ($verdict['status'] !== 'APPLICABLE') {
             return ['ok' => false, 'refusal' => $query->refusal($payment['code'], $verdict)];
         }
