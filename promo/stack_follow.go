@@ -33,6 +33,10 @@ func (s *Stack) follow(step *Step, planned allocation) {
 			continue // the line did not get its planned discount
 		}
 
+		if step.Discount.IsSale() && amounts[index] < own.Off() {
+			own = soldOnSale(own, amounts[index])
+		}
+
 		discounted = append(discounted, own.Scale(amounts[index], coin)...)
 	}
 

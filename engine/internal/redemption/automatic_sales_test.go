@@ -164,6 +164,22 @@ func TestSaleLimits(t *testing.T) {
 	s.wantUsed("shared", 1000)
 }
 
+func TestReportedSalesMatchTheirQuote(t *testing.T) {
+	t.Parallel()
+
+	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+		s := newTermsShop(t, repricing)
+		s.promotion("first shoe", percentOffItems(50, "shoe"), onSale, campaignLimit("units", 1))
+		s.promotion("second shoe", percentOffItems(30, "shoe"), onSale, campaignLimit("units", 1))
+		s.promotion("other shoes", exceptSaleItems(percentOffItems(10, "shoe")))
+
+		cart := orderOf("o", "4*shoe@10000")
+		sold := s.sell(30000, reportOf(s.price(30000, automatically, cart).Order), cart)
+
+		s.takeBack(9000, sold, "shoe", wire.PolicyRecompute)
+	}
+}
+
 func TestQuoteFixesSalePrices(t *testing.T) {
 	t.Parallel()
 

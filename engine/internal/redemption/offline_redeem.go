@@ -188,6 +188,15 @@ func (ev *Evaluation) applyReportedAmount(p *Part) coupon.Outcome {
 	if !ev.Stack.AsGiven(reportedAmount(p.requested), lines) {
 		return coupon.InvalidAmount
 	}
+
+	// A sale has one saving per unit, so the amount shows how many units the shop has sold at that price.
+	if step := ev.lastStep(); p.units.counted && step.Discount.IsSale() {
+		p.use.Units = 0
+		for line := range step.Lines {
+			p.use.Units += step.DiscountedUnits(line)
+		}
+	}
+
 	return coupon.OK
 }
 
