@@ -10,6 +10,7 @@ import (
 // It accepts up to wire.PricesMax lines, and reserves nothing.
 func (c *Client) Prices(ctx context.Context, req *wire.PricesRequest) (*wire.Prices, error) {
 	q := queryCall(nil, "prices")
+	q.pricing = true
 	q.body = req.AppendJSON(nil)
 
 	return get[wire.Prices](ctx, c, q)

@@ -4989,6 +4989,8 @@ paths:
       tags: [Validations]
       summary: Get sale prices
       description: 'Returns the list price and the sale price of one unit of each line, as if it were alone in the cart. Only campaigns with `sale` apply. Nothing is reserved, so a cart costs more once a limit runs out. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/ValidationConsistency'
       requestBody:
         required: true
         content:

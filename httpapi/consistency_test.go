@@ -74,6 +74,7 @@ func TestStaleValidations(t *testing.T) {
 		{post, "/v1/validations?dry=true&", redeemBody},
 		{post, "/v1/vouchers/X/validate?", "{}"},
 		{post, "/v1/promotions/validation?", "{}"},
+		{post, "/v1/prices?", "{}"},
 		{post, "/v1/promotions/tiers/promo_1/validation?", "{}"},
 		{post, "/client/v1/validations?", redeemBody},
 		{get, "/client/v1/validate?code=X&", ""},
@@ -131,6 +132,7 @@ func TestStaleValidationsSurviveRescheduling(t *testing.T) {
 	for _, r := range []struct{ line, body string }{
 		{"POST /v1/validations", redeemBody},
 		{"POST /v1/promotions/validation", "{}"},
+		{"POST /v1/prices", "{}"},
 	} {
 		t.Run(r.line, func(t *testing.T) {
 			n, conns := startInLoop(t, Limits{}, 1)

@@ -35,6 +35,7 @@ func TestCheckoutStaysInTheEventLoop(t *testing.T) {
 	for i, r := range []struct{ line, body string }{
 		{"POST /v1/qualifications", "{}"},
 		{"POST /v1/prices", "{}"},
+		{"POST /v1/prices?consistency=stale", "{}"},
 		{"POST /v1/validations", redeemBody},
 		{"POST /v1/validations?consistency=stale", redeemBody},
 		{"POST /v1/promotions/validation?consistency=stale", "{}"},

@@ -30,5 +30,7 @@ func listPrices(x *exchange) error {
 		return err
 	}
 
+	x.validationConsistency(&req)
+
 	return x.respond(service.Prices(x.ctx, x.call, &req))
 }

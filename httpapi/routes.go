@@ -255,7 +255,7 @@ func keyRoutes() []route {
 		{method: del, path: "/v1/validation-rules/{ruleId}/assignments/{assignmentId}", name: "validation_rules.unassign", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: deleteByChildID(assignmentID, Engine.UnassignValidationRule)},
 
 		{method: post, path: "/v1/promotions/validation", name: "promotions.validate", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: validatePromotions, fast: true, fastStale: true},
-		{method: post, path: "/v1/prices", name: "prices.list", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: listPrices, fast: true},
+		{method: post, path: "/v1/prices", name: "prices.list", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: listPrices, fast: true, fastStale: true},
 		{method: post, path: "/v1/qualifications", name: "qualifications.create", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualify, fast: true},
 		{method: post, path: "/v1/vouchers/qualification", name: "qualifications.vouchers", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioWallet)},
 		{method: post, path: "/v1/campaigns/qualification", name: "qualifications.campaigns", access: accessRead, area: staff.Try, data: dataMasked, priority: priorityBrowse, body: bodyJSON, handle: qualifyLegacy(wire.ScenarioCampaigns)},

@@ -3,7 +3,6 @@ package redemption
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -41,17 +40,9 @@ func (svc *Service) Prices(ctx context.Context, c core.Call, req *wire.PricesReq
 
 // unitRequest returns what a sale can depend on: the circumstances of a request, and one unit of each line.
 func unitRequest(req *wire.PricesRequest) *wire.ValidateRequest {
-	items := slices.Clone(req.Order.Items)
-
+	items := make([]wire.OrderItem, len(req.Order.Items))
 	for i := range items {
-		item := &items[i]
-
-		// As in a cart, the amount overrides the price.
-		if amount, quantity := item.Amount.Or(-1), item.Quantity.Or(1); amount >= 0 && quantity > 0 {
-			item.Price = wire.Some(owed.Prorate(amount, 1, quantity))
-		}
-
-		item.Quantity, item.InitialQuantity, item.Amount = wire.Some[int64](1), wire.Opt[int64]{}, wire.Opt[int64]{}
+		items[i] = unitOf(&req.Order.Items[i])
 	}
 
 	return &wire.ValidateRequest{
@@ -64,6 +55,21 @@ func unitRequest(req *wire.PricesRequest) *wire.ValidateRequest {
 		Dry:         req.Dry,
 		Now:         req.Now,
 	}
+}
+
+func unitOf(line *wire.OrderItem) wire.OrderItem {
+	unit := wire.OrderItem{
+		SourceID: line.SourceID, ProductID: line.ProductID, SKUID: line.SKUID, RelatedObject: line.RelatedObject,
+		Product: line.Product, SKU: line.SKU, Metadata: line.Metadata,
+		Quantity: wire.Some[int64](1), Price: line.Price,
+	}
+
+	// As in a cart, the amount overrides the price.
+	if amount, quantity := line.Amount.Or(-1), line.Quantity.Or(1); amount >= 0 && quantity > 0 {
+		unit.Price = wire.Some(owed.Prorate(amount, 1, quantity))
+	}
+
+	return unit
 }
 
 // salePrices prices each line with the sales that have passed screening.
