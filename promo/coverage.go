@@ -8,6 +8,20 @@ import (
 // Volume is a number of units and their price before any discount.
 type Volume struct{ Units, Amount int64 }
 
+// unitsCosting returns the fewest units that can have a discount of amount.
+func (v Volume) unitsCosting(amount int64) int64 {
+	if amount >= v.Amount {
+		return v.Units
+	}
+
+	units := owed.Prorate(min(v.Units, coupon.AmountMax), amount, v.Amount)
+	if owed.Prorate(v.Amount, units, v.Units) < amount {
+		units++
+	}
+
+	return units
+}
+
 // lineCoverage counts the units of one line that take part in a step.
 type lineCoverage struct {
 	discounted int64 // including added ones
@@ -132,7 +146,8 @@ func (s *Step) heldLines(ordered []Volume, held *owed.Ledger, index int) []heldL
 
 	for i, amount := range held.LinesOf(index, len(lines)) {
 		if line := &lines[i]; line.discounted <= 0 && amount > 0 {
-			line.discounted = min(line.units, s.unitsWorth(ordered, i, amount))
+			estimate := max(s.unitsWorth(ordered, i, amount), orderedAt(ordered, i).unitsCosting(amount))
+			line.discounted = min(line.units, estimate)
 		}
 	}
 
