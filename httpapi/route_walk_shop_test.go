@@ -101,7 +101,7 @@ var walkBodies = map[string]string{
 	"promotions.validate":       `{` + plantedCart + `}`,
 	"promotions.validate_tier":  `{` + plantedCart + `}`,
 	"promotions.redeem_tier":    `{` + plantedCart + `}`,
-	"prices.list":               `{` + plantedCart + `}`,
+	"prices.list":               `{"customer":{"id":"{customerId}"},"order":{"items":[{"source_id":"cup","price":5000}]}}`,
 	"qualifications.create":     `{` + plantedCart + `}`,
 	"qualifications.vouchers":   `{` + plantedCart + `}`,
 	"qualifications.campaigns":  `{` + plantedCart + `}`,

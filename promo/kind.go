@@ -203,3 +203,7 @@ func (d *Discount) Describe(currency string) string {
 	}
 	return d.Kind.String()
 }
+
+func (d *Discount) isPartialPercentage() bool {
+	return d.Kind == Percent && d.PercentOff < coupon.PercentMax
+}

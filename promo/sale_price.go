@@ -3,7 +3,6 @@ package promo
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 )
@@ -63,7 +62,7 @@ func (b *Bid) saleSaving(price int64) int64 {
 	d, coin := b.discount, b.stack.coinFor(price)
 	saving := d.amountOff(&Result{coin: coin}, price)
 
-	if d.Kind == Percent && d.PercentOff < coupon.PercentMax {
+	if d.isPartialPercentage() {
 		return min(saving, max(price-coin, 0))
 	}
 

@@ -11,7 +11,7 @@ import (
 // compileAutomatic validates the automatic flag of a new campaign.
 func (svc *Service) compileAutomatic(c *core.Call, req *wire.CampaignCreate) (bool, error) {
 	if !req.Automatic.Or(false) {
-		return false, svc.CheckSale(c, &catalog.Campaign{Sale: req.Sale.Or(false)}, nil, "")
+		return false, svc.checkSale(c, &catalog.Campaign{Sale: req.Sale.Or(false)}, nil, "")
 	}
 
 	var tiers []*domain.TierBody

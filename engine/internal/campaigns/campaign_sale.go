@@ -13,9 +13,9 @@ import (
 
 // A sale gives a unit the same price in every cart. Each write that could break this checks its result.
 
-// CheckSale rejects a campaign that is marked as a sale, but could not be one with the tier. Neither need be
+// checkSale rejects a campaign that is marked as a sale, but could not be one with the tier. Neither need be
 // stored, and tier may be nil. rule is the ID of the tier's own validation rule, or "". It writes nothing.
-func (svc *Service) CheckSale(c *core.Call, campaign *catalog.Campaign, tier *domain.TierBody, rule string) error {
+func (svc *Service) checkSale(c *core.Call, campaign *catalog.Campaign, tier *domain.TierBody, rule string) error {
 	if campaign == nil || !campaign.Sale {
 		return nil
 	}
@@ -105,7 +105,7 @@ func (svc *Service) checkUpdatedSale(c *core.Call, campaign *catalog.Campaign, c
 }
 
 func (svc *Service) checkSaleOffer(c *core.Call, o *offer) error {
-	if err := svc.CheckSale(c, o.campaign, nil, ""); err != nil {
+	if err := svc.checkSale(c, o.campaign, nil, ""); err != nil {
 		return err
 	}
 

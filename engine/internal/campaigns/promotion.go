@@ -70,7 +70,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
 		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount),
-			svc.CheckSale(c, campaign, t, rule), svc.checkFollowerTier(c, campaign, t, rule))
+			svc.checkSale(c, campaign, t, rule), svc.checkFollowerTier(c, campaign, t, rule))
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
@@ -283,7 +283,7 @@ func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string,
 	}
 
 	campaign := svc.core.Catalog.View().Campaign(d.Campaign)
-	if err := cmp.Or(svc.CheckSale(c, campaign, edited, rule), svc.checkFollowerTier(c, campaign, edited, rule)); err != nil {
+	if err := cmp.Or(svc.checkSale(c, campaign, edited, rule), svc.checkFollowerTier(c, campaign, edited, rule)); err != nil {
 		return err
 	}
 

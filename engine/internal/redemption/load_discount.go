@@ -26,7 +26,7 @@ func (ld *loader) loadDiscount(p *loadedCode) {
 }
 
 // setsSalePrices reports whether the code is a valid tier of a sale. A campaign, its tiers and their rules
-// are separate writes, so concurrent edits can get past campaigns.CheckSale.
+// are separate writes, so concurrent edits can get past campaigns.checkSale.
 func (p *loadedCode) setsSalePrices() bool {
 	if p.promotion == nil || !p.Campaign.Sale {
 		return false

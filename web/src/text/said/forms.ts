@@ -214,6 +214,9 @@ export const forms: Record<string, string> = {
   'is no longer valid because a node restarted; start from the first page': 'ist von vor dem letzten Start eines Servers, der seine Liste geleert hat',
   'is from before a restore from backup, and later events were lost; start again without a cursor': 'ist von vor der Rückkehr aus einer Sicherung; fangen Sie von vorn an',
   'Too many streams are open': 'Zu viele Seiten schauen zu',
+  'is only allowed in an automatic promotion': 'ist nur bei einer automatischen Aktion möglich',
+  'A sale must price each unit separately: use a percentage, an amount per unit or a fixed unit price, without buy, bundle or caps': 'Ein Sale-Preis gilt für jedes Stück einzeln: Wählen Sie einen Prozentsatz, einen Betrag pro Stück oder einen festen Stückpreis, ohne Kaufbedingung, Set oder Obergrenze',
+  'The campaign {} is a sale, so its rules cannot depend on the contents or totals of the cart': 'Die Aktion {1} legt Sale-Preise fest. Ihre Regeln dürfen daher nicht vom Inhalt oder Wert des Warenkorbs abhängen',
   'Too many streams of this key are open': 'Zu viele Ihrer Seiten schauen zu',
   'Too many live campaign views are open on this node': 'Dieser Server zeigt schon zu viele Kampagnen live',
 }
