@@ -12,6 +12,7 @@ type pools struct {
 	redeem   sync.Pool // *redeemPair
 	validate sync.Pool // *validatePair
 	batch    sync.Pool // *batchPair
+	prices   sync.Pool // *wire.PricesRequest; separate, since a page has ten times the lines of a cart
 }
 
 type redeemPair struct {

@@ -21,16 +21,25 @@ func listPrices(x *exchange) error {
 		return reject(wire.KeyNotFound, "This server does not list sale prices")
 	}
 
-	var req wire.PricesRequest
+	req := fromPool[wire.PricesRequest](&x.server.pools.prices)
+	err := x.writePrices(service, req)
+
+	req.Reset()
+	x.server.pools.prices.Put(req)
+
+	return err
+}
+
+func (x *exchange) writePrices(service priceService, req *wire.PricesRequest) error {
 	if err := req.DecodeCart(x.body); err != nil {
 		return err
 	}
 
-	if err := x.acquireOrderMemory(&req); err != nil {
+	if err := x.acquireOrderMemory(req); err != nil {
 		return err
 	}
 
-	x.validationConsistency(&req)
+	x.validationConsistency(req)
 
-	return x.respond(service.Prices(x.ctx, x.call, &req))
+	return x.respond(service.Prices(x.ctx, x.call, req))
 }

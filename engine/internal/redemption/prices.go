@@ -40,9 +40,13 @@ func (svc *Service) Prices(ctx context.Context, c core.Call, req *wire.PricesReq
 
 // unitRequest returns what a sale can depend on: the circumstances of a request, and one unit of each line.
 func unitRequest(req *wire.PricesRequest) *wire.ValidateRequest {
-	items := make([]wire.OrderItem, len(req.Order.Items))
-	for i := range items {
-		items[i] = unitOf(&req.Order.Items[i])
+	items := req.Order.Items
+
+	if !areUnits(items) {
+		items = make([]wire.OrderItem, len(items))
+		for i := range items {
+			items[i] = unitOf(&req.Order.Items[i])
+		}
 	}
 
 	return &wire.ValidateRequest{
@@ -55,6 +59,22 @@ func unitRequest(req *wire.PricesRequest) *wire.ValidateRequest {
 		Dry:         req.Dry,
 		Now:         req.Now,
 	}
+}
+
+// areUnits reports whether the lines can be priced as they are, which saves copying them.
+func areUnits(lines []wire.OrderItem) bool {
+	for i := range lines {
+		line := &lines[i]
+
+		hasCounts := line.Quantity.Or(1) != 1 || line.InitialQuantity.Set || line.DiscountQuantity.Set || line.ReturnedQuantity.Set
+		hasTotals := line.InitialAmount.Set || line.DiscountAmount.Set || line.ExclusiveTaxAmount.Set
+
+		if hasCounts || hasTotals {
+			return false
+		}
+	}
+
+	return true
 }
 
 func unitOf(line *wire.OrderItem) wire.OrderItem {

@@ -48,6 +48,7 @@ func TestPrices(t *testing.T) {
 	s.wantPage("[{10000 7000} {10000 7000} {10000 7000} {2000 2000}]", orderOf("o", "1*shoe@10000 1*shoe@10000 1*shoe@10000 1*cap@2000"))
 	s.wantPage("[{95 66} {0 0}]", `"order":{"amount":1,"items":[{"source_id":"lace","quantity":10,"amount":950},{"source_id":"lace","price":0}]}`)
 	s.wantPage("[{95 66}]", `"order":{"exclusive_tax_amount":9,"items":[{"source_id":"lace","price":95,"exclusive_tax_amount":9}]}`)
+	s.wantPage("[{95 66}]", `"order":{"items":[{"source_id":"lace","price":100,"amount":95}]}`)
 	s.wantPage("[{4000 4000}]", `"order":{"items":[{"product_id":"bag"}]}`)
 	s.wantPage("[{4000 2000} {1 1}]", `"order":{"items":[{"product_id":"bag"},{"product_id":"bag","price":1}]}`, member)
 	s.wantPage("[{799900 559900} {95 66}]", `"order":{"currency":"HUF","items":[{"source_id":"shoe","price":799900},{"source_id":"lace","price":95}]}`)
