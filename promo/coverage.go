@@ -43,9 +43,36 @@ func (s *Step) Coverage(ordered []Volume) (total Volume) {
 	return total
 }
 
+// DecodeCoverage is DecodeAllocatedStep followed by Step.Coverage, for a step that took a known amount.
+// Most of a step is its discount, which it skips if the allocation accounts for that amount.
+func DecodeCoverage(step, allocation []byte, taken int64, ordered []Volume) (Volume, error) {
+	var s Step
+	if err := s.DecodeAllocation(allocation); err != nil {
+		return Volume{}, err
+	}
+
+	var allocated int64
+	for _, one := range s.allocation.discounted {
+		allocated += one.Count * one.off
+	}
+
+	if taken > 0 && allocated == taken && !isGiftStep(step) {
+		var total Volume
+		for line := range ordered {
+			s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
+		}
+
+		return total, nil
+	}
+
+	s, err := DecodeAllocatedStep(step, allocation)
+
+	return s.Coverage(ordered), err
+}
+
 func (s *Step) coverageOf(ordered []Volume, line int) lineCoverage {
 	covered := lineCoverage{discounted: s.DiscountedUnits(line)}
-	if covered.discounted == 0 && s.Lines[line] > 0 {
+	if covered.discounted == 0 && at(s.Lines, line) > 0 {
 		return lineCoverage{discounted: orderedAt(ordered, line).Units}
 	}
 

@@ -52,18 +52,15 @@ func (r *itemReader) readSold(red *shard.Record, parent []byte) (items promo.Vol
 
 	if r.parent != red.Ref {
 		r.parent = coupon.ID{}
-		if r.lines, err = appendVolumes(r.lines[:0], shard.DetailOf(parent, shard.TagItems)); err != nil {
+		if r.lines, err = readVolumes(r.lines, shard.DetailOf(parent, shard.TagItems)); err != nil {
 			return items, err
 		}
 		r.parent = red.Ref
 	}
 
-	step, err := promo.DecodeAllocatedStep(shard.DetailOf(red.Details, shard.TagStep), shard.DetailOf(red.Details, shard.TagAllocation))
-	if err != nil {
-		return items, err
-	}
+	step, allocation := shard.DetailOf(red.Details, shard.TagStep), shard.DetailOf(red.Details, shard.TagAllocation)
 
-	return step.Coverage(r.lines), nil
+	return promo.DecodeCoverage(step, allocation, red.Applied, r.lines)
 }
 
 // Kept satisfies views.ItemReader.

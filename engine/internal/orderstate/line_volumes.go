@@ -1,7 +1,7 @@
 package orderstate
 
 import (
-	"github.com/go-faster/jx"
+	"bytes"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
@@ -9,61 +9,91 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// appendVolumes appends the quantity and cost of each stored line. Unlike wire.DecodeItems, it skips the
-// other fields and does not allocate.
-func appendVolumes(dst []promo.Volume, stored []byte) ([]promo.Volume, error) {
-	if len(stored) == 0 {
-		return dst, nil
+// readVolumes returns the quantity and cost of each line in the output of wire.AppendItems. It reuses buf.
+func readVolumes(buf []promo.Volume, stored []byte) ([]promo.Volume, error) {
+	lines, arePriced := scanVolumes(buf[:0], stored)
+	if arePriced {
+		return lines, nil
 	}
 
-	err := jx.DecodeBytes(stored).Arr(func(d *jx.Decoder) error {
-		var line wire.OrderItem
-		err := d.ObjBytes(func(d *jx.Decoder, key []byte) error { return readLineField(d, key, &line) })
+	items, err := wire.DecodeItems(stored)
 
-		item := domain.ToItem(&line)
-		dst = append(dst, promo.Volume{Units: item.Quantity, Amount: ledger.CostOf(&item)})
+	lines = lines[:0]
+	for i := range items {
+		item := domain.ToItem(&items[i])
+		lines = append(lines, promo.Volume{Units: item.Quantity, Amount: ledger.CostOf(&item)})
+	}
 
-		return err
-	})
-
-	return dst, err
+	return lines, err
 }
 
-func readLineField(d *jx.Decoder, key []byte, line *wire.OrderItem) error {
+// scanVolumes is the fast path, since every order with a promotion is read. It relies on valid JSON without
+// spaces, and gives up at a line that has neither a price nor an amount of its own.
+func scanVolumes(dst []promo.Volume, stored []byte) (_ []promo.Volume, arePriced bool) {
+	item, depth := promo.Item{Quantity: 1}, 0
+
+	for i := 0; i < len(stored); i++ {
+		switch stored[i] {
+		case '"':
+			end := endOfString(stored, i)
+			if depth == 1 {
+				scanLineField(&item, stored[i+1:end], stored[end:])
+			}
+			i = end
+		case '{':
+			depth++
+		case '}':
+			if depth--; depth > 0 {
+				continue
+			}
+
+			if !item.HasPrice && !item.HasAmount {
+				return dst, false
+			}
+
+			dst = append(dst, promo.Volume{Units: item.Quantity, Amount: ledger.CostOf(&item)})
+			item = promo.Item{Quantity: 1}
+		}
+	}
+
+	return dst, true
+}
+
+// endOfString returns the index of the quote that closes the one at start.
+func endOfString(text []byte, start int) int {
+	for i := start + 1; i < len(text); i++ {
+		switch text[i] {
+		case '"':
+			return i
+		case '\\':
+			i++
+		}
+	}
+
+	return len(text)
+}
+
+// scanLineField reads the number after a key. rest begins with the key's closing quote.
+func scanLineField(item *promo.Item, key, rest []byte) {
+	value, isKey := bytes.CutPrefix(rest, []byte(`":`))
+
+	var n int64
+
+	digits := 0
+	for ; digits < len(value) && value[digits] >= '0' && value[digits] <= '9'; digits++ {
+		n = 10*n + int64(value[digits]-'0')
+	}
+
+	if !isKey || digits == 0 {
+		return
+	}
+
 	switch string(key) {
 	case "quantity":
-		return readNumber(d, &line.Quantity)
+		item.Quantity = n
 	case "price":
-		return readNumber(d, &line.Price)
+		item.Price, item.HasPrice = n, true
 	case "amount":
-		return readNumber(d, &line.Amount)
-	case "product":
-		return readPrice(d, &line.Product.Price)
-	case "sku":
-		return readPrice(d, &line.SKU.Price)
+		item.Amount, item.HasAmount = n, true
 	}
-
-	return d.Skip()
-}
-
-// readPrice reads the price of a line's product or SKU.
-func readPrice(d *jx.Decoder, price *wire.Opt[int64]) error {
-	return d.ObjBytes(func(d *jx.Decoder, key []byte) error {
-		if string(key) != "price" {
-			return d.Skip()
-		}
-
-		return readNumber(d, price)
-	})
-}
-
-func readNumber(d *jx.Decoder, dst *wire.Opt[int64]) error {
-	if d.Next() == jx.Null {
-		return d.Null()
-	}
-
-	n, err := d.Int64()
-	*dst = wire.Some(n)
-
-	return err
 }
