@@ -77,18 +77,19 @@ func (s *selector) bidAtSalePrices(lost []string) {
 // have one unit per line, and no steps. covers reports whether the limits of a sale, other than its
 // budget, have room for a unit at a list price.
 func SalePrices(cart *promo.Stack, sales []Offer, covers func(sale int, price int64) bool, work *Work) []wire.Price {
-	runs := cart.Runs()
+	lines := cart.Result().Lines // unlike cart.Runs, this does not sort them
 
-	prices := make([]wire.Price, len(runs))
-	for line := range runs {
-		prices[line] = wire.Price{Price: runs[line].Price, SalePrice: runs[line].Price}
+	prices := make([]wire.Price, len(lines))
+	for i := range lines {
+		prices[i] = wire.Price{Price: lines[i].InitialAmount, SalePrice: lines[i].InitialAmount}
 	}
 
 	for i := range sales {
-		bid := work.bids.New(cart, sales[i].Discount, promo.Use{})
+		bid := work.bids.New(cart, sales[i].Discount, promo.Use{Competes: true})
 
 		for _, line := range bid.Lines() {
-			price, saving := &prices[line], bid.SavingOn(runs[line]).Amount
+			price := &prices[line]
+			saving := bid.SavingOn(units.Run{Span: units.Span{Line: line, Count: 1}, Price: price.Price}).Amount
 
 			if saving <= sales[i].Budget && covers(i, price.Price) {
 				price.SalePrice = min(price.SalePrice, price.Price-saving)
