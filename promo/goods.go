@@ -214,13 +214,27 @@ func (d *Discount) payable(it *Item, line *Line) int64 {
 }
 
 // Frees adds to units the number per line that d alone makes free in the original order.
-func (d *Discount) Frees(o *Order, s *Stack, units []int64) {
-	if d.Kind != Unit || s.Start(o) != coupon.OK || s.Discount(d) != coupon.OK {
+func (d *Discount) Frees(o *Order, s *Stack, units []int64) { d.FreesAfterSales(nil, o, s, units) }
+
+// FreesAfterSales is Frees once the sales among some steps of the order have applied.
+func (d *Discount) FreesAfterSales(steps []Step, o *Order, s *Stack, free []int64) {
+	if d.Kind != Unit || s.Start(o) != coupon.OK {
 		return
 	}
-	for _, u := range s.Steps()[0].Units {
-		if u.Line < len(units) {
-			units[u.Line] += u.Free - u.Added
+
+	for i := range steps {
+		if steps[i].Discount.IsSale() {
+			s.RepeatExactly(&steps[i])
+		}
+	}
+
+	if s.Discount(d) != coupon.OK {
+		return
+	}
+
+	for _, u := range s.steps[len(s.steps)-1].Units {
+		if u.Line < len(free) {
+			free[u.Line] += u.Free - u.Added
 		}
 	}
 }

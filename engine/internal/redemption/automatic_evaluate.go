@@ -110,7 +110,7 @@ func (ev *Evaluation) applyBest(named, tiers []*Part, sets []codeSet, rules *sel
 func (ev *Evaluation) restart() {
 	ev.sorted, ev.chosen = ev.sorted[:0], ev.chosen[:0]
 
-	ev.countFreeUnits()
+	ev.countFreeUnits(nil)
 	ev.Price()
 	ev.replayPriorSteps()
 	ev.PurchasedOnly = true

@@ -113,6 +113,21 @@ func (ev *Evaluation) replaySales() {
 	}
 }
 
+// recountAfterSales counts the free units again if the part at a position is the first after the sales,
+// because a gift can exclude sale items.
+func (ev *Evaluation) recountAfterSales(position int) {
+	if len(ev.freeUnits) == 0 {
+		return
+	}
+
+	followsSales := !ev.sorted[position].isSale() && (position == 0 || ev.sorted[position-1].isSale())
+	excludesSaleItems := func(p *Part) bool { return p.freeUnits != nil && p.discount != nil && p.discount.ExcludeSaleItems }
+
+	if followsSales && slices.ContainsFunc(ev.sorted, excludesSaleItems) {
+		ev.countFreeUnits(ev.Stack.Steps())
+	}
+}
+
 func salesFirst(a, b *Part) int {
 	switch {
 	case a.isSale() == b.isSale():

@@ -77,6 +77,17 @@ func TestSalesPrecedeOtherOffers(t *testing.T) {
 	}
 }
 
+func TestGiftThatASaleItemDoesNotEarnIsAPurchase(t *testing.T) {
+	t.Parallel()
+
+	s, _ := newShoeShop(t, wire.RepricingFresh)
+	bagPerItem := strings.Replace(bagWith("shoe boot"), `"quantity":1`, `"quantity":1,"repeat":5`, 1)
+	codes := withCodes(s.offer(exceptSaleItems(bagPerItem)), s.offer(amountOffOrder(1000), s.minimum(21000)))
+
+	// Only the boot earns a bag, so the purchase is 70.00 + 100.00 + 40.00.
+	s.price(20000, automatically, codes, orderOf("o", "1*shoe@10000 1*boot@10000 2*bag@4000"))
+}
+
 func TestRulesSeeSalePrices(t *testing.T) {
 	t.Parallel()
 

@@ -80,14 +80,15 @@ func (ev *Evaluation) applySorted() {
 // find such codes, a pass continues after a decline. Only the final pass skips the remaining codes,
 // whose result is undetermined.
 func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
-	ev.countFreeUnits()
+	ev.countFreeUnits(nil)
 	ev.Price()
 	ev.replayPriorSteps()
 	ev.chosen = ev.chosen[:0]
 	clear(ev.pendingUsage)
 	rules := ev.newFilter()
 	failed := false
-	for _, p := range ev.sorted {
+	for i, p := range ev.sorted {
+		ev.recountAfterSales(i)
 		if p.isQuotedDecline {
 			ev.CaptureOrder(p) // rendering the decline evaluates its rules
 		}

@@ -25,8 +25,8 @@ func (ev *Evaluation) isPurchasedOnly(p *Part) bool {
 }
 
 // countFreeUnits counts the units of each line that the pass's codes make free, evaluating each code
-// alone.
-func (ev *Evaluation) countFreeUnits() {
+// alone, after the sales among steps.
+func (ev *Evaluation) countFreeUnits(steps []promo.Step) {
 	ev.freeUnits = ev.freeUnits[:0]
 	lines := len(ev.Cart.Order.Items)
 	for i := range ev.Cart.Order.Items {
@@ -45,7 +45,7 @@ func (ev *Evaluation) countFreeUnits() {
 			ev.scratch = new(promo.Stack)
 		}
 		ev.PurchasedOnly, p.freeUnits = d.OfGoods, make([]int64, lines)
-		d.Frees(&ev.Cart.Order, ev.scratch, p.freeUnits)
+		d.FreesAfterSales(steps, &ev.Cart.Order, ev.scratch, p.freeUnits)
 		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
 		for i, n := range p.freeUnits {
 			ev.freeUnits[i] += n
