@@ -88,6 +88,33 @@ func TestGiftThatASaleItemDoesNotEarnIsAPurchase(t *testing.T) {
 	s.price(20000, automatically, codes, orderOf("o", "1*shoe@10000 1*boot@10000 2*bag@4000"))
 }
 
+func TestExclusiveOfferSparesSaleItems(t *testing.T) {
+	const lines = "1*shoe@10000 2*coat@6000"
+
+	underEachRepricing(t, func(s termsShop) {
+		s.setStacking(catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"vip"})})
+		s.promotion("coats", percentOffItems(10, "coat"))
+
+		for _, exclusive := range []string{`"exclusive":true`, `"category":"vip"`} {
+			discount, name := exceptSaleItems(percentOffOrder(40)), s.newName()
+
+			sold := s.sell(14200, automatically, withCodes(s.offer(discount, exclusive)), orderOf(s.newName(), lines))
+			s.wantRefunds(sold, "shoe", 7000, 7000)
+
+			s.promotion(name, discount, exclusive)
+			s.price(7000, automatically, orderOf(name, "1*shoe@10000"))
+
+			quote := s.price(14200, automatically, orderOf(name, lines))
+			s.wantRefunds(s.sell(14200, reportOf(quote.Order), orderOf(name, lines)), "coat", 3600, 3600)
+
+			changed, err := s.changeOrder(name, automatically, orderOf(name, "2*shoe@10000 2*coat@6000"))
+			s.OK(err)
+			s.wantOffers(changed.Order, "shoes:6000 "+name+":4800")
+			s.disable(name)
+		}
+	})
+}
+
 func TestRulesSeeSalePrices(t *testing.T) {
 	t.Parallel()
 
@@ -133,7 +160,7 @@ func TestSalesAndStackingRules(t *testing.T) {
 	s.wantOffers(s.price(8100, automatically, cart, withCodes(smaller, tenth)).Order, "shoes:3000 code:900")
 	s.wantOffers(s.price(7200, automatically, cart, withCodes(tenth, larger)).Order, "code:4800")
 
-	s.promotion("alone", exceptSaleItems(percentOffOrder(30)), `"exclusive":true`, s.minimum(12000))
+	s.promotion("alone", percentOffOrder(30), `"exclusive":true`, s.minimum(12000))
 	s.wantOffers(s.price(8400, automatically, cart).Order, "alone:3600")
 	s.wantOffers(s.price(8100, automatically, cart, withCodes(tenth)).Order, "shoes:3000 code:900")
 	s.disable("alone")

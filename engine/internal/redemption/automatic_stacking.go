@@ -26,7 +26,7 @@ func promotionLimits(p *catalog.Project) (total, perCategory bool) {
 }
 
 func (c stackedCode) class() selection.Class {
-	return selection.Class{Category: c.category, Exclusive: c.alone, Sale: c.sale, CodeCampaign: c.campaign}
+	return selection.Class{Category: c.category, Exclusive: c.alone, Sale: c.sale, SparesSales: c.sparesSales, CodeCampaign: c.campaign}
 }
 
 func (p *loadedCode) class() selection.Class { return p.stackedCode().class() }

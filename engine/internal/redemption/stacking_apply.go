@@ -152,6 +152,7 @@ func (in *Input) checkCount() error {
 type stackingFilter struct {
 	*wire.StackingRules       // nil disables the filter
 	excludes            bool  // a code has an exclusive category
+	excludesSales       bool  // such a code does not spare sales
 	alone               *Part // the first code of an exclusive campaign
 	applied             int64
 	exclusive           int64
@@ -177,9 +178,11 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 	if i := slices.IndexFunc(ev.sorted, func(p *Part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
 		f.alone = ev.sorted[i]
 	}
-	f.excludes = slices.ContainsFunc(ev.sorted, func(p *Part) bool {
+	excludes := func(p *Part) bool {
 		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.isDisplacedByExclusive(p)
-	})
+	}
+	f.excludes = slices.ContainsFunc(ev.sorted, excludes)
+	f.excludesSales = f.excludes && slices.ContainsFunc(ev.sorted, func(p *Part) bool { return excludes(p) && !p.stackedCode().sparesSales })
 	return f
 }
 
@@ -200,7 +203,7 @@ func (ev *Evaluation) orderFilter() stackingFilter {
 
 // isDisplacedByExclusive reports whether an exclusive campaign in the same request displaces the code.
 func (f *stackingFilter) isDisplacedByExclusive(p *Part) bool {
-	return f.alone != nil && p != f.alone && p.paymentRank() == 0 && !p.stackedCode().follows(f.alone.stackedCode())
+	return f.alone != nil && p != f.alone && p.paymentRank() == 0 && !f.alone.stackedCode().tolerates(p.stackedCode())
 }
 
 // conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.
@@ -209,7 +212,7 @@ func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
 		if a.automatic && !b.discount {
 			return false // the customer did not choose the promotion, and must be able to pay
 		}
-		if a.follows(b) || b.follows(a) {
+		if a.tolerates(b) {
 			return false
 		}
 		return a.alone && b.discount || slices.Contains(f.ExclusiveCategories, a.category) &&
@@ -226,8 +229,9 @@ func (f *stackingFilter) skip(p *Part) string {
 
 	code := p.stackedCode()
 	isOrdinary := !slices.Contains(f.ExclusiveCategories, code.category) && !slices.Contains(f.JointCategories, code.category)
+	isSpared := code.followed != nil || code.sale && !f.excludesSales
 
-	if f.isDisplacedByExclusive(p) || f.conflictsWithOrder(code) || f.excludes && isOrdinary && code.followed == nil {
+	if f.isDisplacedByExclusive(p) || f.conflictsWithOrder(code) || f.excludes && isOrdinary && !isSpared {
 		return wire.SkipExclusion
 	}
 

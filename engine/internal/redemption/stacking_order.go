@@ -30,6 +30,8 @@ type stackedCode struct {
 	automatic bool // a promotion that Scrip selected, or that an offline sale reports
 	sale      bool // it sets sale prices
 
+	sparesSales bool // see selection.Class
+
 	campaign string   // see codeCampaign
 	followed []string // see followedCampaigns
 }
@@ -42,7 +44,24 @@ func (p *loadedCode) stackedCode() stackedCode {
 		exclusive = p.sold().Class.Exclusive
 	}
 
-	return stackedCode{p.category(), discount, discount && exclusive, p.automatic || p.reported, p.isSale(), p.codeCampaign(), p.followedCampaigns()}
+	category := p.category()
+	mayExclude := exclusive || category != ""
+
+	return stackedCode{
+		category:    category,
+		discount:    discount,
+		alone:       discount && exclusive,
+		automatic:   p.automatic || p.reported,
+		sale:        p.isSale(),
+		sparesSales: mayExclude && p.discount != nil && p.discount.ExcludeSaleItems,
+		campaign:    p.codeCampaign(),
+		followed:    p.followedCampaigns(),
+	}
+}
+
+// tolerates reports whether a code combines with another even if it is exclusive.
+func (c stackedCode) tolerates(other stackedCode) bool {
+	return c.sparesSales && other.sale || c.follows(other) || other.follows(c)
 }
 
 // loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.

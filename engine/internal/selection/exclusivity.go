@@ -13,6 +13,10 @@ type Class struct {
 	Exclusive bool // it combines with no other discount
 	Sale      bool // no count limit includes it
 
+	// SparesSales marks a discount that leaves sale items alone. It excludes no sale, since without the
+	// sale it would apply to those very items.
+	SparesSales bool
+
 	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
 }
 
@@ -42,6 +46,10 @@ func (r *Rules) IsJoint(c Class) bool {
 }
 
 func (r *Rules) excludes(a, b Class) bool {
+	if a.SparesSales && b.Sale {
+		return false
+	}
+
 	return a.Exclusive || r.hasExclusiveCategory(a) && !r.hasExclusiveCategory(b) && !r.IsJoint(b)
 }
 
@@ -104,24 +112,54 @@ func (s *selector) combinations(lost []string) [][]string {
 	}
 
 	all := [][]string{only(s.candidates(lost, func(c Class) bool { return !rules.IsExclusive(c) }))}
+	if len(s.candidates(lost, rules.IsExclusive)) == 0 {
+		return all
+	}
 
-	if alone := s.candidates(lost, func(c Class) bool { return c.Exclusive }); len(alone) > 0 {
-		all = append(all, only([]int{slices.MinFunc(alone, s.bestFirst)}))
+	sales := s.candidates(lost, func(c Class) bool { return c.Sale && !rules.IsExclusive(c) })
+
+	for _, leader := range s.soleLeaders(lost, len(sales) > 0) {
+		all = append(all, only(s.withSpared(sales, leader)))
 	}
 
 	joint := s.candidates(lost, rules.IsJoint)
 	categorized := s.candidates(lost, func(c Class) bool { return !c.Exclusive && rules.hasExclusiveCategory(c) })
 	slices.SortFunc(categorized, s.bestFirst)
 
-	for i := range min(len(categorized), leadersMax) {
-		all = append(all, only(categorized[i:i+1], joint))
+	for _, leader := range categorized[:min(len(categorized), leadersMax)] {
+		all = append(all, only(s.withSpared(sales, leader), joint))
 	}
 
 	if len(categorized) > 1 && rules.ApplicableExclusive > 1 {
-		all = append(all, only(categorized, joint))
+		all = append(all, only(s.withSpared(sales, categorized...), joint))
 	}
 
 	return all
+}
+
+// soleLeaders returns the exclusive promotions that are worth pricing. One that spares the sales cannot
+// be ranked by its saving at list prices, so several of those are tried.
+func (s *selector) soleLeaders(lost []string, hasSales bool) []int {
+	joinsSales := func(c Class) bool { return hasSales && c.SparesSales }
+
+	leaders := s.candidates(lost, func(c Class) bool { return c.Exclusive && joinsSales(c) })
+	slices.SortFunc(leaders, s.bestFirst)
+	leaders = leaders[:min(len(leaders), leadersMax)]
+
+	if others := s.candidates(lost, func(c Class) bool { return c.Exclusive && !joinsSales(c) }); len(others) > 0 {
+		leaders = append(leaders, slices.MinFunc(others, s.bestFirst))
+	}
+
+	return leaders
+}
+
+// withSpared returns some exclusive promotions, with the sales if all of them spare those.
+func (s *selector) withSpared(sales []int, leaders ...int) []int {
+	if slices.ContainsFunc(leaders, func(i int) bool { return !s.offers[i].SparesSales }) {
+		return leaders
+	}
+
+	return slices.Concat(leaders, sales)
 }
 
 // bestFirst orders promotions by what they save on their own. Those that exceed their budget come
