@@ -97,6 +97,20 @@ func (k *ruleContext) HasCodeOf(campaign string) bool {
 	return false
 }
 
+// followsAddedCode reports whether a promotion follows a code that an order change adds. It is part of
+// that code's benefit, so even a paid order gets it.
+func (ev *Evaluation) followsAddedCode(promotion *Part) bool {
+	followed := promotion.followedCampaigns()
+
+	for i := range ev.named() {
+		if code := &ev.Parts[i]; code.previous == nil && slices.Contains(followed, code.codeCampaign()) {
+			return true
+		}
+	}
+
+	return false
+}
+
 func anyCode(*Part) bool { return true }
 
 // screenFollowers marks the offers of the followers that a set of codes does not satisfy. offers is

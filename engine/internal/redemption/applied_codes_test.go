@@ -113,6 +113,17 @@ func TestFreeShippingFollowsOrderChanges(t *testing.T) {
 	})
 }
 
+func TestNewerCodeBringsFreeShippingToPaidOrder(t *testing.T) {
+	underEachRepricing(t, func(s termsShop) {
+		s.sell(8500, automatically, orderOf("o", coatAndCap))
+		s.writeLines(wire.OrderPaid, coatAndCap)
+
+		code := s.offer(percentOffOrder(10))
+		s.shipsFreeWith(0, code)
+		s.change("code:800 shipping:500", automatically, withCodes(code))
+	})
+}
+
 func TestAddedCodeBringsFreeShipping(t *testing.T) {
 	underEachRepricing(t, func(s termsShop) {
 		code := s.offer(percentOffOrder(10))

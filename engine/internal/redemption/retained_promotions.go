@@ -174,7 +174,10 @@ func (ev *Evaluation) admitNew(tiers []*Part, change *cartChange) {
 	for _, p := range tiers {
 		if !p.isRetained() && p.selection.offer.Discount != nil {
 			p.selection.screened = p.selection.offer.Discount
-			change.admit(p, retained[p.Look.View.Campaign])
+
+			if sibling := retained[p.Look.View.Campaign]; sibling != nil || !ev.followsAddedCode(p) {
+				change.admit(p, sibling)
+			}
 		}
 	}
 }
@@ -192,9 +195,11 @@ func (ev *Evaluation) admitNewAsSold(tiers []*Part, change *cartChange) {
 			continue
 		}
 
-		if addsGoods && change.tierOf(p.Look.View.Campaign, p.soldCode()) == nil {
+		switch isNewCampaign := change.tierOf(p.Look.View.Campaign, p.soldCode()) == nil; {
+		case isNewCampaign && ev.followsAddedCode(p):
+		case isNewCampaign && addsGoods:
 			change.admit(p, nil)
-		} else {
+		default:
 			p.selection.offer.Discount = nil
 		}
 	}
