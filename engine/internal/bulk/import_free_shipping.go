@@ -66,7 +66,35 @@ func (b *Bulk) shippingNotes(c *core.Call, i *fileImport) []string {
 		notes = append(notes, "the project has approvals, so a new promotion for free shipping is a draft: launch it after the import")
 	}
 
+	v := b.core.Catalog.View().At(b.core.Clock.UnixMilli())
+
+	for _, name := range i.shippingCampaigns() {
+		if stopped := stoppedShippingPromotion(v, c.Caller.Project, name); stopped != nil {
+			notes = append(notes, fmt.Sprintf("the codes get no free shipping until the promotion %s is running", stopped.ID))
+		}
+	}
+
 	return notes
+}
+
+// stoppedShippingPromotion returns the promotion of an earlier import if it is paused or has ended.
+// Restarting it is left to the user, because the earlier codes would get it too.
+func stoppedShippingPromotion(v catalog.View, project uint32, codesName string) *catalog.Campaign {
+	codes, exists := v.CampaignByRef(project, codesName)
+	if !exists {
+		return nil
+	}
+
+	promotion, exists := v.CampaignByRef(project, shippingPromotionName(codes))
+	if !exists || promotion.Active && v.IsLive(promotion) {
+		return nil
+	}
+
+	return promotion
+}
+
+func shippingPromotionName(codes *catalog.Campaign) string {
+	return "Free shipping with codes of " + codes.ID
 }
 
 // makeShippingPromotions follows the command that created the campaigns. A retry of the import completes it.
@@ -86,7 +114,7 @@ func (b *Bulk) makeShippingPromotions(ctx context.Context, c *core.Call, i *file
 }
 
 func (b *Bulk) makeShippingPromotion(ctx context.Context, c core.Call, codes *catalog.Campaign, job string) error {
-	v, name := b.core.Catalog.View(), "Free shipping with codes of "+codes.ID
+	v, name := b.core.Catalog.View(), shippingPromotionName(codes)
 
 	if existing, ok := v.CampaignByRef(codes.Project, name); ok && len(b.domain.TiersOf(v, existing.Ordinal)) > 0 {
 		return nil

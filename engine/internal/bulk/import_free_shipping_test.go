@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -73,4 +74,12 @@ func TestKeepingFreeShippingIsGuarded(t *testing.T) {
 	w.Call.Caller.Key = 0 // an embedding program, whose import needs no approval
 	w.importedAs("", FormatCSV, wooWithShipping, hints)
 	w.wantShippedTotal("BOTH", 5900)
+
+	later := strings.NewReader(strings.Replace(wooWithShipping, "BOTH", "LATER", 1))
+	_, report, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints, DryRun: true}, later)
+	w.OK(err)
+
+	if notes := fmt.Sprint(report.Notes); !strings.Contains(notes, "no free shipping until") {
+		t.Errorf("notes = %s, want a warning about the draft", notes)
+	}
 }

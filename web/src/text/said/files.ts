@@ -191,6 +191,7 @@ export const files: Record<string, string> = {
   'to keep free shipping beside a discount, use --keep-free-shipping': 'Kostenloser Versand neben einem Rabatt lässt sich mit --keep-free-shipping übernehmen',
   'a promotion gives these codes free shipping to any country at any rate: your checkout must request automatic promotions': 'Eine Aktion gibt diesen Codes kostenlosen Versand in jedes Land und zu jedem Preis: Der Checkout muss automatische Aktionen anfordern',
   'the project has approvals, so a new promotion for free shipping is a draft: launch it after the import': 'Das Projekt hat Freigaben, daher ist eine neue Aktion für kostenlosen Versand ein Entwurf: Starten Sie sie nach dem Import',
+  'the codes get no free shipping until the promotion {} is running': 'Die Codes erhalten erst kostenlosen Versand, wenn die Aktion {1} läuft',
   'cannot be combined with a campaign, because those codes need one of their own': 'lässt sich nicht mit einer Kampagne verbinden, weil diese Codes eine eigene brauchen',
   'needs evaluation 3: set it in the project first': 'braucht die Berechnung 3: Stellen Sie sie zuerst im Projekt ein',
   'The import has started, but its promotion for free shipping was not created yet: {}': 'Der Import läuft, aber seine Aktion für kostenlosen Versand ist noch nicht angelegt: {1}',
