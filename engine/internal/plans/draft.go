@@ -106,7 +106,7 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
-	contest := d.redemption.NewContest(d.call, applied, trial.View)
+	contest := d.redemption.NewContest(d.call, applied, trial.View, d.currency)
 
 	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
 }

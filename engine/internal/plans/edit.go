@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -77,14 +78,16 @@ func (d *draft) count(e *edit) string {
 // changedFields lists the columns that differ. If the edit starts the promotion, it lists all of its
 // terms, since the approver has not seen them.
 func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
+	now := d.view.Time()
 	before, after := d.cellsOf(e.promotion, &e.terms), d.cellsOf(e.promotion, &e.after)
+
 	if e.endsNow {
 		after[planfile.End] = "now"
-	}
 
-	now := d.view.Time()
-	resumes := e.after.Active && !e.terms.Active
-	reopens := e.terms.hasEndedBy(now) && !e.after.hasEndedBy(now)
+		if e.terms.Start >= now {
+			after[planfile.Start] = ""
+		}
+	}
 
 	if e.isNew() {
 		before = planfile.Cells{}
@@ -93,7 +96,7 @@ func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
 	for _, column := range planfile.Columns() {
 		isSet := column != planfile.ID && !isDefault(column, after[column])
 
-		isShown := before[column] != after[column] || isSet && (resumes || reopens)
+		isShown := before[column] != after[column] || isSet && e.restarts(now)
 		if e.isNew() {
 			isShown = isSet
 		}
@@ -103,7 +106,35 @@ func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
 		}
 	}
 
+	if e.restarts(now) && after[planfile.Type] == planfile.Custom {
+		fields = append(fields, d.describeTiers(e.campaign))
+	}
+
 	return fields
+}
+
+// restarts reports whether the edit resumes a paused promotion, or reopens an ended one.
+func (e *edit) restarts(now int64) bool {
+	resumes := e.after.Active && !e.terms.Active
+	reopens := e.terms.hasEndedBy(now) && !e.after.hasEndedBy(now)
+
+	return resumes || reopens
+}
+
+// describeTiers returns discounts that the columns cannot express, as the field "discounts".
+func (d *draft) describeTiers(m *catalog.Campaign) wire.PlanField {
+	var discounts []string
+
+	for _, document := range d.domain.TiersOf(d.view, m.Ordinal) {
+		if tier, isReadable := d.domain.Tiers.Of(document); isReadable {
+			discount := &tier.CompiledDiscount
+			discounts = append(discounts, discount.Describe(cmp.Or(discount.Currency, d.currency).String()))
+		}
+	}
+
+	text := strings.Join(discounts, "; ")
+
+	return wire.PlanField{Field: "discounts", Before: text, After: text}
 }
 
 func isDefault(column, cell string) bool {

@@ -156,7 +156,7 @@ func (d *draft) promotionByID(id string) (*promotion, error) {
 
 // fileNotes counts the valid rows that may not do what their author expects.
 type fileNotes struct {
-	idle, prioritized, tiny, free int
+	idle, overridden, prioritized, tiny, free int
 }
 
 func (n *fileNotes) add(e *edit, now int64) {
@@ -165,6 +165,10 @@ func (n *fileNotes) add(e *edit, now int64) {
 	isIdle := func(t *terms) bool { return !t.Active || t.hasEndedBy(now) }
 	if isIdle(&e.after) && (e.isNew() || isIdle(&e.terms)) {
 		n.idle++
+	}
+
+	if !isIdle(&e.after) && e.after.isNarrowedByTier(now) {
+		n.overridden++
 	}
 
 	if e.after.Tier.Hierarchy != e.terms.Tier.Hierarchy {
@@ -190,6 +194,7 @@ func (n *fileNotes) appendTo(notes []string) []string {
 	add(n.free, "Rows that make their products free: %d")
 	add(n.tiny, "Rows with less than one percent off: %d. Write 20 for twenty percent, not 0.2")
 	add(n.idle, "Rows that will not run, because they have ended or are paused: %d")
+	add(n.overridden, "Rows whose tier is disabled or has narrower dates: %d. Edit the tier in the console")
 	add(n.prioritized, "Rows with a new priority: %d. It orders lists only; checkout selects the largest saving")
 
 	return notes

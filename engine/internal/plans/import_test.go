@@ -192,6 +192,45 @@ func TestEarlierDateEndsPromotion(t *testing.T) {
 	s.wantTotal("TEA MUG", 1400)
 }
 
+func TestScheduledPromotionNeverStartsEarly(t *testing.T) {
+	s := newTeaShop(t)
+	job := s.apply(columns + "LATER,,percent_off,50,,TEA,,2027-02-01,2027-02-07\n")
+
+	wantInvalid := func(file, column string) {
+		if problems := s.preview(file).Errors; len(problems) != 1 || problems[0].Field != column {
+			t.Errorf("errors of %q = %v, want one for %s", file, problems, column)
+		}
+	}
+
+	wantInvalid("id,start_date,expiration_date\nLATER,2027-02-02,2026-02-07\n", "expiration_date")
+
+	if fields := s.undo(job).Changes[0].Fields; !slices.Contains(fields, wire.PlanField{Field: "start_date", Before: "2027-02-01"}) {
+		t.Errorf("fields = %v, want the removed start", fields)
+	}
+
+	wantInvalid("id,expiration_date\nLATER,2027-02-07\n", "start_date")
+
+	s.apply("id,start_date,expiration_date\nLATER,,2027-02-07\n")
+	s.wantTotal("TEA", 250)
+}
+
+func TestPreviewShowsWhatColumnsOmit(t *testing.T) {
+	s := newTeaShop(t)
+	s.promote("Ladder", `,"source_id":"L"`, `{"type":"PERCENT","percent_off":20}`, `{"type":"PERCENT","percent_off":95}`)
+	s.promote("Short", `,"source_id":"S"`, `{"type":"PERCENT","percent_off":5}},"expiration_date":"2027-01-20T00:00:00Z","metadata":{`)
+	s.apply("id,active\nL,no\n")
+
+	plan := s.preview("id,active,expiration_date\nL,yes,\nS,yes,2027-03-01\n")
+
+	if shown := fmt.Sprint(plan.Changes[0].Fields); !strings.Contains(shown, "95%") {
+		t.Errorf("fields = %s, want the discount of each tier", shown)
+	}
+
+	if len(plan.Notes) != 1 || !strings.Contains(plan.Notes[0], "narrower dates: 1") {
+		t.Errorf("notes = %q, want one about the tier's dates", plan.Notes)
+	}
+}
+
 func TestSelectionAndRetry(t *testing.T) {
 	const edit = "id,value\nP-101,25\n"
 

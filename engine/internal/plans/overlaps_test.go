@@ -35,6 +35,7 @@ func (s *teaShop) wantOverlaps(plan *wire.PromotionPlan, want ...string) {
 
 func TestOverlaps(t *testing.T) {
 	s := newTeaShop(t)
+	s.promote("Euros", "", `{"type":"AMOUNT","amount_off":300,"currency":"EUR","effect":"APPLY_TO_ITEMS_BY_QUANTITY"}`)
 	s.wantOverlaps(s.preview(teaWeek), "TEA: P-101 at 1, P-103 at 3")
 
 	s.apply(columns + "OLD,,percent_off,25,,,Drinks,,2027-01-31\n")

@@ -44,6 +44,14 @@ type terms struct {
 
 func (t *terms) hasEndedBy(now int64) bool { return t.End != 0 && t.End <= now }
 
+// isNarrowedByTier reports whether the tier is off at a future time when its campaign runs.
+func (t *terms) isNarrowedByTier(now int64) bool {
+	startsLater := t.Tier.Start > max(t.Start, now)
+	endsEarlier := t.Tier.End != 0 && !t.hasEndedBy(t.Tier.End)
+
+	return t.Tier.Off || startsLater || endsEarlier
+}
+
 // promotion is a promotion before the plan.
 type promotion struct {
 	campaign *catalog.Campaign // without an ordinal if the plan creates it

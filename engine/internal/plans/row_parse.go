@@ -179,9 +179,17 @@ func (r *rowParser) parseDates() error {
 		return err
 	}
 
-	// A past date also ends a promotion that is scheduled, or started today.
-	if !r.promotion.isNew() && t.hasEndedBy(r.view.Time()) && t.End <= t.Start {
+	_, hasStartColumn := r.given[planfile.Start]
+	hadEnded, hasEnded := r.promotion.terms.hasEndedBy(r.view.Time()), t.hasEndedBy(r.view.Time())
+	keepsStart := t.Start == r.promotion.terms.Start
+
+	switch {
+	case hasEnded && t.End <= t.Start && (keepsStart || hadEnded):
+		// A past date also ends a promotion that is scheduled, or started today.
 		t.Start = 0
+	case hadEnded && !hasEnded && t.Start == 0 && !hasStartColumn:
+		// Ending it may have removed a start that is still to come.
+		return planfile.Invalid(planfile.Start, "is required to reopen this promotion; an empty cell starts it now")
 	}
 
 	return nil

@@ -48,8 +48,9 @@ type Contender struct {
 // RunsAt reports whether a time is within the contender's dates.
 func (c *Contender) RunsAt(at int64) bool { return c.Start <= at && (c.End == 0 || at < c.End) }
 
-// NewContest returns the contest in planned, which derives from the replicated view applied.
-func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View) *Contest {
+// NewContest returns the contest in planned, which derives from the replicated view applied. currency is
+// the project's.
+func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, currency coupon.Currency) *Contest {
 	project := domain.ProjectOf(c, planned)
 
 	t := &Contest{
@@ -66,9 +67,15 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View) *Con
 	t.input.carts.products = svc.domain.ProductIndexes.Empty(project.Ordinal).UpdatedTo(planned)
 
 	for _, entry := range t.index.All(contestKinds()) {
-		if entry.Tier != nil && entry.Tier.CompiledDiscount.Stage() == promo.StageItems {
-			t.byEntry[entry] = t.newContender(entry)
-			t.all = append(t.all, t.byEntry[entry])
+		if entry.Tier == nil || entry.Tier.CompiledDiscount.Stage() != promo.StageItems {
+			continue
+		}
+
+		contender := t.newContender(entry)
+
+		if local, applies := contender.code.discount.In(currency, currency); applies {
+			contender.code.discount = local
+			t.byEntry[entry], t.all = contender, append(t.all, contender)
 		}
 	}
 

@@ -66,6 +66,7 @@ export const en = {
     exclude_sale_items: 'Excludes sale items',
     same: 'Counted per',
     other_terms: 'Other terms',
+    discounts: 'Discounts',
   } as Record<string, string>,
   types: {
     percent_off: 'Percentage off',
@@ -157,6 +158,7 @@ export const de: typeof en = {
     exclude_sale_items: 'Ohne Sale-Artikel',
     same: 'Gezählt je',
     other_terms: 'Weitere Konditionen',
+    discounts: 'Rabatte',
   },
   types: {
     percent_off: 'Prozentrabatt',

@@ -39,6 +39,10 @@ export const plans: Record<string, string> = {
   'Overlaps were checked for only {} products, so rows that never win are not listed':
     'Überschneidungen wurden nur für {1} Produkte geprüft, daher fehlen die Zeilen, die nie zum Zug kommen',
   'the total in the last row was skipped': 'Die Summe in der letzten Zeile wurde übersprungen',
+  'Rows whose tier is disabled or has narrower dates: {}. Edit the tier in the console':
+    'Zeilen, deren Stufe deaktiviert ist oder kürzer gilt: {1}. Bearbeiten Sie die Stufe in der Konsole',
+  'is required to reopen this promotion; an empty cell starts it now':
+    'ist nötig, um diese Aktion wieder zu öffnen; eine leere Zelle startet sie sofort',
   'is neither yes nor no': 'ist weder ja noch nein',
   'is not a whole number of at least 1': 'ist keine ganze Zahl ab 1',
   'is not a percentage from 0.01 to 100': 'ist kein Prozentsatz von 0,01 bis 100',
