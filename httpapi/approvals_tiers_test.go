@@ -150,6 +150,7 @@ func TestGenerousTierEditNeedsApproval(t *testing.T) {
 		`{"action":{"discount":{"type":"AMOUNT","amount_off":1}}}`,
 		fmt.Sprintf(limit, 11),
 		fmt.Sprintf(discount, `"percent_off":20.01`),
+		fmt.Sprintf(discount, `"percent_off":20,"exclude_sale_items":true`), // an exclusive offer then joins the sales
 		fmt.Sprintf(discount, `"percent_off":10,"applicable_to":null`),
 	} {
 		n.has(n.want(403, "ivo", put, tier, update), wire.KeyReleaseRequired)

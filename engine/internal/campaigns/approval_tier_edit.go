@@ -62,14 +62,8 @@ func (e tierEdit) onlyLowersDiscount() bool {
 	rest.PercentOff, rest.AmountOff, rest.FixedAmount = before.PercentOff, before.AmountOff, before.FixedAmount
 
 	// With fewer products, "the cheapest item" or a bundle can move to dearer units.
-	if !choosesUnits(before) {
-		if isSubset(rest.ApplicableTo, before.ApplicableTo) {
-			rest.ApplicableTo = before.ApplicableTo
-		}
-
-		if rest.ExcludeSaleItems.Or(false) {
-			rest.ExcludeSaleItems = before.ExcludeSaleItems
-		}
+	if !choosesUnits(before) && isSubset(rest.ApplicableTo, before.ApplicableTo) {
+		rest.ApplicableTo = before.ApplicableTo
 	}
 
 	return domain.MustJSON(&rest) == domain.MustJSON(before)
