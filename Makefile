@@ -187,7 +187,8 @@ nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load
 STEPS ?= 160
 SHRINK ?= 20
 SEEDS ?= $(if $(SEED),1,16)
-SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$(NEW_SEED),-sim.seed=$(or $(SEED),1) -sim.seeds=$(SEEDS))
+# Shops have every kind of offer from seed 2000.
+SIM_SEEDS = $(if $(filter-out file,$(origin TIME)),-sim.time=$(TIME) -sim.seed=$(NEW_SEED),-sim.seed=$(or $(SEED),2000) -sim.seeds=$(SEEDS))
 .PHONY: sim
 sim: ## compare a cluster under faults with a healthy engine, on fixed seeds; TIME explores new ones, SEED repeats one
 	go test -vet=off -count=1 -timeout 24h -v -run '^TestSimulation$$' ./engine/test $(SIM_SEEDS) -sim.steps=$(STEPS) -sim.shrink=$(SHRINK)

@@ -66,10 +66,10 @@ func TestAccountant(t *testing.T) {
 }
 
 //test:norace
-func TestAccountantWithSales(t *testing.T) {
+func TestAccountantWithEveryOffer(t *testing.T) {
 	t.Parallel()
 
-	auditShop(t, shopsim.FirstSaleSeed+1)
+	auditShop(t, shopsim.FirstGrocerSeed+1)
 }
 
 // auditShop runs one shop on a new server. It skips the barriers, since no invariant depends on

@@ -32,6 +32,7 @@ func (n *season) buildFullPriceOffer(o *seasonalOffer) {
 	discount["exclude_sale_items"] = true
 
 	n.addPromotion(o)
+	n.add(kindPrepare, put(o.path(), object{"exclusive": n.chance(30)}))
 	n.addTier(o, discount, nil)
 }
 
