@@ -58,7 +58,7 @@ func TestOutlinesFollowViewsInBothDirections(t *testing.T) {
 		got := slices.Collect(outlines.NewestFirst())
 		slices.Reverse(got)
 
-		describes := func(o *Outline, m *catalog.Campaign) bool { return *o == outlineOf(m) }
+		describes := func(o *Outline, m *catalog.Campaign) bool { return *o == OutlineOf(m) }
 		if !slices.EqualFunc(got, slices.Collect(v.Campaigns(1)), describes) {
 			t.Fatalf("seed %d: the outlines differ from the campaigns at entry %d", seed, v.Index())
 		}
