@@ -23,6 +23,7 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 	consents := map[string]any{
 		"AssignValidationRule": bootstraptest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
 		"CreateReward":         bootstraptest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
+		"Prices":               &wire.PricesRequest{Order: &wire.Order{Items: []wire.OrderItem{{SourceID: "x"}}}},
 		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
 	}
 	engine := reflect.ValueOf(w.Engine)
