@@ -67,11 +67,11 @@ func (m *merchandiser) name(prefix string) string { return fmt.Sprint(prefix, "-
 
 // file creates some promotions, and changes or reopens others.
 func (m *merchandiser) file() Request {
-	file := "id,name,products,active,expiration_date,type,value,quantity,sale\n"
+	file := "id,name,products,active,start_date,expiration_date,type,value,quantity,sale\n"
 
 	for _, product := range plannedProducts() {
 		benefit := pick(m.dice, "percent_off,15,,no", "percent_off,30,,yes", "amount_off,2.50,,no", "unit_price,9.99,,yes", "bundle_price,20,2,no", "free_units,1,3,no")
-		file += fmt.Sprintf("%s-%d,Planned,%s,yes,,%s\n", product, m.IntN(2), product, benefit)
+		file += fmt.Sprintf("%s-%d,Planned,%s,yes,,,%s\n", product, m.IntN(2), product, benefit)
 	}
 
 	return Request{Method: http.MethodPost, Path: plansPath + "importCSV", Body: file}
