@@ -1,6 +1,8 @@
 package promo
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/owed"
 )
@@ -58,7 +60,7 @@ func DecodeCoverage(step, allocation []byte, taken int64, ordered []Volume) (Vol
 
 	if taken > 0 && allocated == taken && !isGiftStep(step) {
 		var total Volume
-		for line := range ordered {
+		for _, line := range s.allocation.linesInto(make([]int, 0, typicalLinesMax)) {
 			s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
 		}
 
@@ -68,6 +70,21 @@ func DecodeCoverage(step, allocation []byte, taken int64, ordered []Volume) (Vol
 	s, err := DecodeAllocatedStep(step, allocation)
 
 	return s.Coverage(ordered), err
+}
+
+// linesInto fills an empty slice with the lines that have discounted or required units.
+func (a *allocation) linesInto(lines []int) []int {
+	for _, one := range a.discounted {
+		lines = append(lines, one.Line)
+	}
+
+	for _, span := range a.required {
+		lines = append(lines, span.Line)
+	}
+
+	slices.Sort(lines)
+
+	return slices.Compact(lines)
 }
 
 func (s *Step) coverageOf(ordered []Volume, line int) lineCoverage {

@@ -50,11 +50,14 @@ func WithField(details, field []byte) (out []byte) {
 }
 
 // decompress returns nil for an invalid block.
-func decompress(block []byte) []byte {
+func decompress(block []byte) []byte { return decompressInto(nil, block) }
+
+// decompressInto is decompress with a buffer to reuse.
+func decompressInto(buffer, block []byte) []byte {
 	if n, err := s2.DecodedLen(block); err != nil || n > expandedBytesMax {
 		return nil
 	}
-	v, err := s2.Decode(nil, block)
+	v, err := s2.Decode(buffer[:cap(buffer)], block)
 	if err != nil {
 		return nil
 	}
@@ -99,4 +102,14 @@ func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []by
 		out = AppendLong(out, tag, change(tag, v))
 	}
 	return out
+}
+
+// CopyDetail is like DetailOf, but returns a copy that reuses the memory of buffer.
+func CopyDetail(buffer, details []byte, tag Tag) []byte {
+	v, isPacked := findField(details, tag)
+	if isPacked {
+		return decompressInto(buffer, v)
+	}
+
+	return append(buffer[:0], v...)
 }

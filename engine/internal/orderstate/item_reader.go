@@ -22,6 +22,7 @@ type itemReader struct {
 
 	// The children of an order follow each other, and share its lines.
 	parent coupon.ID
+	stored []byte
 	lines  []promo.Volume
 }
 
@@ -51,8 +52,8 @@ func (r *itemReader) readSold(red *shard.Record, parent []byte) (items promo.Vol
 	}
 
 	if r.parent != red.Ref {
-		r.parent = coupon.ID{}
-		if r.lines, err = readVolumes(r.lines, shard.DetailOf(parent, shard.TagItems)); err != nil {
+		r.parent, r.stored = coupon.ID{}, shard.CopyDetail(r.stored, parent, shard.TagItems)
+		if r.lines, err = readVolumes(r.lines, r.stored); err != nil {
 			return items, err
 		}
 		r.parent = red.Ref

@@ -59,9 +59,12 @@ func (r *Rules) conflicts(offer *Offer, other Class) bool {
 	return isExcluded && !slices.Contains(offer.Follows, other.CodeCampaign)
 }
 
-// fixed returns the discounts that every combination has.
-func (s *selector) fixed() []Class {
-	fixed := slices.Clone(s.rules.OnOrder)
+// typicalFixedMax is the number of fixed discounts that can be listed without an allocation.
+const typicalFixedMax = 4
+
+// appendFixed appends the discounts that every combination has.
+func (s *selector) appendFixed(fixed []Class) []Class {
+	fixed = append(fixed, s.rules.OnOrder...)
 	for i := range s.offers {
 		if s.offers[i].Role != Candidate {
 			fixed = append(fixed, s.offers[i].Class)
@@ -90,7 +93,7 @@ const leadersMax = 4
 // combinations returns the alternative sets of compatible promotions, each as the reasons of those
 // that it leaves out. The first has the ordinary promotions.
 func (s *selector) combinations(lost []string) [][]string {
-	rules, fixed := s.rules, s.fixed()
+	rules, fixed := s.rules, s.appendFixed(make([]Class, 0, typicalFixedMax))
 
 	for _, i := range s.candidates(lost, func(Class) bool { return true }) {
 		if slices.ContainsFunc(fixed, func(other Class) bool { return rules.conflicts(&s.offers[i], other) }) {

@@ -72,7 +72,7 @@ func (t *tally) allows(c Class) bool {
 func (s *selector) tallyFixed() *tally {
 	t := &tally{rules: s.rules, total: int64(s.rules.Payments), promotions: s.rules.Lapsed, byCategory: map[string]int64{}}
 
-	for _, class := range s.fixed() {
+	for _, class := range s.appendFixed(make([]Class, 0, typicalFixedMax)) {
 		t.add(class)
 	}
 
