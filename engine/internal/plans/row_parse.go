@@ -90,8 +90,9 @@ func (r *rowParser) parseTier() error {
 
 	isCustom := r.exported[planfile.Type] == planfile.Custom
 	hasSeveralTiers := isCustom && r.promotion.tier == nil
+	editsTier := setsOptions || r.differs(planfile.Priority)
 
-	if isCustom && setsBenefit || hasSeveralTiers && (setsOptions || r.differs(planfile.Priority)) {
+	if isCustom && setsBenefit || hasSeveralTiers && editsTier {
 		return planfile.Invalid(planfile.Type, "is custom in this promotion, so a file cannot change its discount: use the console or the API")
 	}
 
