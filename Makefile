@@ -229,7 +229,7 @@ compat-exports: ## accept the new exports of frozen packages, in compat/exports.
 compat-record: build ## record the public interface and a sample data directory of RELEASE
 	$(if $(RELEASE),,$(error give the name of the release: make compat-record RELEASE=v1.2.0))
 	go run -C tools -buildvcs=false ./compat -record $(RELEASE)
-	go test -count=1 ./test/released -run '^TestRecord$$' -record $(RELEASE)
+	go test -vet=off -count=1 ./test/released -run '^TestRecord$$' -record $(RELEASE)
 	gzip -9nc web/dist/words.json >web/testdata/words-$(RELEASE).json.gz
 
 .PHONY: mutants

@@ -94,7 +94,7 @@ spec:
             matchExpressions: [{key: vote, operator: DoesNotExist}]
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.4.0
+          image: registry.example/scrip:v1.5.0
           args:
             - serve
             - --data=/data/scrip
@@ -195,7 +195,7 @@ spec:
                   matchLabels: {app: scrip}
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.4.0
+          image: registry.example/scrip:v1.5.0
           args:
             - serve
             - --no-vote

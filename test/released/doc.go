@@ -22,6 +22,6 @@
 //	make compat-record RELEASE=v1.2.0
 //
 // runs TestRecord with -record on the current tree. A clock that starts 50 hours ago and a small
-// memory budget force archiving. To record v1.0.0 and v1.1.0, this package and internal/dev/answers
-// were backported.
+// memory budget force archiving, also of sales that are only minutes old. To record v1.0.0 and v1.1.0,
+// this package and internal/dev/answers were backported.
 package released

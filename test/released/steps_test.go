@@ -62,9 +62,12 @@ func readStep(line string) (*step, error) {
 		return nil, fmt.Errorf("no step: %s", line)
 	}
 	st := &step{name: m[1], refused: m[2] == "! ", Exchange: answers.Exchange{Method: m[3], Path: m[4], Key: m[5]}}
-	if m[2] == "~ " {
+	switch {
+	case m[2] == "~ ":
 		st.until = m[6]
-	} else {
+	case st.IsCSV():
+		st.Body = []byte(strings.ReplaceAll(m[6], `\n`, "\n"))
+	default:
 		st.Body = json.RawMessage(m[6])
 	}
 	return st, nil

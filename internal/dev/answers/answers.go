@@ -25,6 +25,9 @@ type Exchange struct {
 	Answer json.RawMessage `json:"answer,omitempty"`
 }
 
+// IsCSV reports whether the request uploads a file. Such an exchange can be sent, but not stored.
+func (q *Exchange) IsCSV() bool { return strings.HasSuffix(q.Path, "/importCSV") }
+
 const gzipSuffix = ".gz"
 
 // Read loads exchanges from a JSON Lines file.
@@ -91,6 +94,9 @@ func (s *Server) Send(ctx context.Context, q *Exchange) (*Exchange, error) {
 	req.Header.Set("X-App-Id", s.AppID)
 	req.Header.Set("X-App-Token", s.AppToken)
 	req.Header.Set("Content-Type", "application/json")
+	if q.IsCSV() {
+		req.Header.Set("Content-Type", "text/csv")
+	}
 	if q.Key != "" {
 		req.Header.Set("Idempotency-Key", q.Key)
 	}
