@@ -9,11 +9,13 @@ import (
 // Since returns the log version that a command requires, and proposers wait for it (see
 // RaiseVersion in raftstore).
 //
-// New kinds require the newest version automatically. A new field needs a tag such as `since:"6"`
+// New kinds require the newest version automatically. A new field needs a tag such as `since:"7"`
 // and must be omitted from JSON when empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
-	NewestVersion = Format6
+	NewestVersion = Format7
+	// Format7 gates everything that v1.5.0 cannot read or would apply differently.
+	Format7 = 7
 	// Format6 gates everything that v1.4.0 cannot read or would apply differently.
 	Format6 = 6
 	// Format5 gates everything that v1.3.0 cannot read or would apply differently.
@@ -37,6 +39,7 @@ var newestKinds = [NewestVersion]struct {
 	OrdersVersion: {KindCancelJob, DocumentTill},
 	Format4:       {KindCancelJob, DocumentBacktestReport},
 	Format5:       {KindCancelJob, DocumentBacktestReport},
+	Format6:       {KindApplyPlan, DocumentPlanPage},
 }
 
 // sinceKind returns the first version that satisfies the predicate, or NewestVersion.

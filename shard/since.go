@@ -2,10 +2,10 @@ package shard
 
 import "encoding/binary"
 
-// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 to 5.
+// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 to 6.
 const (
 	lastKindOfFormat2 = KindPending
-	lastKindOfFormat5 = KindTakeOver
+	lastKindOfFormat6 = KindTakeOver
 )
 
 // Since returns the first active version in which every node can read cmd, which starts with a
@@ -16,7 +16,9 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat5 || cmd[1]&versionAfterBarrier != 0:
+	case kind > lastKindOfFormat6:
+		return 7
+	case cmd[1]&versionAfterBarrier != 0:
 		return 6
 	case flagsOf(cmd)&FlagKeyCheck != 0:
 		return 4
