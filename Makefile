@@ -5,6 +5,8 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
+MODULE := github.com/scrip-engine/scrip
+
 # Use the installed toolchain; never download one.
 export GOTOOLCHAIN := local
 
@@ -26,7 +28,7 @@ endif
 # The linker sets the version, so VCS stamping is not needed. It would also fail in a tree owned by
 # another user, as in a container.
 VERSION ?= $(shell scripts/version.sh)
-BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAGS)) -ldflags "-s -w -X main.version=$(VERSION)"
+BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAGS)) -ldflags "$(strip -s -w -X main.version=$(VERSION) $(TEST_HOOKS))"
 
 # A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
 # use PGO=off. For the same reason the profile is not named default.pgo.
@@ -161,10 +163,12 @@ ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),
 mutants mutants-changed test-connectors test-medusa test-measure: build bin/scrip-wrongclock system-deps
 endif
 
-# A release build whose clock tests can skew.
+# A release build whose clock tests can skew. It differs only in linker flags, so it compiles nothing.
 .PHONY: bin/scrip-wrongclock
+bin/scrip-wrongclock: TEST_HOOKS = -X $(MODULE)/internal/clock.skewVariable=SCRIP_TEST_CLOCK \
+	-X $(MODULE)/engine/internal/node.archiveEarlyVariable=SCRIP_TEST_ARCHIVE_EARLY
 bin/scrip-wrongclock:
-	go build $(BUILD_FLAGS) -tags wrongclock -o bin/scrip-wrongclock ./cmd/scrip
+	go build $(BUILD_FLAGS) -o bin/scrip-wrongclock ./cmd/scrip
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## inject each fault once into a three-node cluster under load

@@ -38,7 +38,6 @@ lint_go() {
 	tagged=$(git grep -lE '^//go:build (soak|system|nemesis|dataset)' -- '*.go' | paste -sd'|' -)
 
 	golangci . ./... | scripts/new-code.sh findings "$new_rules|^($tagged):.*[(](staticcheck|unused)[)]\$"
-	golangci . --build-tags=wrongclock ./internal/clock | scripts/new-code.sh findings
 	golangci bench/measure ./... | scripts/new-code.sh findings "$new_rules"
 
 	if select_files changed 'tools/*.go'; then

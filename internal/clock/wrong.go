@@ -1,5 +1,3 @@
-//go:build wrongclock
-
 package clock
 
 import (
@@ -10,19 +8,29 @@ import (
 	"unsafe"
 )
 
-// WrongBy is the environment variable naming a file that holds the clock skew ("1h", "-90s"). The
-// file may change at any time. Without it, there is no skew.
-const WrongBy = "SCRIP_TEST_CLOCK"
+// skewVariable names the environment variable with the argument of skewedNow. It is empty, unless the
+// linker sets it for bin/scrip-wrongclock.
+var skewVariable string
 
 func now() time.Time {
+	if skewVariable == "" {
+		return time.Now()
+	}
+
+	return skewedNow(os.Getenv(skewVariable))
+}
+
+// skewedNow adds the skew that a file holds, such as "1h" or "-90s". The file may change at any time.
+// Without it, there is no skew.
+func skewedNow(file string) time.Time {
 	right := time.Now()
-	text, err := os.ReadFile(os.Getenv(WrongBy))
+	text, err := os.ReadFile(file)
 	if err != nil {
 		return right
 	}
 	by, err := time.ParseDuration(strings.TrimSpace(string(text)))
 	if err != nil {
-		panic(fmt.Sprintf("%s: %v", WrongBy, err)) // only tests are built like this
+		panic(fmt.Sprintf("%s: %v", file, err)) // only tests are built like this
 	}
 	return jumped(right, by)
 }
@@ -38,7 +46,7 @@ func jumped(t time.Time, by time.Duration) time.Time {
 	wrong := t
 	(*layout)(unsafe.Pointer(&wrong)).wall += uint64(by/time.Second) << 30
 	if wrong.Sub(t) != 0 || wrong.UnixNano()-t.UnixNano() != int64(by) {
-		panic(fmt.Sprintf("%s: %v is no number of seconds, or this version of Go has another time.Time", WrongBy, by))
+		panic(fmt.Sprintf("%s: %v is no number of seconds, or this version of Go has another time.Time", skewVariable, by))
 	}
 	return wrong
 }

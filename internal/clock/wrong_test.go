@@ -1,5 +1,3 @@
-//go:build wrongclock
-
 package clock
 
 import (
@@ -13,13 +11,12 @@ import (
 // and whatever guards against a jump is never tried.
 func TestAWrongClockJumps(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "by")
-	t.Setenv(WrongBy, file)
 	for _, by := range []time.Duration{time.Hour, -90 * time.Second} {
-		before := System{}.Now()
+		before := skewedNow(file)
 		if err := os.WriteFile(file, []byte(by.String()), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		after := System{}.Now()
+		after := skewedNow(file)
 		if lived := after.Sub(before); lived < 0 || lived > time.Minute {
 			t.Errorf("%v: the process has lived through %v", by, lived)
 		}

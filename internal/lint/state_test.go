@@ -38,6 +38,9 @@ var immutable = []string{
 	"github.com/prometheus/client_golang/prometheus.LinearBuckets",
 }
 
+// testHooks are set by the linker, like main.version; see the Makefile.
+var testHooks = []string{"internal/clock.skewVariable", "engine/internal/node.archiveEarlyVariable"}
+
 const variableRemedy = "package variables are errors and constant tables only: make it a const, or pass it through New or Config"
 
 func checkVariables(tr *tree) (found []finding) {
@@ -72,7 +75,7 @@ func variablesIn(tr *tree, f *goFile, info *types.Info, written map[types.Object
 				if i < len(spec.Values) {
 					value = spec.Values[i]
 				}
-				linked := f.ast.Name.Name == "main" && name.Name == "version" // set by the linker, see the Makefile
+				linked := f.ast.Name.Name == "main" && name.Name == "version" || slices.Contains(testHooks, f.dir()+"."+name.Name)
 				if name.Name == "_" || linked || embeds(spec.Doc) {
 					continue
 				}

@@ -1,5 +1,17 @@
-//go:build !wrongclock
-
 package node
 
-func forcedArchiveThreshold() int64 { return 0 }
+import "os"
+
+// archiveEarlyVariable names an environment variable. It is empty, unless the linker sets it for
+// bin/scrip-wrongclock.
+var archiveEarlyVariable string
+
+// forcedArchiveThreshold lets fault tests archive every few hundred records. A budget that small
+// would not hold their codes.
+func forcedArchiveThreshold() int64 {
+	if archiveEarlyVariable == "" || os.Getenv(archiveEarlyVariable) == "" {
+		return 0
+	}
+
+	return 32 << 10
+}
