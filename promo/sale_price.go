@@ -69,21 +69,6 @@ func (b *Bid) saleSaving(price int64) int64 {
 	return saving
 }
 
-// soldOnSale returns the units of one line whose savings add up to amount, as when a shop reports a sale
-// that ran out in the middle of the line. If there are none, it returns all of them.
-func soldOnSale(planned units.Runs, amount int64) units.Runs {
-	open := planned.Where(func(run *units.Run) bool { return run.Off > 0 && !run.Is(units.OnSale) })
-	if len(open) == 0 {
-		return planned
-	}
-
-	if sold := open.First(amount / open[0].Off); sold.Off() == amount {
-		return sold
-	}
-
-	return planned
-}
-
 func (s *Stack) hasSale() bool {
 	for i := range s.steps {
 		if s.steps[i].Discount.IsSale() {

@@ -94,8 +94,9 @@ func (s *Stack) AsGiven(amount int64, lines []int64) bool {
 		s.restore(&before)
 		return false
 	}
-	step.allocation = previous.allocation
-	s.endAs(&step, &before)
+	if given := s.record(step.Discount, &before); given.ByUnit {
+		s.follow(given, previous.allocation, step.Discount != nil && step.Discount.IsPerUnit())
+	}
 	return true
 }
 

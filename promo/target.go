@@ -87,6 +87,17 @@ func targetAt(place int) Target { return Target{SourceID: linePositionPrefix + s
 
 func (t *Target) isPositional() bool { return strings.HasPrefix(t.SourceID, linePositionPrefix) }
 
+// line returns the index of the line that a positional target selects.
+func (t *Target) line() (index int, ok bool) {
+	if !t.isPositional() {
+		return 0, false
+	}
+
+	place, err := strconv.Atoi(t.SourceID[len(linePositionPrefix):])
+
+	return place - 1, err == nil && place > 0
+}
+
 func (t *Target) names(id string) bool {
 	return id != "" && (sameID(id, t.ID) || sameID(id, t.SourceID))
 }

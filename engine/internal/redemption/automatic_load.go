@@ -225,7 +225,7 @@ func (ld *loader) markNamedTiers(required []string) (ids []string) {
 	return ids
 }
 
-// evaluateCart is evaluateInput for a request with automatic promotions.
+// evaluateCart is priceOffers for a request with automatic promotions.
 func (co *checkout) evaluateCart(ctx context.Context) error {
 	if !co.pricesByUnit() {
 		return core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder)
@@ -310,7 +310,8 @@ func (ev *Evaluation) withSelection(details []byte) []byte {
 // markReportedPromotion records a tier of an offline sale as selected, so that returns and changes
 // treat it like one.
 func (p *Part) markReportedPromotion(step *promo.Step) {
-	if p.reported && step.Discount != nil {
+	isMarked := p.previous == nil && step.Discount.Use().Automatic
+	if p.reported && step.Discount != nil && !isMarked {
 		step.Discount = step.Discount.WithUse(promo.Use{Automatic: true, Competes: p.stage() == promo.StageItems})
 	}
 }

@@ -140,9 +140,7 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}
-	if !co.automatic.enabled {
-		co.setEvaluation(evaluate(&co.Input))
-	} else if err := co.evaluateCart(ctx); err != nil {
+	if err := co.priceOffers(ctx); err != nil {
 		return err
 	}
 	if o := co.req.Order; o != nil && orderstate.HasTax(o.Items) {
@@ -159,6 +157,20 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 		return err
 	}
 	return co.checkHistory()
+}
+
+// priceOffers sets the evaluation.
+func (co *checkout) priceOffers(ctx context.Context) error {
+	switch {
+	case co.automatic.enabled:
+		return co.evaluateCart(ctx)
+	case co.req.Sold && co.replaces == nil:
+		return co.evaluateReport(ctx)
+	}
+
+	co.setEvaluation(evaluate(&co.Input))
+
+	return nil
 }
 
 // conclude maps the evaluation to an action. A result that bypasses the log must come from a single

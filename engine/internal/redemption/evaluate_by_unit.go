@@ -80,11 +80,14 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 	return found
 }
 
-// withUse sets which units d may share with the order's other discounts. The discounts of an
-// offline sale were already granted, so nothing restricts them.
+// withUse sets which units d may share with the order's other discounts.
 func (ev *Evaluation) withUse(p *Part, d *promo.Discount) *promo.Discount {
-	if !ev.Cart.Order.ByUnit || ev.req.Sold {
+	if !ev.Cart.Order.ByUnit {
 		return d
+	}
+
+	if ev.req.Sold {
+		return ev.withReportedUse(p, d)
 	}
 
 	if p.selection != nil {

@@ -35,6 +35,8 @@ type evaluationState struct {
 	saleTerms    []byte          // the encoded saleterms.Record of this request, if it has one
 	followsQuote bool            // the result and its terms are those of the session's quote
 
+	quotedTerms *saleterms.Quoted // of the quote that a reported sale matches, or nil
+
 	change *cartChange // see Evaluation.cartChange
 
 	assumesCode func(*Part) bool // until the codes are applied, which of them followers count on
@@ -62,8 +64,8 @@ type evaluationBuffers struct {
 
 	body shard.Order // of the command
 	buf  struct {
-		details, items, allocation, step, binding, quote []byte
-		lines                                            []int64
+		details, items, allocation, step, binding, outline, quote []byte
+		lines                                                     []int64
 	}
 }
 

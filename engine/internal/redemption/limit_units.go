@@ -53,9 +53,6 @@ func (ld *loader) loadReservedUnits(p *loadedCode) {
 // unitsLeft returns the units that the code may discount, with and without other sessions' reservations.
 func (ev *Evaluation) unitsLeft(p *Part) (free, unused int64) {
 	free, unused = coupon.AmountMax, coupon.AmountMax
-	if ev.req.Sold { // already granted, so any excess is reported as over the limit
-		return free, unused
-	}
 	p.choosePeriods()
 	for i := range p.usages {
 		if t := &p.usages[i]; isUnitLimit(*t) {
@@ -92,6 +89,9 @@ func (ev *Evaluation) limitUnits(p *Part, d *promo.Discount) *promo.Discount {
 		wanted = 1 // so that a qualification omits a sold-out offer
 	}
 	p.units = unitGrant{counted: true, partial: wanted > free, blocked: wanted > free && unused > free}
+	if ev.req.Sold { // already granted, so any excess is listed as over the limit
+		p.units = unitGrant{counted: true, partial: wanted > free && ev.coversReport(p, limited)}
+	}
 	if !p.units.partial {
 		p.use.Units = wanted
 		return all

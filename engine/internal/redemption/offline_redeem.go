@@ -182,24 +182,6 @@ func reportedAmount(redeemable *wire.Redeemable) int64 {
 	return redeemable.Given.Amount
 }
 
-// applyReportedAmount replaces the computed discount with the reported one.
-func (ev *Evaluation) applyReportedAmount(p *Part) coupon.Outcome {
-	lines := reportedShares(p.requested.Given, len(ev.req.Order.Items))
-	if !ev.Stack.AsGiven(reportedAmount(p.requested), lines) {
-		return coupon.InvalidAmount
-	}
-
-	// A sale has one saving per unit, so the amount shows how many units the shop has sold at that price.
-	if step := ev.lastStep(); p.units.counted && step.Discount.IsSale() {
-		p.use.Units = 0
-		for line := range step.Lines {
-			p.use.Units += step.DiscountedUnits(line)
-		}
-	}
-
-	return coupon.OK
-}
-
 // excessAmountDetails describes a reported amount that exceeds the order.
 func (ev *Evaluation) excessAmountDetails(p *Part) (field, details string) {
 	return ev.fieldPath(p.index) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
@@ -24,6 +25,7 @@ type priceQuote struct {
 	inputs  []ruleInput // the values that rules read
 	codes   []quotedCode
 	terms   []byte // for the redemption to store; see Evaluation.saleTerms
+	cart    []byte // an encoded quotedCart; empty before format 7
 
 	omittedPromotions int
 }
@@ -67,7 +69,7 @@ func (ld *loader) loadQuote() (err error) {
 
 	ld.session.quote, ld.session.exists = ld.verified().Quote(ld.session.name)
 
-	isCheckout := !ld.quote && !ld.req.Sold && ld.replaces == nil
+	isCheckout := !ld.quote && ld.replaces == nil
 	if !isCheckout || len(ld.session.quote) == 0 {
 		return nil
 	}
@@ -85,10 +87,17 @@ func (ev *Evaluation) attachQuote(q *shard.Order) {
 		return
 	}
 
-	if ev.storesQuote() {
-		ev.buf.quote = ev.newQuote().append(ev.buf.quote[:0])
-		q.Quote = ev.buf.quote
+	if !ev.storesQuote() {
+		return
 	}
+
+	quote := ev.newQuote()
+	if ev.Service.core.AllowsVersion(catalog.Format7) {
+		quote.cart = ev.encodeQuotedCart()
+	}
+
+	ev.buf.quote = quote.append(ev.buf.quote[:0])
+	q.Quote = ev.buf.quote
 }
 
 // storesQuote reports whether the request is a reservation that fixes its price.

@@ -15,7 +15,8 @@ import (
 //	version u8 = 1, time, binding, lines, omitted promotions
 //	inputs: count, then object, key
 //	codes:  count, then index, response index, tier, skip key, outcome, units, points, step, allocation
-//	terms:  only if there are any, which needs format 6
+//	terms:  only if there are any or a cart follows, which needs format 6
+//	cart:   see quotedCart; v1.5.0 ignores it
 //
 // The step and its allocation are empty for a code without a discount.
 const quoteVersion = 1
@@ -47,8 +48,12 @@ func (q *priceQuote) append(dst []byte) []byte {
 		dst = appendText(appendText(dst, step), allocation)
 	}
 
-	if len(q.terms) > 0 {
+	if len(q.terms)+len(q.cart) > 0 {
 		dst = appendText(dst, q.terms)
+	}
+
+	if len(q.cart) > 0 {
+		dst = appendText(dst, q.cart)
 	}
 
 	return dst
@@ -96,6 +101,10 @@ func decodeQuote(src []byte) (*priceQuote, error) {
 
 	if r.Len() > 0 {
 		q.terms = text()
+	}
+
+	if r.Len() > 0 {
+		q.cart = text()
 	}
 
 	if !r.Ok() {

@@ -36,6 +36,11 @@ func (co *checkout) recordTerms(ctx context.Context) error {
 		return co.startRetention(ctx)
 	}
 
+	if ev.quotedTerms != nil {
+		ev.encodeTerms(ev.quotedTerms.Record(ev.recordLines))
+		return nil
+	}
+
 	r := &ev.termsBuf.record
 	defer r.Reset()
 
@@ -50,11 +55,14 @@ func (co *checkout) recordTerms(ctx context.Context) error {
 
 	co.recordAlternatives(r)
 	ev.recordLines(r)
-
-	ev.termsBuf.encoded = r.Append(ev.termsBuf.encoded[:0], ev.Order.Items)
-	ev.saleTerms = ev.termsBuf.encoded
+	ev.encodeTerms(r)
 
 	return nil
+}
+
+func (ev *Evaluation) encodeTerms(r *saleterms.Record) {
+	ev.termsBuf.encoded = r.Append(ev.termsBuf.encoded[:0], ev.Order.Items)
+	ev.saleTerms = ev.termsBuf.encoded
 }
 
 // startRetention switches to format 6, unless the cluster is not finalized. The request must then be
@@ -73,7 +81,8 @@ func (co *checkout) startRetention(ctx context.Context) error {
 
 // hasTerms reports whether a refund could depend on more than the discounts that the redemptions store.
 func (ev *Evaluation) hasTerms() bool {
-	if ev.Project.Repricing != "" || ev.replaces != nil && ev.replaces.Terms.IsRecorded() {
+	continuesTerms := ev.quotedTerms != nil || ev.replaces != nil && ev.replaces.Terms.IsRecorded()
+	if ev.Project.Repricing != "" || continuesTerms {
 		return true
 	}
 
