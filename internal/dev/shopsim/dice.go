@@ -15,6 +15,7 @@ const (
 	interludeStream  = 103
 	layoutStream     = 104
 	seasonStream     = 105
+	connectorStream  = 110
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }

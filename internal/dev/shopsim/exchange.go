@@ -106,7 +106,8 @@ type pricedOrder struct {
 	Total    int `json:"total_amount"`
 	Items    []pricedLine
 	Offers   []struct {
-		ID              string
+		ID, Object      string
+		Name            string // of a tier
 		Automatic, Sale bool
 		Amount          int
 	}
@@ -119,6 +120,7 @@ type pricedLine struct {
 	ProductID string                `json:"product_id"`
 	SKU       string                `json:"sku_id"`
 	Price     int
+	Deducted  int `json:"total_applied_discount_amount"`
 	Metadata  struct{ Motif int }
 
 	Line            *int

@@ -29,6 +29,8 @@ const (
 	resendIsEmpty     invariant = "resending an order equals an empty change"
 	editsAlterNothing invariant = "catalog edits alter no refund"
 
+	reportIsRedemption invariant = "reporting a quote and redeeming it leave equal books"
+
 	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
 	sizeIsFree        invariant = "as sold, another size moves nothing"
 	undoRestores      invariant = "as sold, undoing a change restores the total"
@@ -44,7 +46,7 @@ var asSoldInvariants = []invariant{
 var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
-	returnsAddUp, resendIsEmpty, editsAlterNothing,
+	returnsAddUp, resendIsEmpty, editsAlterNothing, reportIsRedemption,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }

@@ -70,6 +70,10 @@ func Generate(seed uint64, operations int) Workload {
 	g.addInterludes(&w)
 	g.addPlans(&w)
 
+	if seed >= FirstGrocerSeed {
+		g.addReportedOrders(&w)
+	}
+
 	return w
 }
 
