@@ -9,6 +9,8 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
+import { flashSale, shops } from './flash-sale.mjs'
+
 const root = fileURLToPath(new URL('..', import.meta.url))
 const require = createRequire(join(root, 'web/package.json'))
 const ts = require('typescript')
@@ -93,18 +95,24 @@ async function sellAndCancel({ MemoryStore, Outbox, totals }, scrip, server) {
   assert.deepEqual(await settle(), { uses: 0, balance: 5000 })
 }
 
+/** Opens a server and connects the library of a release to it. */
+async function connect(t, release) {
+  const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
+  t.after(() => rmSync(dir, { recursive: true }))
+  const { library, Server } = compile(release, dir)
+
+  const server = await Server.open()
+  t.after(() => server.close())
+
+  return { library, server, scrip: new library.Scrip({ ...server.shop, timeoutMs: 60_000 }) }
+}
+
 const released = releases()
 assert.ok(released.length > 0, 'CHANGELOG.md names no release with the library')
 
 for (const release of released) {
   test(`the library of ${release.version} connects, sells, refunds and cancels`, async (t) => {
-    const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
-    t.after(() => rmSync(dir, { recursive: true }))
-    const { library, Server } = compile(release, dir)
-
-    const server = await Server.open()
-    t.after(() => server.close())
-    const scrip = new library.Scrip({ ...server.shop, timeoutMs: 60_000 })
+    const { library, server, scrip } = await connect(t, release)
 
     const { findings } = await scrip.check({ currencies: ['USD'] })
     assert.deepEqual(
@@ -114,4 +122,14 @@ for (const release of released) {
 
     await sellAndCancel(library, scrip, server)
   })
+}
+
+const withoutPromotions = ['v1.2.0', 'v1.3.0']
+
+for (const release of released.filter(({ version }) => !withoutPromotions.includes(version))) {
+  for (const [name, shop] of Object.entries(shops)) {
+    test(`a flash sale through the library of ${release.version} sells exactly its units: ${name}`, async (t) => {
+      await flashSale(await connect(t, release), shop)
+    })
+  }
 }
