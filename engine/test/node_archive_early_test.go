@@ -170,7 +170,7 @@ func TestEarlyArchiveRejectsDuplicateCommands(t *testing.T) {
 		w.ok(err)
 		w.archiveEarly()
 		for _, duplicate := range [][]byte{cmd, outdated} {
-			if r, _, err := g.Log.Group.Propose(t.Context(), duplicate); err != nil || r.Outcome != coupon.LookAgain {
+			if r, _, err := g.Log.Log.Propose(t.Context(), duplicate); err != nil || r.Outcome != coupon.LookAgain {
 				t.Fatalf("without a current key check: %+v, %v", r, err)
 			}
 		}

@@ -3,17 +3,16 @@ package btree
 import (
 	"cmp"
 	"slices"
+	"unsafe"
 )
 
-// Changed returns the keys from first to last that are in only one of two maps, or whose values are
-// different pointers, in ascending order.
-func (m Map[K, V]) Changed(other Map[K, V], first, last K) []K {
-	if m.root == other.root {
+func (t tree[K]) changed(other tree[K], first, last K) []K {
+	if t.root == other.root {
 		return nil
 	}
 
 	// Descend both trees level by level, and discard the nodes that they share.
-	ours, ourHeight := m.top()
+	ours, ourHeight := t.top()
 	theirs, theirHeight := other.top()
 
 	for height := max(ourHeight, theirHeight); height > 0; height-- {
@@ -35,16 +34,16 @@ func (m Map[K, V]) Changed(other Map[K, V], first, last K) []K {
 	return slices.Compact(keys)
 }
 
-func (m Map[K, V]) top() (level []entry[K, node[K, V]], height int) {
-	if m.root == nil {
+func (t tree[K]) top() (level []entry[K, *node[K]], height int) {
+	if t.root == nil {
 		return nil, 0
 	}
 
-	return append(level, m.root.link()), m.root.height
+	return append(level, t.root.link()), t.root.height
 }
 
 // expand replaces the nodes of a height with their children that can have keys from first to last.
-func expand[K cmp.Ordered, V any](level []entry[K, node[K, V]], height int, first, last K) (below []entry[K, node[K, V]]) {
+func expand[K cmp.Ordered](level []entry[K, *node[K]], height int, first, last K) (below []entry[K, *node[K]]) {
 	for _, link := range level {
 		if link.value.height < height {
 			below = append(below, link)
@@ -59,7 +58,7 @@ func expand[K cmp.Ordered, V any](level []entry[K, node[K, V]], height int, firs
 	return below
 }
 
-func entriesOf[K cmp.Ordered, V any](leaves []entry[K, node[K, V]]) (entries []entry[K, V]) {
+func entriesOf[K cmp.Ordered](leaves []entry[K, *node[K]]) (entries []entry[K, unsafe.Pointer]) {
 	for _, leaf := range leaves {
 		entries = append(entries, leaf.value.entries...)
 	}
@@ -68,7 +67,7 @@ func entriesOf[K cmp.Ordered, V any](leaves []entry[K, node[K, V]]) (entries []e
 }
 
 // withoutShared removes the entries that two sorted lists have in common, in place.
-func withoutShared[K cmp.Ordered, V any](a, b []entry[K, V]) (onlyA, onlyB []entry[K, V]) {
+func withoutShared[K cmp.Ordered, P comparable](a, b []entry[K, P]) (onlyA, onlyB []entry[K, P]) {
 	onlyA, onlyB = a[:0], b[:0]
 
 	for len(a) > 0 && len(b) > 0 {

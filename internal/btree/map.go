@@ -3,116 +3,71 @@ package btree
 import (
 	"cmp"
 	"iter"
+	"unsafe"
 )
 
 // Map is a B+ tree of pointers. The zero value is empty. It is safe for concurrent use, except
 // between BeginBulk and EndBulk.
-type Map[K cmp.Ordered, V any] struct {
-	root *node[K, V]
-	len  int
-	bulk *owner
-}
-
-// owner identifies the nodes that one bulk update has created, and may therefore modify.
-type owner struct{ _ byte }
+//
+// Map only converts pointers for an untyped tree. Keep its methods few and small: each is compiled
+// for every instance, in every package whose types lead to the catalog (docs/adr/0032).
+type Map[K cmp.Ordered, V any] struct{ tree tree[K] }
 
 // BeginBulk lets Put and Delete reuse nodes until EndBulk. Meanwhile, only the newest version is valid,
 // and it must not be updated while it is iterated. Versions from before the call stay valid.
-func (m *Map[K, V]) BeginBulk() { m.bulk = new(owner) }
+func (m *Map[K, V]) BeginBulk() { m.tree.bulk = new(owner) }
 
 // EndBulk makes the map persistent again.
-func (m *Map[K, V]) EndBulk() { m.bulk = nil }
+func (m *Map[K, V]) EndBulk() { m.tree.bulk = nil }
 
 // Len returns the number of entries.
-func (m Map[K, V]) Len() int { return m.len }
+func (m *Map[K, V]) Len() int { return m.tree.len }
 
 // Get returns the value of key.
-func (m Map[K, V]) Get(key K) (*V, bool) {
-	n := m.root
-	if n == nil {
-		return nil, false
-	}
+func (m *Map[K, V]) Get(key K) (*V, bool) {
+	value, found := m.tree.get(key)
 
-	for n.height > 0 {
-		n = n.children[floor(n.children, key)].value
-	}
-
-	if e := &n.entries[floor(n.entries, key)]; e.key == key {
-		return e.value, true
-	}
-
-	return nil, false
+	return (*V)(value), found
 }
 
 // First returns the value of the smallest key.
-func (m Map[K, V]) First() (*V, bool) {
-	if m.root == nil {
-		return nil, false
-	}
+func (m *Map[K, V]) First() (*V, bool) {
+	value, found := m.tree.first()
 
-	return m.Get(m.root.minKey())
+	return (*V)(value), found
 }
 
 // Put returns a map in which key has the value.
 func (m Map[K, V]) Put(key K, value *V) Map[K, V] {
-	e := entry[K, V]{key, value}
-
-	if m.root == nil {
-		m.root, m.len = &node[K, V]{entries: []entry[K, V]{e}}, 1
-
-		return m
-	}
-
-	root := m.root.editable(m.bulk)
-
-	sibling, added := root.put(e)
-	if sibling != nil {
-		root = &node[K, V]{height: root.height + 1, children: []entry[K, node[K, V]]{root.link(), sibling.link()}}
-	}
-
-	m.root = root
-	if added {
-		m.len++
-	}
-
-	return m
+	return Map[K, V]{m.tree.put(key, unsafe.Pointer(value))}
 }
 
 // Delete returns a map without key.
-func (m Map[K, V]) Delete(key K) Map[K, V] {
-	if _, found := m.Get(key); !found {
-		return m
-	}
-
-	m.root = m.root.without(key, m.bulk)
-	m.len--
-
-	for m.root != nil && len(m.root.children) == 1 {
-		m.root = m.root.children[0].value
-	}
-
-	return m
-}
+func (m Map[K, V]) Delete(key K) Map[K, V] { return Map[K, V]{m.tree.delete(key)} }
 
 // Values iterates over all values in ascending order of their keys.
-func (m Map[K, V]) Values() iter.Seq[*V] {
+func (m *Map[K, V]) Values() iter.Seq[*V] {
+	root := m.tree.root
+
 	return func(yield func(*V) bool) {
-		if m.root != nil {
-			m.root.ascend(m.root.minKey(), func(_ K, value *V) bool { return yield(value) })
+		if root != nil {
+			root.ascend(root.minKey(), func(_ K, value unsafe.Pointer) bool { return yield((*V)(value)) })
 		}
 	}
 }
 
 // Ascend visits the entries with keys of at least from, in ascending order, until visit returns false.
-func (m Map[K, V]) Ascend(from K, visit func(K, *V) bool) {
-	if m.root != nil {
-		m.root.ascend(from, visit)
-	}
+func (m *Map[K, V]) Ascend(from K, visit func(K, *V) bool) {
+	m.tree.ascend(from, func(key K, value unsafe.Pointer) bool { return visit(key, (*V)(value)) })
 }
 
 // Descend visits the entries with keys of at most from, in descending order, until visit returns false.
-func (m Map[K, V]) Descend(from K, visit func(K, *V) bool) {
-	if m.root != nil {
-		m.root.descend(from, visit)
-	}
+func (m *Map[K, V]) Descend(from K, visit func(K, *V) bool) {
+	m.tree.descend(from, func(key K, value unsafe.Pointer) bool { return visit(key, (*V)(value)) })
+}
+
+// Changed returns the keys from first to last that are in only one of two maps, or whose values are
+// different pointers, in ascending order.
+func (m *Map[K, V]) Changed(other Map[K, V], first, last K) []K {
+	return m.tree.changed(other.tree, first, last)
 }

@@ -3,27 +3,28 @@ package btree
 import (
 	"cmp"
 	"slices"
+	"unsafe"
 )
 
 // width is the size at which a node splits. An update copies one node per level.
 const width = 32
 
-type entry[K cmp.Ordered, V any] struct {
+type entry[K cmp.Ordered, P comparable] struct {
 	key   K
-	value *V
+	value P
 }
 
 // node is never empty. Deletions do not merge nodes, so the height is logarithmic in the number of
 // insertions.
-type node[K cmp.Ordered, V any] struct {
-	height   int                    // 0 for a leaf
-	entries  []entry[K, V]          // of a leaf
-	children []entry[K, node[K, V]] // of any other node, by their smallest keys
+type node[K cmp.Ordered] struct {
+	height   int                        // 0 for a leaf
+	entries  []entry[K, unsafe.Pointer] // of a leaf
+	children []entry[K, *node[K]]       // of any other node, by their smallest keys
 	owner    *owner
 }
 
 // floor returns the position of the last entry with a key of at most key, or 0 if there is none.
-func floor[K cmp.Ordered, V any](entries []entry[K, V], key K) int {
+func floor[K cmp.Ordered, P comparable](entries []entry[K, P], key K) int {
 	low, high := 0, len(entries)
 
 	for high-low > 1 {
@@ -38,7 +39,7 @@ func floor[K cmp.Ordered, V any](entries []entry[K, V], key K) int {
 	return low
 }
 
-func (n *node[K, V]) minKey() K {
+func (n *node[K]) minKey() K {
 	if n.height == 0 {
 		return n.entries[0].key
 	}
@@ -47,19 +48,19 @@ func (n *node[K, V]) minKey() K {
 }
 
 // link returns the entry for n in its parent.
-func (n *node[K, V]) link() entry[K, node[K, V]] { return entry[K, node[K, V]]{n.minKey(), n} }
+func (n *node[K]) link() entry[K, *node[K]] { return entry[K, *node[K]]{n.minKey(), n} }
 
 // editable returns n if it belongs to the bulk update, and otherwise a copy.
-func (n *node[K, V]) editable(bulk *owner) *node[K, V] {
+func (n *node[K]) editable(bulk *owner) *node[K] {
 	if bulk != nil && n.owner == bulk {
 		return n
 	}
 
-	return &node[K, V]{height: n.height, entries: slices.Clone(n.entries), children: slices.Clone(n.children), owner: bulk}
+	return &node[K]{height: n.height, entries: slices.Clone(n.entries), children: slices.Clone(n.children), owner: bulk}
 }
 
 // put stores e below an editable node. If the node splits, it returns the new right sibling.
-func (n *node[K, V]) put(e entry[K, V]) (sibling *node[K, V], added bool) {
+func (n *node[K]) put(e entry[K, unsafe.Pointer]) (sibling *node[K], added bool) {
 	if n.height == 0 {
 		return n.putInLeaf(e)
 	}
@@ -80,10 +81,10 @@ func (n *node[K, V]) put(e entry[K, V]) (sibling *node[K, V], added bool) {
 		return nil, added
 	}
 
-	return &node[K, V]{height: n.height, children: moved, owner: n.owner}, added
+	return &node[K]{height: n.height, children: moved, owner: n.owner}, added
 }
 
-func (n *node[K, V]) putInLeaf(e entry[K, V]) (sibling *node[K, V], added bool) {
+func (n *node[K]) putInLeaf(e entry[K, unsafe.Pointer]) (sibling *node[K], added bool) {
 	at := floor(n.entries, e.key)
 	if n.entries[at].key == e.key {
 		n.entries[at] = e
@@ -102,7 +103,7 @@ func (n *node[K, V]) putInLeaf(e entry[K, V]) (sibling *node[K, V], added bool) 
 		return nil, true
 	}
 
-	return &node[K, V]{entries: moved, owner: n.owner}, true
+	return &node[K]{entries: moved, owner: n.owner}, true
 }
 
 // insert adds an item to a node's list, and splits a full list in halves.
@@ -122,7 +123,7 @@ func insert[T any](list []T, at int, item T) (kept, moved []T) {
 }
 
 // without returns the node without a key that it has, or nil if that was its only one.
-func (n *node[K, V]) without(key K, bulk *owner) *node[K, V] {
+func (n *node[K]) without(key K, bulk *owner) *node[K] {
 	n = n.editable(bulk)
 
 	if n.height == 0 {
@@ -144,7 +145,7 @@ func (n *node[K, V]) without(key K, bulk *owner) *node[K, V] {
 	return n
 }
 
-func (n *node[K, V]) ascend(from K, visit func(K, *V) bool) bool {
+func (n *node[K]) ascend(from K, visit func(K, unsafe.Pointer) bool) bool {
 	for _, child := range n.children[floor(n.children, from):] {
 		if !child.value.ascend(from, visit) {
 			return false
@@ -160,7 +161,7 @@ func (n *node[K, V]) ascend(from K, visit func(K, *V) bool) bool {
 	return true
 }
 
-func (n *node[K, V]) descend(from K, visit func(K, *V) bool) bool {
+func (n *node[K]) descend(from K, visit func(K, unsafe.Pointer) bool) bool {
 	for _, child := range slices.Backward(n.children) {
 		if child.key <= from && !child.value.descend(from, visit) {
 			return false

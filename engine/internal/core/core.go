@@ -30,7 +30,7 @@ type Core struct {
 
 	Host      *raftstore.Host
 	Catalog   *catalog.Catalog
-	CatLog    *raftstore.Group[catalog.Reply]
+	CatLog    Log[catalog.Reply]
 	Shards    []*ShardGroup
 	upgrade   atomic.Pointer[UpgradeRecord] // nil while another node may still write it
 	Applied   Signal                        // notified after every shard entry

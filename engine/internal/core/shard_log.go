@@ -14,18 +14,18 @@ const keyChecksMax = 8
 // shardLog is the Raft group of a shard. It checks the idempotency key of every command
 // against the archive, so that no caller has to.
 type shardLog struct {
-	*raftstore.Group[shard.Reply]
+	Log[shard.Reply]
 	g *ShardGroup
 }
 
 // SetLog connects a shard to its Raft group.
-func (g *ShardGroup) SetLog(log *raftstore.Group[shard.Reply]) { g.Log = &shardLog{log, g} }
+func (g *ShardGroup) SetLog(log Log[shard.Reply]) { g.Log = &shardLog{log, g} }
 
 // Propose replicates a command and returns its result.
 func (l *shardLog) Propose(ctx context.Context, cmd []byte) (r shard.Reply, commit raftstore.Commit, err error) {
 	checked, upTo, err := l.g.checkKey(cmd)
 	if err == nil {
-		r, commit, err = l.Group.Propose(ctx, checked)
+		r, commit, err = l.Log.Propose(ctx, checked)
 	}
 	if err == nil {
 		err = l.recheck(ctx, cmd, upTo, &r)
@@ -39,7 +39,7 @@ func (l *shardLog) Submit(ctx context.Context, cmd []byte, to raftstore.Waiter[s
 	if err != nil {
 		return err
 	}
-	return l.Group.Submit(ctx, checked, to)
+	return l.Log.Submit(ctx, checked, to)
 }
 
 // ProposeAll is Propose for several commands.
@@ -52,7 +52,7 @@ func (l *shardLog) ProposeAll(ctx context.Context, cmds [][]byte, replies []shar
 		}
 	}
 	if err == nil {
-		commit, err = l.Group.ProposeAll(ctx, checked, replies)
+		commit, err = l.Log.ProposeAll(ctx, checked, replies)
 	}
 	for i := 0; i < len(cmds) && err == nil; i++ {
 		err = l.recheck(ctx, cmds[i], upTo, &replies[i])
@@ -69,7 +69,7 @@ func (l *shardLog) recheck(ctx context.Context, cmd []byte, upTo uint64, r *shar
 		}
 		var checked []byte
 		if checked, upTo, err = l.g.checkKey(cmd); err == nil {
-			*r, _, err = l.Group.Propose(ctx, checked)
+			*r, _, err = l.Log.Propose(ctx, checked)
 		}
 		if err != nil {
 			return fmt.Errorf("%w: %s", raftstore.ErrUnknown, err.Error())
