@@ -12,10 +12,11 @@ export GOTOOLCHAIN := local
 
 # Binaries, tests and checks share build flags, so that packages are compiled once. Binaries are
 # linked without debug information, so the compiler need not generate it.
-export GOFLAGS := -trimpath -buildvcs=false -gcflags=github.com/scrip-engine/scrip/...=-dwarf=false
+export GOFLAGS := -trimpath -buildvcs=false -gcflags=all=-dwarf=false
 export CGO_ENABLED := 0
 
 # COMPILER_ENV sets variables for the compiler and linker only. Tests and cache keys are unaffected.
+COMPILER_ENV ?= $(shell scripts/compiler-env.sh)
 ifneq ($(COMPILER_ENV),)
 GOFLAGS += '-toolexec=env $(COMPILER_ENV)'
 endif
@@ -30,10 +31,10 @@ endif
 VERSION ?= $(shell scripts/version.sh)
 BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAGS)) -ldflags "$(strip -s -w -X main.version=$(VERSION) $(TEST_HOOKS))"
 
-# A profile-guided build shares no compiled packages with the tests, so the demos, `make test` and CI
-# use PGO=off. For the same reason the profile is not named default.pgo.
-PGO ?= cmd/scrip/checkout.pgo
-run cluster test explore test-repeat compat bench-pgo: PGO = off
+# A profile-guided build shares no compiled packages with the tests, so only releases and benchmarks
+# use the profile. For the same reason it is not named default.pgo.
+PROFILED_GOALS = $(filter-out bench-check bench-pgo,$(filter dist bench-%,$(MAKECMDGOALS)))
+PGO ?= $(if $(PROFILED_GOALS),cmd/scrip/checkout.pgo,off)
 # Profile-guided inlining makes the state of each SHA-256 call escape to the heap.
 PGO_FLAGS = -pgo=$(PGO) -gcflags=crypto/...=-d=pgoinline=0
 
@@ -48,7 +49,8 @@ help: ## print this list
 	@awk 'BEGIN {FS = ":.*## "} /^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: build
-build: ## build bin/scrip
+build: ## build bin/scrip; PGO=cmd/scrip/checkout.pgo optimizes it like a release
+	@[ -e bin/scrip ] || echo 'Compiling Scrip and its dependencies. The first build takes several minutes.'
 	CGO_ENABLED=0 go build $(BUILD_FLAGS) -o bin/scrip ./cmd/scrip
 
 ARCHS ?= amd64 arm64
@@ -162,6 +164,20 @@ system-deps: web-deps
 ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),)
 mutants mutants-changed test-connectors test-medusa test-measure: build bin/scrip-wrongclock system-deps
 endif
+
+# The steps with which .ci/run prepares the targets that it runs side by side.
+.PHONY: ci-deps test-binaries previous-release race-packages
+ci-deps: system-deps test-deps
+	@scripts/bench-check-deps.sh
+	@scripts/connectors.sh php-deps
+
+test-binaries: build bin/scrip-wrongclock
+
+previous-release:
+	@scripts/previous-release.sh
+
+race-packages:
+	@scripts/test.sh race-build
 
 # A release build whose clock tests can skew. It differs only in linker flags, so it compiles nothing.
 .PHONY: bin/scrip-wrongclock

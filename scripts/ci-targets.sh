@@ -1,12 +1,19 @@
 #!/usr/bin/env bash
 # ci-targets.sh: prints the slow make targets whose inputs changed, in the order in which to start
-# them. Prints all of them if the changes are unknown or affect the build.
+# them. Mutants, Medusa and the benchmark harness run only if their own folders changed; otherwise they
+# are left to `make test-release`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if ! changes=$(scripts/changed.sh) || grep -qE '^(Makefile$|go\.(mod|sum)$|\.ci/|scripts/|tools/|internal/dev/)' <<<"$changes"; then
-	echo test-host mutants test-browser test-medusa test-connectors test-measure
-	exit
+# Without a base, anything since the last release may be untested.
+has_base=true
+if ! changes=$(scripts/changed.sh); then
+	has_base=false
+
+	if ! release=$(scripts/last-release.sh) || ! changes=$(CI_BASE=$release scripts/changed.sh); then
+		echo test-host mutants test-browser test-medusa test-connectors test-measure
+		exit
+	fi
 fi
 
 # Every target tests bin/scrip. A file is an input of the server unless it is known not to be.
@@ -18,25 +25,34 @@ commands='^internal/cli/(approvals|audit|backtest|backup|campaign|capacity|clust
 commands+='|events|explain|export|generate|guessers|history|liability|offers|order|products|projects'
 commands+='|publish|reconcile|redeem|refusals|restore|staff|status|voucher|webhook)[a-z_]*\.go$'
 
+build='^(Makefile$|go\.(mod|sum)$|\.ci/|scripts/|tools/|internal/dev/)'
+source_changes=$(sed '/\.md$/d' <<<"$changes")
+
 changed() { grep -qE "$1" <<<"$changes"; }
-program_changed() { grep -qvE "$not_program" <<<"$changes"; }
-server_changed() { grep -qvE "$not_program|$console|$commands" <<<"$changes"; }
+source_changed() { grep -qE "$1" <<<"$source_changes"; }
+anything_changed() { ! $has_base || changed "$build"; }
+program_changed() { anything_changed || grep -qvE "$not_program" <<<"$changes"; }
+server_changed() { anything_changed || grep -qvE "$not_program|$console|$commands" <<<"$changes"; }
 
 targets=()
 if program_changed || changed '^(test|docs|packaging|sinks)/'; then
 	targets+=(test-host)
 fi
-targets+=(mutants-changed)
+if changed '^internal/dev/mutants/.*\.go$'; then
+	targets+=(mutants)
+elif $has_base; then
+	targets+=(mutants-changed)
+fi
 if server_changed || changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then
 	targets+=(test-browser)
 fi
-if server_changed || changed '^connectors/((medusa|node|testing)/|[^/]*$)|^docs/reference/import-formats\.md$'; then
-	targets+=(system-deps test-medusa)
+if source_changed '^connectors/((medusa|node|testing)/|[^/]*$)'; then
+	targets+=(test-medusa)
 fi
 if server_changed || changed '^connectors/'; then
 	targets+=(test-connectors)
 fi
-if server_changed || changed '^bench/|^docs/images/throughput\.svg$'; then
+if source_changed '^bench/|^docs/images/throughput\.svg$'; then
 	targets+=(test-measure)
 fi
 echo "${targets[@]}"

@@ -6,7 +6,8 @@ cd -P "$(dirname "$0")/.."
 
 PATH=$PWD/bin/lint/bin:$PWD/web/node_modules/.bin:$PATH
 
-# Cached findings hold absolute paths, so trees cannot share a cache.
+# Cached findings hold absolute paths, so a cache belongs to one tree; see share_go_cache.
+go_tree=$PWD
 export GOLANGCI_LINT_CACHE=$PWD/.cache/golangci-lint
 # The compiler and analyzers run faster with fewer collections.
 export GOGC=${GOGC:-200}
@@ -24,13 +25,33 @@ on_new_lines() {
 	{ "${@:2}" 2>&1 || [ $? = "$1" ]; } | scripts/new-code.sh findings
 }
 
+# share_go_cache copies the tree to a path that is the same for all clones, and locks it.
+share_go_cache() {
+	local shared=${XDG_CACHE_HOME:-$HOME/.cache}/scrip-lint
+	mkdir -p "$shared"
+
+	exec 9>"$shared/lock"
+	flock 9
+
+	go_tree=$shared/tree GOLANGCI_LINT_CACHE=$shared/cache
+	rm -rf "$go_tree"
+	mkdir "$go_tree"
+
+	comm -z -23 <(git ls-files -z --cached --others --exclude-standard | sort -zu) <(git ls-files -z --deleted | sort -z) |
+		tar -c --null -T - | tar -x -C "$go_tree"
+}
+
 # golangci MODULE ARG...
 golangci() (
-	cd "$1"
+	cd "$go_tree/$1"
 	golangci-lint run --issues-exit-code=0 "${@:2}"
 )
 
 lint_go() {
+	if [ "$(uname)" = Linux ]; then
+		share_go_cache
+	fi
+
 	local new_rules='[(](errcheck|gocyclo)[)]$'
 
 	# For files behind these tags, staticcheck is a new rule too.

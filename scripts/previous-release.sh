@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-commit=$(awk -F '`' '/^Commit `/ { print $2; exit }' CHANGELOG.md)
+commit=$(scripts/last-release.sh)
 to=$PWD/bin/previous-release
 
 if ! git cat-file -e "$commit^{commit}" 2>/dev/null; then
@@ -20,5 +20,8 @@ source=$(mktemp -d)
 trap 'rm -rf "$source"' EXIT
 
 git archive "$commit" | tar x -C "$source" --exclude='*_test.go'
-CGO_ENABLED=0 go build -C "$source" -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$commit" -o "$to/scrip" ./cmd/scrip
+
+# Optimizing Scrip's own packages would take longer than the test runs.
+CGO_ENABLED=0 go build -C "$source" -trimpath -buildvcs=false -gcflags='github.com/scrip-engine/scrip/...=-N -l -dwarf=false' \
+	-ldflags "-s -w -X main.version=$commit" -o "$to/scrip" ./cmd/scrip
 echo "$commit" >"$to/commit"

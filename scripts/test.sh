@@ -4,6 +4,7 @@
 #   all        every test, without the race detector
 #   unit       the packages without end-to-end tests; `all` finds their results in the test cache
 #   race-core  the core packages and the engine's concurrency tests, with the race detector
+#   race-build only compiles the packages of race-core
 #   race       every package that starts goroutines, with the race detector
 #   norace     the tests that `race` leaves out, without it
 #
@@ -66,11 +67,16 @@ unit)
 	mapfile -t packages <<<"$unit"
 	plain "${packages[@]}"
 	;;
-race-core)
+race-core | race-build)
 	core=(raftstore httpapi jobs views)
 	tests=$({ concurrency_tests && search -hE '^func (Test|Fuzz)' "${core[@]}" | names; } | pattern)
 	engine=$(search -lFf <(concurrency_tests | sed 's/.*/func &(/') ./engine | xargs dirname | sort -u)
-	race -run "$tests" $engine $(printf './%s/... ' "${core[@]}")
+	mapfile -t packages < <(echo "$engine" && printf './%s/...\n' "${core[@]}")
+	if [ "$pass" = race-build ]; then
+		CGO_ENABLED=1 go list -race -tags e2e,pebblegozstd -test -export "${packages[@]}" >/dev/null
+	else
+		race -run "$tests" "${packages[@]}"
+	fi
 	;;
 race)
 	classify_packages
@@ -86,7 +92,7 @@ norace)
 	plain -run "$norace" "${with_marks[@]}"
 	;;
 *)
-	echo "usage: test.sh all|unit|race-core|race|norace [FLAG...]" >&2
+	echo "usage: test.sh all|unit|race-core|race-build|race|norace [FLAG...]" >&2
 	exit 2
 	;;
 esac

@@ -14,19 +14,27 @@ func TestCISelectsTargetsByChanges(t *testing.T) {
 	t.Parallel()
 	const (
 		all    = "test-host mutants test-browser test-medusa test-connectors test-measure"
-		server = "test-host mutants-changed test-browser system-deps test-medusa test-connectors test-measure"
+		server = "test-host mutants-changed test-browser test-connectors"
+		onMain = "test-host test-browser test-connectors"
 		setup  = `change() {
 				mkdir -p "$(dirname "$1")" && echo changed >>"$1" && git add .
 				git -c user.name=test -c user.email=test@example.com commit -qm change
 			}
-			git init -q -b main && change shard/a.go && change README.md
-			git update-ref refs/remotes/origin/main HEAD`
+			push() { git update-ref refs/remotes/origin/main HEAD; }
+			git init -q -b main && change shard/a.go
+			printf 'Commit \x60%s\x60\n' "$(git rev-parse HEAD)" >CHANGELOG.md
+			change README.md && push`
 	)
 	for _, c := range []struct{ name, script, want string }{
-		{"clone of main", "true", all},
-		{"unknown base", "export CI_BASE=missing", all},
+		{"clone of main", "true", onMain},
+		{"server since the release", "change shard/a.go; push", onMain},
+		{"Medusa since the release", "change connectors/medusa/a.ts; change README.md; push", "test-host test-browser test-medusa test-connectors"},
+		{"harness since the release", "change bench/measure/a.go; push", onMain + " test-measure"},
+		{"mutation tool since the release", "change internal/dev/mutants/run.go; push", "test-host mutants test-browser test-connectors"},
+		{"unknown release", "echo >CHANGELOG.md", all},
+		{"unknown base", "export CI_BASE=missing", onMain},
 		{"explicit base", "export CI_BASE=HEAD~", "mutants-changed"},
-		{"build file", "change Makefile", all},
+		{"build file", "change Makefile", server},
 		{"server in an earlier commit", "change shard/a.go; change README.md", server},
 		{"untracked source", "export CI_BASE=HEAD; touch shard/b.go", server},
 		{"unit test", "change shard/a_test.go", "mutants-changed"},
@@ -35,10 +43,10 @@ func TestCISelectsTargetsByChanges(t *testing.T) {
 		{"console", "change web/src/a.tsx", "test-host mutants-changed test-browser"},
 		{"client command", "change internal/cli/order.go", "test-host mutants-changed"},
 		{"serve command", "change internal/cli/serve.go", server},
-		{"connector test helper", "change connectors/testing/a.mjs", "mutants-changed system-deps test-medusa test-connectors"},
-		{"page that Medusa tests", "change docs/reference/import-formats.md", "test-host mutants-changed system-deps test-medusa"},
+		{"connector test helper", "change connectors/testing/a.mjs", "mutants-changed test-medusa test-connectors"},
+		{"connector page", "change connectors/medusa/README.md", "mutants-changed test-connectors"},
 		{"one connector", "change connectors/php/a.php", "mutants-changed test-connectors"},
-		{"shared library", "change connectors/node/src/a.ts", "mutants-changed system-deps test-medusa test-connectors"},
+		{"shared library", "change connectors/node/src/a.ts", "mutants-changed test-medusa test-connectors"},
 	} {
 		dir := t.TempDir()
 		if err := os.CopyFS(filepath.Join(dir, "scripts"), os.DirFS("../scripts")); err != nil {

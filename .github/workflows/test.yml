@@ -30,3 +30,25 @@ jobs:
         run: make test
       - if: github.event_name == 'schedule'
         run: make explore
+
+  # The slow targets that .ci/run leaves out unless their own folders change.
+  nightly:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    container: node:20-bookworm # they install Debian packages as root
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [mutants, test-medusa, test-measure]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make system-deps ${{ matrix.target }}
