@@ -170,7 +170,7 @@ func (a *Accountant) Close() {
 	a.checkReports(fullReversal)
 	a.checkNothingHeld()
 	a.checkBacktest()
-	a.checkReportedSales()
+	a.CheckReportedSales()
 }
 
 // remember stores the keys and IDs of a successful operation.

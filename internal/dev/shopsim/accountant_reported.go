@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 )
 
 // reportedCarts is the number of carts per shop that are both redeemed and reported.
@@ -25,9 +26,9 @@ type twinSale struct {
 	losesQuote bool // the reservation ends before the report
 }
 
-// checkReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
+// CheckReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
 // promotion, so it must follow all other checks.
-func (a *Accountant) checkReportedSales() {
+func (a *Accountant) CheckReportedSales() {
 	s := a.shop
 
 	campaign, tier := flashSale("LIMITED", targets(s.dice))
@@ -167,7 +168,8 @@ func (t *twinSale) sell(request object, quote *pricedOrder, positions []int) sal
 
 	// Codes and tiers are named after their campaign.
 	for _, offer := range quote.Offers {
-		t.readUsage(books, cmp.Or(offer.Name, offer.ID), offer.Automatic)
+		campaign, _, _ := strings.Cut(cmp.Or(offer.Name, offer.ID), ".")
+		t.readUsage(books, campaign, offer.Automatic)
 	}
 
 	// Tax is refunded too, and a reported gift is a line like any other.
