@@ -79,6 +79,10 @@ type PlanChange struct {
 	Line   int64       `json:"line,omitempty"` // in the file
 	Action string      `json:"action" enum:"new,changed,ended"`
 	Fields []PlanField `json:"fields"`
+
+	// Offer describes all terms of a promotion that the change starts, as an approval request does. It is
+	// absent once the plan is applied or outdated.
+	Offer []RequestChange `json:"offer,omitempty"`
 }
 
 // PlanField is a changed column. Its values are written as in an exported plan.

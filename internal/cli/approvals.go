@@ -99,7 +99,7 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 }
 
 // offerParts are the changes that list the parts of an offer.
-var offerParts = []string{"tiers", "enabled_tiers", "campaign_rules", "sets"}
+var offerParts = []string{"starting_campaign", "tiers", "enabled_tiers", "campaign_rules", "sets"}
 
 // printRequestChange prints a change in one row, or a row for each field of each part that it lists.
 func printRequestChange(t *table, change wire.RequestChange, currency string) {

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
@@ -37,6 +38,7 @@ func showUndonePlan(a *app, cl *client.Client, job *wire.AsyncAction) error {
 func showPlan(a *app, plan *wire.PromotionPlan) error {
 	return a.show(plan, func(t *table) {
 		showFirst(t, plan.Changes, func(c wire.PlanChange) { t.row(c.Action, c.ID, c.Name, formatPlanFields(c.Fields)) })
+		showStartingOffers(t, plan)
 		showFirst(t, plan.Overlaps, func(o wire.PlanOverlap) { t.row("overlap", formatOverlapScope(&o), formatContenders(o.Promotions)) })
 		showFirst(t, plan.NeverWins, func(p wire.PlanPromotion) { t.row("never wins", p.ID, p.Name) })
 		showFirst(t, plan.Skipped, func(p wire.PlanProblem) { t.row("skipped", p.ID, p.Details) })
@@ -64,6 +66,30 @@ func showPlan(a *app, plan *wire.PromotionPlan) error {
 		}
 
 		t.field("Job", plan.AsyncActionID)
+	})
+}
+
+// showStartingOffers prints all terms of the existing promotions that a plan starts. The columns of a new one
+// lack only the content of its collections.
+func showStartingOffers(t *table, plan *wire.PromotionPlan) {
+	var starting []wire.PlanChange
+
+	for _, c := range plan.Changes {
+		if c.Action == wire.PlanNew {
+			c.Offer = slices.DeleteFunc(slices.Clone(c.Offer), func(term wire.RequestChange) bool { return term.Field != "sets" })
+		}
+
+		if len(c.Offer) > 0 {
+			starting = append(starting, c)
+		}
+	}
+
+	showFirst(t, starting, func(c wire.PlanChange) {
+		t.field("Starts", c.ID)
+
+		for _, term := range c.Offer {
+			printRequestChange(t, term, plan.Currency)
+		}
 	})
 }
 

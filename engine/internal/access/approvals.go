@@ -145,7 +145,9 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 	if err := p.checkRequestCapacity(c, body); err != nil {
 		return nil, err
 	}
-	body.dropOversizedTerms()
+	if err := p.dropUnstorableTerms(ctx, c, body); err != nil {
+		return nil, err
+	}
 	d, err := p.putRequest(ctx, c, &catalog.Document{Key: key}, body)
 	if first, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, requestKind.Kind, key); ok && core.IsWriteConflict(err) {
 		return p.renderRequest(c, first), nil

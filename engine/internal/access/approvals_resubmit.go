@@ -35,7 +35,7 @@ func (r *approvalRequest) complements(other *approvalRequest) bool {
 	addsTier := r.Call.Route == addTier || other.Call.Route == addTier
 	tiersDiffer := addsTier || r.Call.Params[tierParam] != other.Call.Params[tierParam]
 
-	return tiersDiffer || r.Need.StartsCampaign() != other.Need.StartsCampaign()
+	return tiersDiffer || r.Need.EnablesCampaign() != other.Need.EnablesCampaign()
 }
 
 func editsCampaign(body *approvalRequest) bool {

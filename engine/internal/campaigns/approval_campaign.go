@@ -107,10 +107,12 @@ func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {
 func (svc *Service) pendingCampaignChange(rules catalog.Releases, old, changed *offer) *core.PendingChange {
 	v, now := changed.view, changed.campaign
 	previous := cmp.Or(old, &offer{campaign: &catalog.Campaign{Draft: true}}).campaign
-	starts := now.Active && !previous.Active
 	n := cmp.Or(old, changed).pendingChange()
 	before := svc.campaignFields(v, previous)
-	if starts || old == nil { // show every field
+
+	// Every release must compute the same Changes, or it closes the requests of the others. So they hold
+	// the campaign's fields only if it is created or enabled, and Terms do for any other start.
+	if old == nil || enables(previous, now) {
 		n.Offer.Terms = svc.offerTerms(changed)
 		before, n.Codes = nil, svc.expectedCodes(v, now)
 		if !previous.Draft { // resuming after a pause
@@ -119,16 +121,21 @@ func (svc *Service) pendingCampaignChange(rules catalog.Releases, old, changed *
 		if now.Voucher.Type == wire.VoucherGift {
 			n.Money = cappedProduct(now.Voucher.GiftAmount, n.Codes)
 		}
+	} else {
+		n.Offer.Terms = svc.describeStart(old, changed)
 	}
+
 	n.Changes = fieldChanges(before, svc.campaignFields(v, now))
 	n.Kind = svc.requestKind(v, rules, previous, now)
 
 	return n
 }
 
+func enables(previous, now *catalog.Campaign) bool { return now.Active && !previous.Active }
+
 // requestKind returns the kind of approval that a campaign change needs, or "".
 func (svc *Service) requestKind(v catalog.View, rules catalog.Releases, previous, now *catalog.Campaign) string {
-	begins, starts := previous.Draft && !now.Draft, now.Active && !previous.Active
+	begins := previous.Draft && !now.Draft
 
 	limits := previous.Limits
 	if begins {
@@ -138,7 +145,7 @@ func (svc *Service) requestKind(v catalog.View, rules catalog.Releases, previous
 	edit := campaignEdit{before: previous, after: now, ignoreBudgets: rules.BudgetFrom != 0}
 
 	switch {
-	case rules.Campaigns && starts:
+	case rules.Campaigns && enables(previous, now):
 		return wire.RequestCampaign
 	case !now.Draft && raisesBudget(limits, now.Limits, rules.BudgetFrom):
 		return wire.RequestBudget

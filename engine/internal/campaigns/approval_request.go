@@ -52,16 +52,24 @@ func (svc *Service) IsStale(v catalog.View, r WaitingRequest) bool {
 // CurrentTerms returns the terms of the offer that the request creates or starts, if any. Unless the
 // request is stale, they are the terms that were requested.
 func (svc *Service) CurrentTerms(v catalog.View, r WaitingRequest) []wire.RequestChange {
-	if !r.createsCampaign() && !r.Change.StartsCampaign() {
-		return nil
-	}
-
 	o, exists := svc.requestedOffer(v, r)
-	if !exists {
+
+	switch {
+	case !exists:
+		return nil
+	case r.createsCampaign() || r.Change.EnablesCampaign():
+		return svc.offerTerms(o)
+	case r.Call == nil || o.isRunningOrScheduled(svc.timeOf(v)):
 		return nil
 	}
 
-	return svc.offerTerms(o)
+	edited, err := svc.editedOffer(o, r.Call)
+	if err != nil {
+		// The call may be valid again once it is approved, so show the offer that it edits.
+		return svc.describeOffer(o)
+	}
+
+	return svc.describeStart(o, edited)
 }
 
 // requestedOffer returns false if the campaign was deleted, or can no longer be created.

@@ -52,6 +52,7 @@ func (svc *Service) pendingTierChange(v catalog.View, m *catalog.Campaign, befor
 
 	n := o.pendingChange()
 	n.Kind = wire.RequestCampaign
+	n.Offer.Terms = svc.describeStart(o, o.withTier(offerTier{document: before.document, body: after.body, rule: after.rule}))
 
 	if before.body.Off {
 		n.Changes = []wire.RequestChange{vouchers.ChangeTo("enabled_tiers", []shownPart{shownTier(after)})}

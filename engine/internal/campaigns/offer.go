@@ -95,25 +95,29 @@ func (svc *Service) plannedOffer(c *core.Call, v catalog.View, command *catalog.
 	}
 
 	for i := range req.Promotion.Tiers {
-		requested := initialTier(req, i)
-
-		body, err := svc.compileTier(c, requested)
+		tier, err := svc.plannedTier(c, v, initialTier(req, i))
 		if err != nil {
 			return nil, err
 		}
 
-		tier := offerTier{body: body}
-		if len(requested.ValidationRules) > 0 {
-			tier.rule = ruleByID(v, command.Project, requested.ValidationRules[0])
-		}
-
-		o.tiers = append(o.tiers, tier)
-		if tier.rule != nil && !slices.Contains(o.documentRules, tier.rule) {
-			o.documentRules = append(o.documentRules, tier.rule)
-		}
+		o = o.withTier(tier)
 	}
 
 	return o, nil
+}
+
+func (svc *Service) plannedTier(c *core.Call, v catalog.View, req *wire.PromotionTierCreate) (offerTier, error) {
+	body, err := svc.compileTier(c, req)
+	if err != nil {
+		return offerTier{}, err
+	}
+
+	tier := offerTier{body: body}
+	if len(req.ValidationRules) > 0 {
+		tier.rule = ruleByID(v, c.Caller.Project, req.ValidationRules[0])
+	}
+
+	return tier, nil
 }
 
 func createdCampaign(command *catalog.CreateCampaign) *catalog.Campaign {
@@ -121,6 +125,26 @@ func createdCampaign(command *catalog.CreateCampaign) *catalog.Campaign {
 	created.Rules = assignmentsOf(append([]uint32{command.Rule}, command.MoreRules...))
 
 	return created
+}
+
+// withTier returns a copy of the offer in which tier is added, or replaces the one with its document.
+func (o *offer) withTier(tier offerTier) *offer {
+	changed := *o
+	changed.tiers = slices.Clone(o.tiers)
+
+	isReplaced := func(old offerTier) bool { return tier.document != nil && old.document == tier.document }
+
+	if i := slices.IndexFunc(o.tiers, isReplaced); i >= 0 {
+		changed.tiers[i] = tier
+	} else {
+		changed.tiers = append(changed.tiers, tier)
+	}
+
+	if tier.rule != nil && !slices.Contains(o.documentRules, tier.rule) {
+		changed.documentRules = append(slices.Clip(o.documentRules), tier.rule)
+	}
+
+	return &changed
 }
 
 // usesRule reports whether the rule restricts the campaign or one of its tiers.

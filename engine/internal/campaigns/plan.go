@@ -93,6 +93,26 @@ func (svc *Service) CheckPromotionChange(c *core.Call, v catalog.View, change *c
 	return nil
 }
 
+// StartsPromotion reports whether a change starts its promotion.
+func (svc *Service) StartsPromotion(v catalog.View, change *catalog.PromotionChange) (bool, error) {
+	o, err := svc.offerChangeOf(v, change)
+	if err != nil {
+		return false, err
+	}
+
+	return svc.starts(o.before, o.after), nil
+}
+
+// DescribeStart describes the offer that a change starts. It returns nil for any other change.
+func (svc *Service) DescribeStart(v catalog.View, change *catalog.PromotionChange) ([]wire.RequestChange, error) {
+	o, err := svc.offerChangeOf(v, change)
+	if err != nil {
+		return nil, err
+	}
+
+	return svc.describeStart(o.before, o.after), nil
+}
+
 // PlanReview is the result of ReviewPlan.
 type PlanReview struct {
 	// Basis identifies the state that the changes depend on: their offers, the sets that they name, and

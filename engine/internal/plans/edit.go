@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -27,7 +26,9 @@ type edit struct {
 func (d *draft) add(e *edit) error {
 	e.endsNow = e.endsNow && !e.terms.hasEndedBy(d.view.Time())
 
-	fields := d.changedFields(e)
+	all := d.fieldsOf(e)
+
+	fields := slices.DeleteFunc(slices.Clone(all), isUnchanged)
 	if len(fields) == 0 {
 		d.preview.Counts.Unchanged++
 		d.unchanged = append(d.unchanged, e.campaign.Ordinal)
@@ -45,6 +46,15 @@ func (d *draft) add(e *edit) error {
 		if err := d.campaigns.CheckPromotionChange(d.call, d.view, change); err != nil {
 			return err
 		}
+	}
+
+	starts, err := d.campaigns.StartsPromotion(d.view, change)
+	if err != nil {
+		return err
+	}
+
+	if starts {
+		fields = all
 	}
 
 	shown := wire.PlanChange{PlanPromotion: d.identify(e.campaign), Line: e.line, Action: d.count(e), Fields: fields}
@@ -75,9 +85,8 @@ func (d *draft) count(e *edit) string {
 	return wire.PlanChanged
 }
 
-// changedFields lists the columns that differ. If the edit starts the promotion, it lists all of its
-// terms, since the approver has not seen them.
-func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
+// fieldsOf lists the columns that differ or have a value.
+func (d *draft) fieldsOf(e *edit) (fields []wire.PlanField) {
 	now := d.view.Time()
 	before, after := d.cellsOf(e.promotion, &e.terms), d.cellsOf(e.promotion, &e.after)
 
@@ -95,47 +104,17 @@ func (d *draft) changedFields(e *edit) (fields []wire.PlanField) {
 
 	for _, column := range planfile.Columns() {
 		isSet := column != planfile.ID && !isDefault(column, after[column])
+		isEdited := !e.isNew() && before[column] != after[column]
 
-		isShown := before[column] != after[column] || isSet && e.restarts(now)
-		if e.isNew() {
-			isShown = isSet
-		}
-
-		if isShown {
+		if isSet || isEdited {
 			fields = append(fields, wire.PlanField{Field: column, Before: before[column], After: after[column]})
 		}
-	}
-
-	if e.restarts(now) && after[planfile.Type] == planfile.Custom {
-		fields = append(fields, d.describeTiers(e.campaign))
 	}
 
 	return fields
 }
 
-// restarts reports whether the edit resumes a paused promotion, or reopens an ended one.
-func (e *edit) restarts(now int64) bool {
-	resumes := e.after.Active && !e.terms.Active
-	reopens := e.terms.hasEndedBy(now) && !e.after.hasEndedBy(now)
-
-	return resumes || reopens
-}
-
-// describeTiers returns discounts that the columns cannot express, as the field "discounts".
-func (d *draft) describeTiers(m *catalog.Campaign) wire.PlanField {
-	var discounts []string
-
-	for _, document := range d.domain.TiersOf(d.view, m.Ordinal) {
-		if tier, isReadable := d.domain.Tiers.Of(document); isReadable {
-			discount := &tier.CompiledDiscount
-			discounts = append(discounts, discount.Describe(cmp.Or(discount.Currency, d.currency).String()))
-		}
-	}
-
-	text := strings.Join(discounts, "; ")
-
-	return wire.PlanField{Field: "discounts", Before: text, After: text}
-}
+func isUnchanged(field wire.PlanField) bool { return field.Before == field.After }
 
 func isDefault(column, cell string) bool {
 	switch column {

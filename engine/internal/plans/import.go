@@ -40,7 +40,7 @@ func (svc *Service) PreviewFile(ctx context.Context, c *core.Call, u *Upload) (*
 		return nil, err
 	}
 
-	return &d.preview, nil
+	return d.fullPreview()
 }
 
 // ApplyFile applies all rows of a file, or none.

@@ -222,8 +222,8 @@ func TestPreviewShowsWhatColumnsOmit(t *testing.T) {
 
 	plan := s.preview("id,active,expiration_date\nL,yes,\nS,yes,2027-03-01\n")
 
-	if shown := fmt.Sprint(plan.Changes[0].Fields); !strings.Contains(shown, "95%") {
-		t.Errorf("fields = %s, want the discount of each tier", shown)
+	if shown := fmt.Sprintf("%s", plan.Changes[0].Offer); !strings.Contains(shown, `"percent_off":95`) {
+		t.Errorf("offer = %s, want the discount of each tier", shown)
 	}
 
 	if len(plan.Notes) != 1 || !strings.Contains(plan.Notes[0], "narrower dates: 1") {
