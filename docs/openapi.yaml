@@ -12212,7 +12212,8 @@ components:
         campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
         line: {type: integer, description: 'The line in the file.'}
         action: {type: string, enum: [new, changed, ended]}
-        fields: {type: array, items: {$ref: '#/components/schemas/PlanField'}, description: 'The changed columns, or all terms of a promotion that starts or resumes.'}
+        fields: {type: array, items: {$ref: '#/components/schemas/PlanField'}, description: 'The changed columns, or all columns of a promotion that starts.'}
+        offer: {type: array, items: {$ref: '#/components/schemas/RequestChange'}, description: 'All terms of a promotion that starts: `starting_campaign`, `tiers`, `campaign_rules` and `sets`. Absent once the plan is applied or outdated.'}
     PlanField:
       description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
       type: object

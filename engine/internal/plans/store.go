@@ -75,6 +75,10 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 		return nil, core.AsWire(&c, err)
 	}
 
+	if err := svc.describeStoredOffers(v, plan, out); err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+
 	out.ID = plan.ID
 	if isApplied(plan) {
 		out.AsyncActionID = plan.Key
