@@ -160,6 +160,33 @@ async function endAndUndo() {
   assert.equal(await total({ TEA: 1 }), 375)
 }
 
+/** The rule of an ended promotion can be edited freely, so each way to reopen it must show the rule. */
+async function reopen() {
+  const rules = { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [1234] } } }
+  const rule = await asks(approver, 'POST', '/v1/validation-rules', { name: 'Minimum', rules })
+  const campaign = '/v1/campaigns/Mug price (P-102)'
+  await asks(marketer, 'PUT', campaign, { validation_rules: [rule.id] })
+
+  await marketer.goto(`${address}/console/promotions`)
+  await follow('Import plan')
+  await upload('id,start_date,expiration_date\nP-102,,2090-01-01\n')
+  await press('Apply plan')
+  await requestApproval()
+
+  await marketer.request.put(address + campaign, {
+    headers: { 'X-Scrip-Console': '1', 'X-Scrip-Ask': 'again' },
+    data: { expiration_date: '2091-01-01' },
+  })
+  await approver.reload()
+
+  await approver.getByText('Campaign to start').nth(1).waitFor()
+  await approver
+    .getByText(/US\$12\.34/)
+    .nth(1)
+    .waitFor()
+  await examine(approver, 'requests to reopen')
+}
+
 await test(async () => {
   approver = await owner()
   marketer = await join('Mia', 'marketer')
@@ -174,4 +201,5 @@ await test(async () => {
   await raiseDiscount()
   await undoPlan(job)
   await endAndUndo()
+  await reopen()
 })

@@ -62,6 +62,7 @@ export const en = {
     no: 'no',
     fields: {
       goodwill: 'Store credit for', reason: 'Reason',
+      starting_campaign: 'Campaign to start',
       tier: 'Tier', tiers: 'Tier', enabled_tiers: 'Tier to start', hierarchy: 'Position', campaign_rules: 'Campaign rule', applicable_to: 'Applies to', sets: 'Refers to', id: 'ID',
       name: 'Name', active: 'Enabled', start_date: 'Starts', expiration_date: 'Expires', discount: 'Value', gift_amount: 'Value per card', points: 'Points per card', currency: 'Currency',
       category: 'Category', gift_effect: 'Card applies to', collection: 'Collection', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Listed entries', deleted: 'Delete',
@@ -280,6 +281,7 @@ export const de: typeof en = {
     no: 'nein',
     fields: {
       goodwill: 'Kulanz für', reason: 'Grund',
+      starting_campaign: 'Zu startende Kampagne',
       tier: 'Stufe', tiers: 'Stufe', enabled_tiers: 'Zu startende Stufe', hierarchy: 'Position', campaign_rules: 'Kampagnenregel', applicable_to: 'Gilt für', sets: 'Verweist auf', id: 'ID',
       name: 'Name', active: 'Aktiviert', start_date: 'Beginnt', expiration_date: 'Gültig bis', discount: 'Wert', gift_amount: 'Wert pro Karte', points: 'Punkte pro Karte', currency: 'Währung',
       category: 'Kategorie', gift_effect: 'Karte gilt für', collection: 'Kollektion', segment: 'Segment', set_name: 'Name', filter: 'Filter', members: 'Aufgeführte Einträge', deleted: 'Löschen',

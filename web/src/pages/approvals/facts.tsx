@@ -2,87 +2,38 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import * as cards from '../../api/codes'
-import { useLookup } from '../../api/lookup'
 import * as overview from '../../api/overview'
 import type { Approval } from '../../api/approvals'
-import * as rules from '../../api/rules'
-import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { useBenefitLabel } from '../../benefit'
 import { Failed } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { endOf, wallAt, type Wall } from '../../zone'
-import { useLimitLabels } from '../offers/limit-labels'
 import { useRelativeTime } from '../live/relative-time'
-import { usePlainRule } from '../offers/plain-rules'
-import { cityOf, useDateTimeLabel } from '../offers/summary'
-import { useDiscountLabel } from '../offers/terms'
 import { StoredPlan } from '../promotions/plan-preview'
-import { linesOf } from '../rules/conditions'
-import { useLineSentence } from '../rules/sentence'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
 import { BeforeAfter } from './before-after'
 import { useExportCodes } from './export-count'
-import { filterText, type Filter } from './filter-text'
+import { useFieldValue } from './field-value'
 import { useMultiUseWarning } from './multi-use'
 import { listsParts, OfferParts } from './offer-parts'
 import { TargetChanges } from './target-changes'
 import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
 import { changeOf, resumes, isBulkChange, nameOf, starts } from './describe'
 
-type Limit = components['schemas']['CampaignLimit']
-
-const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_sales_a_day|releases\.(budget|card)_above)/
-
-/** Describes a rule. One that a sentence cannot express in full is shown raw. */
-function useConditionsText() {
-  const f = useFormat()
-  const sentence = useLineSentence()
-
-  return (rules: object) => {
-    const lines = linesOf(rules, f.typed)
-    return lines ? sentence(lines) : JSON.stringify(rules)
-  }
-}
-
-/** Formats a field's value. Unknown values are shown raw, so the approver sees everything. */
+/** Formats the values of a request's fields. */
 function useValue(r: Approval) {
-  const { t, locale } = useText()
-  const f = useFormat()
-  const gives = useBenefitLabel()
-  const discountLabel = useDiscountLabel()
-  const dateTime = useDateTimeLabel()
-  const when = (wall: Wall) => `${dateTime(wall)} (${cityOf(f.zone)})`
-  const rule = useConditionsText()
-  const plain = usePlainRule()
-  const ruleNamed = useLookup(rules.byName)
-  const localized = (name: string) => {
-    const found = ruleNamed(name).data
-
-    return found ? plain(found).shown : name
-  }
+  const { t } = useText()
   const hasLimits = Boolean(changeOf(r, 'limits'))
-  const limits = useLimitLabels(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
   const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
-  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere, start_date: t.wizard.immediately, in_store: t.rq.no, automatic: t.rq.no, sale: t.rq.no }
+  const format = useFieldValue({ currency: r.currency, hasLimits, everywhere })
+
   return (field: string, value: unknown): string => {
-    if (value === undefined) return isBulkChange(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
+    if (value === undefined && isBulkChange(r)) return t.rq.asItsCampaign
     if (value === 'as_before' && isBulkChange(r)) return t.rq.asBefore
-    if (field === 'type') return value === 'AUTO_UPDATE' ? t.rq.yes : t.rq.no
-    if (typeof value === 'boolean') return value ? t.rq.yes : t.rq.no
-    if (typeof value === 'number') return amounts.test(field) ? f.money(value, r.currency) : f.count(value)
-    if (typeof value === 'string') return field === 'expiration_date' || field === 'join_by' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
-    if (field === 'discount') return discountLabel(value as components['schemas']['Discount'])
-    if (field === 'gift') return gives({ gift: value as never })
-    if (field === 'limits') return limits(value as Limit[], everywhere)
-    if (field === 'rules') return (value as string[]).map(localized).join(', ')
-    if (field === 'filter') return filterText(value as Filter, locale)
-    if (field === 'conditions') return rule(value as object)
-    if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
-    return Array.isArray(value) ? value.join(', ') : JSON.stringify(value)
+
+    return format(field, value)
   }
 }
 
@@ -115,7 +66,7 @@ export function Facts({ request: r }: { request: Approval }) {
       <TargetChanges change={changeOf(r, 'discount')} />
       {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
       {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
-      {r.changes.filter(listsParts).map((c) => <OfferParts key={c.field} change={c} format={value} />)}
+      <OfferParts changes={r.changes} currency={r.currency} />
       {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
       {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
       {campaign && (starts(r) ? <MaximumCost name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={resumes(r)} /> : changeOf(r, 'budget') && <RemainingBudget request={r} campaign={campaign} />)}

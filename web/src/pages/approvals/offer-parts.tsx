@@ -1,13 +1,13 @@
 import type { Approval } from '../../api/approvals'
 import { useText } from '../../text'
+import { useFieldValue } from './field-value'
 
 type Change = Approval['changes'][number]
 type Part = Record<string, unknown>
-type Format = (field: string, value: unknown) => string
 
-/** Reports whether a change lists an offer's tiers, rules or sets. */
+/** Reports whether a change lists an offer's campaign, tiers, rules or sets. */
 export const listsParts = (change: Change) =>
-  ['tiers', 'enabled_tiers', 'campaign_rules', 'sets'].includes(change.field)
+  ['starting_campaign', 'tiers', 'enabled_tiers', 'campaign_rules', 'sets'].includes(change.field)
 
 /** Fields that are not listed here follow them, so that the approver sees everything. */
 const leading = ['name', 'collection', 'segment', 'discount', 'rule', 'conditions', 'start_date', 'expiration_date']
@@ -17,20 +17,32 @@ const fieldsOf = (part: Part) => [
   ...Object.keys(part).filter((field) => !leading.includes(field)),
 ]
 
-/** Renders a row of a description list for each tier, rule or set. */
-export function OfferParts({ change, format }: { change: Change; format: Format }) {
+/** Reports whether a field has its usual value in a campaign that starts. */
+const isImplied = (field: string, value: unknown) =>
+  (field === 'active' && value === true) || (field === 'type' && value !== 'AUTO_UPDATE')
+
+/** Renders a row of a description list for each campaign, tier, rule or set that the changes list. */
+export function OfferParts({ changes, currency }: { changes: Change[]; currency: string | undefined }) {
   const { t } = useText()
   const labels: Record<string, string> = { ...t.rq.fields, discount: t.rq.gives, conditions: t.rq.holds }
 
-  return (change.after as Part[]).map((part, i) => (
+  const rows = changes
+    .filter(listsParts)
+    .flatMap(({ field, after }) => (after as Part[]).map((part) => ({ kind: field, part })))
+  const campaign = rows.find(({ kind }) => kind === 'starting_campaign')?.part
+  const format = useFieldValue({ currency, hasLimits: Boolean(campaign?.limits), everywhere: !campaign?.branches })
+
+  return rows.map(({ kind, part }, i) => (
     <div key={i}>
-      <dt>{t.rq.fields[change.field]}</dt>
+      <dt>{t.rq.fields[kind]}</dt>
       <dd>
-        {fieldsOf(part).map((field) => (
-          <div key={field}>
-            {labels[field] ?? field}: <b>{format(field, part[field])}</b>
-          </div>
-        ))}
+        {fieldsOf(part)
+          .filter((field) => !isImplied(field, part[field]))
+          .map((field) => (
+            <div key={field}>
+              {labels[field] ?? field}: <b>{format(field, part[field])}</b>
+            </div>
+          ))}
       </dd>
     </div>
   ))

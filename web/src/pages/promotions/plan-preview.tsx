@@ -7,6 +7,7 @@ import { Failed, Note } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { BeforeAfter } from '../approvals/before-after'
+import { OfferParts } from '../approvals/offer-parts'
 import { useDates } from '../offers/terms'
 import { PagedTable } from './paged-table'
 import { Skipped } from './plan-problems'
@@ -62,7 +63,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
         columns={[
           promotion,
           { name: text.change, cell: (row) => text.counts[row.action] },
-          { name: text.terms, cell: (row) => <Fields change={row} /> },
+          { name: text.terms, cell: (row) => <Terms change={row} currency={plan.currency} /> },
         ]}
       />
       <Overlaps overlaps={plan.overlaps} total={plan.counts.overlaps} />
@@ -82,6 +83,25 @@ function Name({ promotion: { id, name, campaign_id } }: { promotion: Plan['never
         name
       )}
       {id !== campaign_id && <span className="sub mono">{id}</span>}
+    </>
+  )
+}
+
+/** The offer of a new promotion is collapsed, since its columns already show most of it. */
+function Terms({ change, currency }: { change: Plan['changes'][number]; currency: string }) {
+  const { t } = useText()
+
+  return (
+    <>
+      <Fields change={change} />
+      {change.offer && (
+        <details open={change.action !== 'new'}>
+          <summary>{t.promotionPlan.allTerms}</summary>
+          <dl className="sums">
+            <OfferParts changes={change.offer} currency={currency} />
+          </dl>
+        </details>
+      )}
     </>
   )
 }

@@ -38,6 +38,8 @@ export const plans: Record<string, string> = {
     'Zeilen mit neuer Priorität: {1}. Sie ordnet nur Listen; an der Kasse gilt die größte Ersparnis',
   'Overlaps were checked for only {} products, so rows that never win are not listed':
     'Überschneidungen wurden nur für {1} Produkte geprüft, daher fehlen die Zeilen, die nie zum Zug kommen',
+  'All terms are listed for only the first {} changes. Split the plan to review the others':
+    'Alle Konditionen werden nur für die ersten {1} Änderungen aufgeführt. Teilen Sie den Plan auf, um die übrigen zu prüfen',
   'the total in the last row was skipped': 'Die Summe in der letzten Zeile wurde übersprungen',
   'Rows whose tier is disabled or has narrower dates: {}. Edit the tier in the console':
     'Zeilen, deren Stufe deaktiviert ist oder kürzer gilt: {1}. Bearbeiten Sie die Stufe in der Konsole',
