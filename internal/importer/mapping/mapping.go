@@ -92,11 +92,8 @@ func (t *Talk) savedKey() string { return t.key(savedKind+" "+t.header, "") }
 // earlier ones. Requests with answers do not use the saved mapping, which would remove their questions.
 func (t *Talk) Map(entries []string) {
 	if len(t.answers) == 0 {
-		for _, text := range t.saved[t.savedKey()].Works {
-			if e, ok := parseEntry(t.names, text); ok {
-				e.saved = true
-				t.set(e)
-			}
+		for _, e := range t.savedEntries() {
+			t.set(e)
 		}
 	}
 	t.edited = len(entries) > 0
@@ -153,9 +150,11 @@ func (t *Talk) unused() string {
 }
 
 // entry returns the zero entry for a target that is not mapped.
-func (t *Talk) entry(k target) entry {
-	if at := slices.IndexFunc(t.entries, func(e entry) bool { return e.target == k }); at >= 0 {
-		return t.entries[at]
+func (t *Talk) entry(k target) entry { return entryOf(t.entries, k) }
+
+func entryOf(entries []entry, k target) entry {
+	if at := slices.IndexFunc(entries, func(e entry) bool { return e.target == k }); at >= 0 {
+		return entries[at]
 	}
 	return entry{}
 }
@@ -169,7 +168,7 @@ func (t *Talk) Mapped() bool { return len(t.entries) > 0 }
 // Bind resolves the mapping against the detected field of each column ("" if unknown) and compiles
 // it into how. locked names the columns that belong to a known export format. Call it once, after Map.
 func (t *Talk) Bind(detected, locked []string, how *wire.ImportReading) {
-	t.fields, t.locked = slices.Clone(detected), locked
+	t.detected, t.fields, t.locked = slices.Clone(detected), slices.Clone(detected), locked
 	t.entries = slices.DeleteFunc(t.entries, func(e entry) bool {
 		isLocked := e.column != "" && slices.Contains(locked, e.column) && (!e.isValue || e.means != wire.MeansSkip)
 		if isLocked && !e.saved {
@@ -191,11 +190,7 @@ func (t *Talk) Bind(detected, locked []string, how *wire.ImportReading) {
 	t.compile(how)
 	t.rewrite = Rewriter(t.names, how.Map)
 	if t.edited {
-		saved := wire.ColumnMeaning{Column: truncate(strings.Join(t.names, ", "), valueBytesMax), Means: savedKind}
-		for _, e := range t.entries {
-			saved.Works = append(saved.Works, e.String())
-		}
-		t.saveAnswer(t.savedKey(), savedKind, saved)
+		t.learnMapping()
 	}
 }
 

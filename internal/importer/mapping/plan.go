@@ -23,7 +23,7 @@ type Plan struct {
 	Unreadable []wire.PlanProblem
 	DateOrder  string
 
-	// Learned holds the mapping to save once the plan is accepted.
+	// Learned holds the mapping to save once the plan is applied.
 	Learned map[string]wire.ImportAnswer
 }
 

@@ -83,9 +83,7 @@ func (t *Talk) Report(r *wire.ImportReport, d Detection) {
 	if t.skipped > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("rows skipped by the mapping: %d", t.skipped))
 	}
-	if slices.ContainsFunc(t.entries, func(e entry) bool { return e.saved }) {
-		r.Notes = append(r.Notes, "applied the mapping saved by an earlier import")
-	}
+	r.Notes = append(r.Notes, t.savedNotes()...)
 }
 
 // newRow builds a row from its mapping entry, or else from its question, if any, and detection.

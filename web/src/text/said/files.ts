@@ -19,6 +19,9 @@ export const files: Record<string, string> = {
   'the variant cannot be told apart from line {}: give it a SKU': 'Die Variante lässt sich nicht von Zeile {1} unterscheiden. Geben Sie ihr eine SKU',
   'The file has too many products with variants: split it, keeping each product with its variants': 'Die Datei hat zu viele Produkte mit Varianten. Teilen Sie sie auf, ohne Produkte von ihren Varianten zu trennen',
   'rows skipped by the mapping: {}': 'Durch die Zuordnung übersprungene Zeilen: {1}',
+  'the saved mapping overrides this file with {}: map an entry to auto to remove it':
+    'Die gespeicherte Zuordnung übersteuert diese Datei mit {1}: Setzen Sie einen Eintrag auf auto, um ihn zu entfernen',
+  'these mapping entries apply only to this upload: {}': 'Diese Einträge der Zuordnung gelten nur für diesen Upload: {1}',
   'applied the mapping saved by an earlier import': 'Die Zuordnung eines früheren Imports wurde übernommen',
   'stored as metadata: {}. This import creates no cards. To transfer points or credit, also import the file as codes': 'Als Metadaten gespeichert: {1}. Dieser Import legt keine Karten an. Um Punkte oder Guthaben zu übernehmen, importieren Sie die Datei zusätzlich als Codes',
   'credit notes, which are not imported: {}': 'Nicht importierte Gutschriften: {1}',
