@@ -1409,6 +1409,17 @@ func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format Import
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// ApplyPromotionPlan applies a stored plan, at most once. It is in effect on every node when the call
+// returns (P7).
+func (e *Engine) ApplyPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.bulk.ApplyPromotionPlan(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // ImportPromotions applies all rows of a plan file together, or none. They are in effect on every node
 // when it returns (P7).
 func (e *Engine) ImportPromotions(ctx context.Context, c Call, req *wire.PlanImport, file io.Reader) (*wire.Accepted, error) {
@@ -1442,17 +1453,6 @@ func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted
 		return nil, failure
 	}
 	r0, failure := e.bulk.UndoJob(ctx, c, id)
-	return r0, e.core.EndRequest(ctx, &c, failure)
-}
-
-// ApplyPromotionPlan applies a stored plan, at most once. It is in effect on every node when the call
-// returns (P7).
-func (e *Engine) ApplyPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
-	ctx, failure := e.core.BeginRequest(ctx, &c)
-	if failure != nil {
-		return nil, failure
-	}
-	r0, failure := e.plans.ApplyPromotionPlan(ctx, c, id)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

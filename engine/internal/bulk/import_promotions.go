@@ -23,16 +23,36 @@ func (b *Bulk) ImportPromotions(ctx context.Context, c core.Call, req *wire.Plan
 	upload := &plans.Upload{PlanImport: *req, File: file, Saved: b.savedAnswers(&c)}
 
 	accepted, err := b.plans.ApplyFile(ctx, &c, upload)
-	if err != nil && !core.IsKey(err, wire.KeyReleaseRequired) {
-		return nil, err
+	if err != nil || accepted.Replayed {
+		return accepted, err
 	}
 
-	// A plan that waits for approval is not uploaded again, so its mapping is saved now too.
-	if notes := b.saveAnswers(ctx, &c, upload.Learned); notes != nil && accepted != nil {
+	return withNotes(accepted, append(upload.Notes, b.saveAnswers(ctx, &c, upload.Learned)...)), nil
+}
+
+// ApplyPromotionPlan applies a stored plan, at most once. It is in effect on every node when the call
+// returns (P7).
+func (b *Bulk) ApplyPromotionPlan(ctx context.Context, c core.Call, id string) (*wire.Accepted, error) {
+	accepted, err := b.plans.ApplyPromotionPlan(ctx, c, id)
+	if err != nil || accepted.Replayed {
+		return accepted, err
+	}
+
+	learned, err := b.plans.LearnedMapping(c.Caller.Project, accepted.AsyncActionID)
+	if err != nil { // the plan is in effect regardless
+		b.core.Log.Warn("failed to read the mapping of a promotion plan", "plan", id, "error", err)
+		return accepted, nil
+	}
+
+	return withNotes(accepted, b.saveAnswers(ctx, &c, learned)), nil
+}
+
+func withNotes(accepted *wire.Accepted, notes []string) *wire.Accepted {
+	if len(notes) > 0 {
 		accepted.Notes = &notes
 	}
 
-	return accepted, err
+	return accepted
 }
 
 // writeSkippedPromotions writes the rejects file of a plan's job.

@@ -29,6 +29,8 @@ type draft struct {
 	names     map[string]bool // that the changes give to campaigns
 	basis     string          // see campaigns.PlanReview
 	undoes    string          // a job ID, if any
+
+	learned map[string]wire.ImportAnswer // see Upload
 }
 
 // buildDraft returns the draft with the edits that fill adds.

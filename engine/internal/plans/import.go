@@ -26,6 +26,9 @@ type Upload struct {
 
 	// Saved holds the project's saved mappings. Reading the file sets Learned to those to add.
 	Saved, Learned map[string]wire.ImportAnswer
+
+	// Notes describe how the file was read.
+	Notes []string
 }
 
 // PreviewFile returns the effect of a file. Invalid content is part of the result.
@@ -81,7 +84,8 @@ func (d *draft) addFile(file []byte, u *Upload) error {
 	report.Format = jobs.FormatCSV
 
 	plan := mapping.ReadPlan(file, u.Map, u.Saved, report)
-	d.preview.File, u.Learned = report, plan.Learned
+	d.preview.File, d.learned = report, plan.Learned
+	u.Notes, u.Learned = report.Notes, plan.Learned
 
 	if len(report.Refused) > 0 {
 		return nil

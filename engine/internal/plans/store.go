@@ -31,6 +31,7 @@ const pagesPerCommand = 8
 const (
 	partPreview   catalog.PlanPart = "preview"
 	partReversals catalog.PlanPart = "reversals"
+	partMapping   catalog.PlanPart = "mapping" // optional
 )
 
 // header is the body of a plan's document.
@@ -138,13 +139,14 @@ func (d *draft) pages() ([]catalog.DocumentEntry, error) {
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)
 	shown, shownErr := catalog.PlanPages(partPreview, &preview)
+	mapping, mappingErr := d.mappingPages()
 
-	err := errors.Join(changesErr, reversalsErr, shownErr)
+	err := errors.Join(changesErr, reversalsErr, shownErr, mappingErr)
 	if errors.Is(err, catalog.ErrPlanTooLarge) {
 		return nil, core.Fail(d.call, wire.KeyPayloadTooLarge, "The plan is too large: split it, or use collections instead of long lists of products")
 	}
 
-	return slices.Concat(changes, reversals, shown), domain.WireError(d.call, err)
+	return slices.Concat(changes, reversals, shown, mapping), domain.WireError(d.call, err)
 }
 
 // write proposes a command that has no effect on promotions, and so does not use the caller's key.
