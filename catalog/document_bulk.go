@@ -12,6 +12,9 @@ type PutDocuments struct {
 	Project   uint32          `json:"project"`
 	Documents []DocumentEntry `json:"documents"`
 	Fence     FenceScope      `json:"fence,omitempty"`
+
+	// Itemized adds a journal record for each document, as PutDocument does, instead of one for all.
+	Itemized bool `json:"itemized,omitempty" since:"7"`
 }
 
 // DocumentEntry is one document of a PutDocuments; see PutDocument for the fields.
@@ -63,7 +66,6 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	defer x.next.endBulk()
 
 	put := make([]*Document, len(b.Documents))
-	created := int64(0)
 	for i := range b.Documents {
 		e := &b.Documents[i]
 		one := PutDocument{Project: b.Project, Kind: e.Kind, Document: e.Document, Basis: e.Basis, Key: e.Key, Parent: e.Parent, Body: e.Body}
@@ -75,7 +77,6 @@ func (b *PutDocuments) apply(x *txn) Reply {
 			return reject(outcome)
 		}
 		if old == nil {
-			created++
 			d.ID = x.mintDocument(d)
 		}
 		x.retainTier(old, d)
@@ -83,13 +84,42 @@ func (b *PutDocuments) apply(x *txn) Reply {
 		x.raiseForDocument(b.Fence, d)
 		put[i] = d
 	}
-	first := put[0]
+
+	if b.Itemized {
+		b.recordEach(x, put)
+	} else {
+		b.recordAll(x, put[0])
+	}
+
+	return x.doneIfFits(put[0].ID, put[0].Ordinal)
+}
+
+func (b *PutDocuments) recordEach(x *txn, put []*Document) {
+	for i, d := range put {
+		change := ".updated"
+		if b.Documents[i].Document == 0 {
+			change = ".created"
+		}
+
+		x.recordDocument(d, change)
+	}
+}
+
+func (b *PutDocuments) recordAll(x *txn, first *Document) {
 	switch first.Kind {
 	case DocumentDueState, DocumentBacktest, DocumentPlanPage: // their other writes are not journaled either
-	default:
-		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
+		return
 	}
-	return x.doneIfFits(first.ID, first.Ordinal)
+
+	created := int64(0)
+
+	for i := range b.Documents {
+		if b.Documents[i].Document == 0 {
+			created++
+		}
+	}
+
+	x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 }
 
 // documentNumbers is the first ID number for bulk creation. Lower numbers are log indexes.

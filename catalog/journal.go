@@ -22,6 +22,7 @@ func (x *txn) record(kind string, project uint32, object string, s summary) {
 	if x.next.journal.Len() > JournalMax {
 		oldest, _ := x.next.journal.First()
 		x.next.journal = x.next.journal.Delete(oldest.Seq)
+		x.protect(oldest)
 	}
 }
 

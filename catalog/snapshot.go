@@ -37,6 +37,7 @@ const (
 	frameDocument  = 11
 	frameSoftFence = 12
 	frameRetained  = 13
+	frameProtected = 14
 	frameEnd       = 255
 )
 
@@ -84,6 +85,7 @@ func (f *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	writeTable(out, frameDocument, r.documents)
 	writeTable(out, frameSoftFence, r.softFences)
 	writeTable(out, frameRetained, r.retained)
+	writeTable(out, frameProtected, r.protected)
 	out.frame(frameEnd, snapshotEnd{Frames: out.frames})
 	if out.err == nil {
 		out.err = out.w.Flush()
@@ -247,14 +249,23 @@ func (r *root) readObject(kind byte, payload []byte) error {
 		return r.readRetainedPage(payload)
 	case frameReceipt:
 		return readInto(payload, r.putReceipt)
-	case frameRecord:
-		return readInto(payload, func(rec *Record) { r.journal = r.journal.Put(rec.Seq, rec) })
+	case frameRecord, frameProtected:
+		return r.readRecord(kind, payload)
 	case frameDocument:
 		return readInto(payload, r.indexDocument)
 	case frameRule:
 		return readInto(payload, func(rule *ValidationRule) { r.putRule(nil, rule) })
 	}
 	return errors.New("unknown kind")
+}
+
+func (r *root) readRecord(kind byte, payload []byte) error {
+	table := &r.journal
+	if kind == frameProtected {
+		table = &r.protected
+	}
+
+	return readInto(payload, func(rec *Record) { *table = table.Put(rec.Seq, rec) })
 }
 
 func readInto[T any](payload []byte, put func(*T)) error {

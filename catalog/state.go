@@ -29,6 +29,7 @@ type root struct {
 	fences     tree[Fence]     // pending raises, by scope and ordinal
 	softFences tree[softFence] // by project
 	journal    tree[Record]    // by seq
+	protected  tree[Record]    // by seq; see journal_protected.go
 
 	receipts       nameTree[receipt] // by scope and key
 	expiries       nameTree[receipt] // client keys, by expiration
@@ -86,7 +87,7 @@ type anyTree interface {
 // trees lists the trees that Restore fills.
 func (r *root) trees() []anyTree {
 	return []anyTree{
-		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal, &r.retained,
+		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.softFences, &r.journal, &r.protected, &r.retained,
 		&r.receipts, &r.expiries, &r.mintedExpiries,
 		&r.projectNames, &r.projectIDs, &r.appIDs, &r.keyIDs, &r.projectKeys,
 		&r.campaignNames, &r.campaignSources, &r.campaignIDs, &r.projectCampaigns, &r.campaignCount,

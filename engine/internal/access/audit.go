@@ -46,7 +46,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
 	isBy := p.actorFilter(v, q.By)
 	legacy := !q.Readable && p.core.IsLegacy(domain.ProjectOf(&c, v))
-	v.JournalBefore(before, func(r *catalog.Record) bool {
+	v.AuditBefore(before, func(r *catalog.Record) bool {
 		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || q.Readable && isBookkeeping(r) {
 			return true
 		}

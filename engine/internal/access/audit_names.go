@@ -57,7 +57,7 @@ func (p *Service) nameOfObject(v catalog.View, r *catalog.Record) (string, bool)
 
 // sessionOwner returns the email of a session's owner, who may not be the actor that ended it.
 func sessionOwner(v catalog.View, r *catalog.Record) (address string) {
-	v.JournalBefore(r.Seq+1, func(earlier *catalog.Record) bool {
+	v.AuditBefore(r.Seq+1, func(earlier *catalog.Record) bool {
 		if earlier.Object == r.Object && earlier.Kind == "staff_session.created" {
 			address = earlier.By
 		}

@@ -32,12 +32,19 @@ func (j *jobRunner) WriteProducts(ctx context.Context, job *catalog.Job, rows []
 	c.RequestID = job.ID
 
 	writes, done := j.e.planBatch(&c, rowKindOf(job.Kind), rows)
-	if fitsAuditLog(len(writes), len(rows), job.Total) {
+	if len(writes) == 0 {
 		return done, nil
 	}
 
+	canItemize, err := j.e.core.HasVersion(ctx, &c, catalog.Format7)
+	if err != nil {
+		return nil, err
+	}
+
+	itemized := canItemize && fitsAuditLog(len(writes), len(rows), job.Total)
+
 	for len(writes) > 0 {
-		put := &catalog.PutDocuments{Project: job.Project, Documents: entriesOfCommand(writes)}
+		put := &catalog.PutDocuments{Project: job.Project, Documents: entriesOfCommand(writes), Itemized: itemized}
 		sent := writes[:len(put.Documents)]
 		writes = writes[len(sent):]
 
@@ -55,7 +62,7 @@ func (j *jobRunner) WriteProducts(ctx context.Context, job *catalog.Job, rows []
 }
 
 // fitsAuditLog reports whether the audit log could hold a record for each change, if the whole file
-// changed at the rate of this batch. Such rows are written singly, since a command has one record.
+// changed at the rate of this batch.
 func fitsAuditLog(changes, batchRows int, fileRows int64) bool {
 	return int64(changes)*fileRows <= int64(batchRows)*catalog.JournalMax
 }

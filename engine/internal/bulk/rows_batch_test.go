@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -64,6 +65,27 @@ func TestSmallProductImportAuditsEachChange(t *testing.T) {
 	}
 }
 
+func TestSmallProductImportIsOneCommand(t *testing.T) {
+	t.Parallel()
+
+	for version, want := range map[uint32]map[string]int{
+		catalog.Format6: {"product.put": 1},
+		catalog.Format7: {"product.created": 2},
+	} {
+		t.Run(fmt.Sprint("format ", version), func(t *testing.T) {
+			w := newWorld(t, 1, bootstraptest.Older(version))
+			w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
+
+			commands := map[uint64]bool{}
+			w.Core.Catalog.View().EachDocument(w.Call.Caller.Project, catalog.DocumentProduct, func(d *catalog.Document) { commands[d.Version] = true })
+
+			if got := w.productRecords(0); len(commands) != 1 || !maps.Equal(got, want) {
+				t.Errorf("%d commands wrote the audit records %v, want 1 and %v", len(commands), got, want)
+			}
+		})
+	}
+}
+
 // writeRows runs rows as part of a file of the given length, and returns those that fail.
 func (w *world) writeRows(rows []*jobs.Row, batchRows int, fileRows int64) (failed []int64) {
 	job := &catalog.Job{Project: w.Call.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncProductsUpdate, Total: fileRows}}
@@ -76,6 +98,19 @@ func (w *world) writeRows(rows []*jobs.Row, batchRows int, fileRows int64) (fail
 			if _, _, do := w.Jobs.Row(job, row); !done[i] && do(w.Context()) != nil {
 				failed = append(failed, row.Number)
 			}
+		}
+	}
+
+	return failed
+}
+
+// writeSingly runs each row as a request, and returns those that fail.
+func (w *world) writeSingly(rows []*jobs.Row) (failed []int64) {
+	job := &catalog.Job{Project: w.Call.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncProductsUpdate}}
+
+	for _, row := range rows {
+		if _, _, do := w.Jobs.Row(job, row); do(w.Context()) != nil {
+			failed = append(failed, row.Number)
 		}
 	}
 
@@ -109,7 +144,7 @@ func TestBatchesEqualSingleRows(t *testing.T) {
 	}
 
 	single, batched := newWorld(t, 1), newWorld(t, 1)
-	if got, want := batched.writeRows(rows, 10, jobs.RowsMax), single.writeRows(rows, 1, 1); !slices.Equal(got, want) {
+	if got, want := batched.writeRows(rows, 10, jobs.RowsMax), single.writeSingly(rows); !slices.Equal(got, want) {
 		t.Errorf("failed rows = %v, want %v", got, want)
 	}
 	if got, want := batched.productBodies(), single.productBodies(); !maps.Equal(got, want) {
