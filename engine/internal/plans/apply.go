@@ -139,6 +139,11 @@ func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.A
 		return svc.replay(ctx, c, h.Request, err)
 	}
 
+	// Format 7 protects audit entries from those of the plan. A single node raises its format on demand.
+	if _, err := svc.core.HasVersion(ctx, c, catalog.Format7); err != nil {
+		return nil, err
+	}
+
 	command := &catalog.ApplyPlan{Project: plan.Project, Plan: plan.Ordinal, Basis: plan.Version, Job: h.Job.job()}
 
 	switch reply, err := svc.core.ChangeCatalog(ctx, c, core.OpPlan, h.Request, command); {
