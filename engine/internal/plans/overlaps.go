@@ -16,9 +16,10 @@ import (
 
 const (
 	// overlapWorkMax bounds the search to a few seconds. Looking up a product costs lookupWork, and a
-	// selection costs one for each promotion.
+	// selection costs one for each promotion. Scanning the promotions of a period is far cheaper.
 	overlapWorkMax = 2_000_000
 	lookupWork     = 5
+	scansPerWork   = 32
 
 	// recheckedMax bounds the products of one row whose SKUs are priced too.
 	recheckedMax = 50
@@ -158,11 +159,14 @@ func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*redempt
 	s.visited[item] = true
 	s.work += lookupWork + len(contenders)
 
-	for _, p := range periodsOf(contenders, s.view.Time()) {
-		running := slices.DeleteFunc(slices.Clone(contenders), func(c *redemption.Contender) bool { return !c.RunsAt(p.start) })
+	for p, running := range periodsOf(contenders, s.view.Time()) {
+		s.work += len(running) / scansPerWork
+		if s.isSpent() {
+			return
+		}
 
 		matters := isReported(running) || slices.ContainsFunc(running, s.isUndecided)
-		if !matters || s.isSpent() {
+		if !matters {
 			continue
 		}
 
@@ -205,30 +209,6 @@ func (s *overlapSearch) score(item *catalog.Document, running []*redemption.Cont
 		row.mayWin = isUnknown || winsAt[c.Campaign.Ordinal] > 0
 		row.hasLost = !row.mayWin
 	}
-}
-
-// period is an interval in Unix milliseconds. An end of 0 means never.
-type period struct{ start, end int64 }
-
-// periodsOf splits the future wherever a contender starts or ends.
-func periodsOf(contenders []*redemption.Contender, now int64) []period {
-	starts := []int64{now}
-	for _, c := range contenders {
-		starts = append(starts, max(c.Start, now), max(c.End, now))
-	}
-
-	slices.Sort(starts)
-	starts = slices.Compact(starts)
-
-	periods := make([]period, len(starts))
-	for i, start := range starts {
-		periods[i].start = start
-		if i > 0 {
-			periods[i-1].end = start
-		}
-	}
-
-	return periods
 }
 
 // compete returns the smallest quantity at which each campaign wins, among those that the contenders
