@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
 import * as plans from '../../api/promotion-plans'
 import type { Plan } from '../../api/promotion-plans'
 import { useFormat } from '../../format'
@@ -63,7 +64,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
         columns={[
           promotion,
           { name: text.change, cell: (row) => text.counts[row.action] },
-          { name: text.terms, cell: (row) => <Terms change={row} currency={plan.currency} /> },
+          { name: text.terms, cell: (row) => <Terms key={row.id} change={row} currency={plan.currency} /> },
         ]}
       />
       <Overlaps overlaps={plan.overlaps} total={plan.counts.overlaps} />
@@ -90,16 +91,19 @@ function Name({ promotion: { id, name, campaign_id } }: { promotion: Plan['never
 /** The offer of a new promotion is collapsed, since its columns already show most of it. */
 function Terms({ change, currency }: { change: Plan['changes'][number]; currency: string }) {
   const { t } = useText()
+  const [isOpen, setOpen] = useState(change.action !== 'new')
 
   return (
     <>
       <Fields change={change} />
       {change.offer && (
-        <details open={change.action !== 'new'}>
+        <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary>{t.promotionPlan.allTerms}</summary>
-          <dl className="sums">
-            <OfferParts changes={change.offer} currency={currency} />
-          </dl>
+          {isOpen && (
+            <dl className="sums">
+              <OfferParts changes={change.offer} currency={currency} />
+            </dl>
+          )}
         </details>
       )}
     </>
