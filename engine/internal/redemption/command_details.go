@@ -72,7 +72,7 @@ func (ev *Evaluation) sendsLines() bool {
 	return !ev.session.reserves() || ev.orderBytes > render.BufferBytesMax
 }
 
-// withDiscount stores a single code's discount if the order has lines or terms, so that a refund can
+// withDiscount stores a single code's discount with its order, so that a return or a change can
 // recompute it. Stacked codes store it in their steps.
 func (ev *Evaluation) withDiscount(details []byte, p *Part, result *promo.Result) []byte {
 	v, d := &p.Look.View, p.Look.View.Discount
@@ -82,7 +82,8 @@ func (ev *Evaluation) withDiscount(details []byte, p *Part, result *promo.Result
 	case len(d) == 0 && p.Campaign != nil:
 		d = p.Campaign.Voucher.Discount
 	}
-	isPlainAmount := len(result.Lines) == 0 && (len(ev.saleTerms) == 0 || v.IsGift)
+	isRepriceable := result.HasOrder && !v.IsGift && !ev.req.Past && !ev.session.reserves()
+	isPlainAmount := len(result.Lines) == 0 && !isRepriceable
 	if v.IsGift && !p.paysWithPoints() || isPlainAmount {
 		return details
 	}

@@ -53,7 +53,7 @@ func (p *loadedCode) retain(w *activeRedemption) {
 	was := *w
 	if p.previous = &was; was.discount != nil {
 		p.discount = was.discount
-	} else if !was.isCard() { // orders without lines do not store the discount
+	} else if !was.isCard() { // up to v1.5.0, an order without lines may lack its discount
 		was.capped = p.Campaign != nil && p.Campaign.Updated > was.since || p.Look.View.Updated > was.since
 	}
 }
