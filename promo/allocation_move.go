@@ -14,7 +14,7 @@ func (s *Step) OnLines(from, to []Item) (Step, bool) {
 	}
 
 	layout := matchLayouts(from, to)
-	moved := Step{Discount: s.Discount, ByUnit: true, Lines: make([]int64, len(to))}
+	moved := Step{Discount: s.Discount, ByUnit: true, TiesBySource: s.TiesBySource, Lines: make([]int64, len(to))}
 
 	var discounted units.Runs
 	for _, one := range s.allocation.discounted {
@@ -52,7 +52,7 @@ func (s *Step) SharesOnLines(from, to []Item) (Step, bool) {
 		return Step{}, false
 	}
 
-	moved := Step{Discount: s.Discount, ByUnit: true, Order: s.Order, Lines: make([]int64, len(to))}
+	moved := Step{Discount: s.Discount, ByUnit: true, TiesBySource: s.TiesBySource, Order: s.Order, Lines: make([]int64, len(to))}
 
 	for line, spans := range matchLayouts(from, to) {
 		share := owed.Portion{Amount: at(s.Lines, line), Of: from[line].Quantity}

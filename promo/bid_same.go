@@ -76,9 +76,12 @@ func (b *Bid) sharedCaps() groupCaps {
 
 // groupsOf sorts runs, and returns those of each SKU or product in the order of their IDs.
 func (b *Bid) groupsOf(runs units.Runs) (groups []units.Runs) {
-	keyOf := func(run *units.Run) groupKey { return b.discount.Same.keyOf(&b.stack.order.Items[run.Line]) }
+	same, items := b.discount.Same, b.stack.order.Items
+	keyOf := func(run *units.Run) groupKey { return same.keyOf(&items[run.Line]) }
 
-	runs.Sort(func(x, y units.Run) int { return cmp.Or(keyOf(&x).compare(keyOf(&y)), units.ByPosition(x, y)) })
+	runs.Sort(func(x, y units.Run) int {
+		return cmp.Or(same.compareGroups(&items[x.Line], &items[y.Line]), units.ByPosition(x, y))
+	})
 
 	for group := range runs.Groups(func(x, y *units.Run) bool { return keyOf(x) == keyOf(y) }) {
 		groups = append(groups, slices.Clip(group))

@@ -2,7 +2,6 @@ package promo
 
 import (
 	"encoding/binary"
-	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -17,7 +16,7 @@ import (
 //	with allocationUnits:   count, then span and discount per unit; count, then required spans;
 //	                        count, then withheld spans
 //
-// An ordinary order-level discount takes one byte.
+// An ordinary order-level discount takes one byte. All flags are in use, so a new field goes at the end.
 const (
 	allocationBenefit = 1 << iota
 	allocationUnits
@@ -25,8 +24,8 @@ const (
 	allocationAutomatic
 	allocationCompetes
 	allocationLate
-	allocationSale  // needs data format 6
-	allocationFlags = 1<<iota - 1
+	allocationSale         // needs data format 6
+	allocationTiesBySource // needs data format 7
 )
 
 // AppendAllocation appends what AppendStep leaves out of a step that was priced by unit.
@@ -42,7 +41,8 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 		flagOf(use.Automatic)*allocationAutomatic|
 		flagOf(use.Competes)*allocationCompetes|
 		flagOf(use.Late)*allocationLate|
-		flagOf(s.Discount.IsSale())*allocationSale)
+		flagOf(s.Discount.IsSale())*allocationSale|
+		flagOf(s.TiesBySource)*allocationTiesBySource)
 
 	if hasBenefit {
 		dst = appendNumber(dst, int64(use.Benefit.campaign))
@@ -85,7 +85,7 @@ func appendSpan(dst []byte, span units.Span) []byte {
 }
 
 // DecodeAllocation completes a decoded step with the output of AppendAllocation. An empty src leaves
-// it a step of the older arithmetic. Errors wrap ErrCorrupt or ErrVersion.
+// it a step of the older arithmetic. Errors wrap ErrCorrupt.
 func (s *Step) DecodeAllocation(src []byte) error { return s.decodeAllocation(src, nil) }
 
 // decodeAllocation stores the discount and its use in memory, unless that is nil.
@@ -97,9 +97,6 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	r := newReader(src)
 
 	flags := r.U8()
-	if flags&^allocationFlags != 0 {
-		return fmt.Errorf("%w: allocation flags %#x", ErrVersion, flags)
-	}
 
 	use := Use{
 		Once:      flags&allocationOnce != 0,
@@ -120,8 +117,8 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 		r.Fail("bytes after an allocation")
 	}
 
-	s.ByUnit = true
-	if s.Discount != nil && flags&^allocationUnits != 0 {
+	s.ByUnit, s.TiesBySource = true, flags&allocationTiesBySource != 0
+	if s.Discount != nil && flags&^(allocationUnits|allocationTiesBySource) != 0 {
 		if memory == nil {
 			memory = new(discountInUse)
 		}

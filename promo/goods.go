@@ -2,7 +2,6 @@ package promo
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -172,23 +171,6 @@ func (d *Discount) discountMerchandise(o *Order, r *Result) {
 		}
 	}
 	r.addDiscount(off, 0)
-}
-
-func compareNames(a, b *Item) int {
-	switch {
-	case !sameID(a.SKUID, b.SKUID):
-		return strings.Compare(a.SKUID, b.SKUID)
-	case !sameID(a.ProductID, b.ProductID):
-		return strings.Compare(a.ProductID, b.ProductID)
-	}
-
-	return strings.Compare(a.SourceID, b.SourceID)
-}
-
-// sameID is a == b. A shop's IDs tend to have one length and differ at the end, so that is checked
-// first, without a call.
-func sameID(a, b string) bool {
-	return len(a) == len(b) && (a == "" || a[len(a)-1] == b[len(b)-1] && a == b)
 }
 
 // targets reports whether an item effect targets the line.

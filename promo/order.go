@@ -34,6 +34,8 @@ type Order struct {
 	// discount is averaged over its line, as in sales up to v1.3.0.
 	ByUnit bool
 
+	tiesBySource bool // see BreakTiesBySource
+
 	Items []Item
 }
 
@@ -61,6 +63,9 @@ type Item struct {
 
 	// unpaid is the number of units that earlier discounts made free. Stack.Purchase sets it.
 	unpaid int64
+
+	// These replace generated IDs in ties, unless they are nil; see Order.BreakTiesBySource.
+	productSource, skuSource *string
 
 	// Known is nil if no catalog data is needed. It is not recorded.
 	Known Known

@@ -105,6 +105,9 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 	before := s.begin()
 	if sameLines && step.padded(len(s.result.Lines)).replay(&s.result) {
 		s.endAs(step, &before)
+		if step.ByUnit { // its ties are already decided
+			s.steps[len(s.steps)-1].TiesBySource = step.TiesBySource
+		}
 		return
 	}
 	s.restore(&before)
@@ -131,7 +134,9 @@ func (s *Stack) RepeatExactly(step *Step) {
 	if isSameCart && len(step.Units) == 0 {
 		before := s.begin()
 		if step.replay(&s.result) {
-			s.record(step.Discount, &before).allocation = step.allocation
+			repeated := s.record(step.Discount, &before)
+			repeated.allocation, repeated.TiesBySource = step.allocation, step.TiesBySource
+
 			return
 		}
 
@@ -190,6 +195,7 @@ func (s *Stack) record(d *Discount, before *Result) *Step {
 		step.GiftMaximum = s.result.GiftMaximum
 	}
 	step.ByUnit, step.allocation = s.byUnit(), allocation{}
+	step.TiesBySource = step.ByUnit && s.order.tiesBySource
 	step.record(before, &s.result, s.lines)
 	return step
 }

@@ -20,6 +20,9 @@ type Step struct {
 	Lines []int64
 	Units []StepUnits // free units, in line order
 
+	// TiesBySource is set if the step was priced after Order.BreakTiesBySource.
+	TiesBySource bool
+
 	// ByUnit is set if the step has an allocation; see Order.ByUnit.
 	ByUnit     bool
 	allocation allocation

@@ -18,6 +18,7 @@ import (
 // saleToRefund returns the sale with the sum of its earlier returns.
 func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
 	r.Sold.Order.Coin = r.coin()
+	r.Sold.RestoreTies(r.Sold.Steps)
 
 	steps, err := r.limitedSteps()
 	if err != nil {

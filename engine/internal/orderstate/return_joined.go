@@ -38,6 +38,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		out.Children = append(out.Children, of[i].Children[at[i]])
 	}
 	out.Order.ByUnit = promo.PricedByUnit(steps)
+	out.RestoreTies(steps)
 	for i := range with { // restore shipping and fee roles
 		if step := &of[i].Steps[at[i]]; step.Discount != nil && ledger.AreSameLines(of[i].Order.Items, base.Order.Items) {
 			promo.SetRoles(out.Order.Items, step.Discount.Roles)

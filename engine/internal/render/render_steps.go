@@ -2,6 +2,7 @@ package render
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/indexset"
@@ -181,5 +182,12 @@ func applyPriorDeduction(out *wire.OrderCalculated, taken int64) {
 		out.DiscountAmount = wire.Some(out.DiscountAmount.Or(0) + taken)
 		out.TotalDiscountAmount += taken
 		out.TotalAmount -= taken
+	}
+}
+
+// RestoreTies makes the order break ties as it did when steps were priced.
+func (s *OrderSteps) RestoreTies(steps []promo.Step) {
+	if slices.ContainsFunc(steps, func(step promo.Step) bool { return step.TiesBySource }) {
+		s.Order.BreakTiesBySource(s.Items)
 	}
 }

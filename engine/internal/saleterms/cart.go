@@ -85,10 +85,12 @@ func (c *Cart) Restore(completed *wire.Order) *wire.Order {
 
 		if facts.Product.ID != "" && facts.Product.ID != IdentityOf(line.today.Product).ID {
 			item.ProductID = cmp.Or(productID, facts.Product.ID)
+			item.Product.SourceID = cmp.Or(item.Product.SourceID, facts.Product.SourceID)
 		}
 
 		if facts.SKU.ID != "" && facts.SKU.ID != IdentityOf(line.today.Sku).ID {
 			item.SKUID = cmp.Or(skuID, facts.SKU.ID)
+			item.SKU.SourceID = cmp.Or(item.SKU.SourceID, facts.SKU.SourceID)
 		}
 	}
 
