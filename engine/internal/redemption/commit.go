@@ -58,6 +58,9 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
+	if co.Evaluation.tiesBySource {
+		return catalog.Format7
+	}
 	if co.Evaluation.Cart.Order.ByUnit {
 		return catalog.Format5
 	}

@@ -54,6 +54,7 @@ func prepareEvaluation(in *Input, skips []string) *Evaluation {
 	ev.Cart.Order.ByUnit = in.pricesByUnit()
 	if ev.Cart.Order.ByUnit {
 		ev.alignPriorSteps()
+		ev.chooseTies()
 	}
 	ev.AttachProducts()
 	if in.session.reserves() && in.openReservations >= in.session.maxOpen {

@@ -28,6 +28,7 @@ type evaluationState struct {
 	stepsBefore   int              // leading steps of stack that belong to earlier requests
 	saleSaving    int64            // of Input.sales, whose steps count among those
 	PurchasedOnly bool             // the current code applies to purchased items only
+	tiesBySource  bool             // see chooseTies
 	sessionLimit  *shard.Check     // set if the customer has too many reservations
 	brokenQuote   *Part            // a code of the session's quote that is now declined
 
