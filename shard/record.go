@@ -315,6 +315,8 @@ const (
 	TagUncaptured    Tag = 91 // capture, order change or order write: reserved amount that is still unpaid, as a uvarint
 	TagRestored      Tag = 99 // redemption in an order change: granted on the terms of the sale, see Replace
 	TagPayment       Tag = 92 // sale, order change or return: see orderstate.Payment
+
+	TagUnlisted Tag = 102 // order change: charged gifts that Scrip added to its lines, canonical JSON
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

@@ -86,6 +86,18 @@ func (r *Records) currentReturns() (returns []*Return) {
 	return returns
 }
 
+// isCurrent reports whether the order has been active ever since a request, without a change.
+func (r *Records) isCurrent(index int) bool {
+	request := &r.Requests[index]
+	if !request.IsRolledBack() {
+		return request.IsActive()
+	}
+
+	startsAnew := func(next Request) bool { return next.IsChange || r.IsPlacedAgain(next.At) }
+
+	return r.IsActive() && !slices.ContainsFunc(r.Requests[index+1:], startsAnew)
+}
+
 // CompareOrders prefers an order with lines, then the larger amount, since a request may send only the
 // balance due.
 func CompareOrders(a, b *promo.Order) int {

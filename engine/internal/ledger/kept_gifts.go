@@ -9,8 +9,8 @@ import (
 
 // Complete adds the charged gifts that a changed order does not list, since the customer has paid for
 // them. For example, they bought two mugs and have paid for a free third. An order that lists two mugs
-// or three has three.
-func (k *Kept) Complete(order *wire.Order) {
+// or three has three. It returns the units that it added to the lines.
+func (k *Kept) Complete(order *wire.Order) (added []wire.OrderItem) {
 	listed, purchased := domain.AppendItems(nil, order.Items), domain.AppendItems(nil, k.Items)
 
 	for _, gift := range k.ChargedItems() {
@@ -23,8 +23,11 @@ func (k *Kept) Complete(order *wire.Order) {
 
 		if len(listed) > 0 || k.hadLines {
 			order.Items = withUnits(order.Items, gift)
+			added = append(added, gift)
 		}
 	}
+
+	return added
 }
 
 // withUnits adds units to a line of their product and price, or else as a new line.

@@ -44,6 +44,9 @@ type Request struct {
 	At       domain.Moment
 	IsChange bool
 
+	// Unlisted are the units of a change's lines that Scrip added, because they are charged gifts.
+	Unlisted []wire.OrderItem
+
 	// Redemptions has an entry for each step. A cart that got no promotion has one without a step.
 	Redemptions Redemptions
 

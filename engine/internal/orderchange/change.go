@@ -29,6 +29,8 @@ type change struct {
 	target *wire.Order // the order after the change
 	write  *orderWrite // nil if the order has no record of its own, and needs none
 	paid   payment     // before the change
+
+	unlisted []wire.OrderItem // see ledger.Request
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
@@ -187,10 +189,8 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		return true, err
 	}
 
-	if ch.paid.isRecorded || len(ch.Originals()) > shard.ReplacedMaxOfFormat4 {
-		if err := ch.core.VersionFor(ctx, catalog.Format5); err != nil {
-			return true, core.Replication(ch.call, err)
-		}
+	if err := ch.core.VersionFor(ctx, ch.format()); err != nil {
+		return true, core.Replication(ch.call, err)
 	}
 
 	ch.proposed = true
@@ -210,6 +210,18 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 	}
 
 	return true, ch.cancelCards(ctx, out)
+}
+
+// format returns the data format that the change's own fields need, or 0 for any.
+func (ch *change) format() uint32 {
+	switch {
+	case len(ch.unlisted) > 0:
+		return catalog.Format7
+	case ch.paid.isRecorded || len(ch.Originals()) > shard.ReplacedMaxOfFormat4:
+		return catalog.Format5
+	}
+
+	return 0
 }
 
 // changeableUntil returns the end of the rollback window. It rejects an order that is past it, is

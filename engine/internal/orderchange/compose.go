@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -47,8 +48,10 @@ func (ch *change) compose() error {
 	target.Items, target.Amount = slices.Clone(ch.Held.Items), wire.Some(ch.Held.Amount)
 	ch.target = &target
 
+	ch.unlisted = current.UnlistedGifts(&ch.Held.Kept)
+
 	if requested := ch.Request.Order; requested != nil {
-		if err := ch.edit(withoutEchoedAmount(requested, stored)); err != nil {
+		if err := ch.edit(ch.withUnlistedGifts(withoutEchoedAmount(requested, stored))); err != nil {
 			return err
 		}
 	}
@@ -74,6 +77,31 @@ func withoutEchoedAmount(requested *wire.Order, stored *ledger.Ledger) *wire.Ord
 	return &own
 }
 
+// withUnlistedGifts adds the unlisted gifts that the requested lines omit. The others become ordinary
+// units.
+func (ch *change) withUnlistedGifts(requested *wire.Order) *wire.Order {
+	if len(ch.unlisted) == 0 || len(requested.Items) == 0 {
+		return requested
+	}
+
+	if ch.Request.Sold { // a report has all lines
+		ch.unlisted = nil
+
+		return requested
+	}
+
+	order := orderstate.AsOrdered(requested)
+
+	ch.unlisted = ch.Held.OmittedBy(order.Items, ch.unlisted)
+	if len(ch.unlisted) == 0 {
+		return requested
+	}
+
+	ledger.AddGifts(order, ch.unlisted)
+
+	return order
+}
+
 // settleGifts removes the units that an echoed order still shows as added, although they were charged or
 // rolled back. The charged ones return as purchased.
 func (ch *change) settleGifts() {
@@ -85,7 +113,11 @@ func (ch *change) settleGifts() {
 
 	if len(ch.Held.ChargedGifts) > 0 || slices.ContainsFunc(order.Gifts, isRolledBack) {
 		ch.target = orderstate.AsOrdered(ch.target)
-		ch.Held.Complete(ch.target)
+
+		added := ch.Held.Complete(ch.target)
+		if ch.core.AllowsVersion(catalog.Format7) {
+			ch.unlisted = append(ch.unlisted, added...)
+		}
 	}
 }
 

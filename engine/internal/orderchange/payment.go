@@ -69,5 +69,5 @@ func (ch *change) details(priced *redemption.Repricing, due orderstate.AmountsDu
 		details = orderstate.PaymentAfterChange(priced.Result(), due.Uncaptured).Append(details)
 	}
 
-	return due.Append(details)
+	return orderstate.AppendUnlistedGifts(due.Append(details), ch.unlisted)
 }

@@ -54,6 +54,10 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 			return records, err
 		}
 
+		if request.Unlisted, err = unlistedGiftsOf(sold.Parent); err != nil {
+			return records, err
+		}
+
 		if request.Redemptions.AreReplaced() {
 			if sold, err = o.changeWithoutCodes(on.Group, request.Redemptions); err != nil {
 				return records, err

@@ -1,0 +1,67 @@
+package redemption_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// chargeGift leaves order "o" with a shirt, and with a mug of 40.00 that a return has charged for and a
+// change has added to the lines.
+func (s termsShop) chargeGift() *wire.RedeemResponse {
+	s.Helper()
+
+	s.Product(`{"source_id":"mug","price":4000}`)
+	code := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`, s.minimum(20000))
+
+	sale := s.sell(22000, withCodes(code), orderOf("o", "1*small@2000 1*coat@20000"))
+	s.takeBack(16000, sale, "coat", wire.PolicyRecompute)
+	s.wantDue(0, orderOf("o", "1*medium@2000"))
+
+	return sale
+}
+
+func TestChargedGiftOutlastsChanges(t *testing.T) {
+	t.Parallel()
+
+	shirt := orderOf("o", "1*large@2000")
+
+	for name, run := range map[string]func(termsShop, *wire.RedeemResponse){
+		"omitted, then returned": func(s termsShop, sale *wire.RedeemResponse) {
+			s.wantDue(0, shirt)
+			s.wantDue(0)
+			s.wantDue(0, `"order":{"amount":2000,"items":[{"source_id":"small","price":2000}]}`)
+			s.takeBack(4000, sale, "mug", wire.PolicyKeep)
+			s.wantDue(0, shirt)
+		},
+		"listed, then omitted": func(s termsShop, _ *wire.RedeemResponse) {
+			s.wantDue(0, orderOf("o", "1*large@2000 1*mug@4000"))
+			s.wantDue(-4000, shirt)
+		},
+		"no units": func(s termsShop, _ *wire.RedeemResponse) {
+			s.wantDue(-4000, orderOf("o", "1*large@2000 0*mug@4000"))
+		},
+		"marked as returned": func(s termsShop, _ *wire.RedeemResponse) {
+			s.wantDue(-4000, `"order":{"items":[{"source_id":"large","price":2000},{"source_id":"mug","price":4000,"returned_quantity":1}]}`)
+		},
+	} {
+		for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+			t.Run(name+"/"+repricing, func(t *testing.T) {
+				s := newTermsShop(t, repricing)
+				run(s, s.chargeGift())
+			})
+		}
+	}
+}
+
+func TestChargedGiftIsUnmarkedBeforeFormat7(t *testing.T) {
+	t.Parallel()
+
+	s := termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}}
+	s.chargeGift()
+	s.UpgradeTo(catalog.Format7)
+
+	s.wantDue(-4000, orderOf("o", "1*large@2000"))
+}
