@@ -1,0 +1,56 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// amendment reads the request's order and returns its next write, or nil if it needs none.
+type amendment func(context.Context) (*shard.Sale, error)
+
+// amendOrder writes the order after the request has taken effect. The write needs the given data format.
+func (co *checkout) amendOrder(ctx context.Context, format uint32, compose amendment) error {
+	for range domain.AttemptsMax {
+		switch outcome, err := co.tryAmendOrder(ctx, format, compose); {
+		case err != nil || outcome == coupon.OK:
+			return core.AfterCommit(co.Call, err)
+		case outcome != coupon.Stale && outcome != coupon.Reevaluate:
+			return core.AfterCommit(co.Call, core.Declined(co.Call, outcome, ""))
+		}
+	}
+
+	return core.AfterCommit(co.Call, co.errContended())
+}
+
+func (co *checkout) tryAmendOrder(ctx context.Context, format uint32, compose amendment) (coupon.Outcome, error) {
+	svc, c := co.Service, co.Call
+
+	slot := svc.core.Secret.Hash(co.Project.ID, coupon.DomainOrder, co.orderSourceID()).Slot()
+	group := svc.core.ShardOf(slot)
+	seen := group.State.LastSeq()
+
+	sale, err := compose(ctx)
+	if sale == nil || err != nil {
+		return coupon.OK, err
+	}
+
+	if err := svc.core.VersionFor(ctx, format); err != nil {
+		return coupon.OK, core.Replication(c, err)
+	}
+
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted | shard.FlagOrderGuard}
+	header := svc.core.Header(c, shard.KindSale, slot, id, svc.core.Catalog.View().Index())
+	header.Seen = seen
+
+	if sale.Currency != domain.HomeCurrency(co.Project).Numeric() {
+		header.Flags |= shard.FlagForeign
+	}
+
+	reply, err := svc.domain.ProposeOnce(ctx, c, group, shard.AppendSale(core.StartCommand(&header), sale))
+
+	return reply.Outcome, err
+}
