@@ -294,7 +294,7 @@ const (
 	TagReplaced      Tag = 47 // rollback: see Replaced
 	TagGoesOn        Tag = 48 // redemption: see GoesOnFrom
 	TagDue           Tag = 49 // replaced order: amounts due from customer and cards, and amount refunded; three varints
-	TagTakenBefore   Tag = 44 // redemption: deductions by earlier requests on the order, a uvarint
+	TagTakenBefore   Tag = 44 // redemption: deductions from the order that are not its own steps, a uvarint
 	TagMessage       Tag = 53 // declined message: the sender's ID for it
 	TagCommand       Tag = 54 // declined message: the requested command
 	TagOtherCard     Tag = 60 // transfer: see OtherCard
@@ -316,7 +316,9 @@ const (
 	TagRestored      Tag = 99 // redemption in an order change: granted on the terms of the sale, see Replace
 	TagPayment       Tag = 92 // sale, order change or return: see orderstate.Payment
 
-	TagUnlisted Tag = 102 // order change: charged gifts that Scrip added to its lines, canonical JSON
+	TagOverLimit Tag = 100 // order, single redemption or sale: see ledger.OverLimit
+	TagWithheld  Tag = 101 // return: see orderstate.Withheld
+	TagUnlisted  Tag = 102 // order change: charged gifts that Scrip added to its lines, canonical JSON
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

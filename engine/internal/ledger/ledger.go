@@ -83,6 +83,10 @@ func (l *Ledger) WithLines(items []wire.OrderItem, amount int64) *Ledger {
 	records := l.Records
 	records.Write = &Write{Items: items, Amount: amount}
 
+	if l.Write != nil {
+		records.Write.OverLimit = l.Write.OverLimit.Moved(l.Write.Items, items)
+	}
+
 	return Fold(records)
 }
 

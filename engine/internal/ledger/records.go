@@ -26,6 +26,8 @@ type Write struct {
 	Amount   int64
 	Discount int64 // the shop's own; ignored once the order has a request
 
+	OverLimit OverLimits // of reports that redeemed nothing
+
 	// IsDraft lets a later request replace the lines, since a customer may edit the cart at checkout.
 	IsDraft bool
 }
@@ -36,6 +38,7 @@ type Sale struct {
 	Items      []wire.OrderItem // Order.Items in request form
 	AddedItems []wire.OrderItem // the lines that the steps appended
 	Steps      []promo.Step
+	OverLimit  OverLimits // on Items
 }
 
 // Request is a redemption request or an order change.

@@ -14,6 +14,7 @@ type Return struct {
 	At          domain.Moment
 	Redemptions []coupon.ID  // by step
 	Refunded    promo.Refund // including the sale's earlier returns
+	Withheld    int64        // the over-limit part of the cash in all of the order's returns so far
 }
 
 // Priced returns the sale as refunds are calculated from it.

@@ -17,6 +17,8 @@ type Totals struct {
 	Deducted int64 // by discounts and cards, less what returns and rollbacks have reversed
 	Paid     int64 // the part of Deducted that gift cards and points paid
 	Returned int64 // the cost of the returned items, less omitted gifts that were charged
+
+	OverLimit int64 // the part of Deducted that has no redemption
 }
 
 // Net returns the amount after deductions. It includes the returned items.
@@ -49,6 +51,9 @@ func (l *Ledger) Totals() Totals {
 
 	if len(l.Requests) == 0 && l.Write != nil {
 		t.Deducted = l.Write.Discount
+	} else {
+		t.OverLimit = min(l.RemainingOverLimit(), max(t.Net()-t.Returned, 0))
+		t.Deducted += t.OverLimit
 	}
 
 	excess := max(t.Deducted-t.Gross, 0) // cards pay last and absorb it
@@ -59,7 +64,7 @@ func (l *Ledger) Totals() Totals {
 }
 
 // Deductions returns the cumulative deduction from the purchased items after each active request,
-// followed by the total of all discounts.
+// followed by the total of all discounts. They are repeated with any over-limit amounts.
 func (l *Ledger) Deductions() (cumulative []int64) {
 	var all, discounts int64
 
@@ -80,7 +85,15 @@ func (l *Ledger) Deductions() (cumulative []int64) {
 		cumulative = append(cumulative, all)
 	}
 
-	return append(cumulative, discounts)
+	cumulative = append(cumulative, discounts)
+
+	if overLimit := l.RemainingOverLimit(); overLimit > 0 {
+		for i := range len(cumulative) {
+			cumulative = append(cumulative, cumulative[i]+overLimit)
+		}
+	}
+
+	return cumulative
 }
 
 // IsPricedAs reports whether the result of a sale has exactly the order's lines and deductions.

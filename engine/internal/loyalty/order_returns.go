@@ -43,5 +43,5 @@ func (o *earningOrder) reversedByReturns() (sum int64) {
 		}
 	}
 
-	return sum
+	return sum + o.state.Withheld()
 }

@@ -33,7 +33,7 @@ func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) error {
 	}
 
 	stored.Reserve(ch.paid.reserved)
-	ch.paid.cash, ch.paid.uncaptured = stored.Cash(), stored.Uncaptured
+	ch.paid.cash, ch.paid.uncaptured = max(stored.Cash()-order.Totals().OverLimit, 0), stored.Uncaptured
 
 	return nil
 }
@@ -41,7 +41,7 @@ func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) error {
 // due compares the priced order with what was paid for it.
 func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 	due := orderstate.AmountsDue{
-		Difference: priced.Result().TotalAmount - ch.paid.cash,
+		Difference: priced.Total() - ch.paid.cash,
 		Credits:    priced.CreditsDue(),
 		Back:       ch.paid.rolledBack,
 	}

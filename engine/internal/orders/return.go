@@ -137,7 +137,8 @@ type ItemReturn struct {
 	id     core.Identity
 	joined []*orderstate.OrderRequest // the requests on the order, if Sold is joined
 
-	payment *orderstate.Payment // nil if the redemption has no order
+	payment  *orderstate.Payment // nil if the redemption has no order
+	withheld orderstate.Withheld // set by Command
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.
@@ -242,7 +243,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	q.Details = append(q.Details, paymentDetails...)
+	q.Details = r.withheld.Append(append(q.Details, paymentDetails...))
 	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
 	}

@@ -47,8 +47,22 @@ func (r *ItemReturn) replacesDiscount() bool {
 	return false
 }
 
-// refund calculates the refund for some units under the request's policy and the sale's repricing.
+// refund calculates the refund for some units, as the return stores it.
 func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
+	refund, err := r.refundByPolicy(ctx, sale, units)
+	if err != nil {
+		return refund, err
+	}
+
+	if err := r.withholdOverLimit(sale, &refund); err != nil {
+		return refund, domain.HistoryError(r.Call, err)
+	}
+
+	return refund, nil
+}
+
+// refundByPolicy applies the request's policy and the sale's repricing.
+func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
 	policy := policyOf(r.Req)
 	if policy == promo.Keep || !r.Sold.HasOrder {
 		return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))

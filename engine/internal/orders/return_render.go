@@ -48,7 +48,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	out := &wire.Return{
 		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
 		Redemption: svc.domain.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.Head.Currency,
-		Amount: back.Total(), RefundableAmount: refundable,
+		Amount: back.Total(), RefundableAmount: max(refundable-r.Withheld.Remaining, 0),
 		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
 		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
@@ -89,15 +89,15 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.Retu
 }
 
 // ReadReturn decodes a return's cumulative totals and its own refund, the difference from the
-// previous one.
+// previous one, less what it withheld.
 func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back promo.Refund, err error) {
 	if r, err = orderstate.DecodeReturn(rec); err != nil || r.Before == 0 {
-		return r, r.Sum, err
+		return r, lessWithheld(r.Sum, r.Withheld), err
 	}
 	var earlier shard.Record
 	if ok, err := domain.Record(g, r.Before, &earlier); !ok {
 		return r, back, err
 	}
 	last, err := orderstate.DecodeReturn(&earlier)
-	return r, r.Sum.Since(&last.Sum), err
+	return r, lessWithheld(r.Sum.Since(&last.Sum), r.Withheld), err
 }

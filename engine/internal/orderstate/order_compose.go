@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -85,8 +86,18 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
-	sale.Details, err = svc.appendReturnedCards(shard.AppendCards(sale.Details, cards), was)
+	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, now.Items)
 	return sale, domain.WireError(c, err)
+}
+
+// appendCarried adds the fields that a write with the given lines takes over from the order.
+func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder, items []wire.OrderItem) ([]byte, error) {
+	details, err := svc.appendReturnedCards(details, was)
+	if err != nil {
+		return nil, err
+	}
+
+	return was.appendWrittenOverLimit(details, ch, items)
 }
 
 // newMetadata strips metadata that the order's lines already had, so that a newer schema does not
@@ -233,6 +244,10 @@ type OrderWrite struct {
 	sells        int64  // value of newly sold gift cards; set by ComposeSale
 	Guard        uint16 // see OrderGuard
 	RedeemsAgain bool   // the write replaces the order's redemptions
+
+	// OverLimit has the amounts of an offline sale that redeemed nothing, on ReportedItems.
+	OverLimit     ledger.OverLimits
+	ReportedItems []wire.OrderItem
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.

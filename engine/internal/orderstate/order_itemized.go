@@ -71,16 +71,18 @@ func (o *ShopOrder) activeSale(l *ledger.Ledger) (*render.StoredOrder, error) {
 	}
 
 	switch {
-	case len(sales) == 1:
+	case len(sales) == 1 && l.RemainingOverLimit() == 0:
 		return sales[0], nil
+	case len(sales) == 0 && l.Totals().OverLimit > 0:
+		return overLimitSale(l)
 	case len(sales) == 0 || !canJoin:
 		return nil, nil
 	}
 
-	return joinWithCardsLast(group, sales)
+	return joinWithCardsLast(group, sales, l)
 }
 
-func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder) (*render.StoredOrder, error) {
+func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder, l *ledger.Ledger) (*render.StoredOrder, error) {
 	var discounts, cards []render.PaidUse
 
 	for _, s := range sales {
@@ -100,6 +102,9 @@ func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder) (*render
 	base := slices.MaxFunc(sales, func(a, b *render.StoredOrder) int { return ledger.CompareOrders(&a.Order, &b.Order) })
 
 	joined, err := JoinSales(g, base, discounts)
+	if err == nil {
+		err = deductOverLimit(joined, l)
+	}
 	if err != nil || !payLast(joined, cards) {
 		return nil, err
 	}

@@ -22,17 +22,26 @@ func (o *ShopOrder) Ledger() (*ledger.Ledger, error) {
 	}
 
 	if o.Sale != nil {
-		items, err := o.linesOfSale()
-		if err != nil {
+		if records.Write, err = o.decodeWrite(); err != nil {
 			return nil, err
-		}
-
-		records.Write = &ledger.Write{
-			At: domain.MomentOf(o.Sale), Items: items, Amount: o.Sale.Order, Discount: o.Sale.Discount, IsDraft: o.Sale == o.draft,
 		}
 	}
 
 	return ledger.Fold(records), nil
+}
+
+func (o *ShopOrder) decodeWrite() (*ledger.Write, error) {
+	items, err := o.linesOfSale()
+	if err != nil {
+		return nil, err
+	}
+
+	write := &ledger.Write{
+		At: domain.MomentOf(o.Sale), Items: items, Amount: o.Sale.Order, Discount: o.Sale.Discount, IsDraft: o.Sale == o.draft,
+	}
+	write.OverLimit, err = overLimitOf(o.Sale)
+
+	return write, err
 }
 
 // decodeRequests returns the order's records without the shop's write.
@@ -54,6 +63,10 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 			return records, err
 		}
 
+		if request.OverLimit, err = overLimitOf(sold.Parent); err != nil {
+			return records, err
+		}
+
 		if request.Unlisted, err = unlistedGiftsOf(sold.Parent); err != nil {
 			return records, err
 		}
@@ -67,6 +80,10 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 			}
 
 			successor := SaleForLedger(sold)
+			if successor.OverLimit, err = overLimitOf(sold.Parent); err != nil {
+				return records, err
+			}
+
 			request.Successor = &successor
 			successors = append(successors, sold.Parent.ID)
 		}
@@ -179,7 +196,7 @@ func (c cutoff) readReturn(g *core.ShardGroup, sold *render.StoredOrder) (*ledge
 		return nil, err
 	}
 
-	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: domain.MomentOf(&last.Record), Refunded: last.Totals.Sum}
+	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: domain.MomentOf(&last.Record), Refunded: last.Totals.Sum, Withheld: last.Totals.Withheld.Total}
 	for i := range sold.Children {
 		decoded.Redemptions = append(decoded.Redemptions, sold.Children[i].ID)
 	}

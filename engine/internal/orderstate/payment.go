@@ -49,7 +49,8 @@ func (svc *Service) PaymentOf(project uint32, name []byte, requests []*OrderRequ
 	return h.payment(named)
 }
 
-// Cash returns what the customer has paid outside Scrip and not been refunded.
+// Cash returns what the customer has paid outside Scrip and not been refunded. It includes the
+// order's over-limit amounts, which a shop may report after the payment; see ledger.OverLimit.
 func (p *Payment) Cash() int64 { return max(p.cash, 0) }
 
 // Reserve leaves as much of the balance to open multi-capture reservations as they hold.

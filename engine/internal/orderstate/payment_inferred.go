@@ -44,7 +44,7 @@ func (h *paymentHistory) inferPayment(named *OrderRequest) (*Payment, error) {
 
 // inferCash takes the order's balance as paid, except for an amount.
 func (p *Payment) inferCash(order ledger.Totals, unpaid int64) {
-	balance := max(order.Net()-order.Returned-unpaid, 0)
+	balance := max(order.Net()+order.OverLimit-order.Returned-unpaid, 0)
 
 	p.amount = order.Gross
 	p.Uncaptured = min(p.Uncaptured, balance)

@@ -44,6 +44,8 @@ type ReturnTotals struct {
 	Policy promo.Policy
 	Before uint64
 	Sum    promo.Refund
+
+	Withheld Withheld // decoded from a field of its own; Append omits it
 }
 
 func (r *ReturnTotals) Append(details []byte) []byte {
@@ -74,7 +76,10 @@ func DecodeReturn(rec *shard.Record) (r ReturnTotals, err error) {
 		return r, fmt.Errorf("read earlier returns: %w", node.ErrHistory)
 	}
 	r.Policy, r.Before = promo.Policy(b[0]), before
-	r.Sum, _, err = promo.DecodeRefund(b[1+n:])
+	if r.Sum, _, err = promo.DecodeRefund(b[1+n:]); err != nil {
+		return r, err
+	}
+	r.Withheld, err = withheldOf(rec)
 	return r, err
 }
 

@@ -58,7 +58,7 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
-	if co.Evaluation.tiesBySource {
+	if co.Evaluation.tiesBySource || len(co.Evaluation.overLimit()) > 0 {
 		return catalog.Format7
 	}
 	if co.Evaluation.Cart.Order.ByUnit {

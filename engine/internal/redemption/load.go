@@ -149,6 +149,9 @@ func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
 	if err := ld.loadPriorPayments(ctx); err != nil {
 		return err
 	}
+	if err := ld.loadPriorOverLimit(); err != nil {
+		return err
+	}
 	if ld.automatic.enabled {
 		if err := ld.loadSelection(ctx); err != nil {
 			return err

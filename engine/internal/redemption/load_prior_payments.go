@@ -44,6 +44,7 @@ type priorPayments struct {
 	orderRead bool
 	order     *orderstate.ShopOrder // nil if it has no redemptions
 	stack     orderStack
+	overLimit priorOverLimit
 }
 
 type paidByCard struct {
@@ -236,9 +237,14 @@ func (p *priorPayments) affectsResult() bool {
 	return p.discount+p.otherCards > 0 || len(p.cards)+len(p.steps) > 0
 }
 
-// withPriorDeduction stores the earlier deductions that the request's amount does not already reflect.
+// withPriorDeduction stores the earlier deductions that the request's amount does not already reflect,
+// and its over-limit amounts. Both lower the total without being a step of the request.
 func (ev *Evaluation) withPriorDeduction(details []byte) []byte {
 	taken := ev.priorDeduction()
+	if overLimit := ev.overLimit(); len(overLimit) > 0 {
+		details = orderstate.AppendOverLimit(details, overLimit)
+		taken += overLimit.Total()
+	}
 	if taken == 0 {
 		return details
 	}
@@ -262,7 +268,7 @@ func (ev *Evaluation) balanceDue() int64 {
 
 // balanceDueFrom is balanceDue less what the request's other cards have paid earlier.
 func (ev *Evaluation) balanceDueFrom(card *Part) int64 {
-	due := ev.balanceDue()
+	due := min(ev.balanceDue(), ev.dueBesideOverLimit())
 	if len(ev.paid.cards) == 0 || ev.paysPerRequest() || ev.reconciled() != nil {
 		return due
 	}

@@ -250,14 +250,14 @@ func TestOfflineChangeStoresReportedAmount(t *testing.T) {
 		}
 	}
 	change("400+0 200+0 0+0", "", gave("TEN", 400, 200, 0))
-	change("400+0 200+0 57+0", "NONE 3 not_found", gave("TEN", 400, 200, 50), gave("NEW", 0, 0, 7), gave("NONE", 1, 1, 1))
-	change("400+0 200+0 50+0", "TEN 150 quantity_exceeded", gave("TEN", 400, 200, 200))
+	change("401+0 201+0 58+0", "NONE 3 not_found", gave("TEN", 400, 200, 50), gave("NEW", 0, 0, 7), gave("NONE", 1, 1, 1))
+	change("400+0 200+0 200+0", "TEN 150 quantity_exceeded", gave("TEN", 400, 200, 200))
 	_, err := w.changeOrder("1", isSold, cartOf("1", 4000))
 	w.Wants(err, wire.KeyInvalidPayload)
 	_, err = w.changeOrder("1", isSold, naming(gave("TEN", 0, 0, 1001)), cartOf("1", 4000, 2000, 1000))
 	w.Wants(err, wire.KeyInvalidAmount)
 	w.Call.Key = "last" // a change that leaves no code is known again by its key alone
-	change("0+0 0+0 0+0", "NONE 3 not_found", gave("NONE", 1, 1, 1))
+	change("1+0 1+0 1+0", "NONE 3 not_found", gave("NONE", 1, 1, 1))
 	w.uses("TEN", 0)
 }
 

@@ -39,6 +39,11 @@ func (r *Repricing) Release() { r.checkout.Release() }
 // Result returns the amounts of the order after all discounts and cards.
 func (r *Repricing) Result() *promo.Result { return r.checkout.Evaluation.Stack.Result() }
 
+// Total returns what remains to pay after the order's over-limit amounts too.
+func (r *Repricing) Total() int64 {
+	return r.Result().TotalAmount - r.checkout.Evaluation.overLimit().Total()
+}
+
 // CreditsDue returns how much more the gift cards pay than before.
 func (r *Repricing) CreditsDue() int64 {
 	due := -r.checkout.replaces.cardsPaid

@@ -159,6 +159,8 @@ func (ev *Evaluation) reapplyGiftCard(p *Part) {
 }
 
 func (ev *Evaluation) payAtMost(p *Part, maximum int64) {
+	maximum = min(maximum, ev.dueBesideOverLimit())
+
 	if p.facts.Evaluated = ev.Stack.Gift(promo.Gift{Balance: maximum, Credits: maximum, HasCredits: true}); p.facts.Evaluated == coupon.OK {
 		p.use.Gift = ev.lastStep().Taken()
 	}

@@ -17,13 +17,15 @@ type Held struct {
 	Head   wire.Order // without lines and amount
 	Ledger *ledger.Ledger
 
-	items []promo.Item // the kept items, followed by the charged gifts
+	items     []promo.Item      // the kept items, followed by the charged gifts
+	overLimit ledger.OverLimits // on the kept items
 }
 
 // NewHeld returns what a ledger's order has left.
 func NewHeld(head wire.Order, l *ledger.Ledger) *Held {
 	h := &Held{Kept: l.Kept(), Head: head, Ledger: l}
 	h.items = domain.AppendItems(nil, h.order().Items)
+	h.overLimit = l.KeptOverLimit(&h.Kept)
 
 	return h
 }

@@ -17,7 +17,7 @@ type OrderSteps struct {
 	Order    promo.Order
 	Items    []wire.OrderItem
 	Steps    []promo.Step
-	Before   int64        // deducted by earlier requests
+	Before   int64        // deducted by earlier requests, or over the limit
 	Pays     indexset.Set // the steps paid by gift card or points
 	buffer   *Buffer
 	Head     wire.OrderCalculated // fields that do not depend on the codes

@@ -1,0 +1,126 @@
+package orders
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// withholdOverLimit adjusts a refund for the order's over-limit amounts, and sets r.withheld.
+//
+// It reads the order after sale.Refunded was read, so the shard rejects the result if a concurrent
+// return made them differ.
+func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) error {
+	hasOverLimit := r.order.HasOverLimit() || shard.HasField(r.Sold.Parent.Details, shard.TagOverLimit)
+	if r.order == nil || !hasOverLimit {
+		return nil
+	}
+
+	order, err := r.order.Ledger()
+	if err != nil || order.OverLimitOn(nil).Total() == 0 {
+		return err
+	}
+
+	unpaid, err := r.unpaidOf(order, sale, refund.Units)
+	if err != nil {
+		return err
+	}
+
+	booked, shares := unpaid.Withhold(owed.Amounts{Cash: refund.Lines, Steps: refund.Steps}, policyOf(r.Req) == promo.Recompute)
+	refund.Lines, refund.Steps = booked.Cash, booked.Steps
+
+	r.withheld = orderstate.Withheld{
+		Total:     order.Withheld() + owed.Sum(shares),
+		Remaining: owed.Sum(unpaid.Shares) - owed.Sum(shares),
+		Shares:    shares,
+	}
+
+	return nil
+}
+
+// unpaidOf places the remaining over-limit amounts on a sale, from which some units are being returned.
+func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *promo.Sale, units []int64) (owed.Unpaid, error) {
+	sold, err := r.Sold.Replay()
+	if err != nil {
+		return owed.Unpaid{}, err
+	}
+
+	asPaid, outcome := sale.Refund(units, r.Req.Rest, promo.Keep)
+	if outcome != coupon.OK {
+		return owed.Unpaid{}, render.ErrSteps
+	}
+
+	after := *sale
+	after.Refunded.Add(&asPaid)
+
+	unpaid := owed.Unpaid{
+		Held:  payable(sale, len(sold.Lines)),
+		Kept:  payable(&after, len(sold.Lines)),
+		Cash:  max(sold.TotalAmount-sale.Refunded.Total(), 0),
+		Cards: paidByCards(sale),
+		Coin:  sale.Order.Coin,
+	}
+
+	if r.hasRecordedPayment() {
+		unpaid.Cash = min(unpaid.Cash, r.payment.Cash())
+	}
+
+	held := make([]int64, len(sold.Lines))
+	for line := range held {
+		held[line] = sale.Refunded.Left(sold, line)
+	}
+
+	lines := orderstate.SaleForLedger(r.Sold)
+	amount := min(order.RemainingOverLimit(), unpaid.Cash)
+	unpaid.Shares = order.OverLimitShares(amount, slices.Concat(lines.Items, lines.AddedItems), held, unpaid.Held)
+
+	return unpaid, nil
+}
+
+// payable returns what the held units of each line cost in cash and cards, followed by the unitemized
+// amount.
+func payable(sale *promo.Sale, lines int) []int64 {
+	held := sale.Held()
+	amounts := held.Totals(lines).Cash
+
+	for step := range sale.Steps {
+		if isCard := sale.Steps[step].Discount == nil; !isCard {
+			continue
+		}
+
+		for line, amount := range append(held.LinesOf(step, lines), held.Unitemized.Steps[step]) {
+			amounts[line] += amount
+		}
+	}
+
+	return amounts
+}
+
+// paidByCards returns the payment of each step that is a card, less its refunds.
+func paidByCards(sale *promo.Sale) []int64 {
+	paid, refunded := make([]int64, len(sale.Steps)), make([]int64, len(sale.Steps))
+	copy(refunded, sale.Refunded.Steps)
+
+	for i := range sale.Steps {
+		if step := &sale.Steps[i]; step.Discount == nil {
+			paid[i] = max(step.Taken()-refunded[i], 0)
+		}
+	}
+
+	return paid
+}
+
+// lessWithheld returns what the customer gets of a return's refund.
+func lessWithheld(refund promo.Refund, withheld orderstate.Withheld) promo.Refund {
+	if withheld.Shares == nil {
+		return refund
+	}
+
+	return refund.Since(&promo.Refund{Lines: withheld.Shares})
+}

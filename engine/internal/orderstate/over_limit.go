@@ -1,0 +1,77 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// HasOverLimit reports whether a request or the latest write has over-limit amounts, without decoding
+// them. A change that removed all codes is neither. o may be nil.
+func (o *ShopOrder) HasOverLimit() bool {
+	if o == nil {
+		return false
+	}
+
+	for i := range o.Redemptions {
+		if shard.HasField(o.Redemptions[i].Rec.Details, shard.TagOverLimit) {
+			return true
+		}
+	}
+
+	return o.Sale != nil && shard.HasField(o.Sale.Details, shard.TagOverLimit)
+}
+
+// appendWrittenOverLimit adds the over-limit amounts of the previous write and those of a new one, which
+// has the given lines. An order change restates them in its own record.
+func (o *ShopOrder) appendWrittenOverLimit(details []byte, write *OrderWrite, items []wire.OrderItem) ([]byte, error) {
+	var earlier ledger.OverLimits
+
+	if o.Sale != nil && !write.RedeemsAgain && shard.HasField(o.Sale.Details, shard.TagOverLimit) {
+		previous, err := o.decodeWrite()
+		if err != nil {
+			return nil, err
+		}
+
+		earlier = previous.OverLimit.Moved(previous.Items, items)
+	}
+
+	return AppendOverLimit(details, slices.Concat(earlier, write.OverLimit.Moved(write.ReportedItems, items))), nil
+}
+
+// deductOverLimit appends the order's over-limit amounts to a sale's discounts, as one step.
+func deductOverLimit(sale *render.StoredOrder, l *ledger.Ledger) error {
+	amount := l.Totals().OverLimit
+	if amount == 0 || len(sale.Items) != len(l.Items) {
+		return nil
+	}
+
+	result, err := sale.Replay()
+	if err != nil {
+		return err
+	}
+
+	room := ledger.Costs(l.Items, l.Amount)
+	for line := range l.Items {
+		room[line] = result.Lines[line].TotalAmount()
+	}
+
+	shares := l.OverLimitShares(amount, l.Items, l.KeptUnits(), room)
+	sale.Steps = append(sale.Steps, promo.Step{Order: owed.Sum(shares), Lines: shares[:len(l.Items)]})
+
+	return nil
+}
+
+// overLimitSale returns the sale of an order whose only deductions are over-limit amounts.
+func overLimitSale(l *ledger.Ledger) (*render.StoredOrder, error) {
+	order := promo.Order{Amount: l.Amount, HasAmount: true, Items: domain.AppendItems(nil, l.Items)}
+	sale := &render.StoredOrder{OrderSteps: render.OrderSteps{HasOrder: true, Order: order, Items: l.Items}}
+
+	return sale, deductOverLimit(sale, l)
+}

@@ -1,0 +1,137 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/owed"
+)
+
+// An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
+// replacements up to the same price, and otherwise leaves the order with them.
+
+// retainedOverLimit returns the amounts that a change takes over, on its own lines.
+func (ev *Evaluation) retainedOverLimit() (all ledger.OverLimits) {
+	if ev.replaces == nil || len(ev.replaces.Held.overLimit) == 0 || ev.priced != coupon.OK {
+		return nil
+	}
+
+	held := ev.replaces.Held
+	exchange := ev.exchangeSince(held)
+	chargedGifts := make([]int64, len(held.items)-len(held.Items))
+
+	for _, one := range held.overLimit {
+		if ev.restatesOverLimit(one.Code) {
+			continue
+		}
+
+		shares := exchange.carry(slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...))
+		amount := max(owed.Sum(shares)-ev.growthOfCode(one.Code), 0)
+
+		all = append(all, ledger.OverLimit{Code: one.Code, Shares: owed.Divide(amount, shares, 1)})
+	}
+
+	return all
+}
+
+// restatesOverLimit reports whether an offline change replaces a code's amount. One that lists only
+// other cards does not, since connectors omit the discounts of an order that could redeem none.
+func (ev *Evaluation) restatesOverLimit(code uint64) bool {
+	if !ev.req.Sold {
+		return false
+	}
+
+	for i := range ev.named() {
+		if p := &ev.Parts[i]; !p.requested.Gift.Credits.Set || ev.overLimitCode(p) == code {
+			return true
+		}
+	}
+
+	return len(ev.named()) == 0
+}
+
+// growthOfCode returns how much more of a discount the change redeems than the order had.
+func (ev *Evaluation) growthOfCode(code uint64) int64 {
+	for _, p := range ev.chosen {
+		growth := p.use.Applied
+		if p.previous != nil {
+			growth -= p.previous.remaining
+		}
+
+		if growth > 0 && ev.overLimitCode(p) == code {
+			return growth
+		}
+	}
+
+	return 0
+}
+
+// dueBesideOverLimit returns the most that the next card may pay in a change that Scrip prices.
+func (ev *Evaluation) dueBesideOverLimit() int64 {
+	if ev.replaces == nil || ev.req.Sold || len(ev.replaces.Held.overLimit) == 0 {
+		return coupon.AmountMax
+	}
+
+	return max(ev.Stack.Result().TotalAmount-ev.retainedOverLimit().Total(), 0)
+}
+
+// exchange has the goods of a change, with the cost of what it removes and adds.
+type exchange struct {
+	owed.Goods
+
+	keptRest owed.Fraction // of the unitemized amount
+	removed  []int64       // by line before the change
+	added    []int64       // by line after it
+}
+
+func (ev *Evaluation) exchangeSince(held *Held) exchange {
+	order := held.order()
+
+	x := exchange{
+		Goods:   ev.goodsSince(held),
+		removed: ledger.Costs(order.Items, order.Amount.Value),
+		added:   ledger.Costs(ev.Order.Items, ev.Stack.Result().InitialAmount),
+	}
+
+	before, after := len(order.Items), len(ev.Order.Items)
+
+	for line, count := range x.Removed()[:before] {
+		x.removed[line] = owed.Prorate(x.removed[line], count, x.Before[line].Count)
+	}
+
+	for line, count := range x.Added()[:after] {
+		x.added[line] = owed.Prorate(x.added[line], count, x.After[line].Count)
+	}
+
+	x.keptRest = owed.Fraction{Part: min(x.removed[before], x.added[after]), Whole: x.removed[before]}
+	x.removed[before] -= x.keptRest.Part
+	x.added[after] -= x.keptRest.Part
+
+	return x
+}
+
+// carry moves shares to the new lines. If an item of 60.00 with 30.00 off is exchanged for one of 40.00,
+// that gets 20.00 off.
+func (x exchange) carry(shares []int64) []int64 {
+	carried := x.Carry(shares)
+
+	rest := &carried[len(carried)-1]
+	*rest = owed.Prorate(*rest, x.keptRest.Part, x.keptRest.Whole)
+
+	var removed int64
+
+	for line, cost := range x.removed {
+		if shares[line] > 0 {
+			removed += cost
+		}
+	}
+
+	inherited := owed.Prorate(owed.Sum(shares)-owed.Sum(carried), min(owed.Sum(x.added), removed), removed)
+
+	for line, amount := range owed.Divide(inherited, x.added, 1) {
+		carried[line] += amount
+	}
+
+	return carried
+}
