@@ -63,7 +63,13 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 	}
 	sale := offlineSale{sourceID: req.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: req.Redeemables, at: req.CreatedAt}
 	added, err := svc.recordOverLimit(ctx, c, &sale, out)
-	return added && err == nil && len(out.Redemptions) == 0, err
+	if err != nil || reply.Outcome == coupon.OK {
+		return false, err
+	}
+	if added && first {
+		return true, nil
+	}
+	return false, r.writeOverLimit(ctx)
 }
 
 // runOffline decides the sale. A declined reply with a nil error means that no code was redeemed.

@@ -1,0 +1,52 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// writeOverLimit records the amounts of an offline sale that redeemed nothing, and so has no record of
+// its own. It repeats the stored order with them, if there is one. After an error, a retry of the sale
+// completes it.
+func (r *Redemption) writeOverLimit(ctx context.Context) error {
+	if len(r.Evaluation.overLimit()) == 0 {
+		return nil
+	}
+
+	return r.amendOrder(ctx, catalog.Format7, r.composeOverLimit)
+}
+
+func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) {
+	orders, sourceID := r.Service.orderState, r.req.Order.SourceID
+
+	order, err := orders.FindOrder(ctx, r.Call, r.Project, sourceID)
+	if err != nil || order.ID == (coupon.ID{}) {
+		return nil, err
+	}
+
+	if _, err := r.readPriorOverLimit(order); err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
+
+	write := &orderstate.OrderWrite{
+		Ref: sourceID, Req: new(wire.OrderPut), OverLimit: r.Evaluation.overLimit(), ReportedItems: r.Evaluation.Order.Items,
+	}
+	if len(write.OverLimit) == 0 {
+		return nil, nil
+	}
+
+	sale, err := orders.ComposeSale(r.Call, r.Project, write, order)
+	if err != nil {
+		return nil, err
+	}
+
+	sale.Details = order.WithImportMark(sale.Details)
+
+	return sale, orders.RecordPayment(ctx, r.Call, order, sale)
+}
