@@ -160,6 +160,7 @@ func (a *Accountant) recordOrderOperation(x *exchange) {
 		a.checkPricing()
 	}
 
+	a.checkRepeatedChange(book, x)
 	a.maybeProbe(book, x)
 }
 
@@ -170,6 +171,7 @@ func (a *Accountant) Close() {
 	a.checkReports(fullReversal)
 	a.checkNothingHeld()
 	a.checkBacktest()
+	a.checkOverLimitSales()
 	a.CheckReportedSales()
 }
 

@@ -42,6 +42,33 @@ func (p *probe) checkResend(unchanged *exchange) {
 	evidence.equal(resendIsEmpty, "units", resent.reply.Order.keptUnits(), unchanged.reply.Order.keptUnits())
 }
 
+// checkRepeatedChange previews the lines of a change once more. They may omit a gift that was charged.
+func (a *Accountant) checkRepeatedChange(book *orderBook, change *exchange) {
+	if change.Kind != kindChange || !change.succeeded() || len(change.sent.Order.Items) == 0 || !book.isOpen() {
+		return
+	}
+
+	var sent struct{ Order struct{ Items []object } }
+
+	request, _ := a.ids.Resolve(change.Request) // it was sent, so it is bound
+	err := json.Unmarshal([]byte(request.Body), &sent)
+	book.require(validResponses, err == nil, "%s (%v)", change, err)
+
+	p := &probe{Accountant: a, book: book}
+
+	if repeated := p.dryChange(sent.Order.Items); repeated.succeeded() {
+		p.evidence(repeatKeepsGoods, repeated).equal(repeatKeepsGoods, "purchased units", purchasedUnits(repeated), purchasedUnits(change))
+	}
+}
+
+func purchasedUnits(x *exchange) (units int) {
+	for _, line := range x.reply.Order.Items {
+		units += line.Quantity - line.addedUnits()
+	}
+
+	return units
+}
+
 // checkMovesNothing allows a change to charge only what was rolled back since payment.
 func (p *probe) checkMovesNothing(rule invariant, x *exchange) {
 	evidence, r := p.evidence(rule, x), &x.reply

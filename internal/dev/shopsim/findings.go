@@ -28,6 +28,8 @@ const (
 	returnsAddUp      invariant = "returned quantities add up on their lines"
 	resendIsEmpty     invariant = "resending an order equals an empty change"
 	editsAlterNothing invariant = "catalog edits alter no refund"
+	repeatKeepsGoods  invariant = "repeating a change's lines keeps the goods"
+	overLimitIsUnpaid invariant = "over-limit amounts are never refunded"
 
 	reportIsRedemption invariant = "reporting a quote and redeeming it leave equal books"
 
@@ -46,7 +48,7 @@ var asSoldInvariants = []invariant{
 var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
-	returnsAddUp, resendIsEmpty, editsAlterNothing, reportIsRedemption,
+	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }

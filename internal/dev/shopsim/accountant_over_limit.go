@@ -1,0 +1,138 @@
+package shopsim
+
+import (
+	"fmt"
+	"slices"
+)
+
+// overLimitSales is the number of such sales in each shop.
+const overLimitSales = 3
+
+// overLimitSale is an offline sale with a valid code, an unknown one and a gift card that may be
+// overdrawn. The shop knows what it has collected, whatever Scrip could redeem.
+type overLimitSale struct {
+	*Accountant
+	dice
+	evidence *trail
+
+	id, redemption string
+	prices, units  []int // by line
+	cash, card     int   // paid and not refunded
+}
+
+// checkOverLimitSales reports sales, then changes and returns them at random until nothing is left.
+func (a *Accountant) checkOverLimitSales() {
+	for i := range overLimitSales {
+		s := &overLimitSale{Accountant: a, dice: a.shop.dice, evidence: a.newTrail(), id: fmt.Sprint("OVER-", i)}
+		s.report()
+
+		for s.checkTotal(); slices.Max(s.units) > 0; s.checkTotal() {
+			if s.chance(25) {
+				s.exchangeLine()
+			} else {
+				s.returnUnits()
+			}
+		}
+
+		s.evidence.equal(overLimitIsUnpaid, "cash left", s.cash, 0)
+		s.evidence.equal(overLimitIsUnpaid, "card payment left", s.card, 0)
+	}
+}
+
+func (s *overLimitSale) send(kind Kind, r Request) *exchange {
+	x := s.try(kind, r)
+
+	s.evidence.entries = append(s.evidence.entries, x)
+	s.evidence.require(overLimitIsUnpaid, x.succeeded(), "the request failed")
+
+	return x
+}
+
+func (s *overLimitSale) order() object {
+	var items []object
+	for line, units := range s.units {
+		items = append(items, object{"source_id": fmt.Sprint("stock-", s.prices[line]), "price": s.prices[line], "quantity": units})
+	}
+
+	return object{"source_id": s.id, "items": items}
+}
+
+func (s *overLimitSale) report() {
+	for range s.between(1, 3) {
+		price, units := s.between(500, 9000), s.between(1, 3)
+
+		s.prices, s.units = append(s.prices, price), append(s.units, units)
+		s.cash += price * units
+	}
+
+	valid, unknown := s.grant(s.id, 10), s.grant(s.id+"-UNKNOWN", 0, 33, 80)
+
+	credits := pick(s.dice, s.cash, s.between(1, s.cash))
+	s.card = pick(s.dice, credits, s.between(1, credits))
+	s.cash -= credits
+
+	s.fetch(post("/v1/vouchers/"+s.id, reusable(pick(s.dice, tenPercent(), object{"type": "AMOUNT", "amount_off": 500}))), nil)
+	s.fetch(post("/v1/vouchers/"+s.id+"-CARD", giftCard(s.card)), nil)
+
+	card := object{"object": "voucher", "id": s.id + "-CARD", "gift": object{"credits": credits}}
+	requests := pick(s.dice, [][]object{{card, valid, unknown}}, [][]object{{card}, {valid, unknown}}, [][]object{{card, valid}, {unknown}})
+
+	for i, redeemables := range requests {
+		x := s.send(kindRedeem, post("/v1/redemptions", object{"sold": true, "redeemables": redeemables, "order": s.order()}))
+		if i == 0 {
+			s.redemption = x.firstID()
+		}
+
+		if s.chance(50) {
+			s.send(kindPay, put("/v1/orders/"+s.id, object{"status": "PAID"}))
+		}
+	}
+}
+
+// grant takes one of some percentages off each line.
+func (s *overLimitSale) grant(code string, percentages ...int) object {
+	shares, amount := make([]int, len(s.units)), 0
+
+	for line, units := range s.units {
+		shares[line] = s.prices[line] * units * pick(s.dice, percentages...) / 100
+		amount += shares[line]
+	}
+
+	s.cash -= amount
+
+	return object{"object": "voucher", "id": code, "given": object{"amount": amount, "items": shares}}
+}
+
+func (s *overLimitSale) exchangeLine() {
+	s.prices[s.IntN(len(s.prices))] = s.between(500, 9000)
+	s.settle(s.send(kindChange, post("/v1/orders/"+s.id+"/changes", object{"order": s.order()})))
+}
+
+func (s *overLimitSale) returnUnits() {
+	line := slices.Index(s.units, slices.Max(s.units))
+	units := s.between(1, s.units[line])
+	s.units[line] -= units
+
+	body := object{"policy": pick(s.dice, "KEEP", "RECOMPUTE"), "items": []object{{"line": line, "quantity": units}}}
+	x := s.send(kindReturn, post("/v1/redemptions/"+s.redemption+"/returns", body))
+
+	s.settle(x)
+	s.evidence.equal(overLimitIsUnpaid, "refundable_amount", x.reply.Refundable, s.cash)
+}
+
+func (s *overLimitSale) settle(x *exchange) {
+	s.cash -= x.refund().cash
+	s.card -= x.refund().giftCards
+
+	s.evidence.require(overLimitIsUnpaid, min(s.cash, s.card) >= 0, "%d in cash and %d of the card are left", s.cash, s.card)
+}
+
+func (s *overLimitSale) checkTotal() {
+	var order struct {
+		Total    int `json:"total_amount"`
+		Returned int `json:"returned_amount"`
+	}
+
+	s.fetch(get("/v1/orders/"+s.id), &order)
+	s.evidence.equal(overLimitIsUnpaid, "total_amount - returned_amount", order.Total-order.Returned, s.cash)
+}
