@@ -164,6 +164,8 @@ func (ld *loader) loadPriorOverLimit() error {
 		return nil
 	}
 
+	ld.endSpeculation()
+
 	remaining, err := ld.readPriorOverLimit(order)
 	if remaining == 0 || err != nil {
 		return domain.WireError(ld.Call, err)
