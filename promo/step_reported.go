@@ -42,7 +42,9 @@ func (r *ReportedOrder) Convert(quoted *Step, amount int64, shares []int64) (Ste
 
 // move returns the effect of a step on the quoted units, at their reported positions.
 func (r *ReportedOrder) move(quoted *Step) Step {
-	step := Step{Discount: r.moveDiscount(quoted.Discount), ByUnit: true, Lines: make([]int64, len(r.Order.Items))}
+	step := Step{Discount: r.moveDiscount(quoted.Discount), ByUnit: true, TiesBySource: quoted.TiesBySource}
+	step.Lines = make([]int64, len(r.Order.Items))
+
 	amounts, moves := quoted.onOrderedUnits(), make(layout, len(r.Positions))
 
 	for line, position := range r.Positions {
@@ -114,12 +116,16 @@ func (r *ReportedOrder) giftOn(line int, step *Step, shares []int64, limit int64
 		return gift, 0
 	}
 
+	cost, _, _ := item.amount()
+
 	if reported := at(shares, line) - step.Lines[line]; reported > 0 {
+		// The line may also hold the gifts of other offers.
+		gift.Count = min(gift.Count, Volume{item.Quantity, cost}.unitsCosting(reported))
+
 		return gift, reported
 	}
 
 	// Without a share, only the product shows whose gift it is.
-	cost, _, _ := item.amount()
 	if belongsToOther := len(shares) > 0 && cost > 0; belongsToOther || !step.Discount.Gives(item) {
 		return units.Span{}, 0
 	}

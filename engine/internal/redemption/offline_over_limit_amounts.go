@@ -101,7 +101,7 @@ func (ev *Evaluation) reportedOverLimit() (all ledger.OverLimits) {
 func (ev *Evaluation) overLimitWeights(p *Part, redeemed *promo.Step) []int64 {
 	lines := len(ev.Order.Items)
 
-	if reported := reportedShares(p.requested.Given, len(ev.req.Order.Items)); lines > 0 && len(reported) == lines {
+	if reported := ev.reportedSharesOf(p); lines > 0 && len(reported) == lines {
 		weights := append(slices.Clone(reported), reportedAmount(p.requested)-owed.Sum(reported))
 		for line := range min(lines, len(redeemed.Lines)) {
 			weights[line] = max(weights[line]-redeemed.Lines[line], 0)

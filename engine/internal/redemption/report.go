@@ -48,6 +48,7 @@ func evaluateAsQuoted(in *Input, quote *priceQuote) (*Evaluation, error) {
 
 	ev := prepareEvaluation(in, nil)
 	ev.Cart.Order.ByUnit = true
+	ev.chooseTies()
 
 	match, err := matchReport(ev, quote)
 	if match == nil {

@@ -176,7 +176,7 @@ func distanceBetween(quoted, reported lineOutline, otherShares int64) lineDistan
 		otherMetadata = 1
 	}
 
-	return lineDistance{otherShares, reported.quantity - quoted.quantity, otherMetadata, -reported.amount}
+	return lineDistance{otherShares, otherMetadata, reported.quantity - quoted.quantity, -reported.amount}
 }
 
 // countOtherShares returns the number of item discounts that differ between a quoted and a reported line.
@@ -195,7 +195,7 @@ func (m *reportMatch) countOtherShares(quoted, reported int) (count int64) {
 			}
 		}
 
-		if shares[reported] != share {
+		if shares[reported] != share && shares[reported] != step.Lines[quoted] {
 			count++
 		}
 	}

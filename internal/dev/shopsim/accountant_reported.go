@@ -50,38 +50,33 @@ func (a *Accountant) CheckReportedSales() {
 }
 
 func (t *twinSale) compare() {
-	checkout, quote := t.reserve("-redeemed")
+	checkout, quote := t.reserve("-redeemed", t.cart.lines)
 	if len(quote.Offers) == 0 {
 		t.fetch(endSession(t.cart.id+"-redeemed"), nil)
 		return
 	}
 
-	var positions []int
-	for line := range t.cart.lines {
-		positions = append(positions, line)
-	}
+	want := t.sell(checkout, quote)
 
-	want := t.sell(checkout, quote, positions)
-
-	checkout, quote = t.reserve("-reported")
+	// A connector quotes the lines in one order, and reports them in another.
+	checkout, quote = t.reserve("-reported", sample(t.shop.dice, len(t.cart.lines), t.cart.lines))
 	if t.losesQuote && !quote.addsUnits() && quote.hasPromotion() {
 		t.fetch(endSession(t.cart.id+"-reported"), nil)
 	}
 
-	positions = t.shop.Perm(len(t.cart.lines))
-	got := t.sell(t.reportOf(checkout, quote, positions), quote, positions)
+	got := t.sell(t.reportOf(checkout, quote), quote)
 
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		t.evidence.require(reportIsRedemption, got[name] == want[name], "%s = %s, want %s", name, got[name], want[name])
 	}
 }
 
-// reserve quotes the cart for a new order of a new customer.
-func (t *twinSale) reserve(suffix string) (checkout object, quote *pricedOrder) {
+// reserve quotes lines for a new order of a new customer.
+func (t *twinSale) reserve(suffix string, lines []line) (checkout object, quote *pricedOrder) {
 	id := t.cart.id + suffix
 
 	var items []object
-	for _, l := range t.cart.lines {
+	for _, l := range lines {
 		items = append(items, l.item())
 	}
 
@@ -104,14 +99,15 @@ func (t *twinSale) send(kind Kind, r Request) *exchange {
 	return x
 }
 
-// reportOf returns the report of a quote. The cart's lines move to positions, and added lines follow.
-func (t *twinSale) reportOf(checkout object, quote *pricedOrder, positions []int) object {
+// reportOf returns the report of a quote. It has the cart's lines, followed by the added ones.
+func (t *twinSale) reportOf(checkout object, quote *pricedOrder) object {
 	priced, items := slices.Clone(quote.Items), make([]object, len(quote.Items))
 
 	for i, l := range quote.Items {
 		position, item := i, object{"product_id": l.ProductID, "price": l.Price}
-		if i < len(positions) {
-			position, item = positions[i], t.cart.lines[i].item()
+		if l.Metadata.Motif > 0 {
+			position = l.Metadata.Motif - 1
+			item = t.cart.lines[position].item()
 		}
 
 		item["quantity"] = l.Quantity
@@ -158,7 +154,7 @@ func sharesOf(offer string, lines []pricedLine) []int {
 }
 
 // sell redeems a request, reads its books and rolls it back.
-func (t *twinSale) sell(request object, quote *pricedOrder, positions []int) saleBooks {
+func (t *twinSale) sell(request object, quote *pricedOrder) saleBooks {
 	sale := t.send(kindRedeem, post("/v1/redemptions", request))
 
 	books := saleBooks{"redemptions": fmt.Sprint(len(sale.reply.Redemptions))}
@@ -169,12 +165,17 @@ func (t *twinSale) sell(request object, quote *pricedOrder, positions []int) sal
 	// Codes and tiers are named after their campaign.
 	for _, offer := range quote.Offers {
 		campaign, _, _ := strings.Cut(cmp.Or(offer.Name, offer.ID), ".")
-		t.readUsage(books, campaign, offer.Automatic)
+		t.readLimits(books, campaign)
+
+		// An order discount covers all units of a line, and a report lists a gift among them.
+		if coversGift := offer.Level == "ORDER" && quote.addsUnits(); offer.Automatic && !coversGift {
+			t.readResults(books, campaign)
+		}
 	}
 
 	// Tax is refunded too, and a reported gift is a line like any other.
 	if !t.addsTax && !quote.addsUnits() {
-		t.readRefunds(books, sale, positions)
+		t.readRefunds(books, sale)
 	}
 
 	t.send(kindRollBack, post("/v1/redemptions/"+cmp.Or(sale.reply.Parent.ID, sale.firstID())+"/rollbacks", object{}))
@@ -182,7 +183,7 @@ func (t *twinSale) sell(request object, quote *pricedOrder, positions []int) sal
 	return books
 }
 
-func (t *twinSale) readUsage(books saleBooks, campaign string, hasResults bool) {
+func (t *twinSale) readLimits(books saleBooks, campaign string) {
 	var summary struct {
 		Limits []struct {
 			Used, Locked int
@@ -196,11 +197,9 @@ func (t *twinSale) readUsage(books saleBooks, campaign string, hasResults bool) 
 			books[fmt.Sprint("limit ", i, " of ", campaign)] = fmt.Sprint(limit.Used, " used and ", limit.Locked, " reserved")
 		}
 	}
+}
 
-	if !hasResults {
-		return
-	}
-
+func (t *twinSale) readResults(books saleBooks, campaign string) {
 	var results struct {
 		Currencies []struct {
 			Uses, Units int
@@ -213,13 +212,13 @@ func (t *twinSale) readUsage(books saleBooks, campaign string, hasResults bool) 
 }
 
 // readRefunds previews giving back one unit of each line, by either kind of return and by a change.
-func (t *twinSale) readRefunds(books saleBooks, sale *exchange, positions []int) {
+func (t *twinSale) readRefunds(books saleBooks, sale *exchange) {
 	path := "/v1/orders/" + sale.sent.Customer.ID // the order is named like its customer
 	t.fetch(put(path, object{"status": "PAID"}), nil)
 
-	for line, position := range positions {
+	for line := range t.cart.lines {
 		for _, policy := range []string{"KEEP", "RECOMPUTE"} {
-			body := object{"dry": true, "policy": policy, "items": []object{{"line": position, "quantity": 1}}}
+			body := object{"dry": true, "policy": policy, "items": []object{{"line": line, "quantity": 1}}}
 			preview := t.try(kindReturn, post("/v1/redemptions/"+sale.firstID()+"/returns", body))
 			books[fmt.Sprint(policy, " of line ", line)] = preview.refund().String()
 		}

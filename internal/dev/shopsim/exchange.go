@@ -108,6 +108,7 @@ type pricedOrder struct {
 	Offers   []struct {
 		ID, Object      string
 		Name            string // of a tier
+		Level           string
 		Automatic, Sale bool
 		Amount          int
 	}
