@@ -4671,6 +4671,7 @@ paths:
       description: 'Changes up to 5,000 promotions together. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Dry'
       requestBody:
         required: true
         content:
@@ -4684,6 +4685,11 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
+        '200':
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionPlan'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotion-plans/{planId}:
     get:
@@ -4725,12 +4731,18 @@ paths:
       parameters:
         - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
         - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Dry'
       responses:
         '202':
           description: 'The changes are in effect. The job can be undone.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
+        '200':
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionPlan'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers/{promotionTierId}:
     get:
@@ -6944,6 +6956,7 @@ paths:
       description: 'The job applies to the vouchers that match at the time of the request, and skips any that are modified in the meantime. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Dry'
       requestBody:
         required: true
         content:
@@ -6957,6 +6970,11 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
+        '200':
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MatchingPreview'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/metadata/async:
     post:
@@ -8106,6 +8124,7 @@ paths:
         - {name: session_ttl, in: query, schema: {type: string}}
         - {name: session_ttl_unit, in: query, schema: {type: string}}
         - $ref: '#/components/parameters/ValidationConsistency'
+        - {name: dry, in: query, schema: {type: boolean}, description: '`true` is rejected if the request would reserve. *Scrip extension.*'}
       responses:
         '200':
           description: Success.
@@ -8125,6 +8144,7 @@ paths:
         - {clientId: [], clientToken: []}
       parameters:
         - $ref: '#/components/parameters/ValidationConsistency'
+        - {name: dry, in: query, schema: {type: boolean}, description: '`true` is rejected if the request would reserve. *Scrip extension.*'}
       requestBody:
         required: true
         content:
@@ -8521,7 +8541,7 @@ components:
     ForSpreadsheet: {name: for, in: query, schema: {type: string, enum: [programs, spreadsheet]}, description: '`spreadsheet` adds a leading apostrophe to CSV text that a spreadsheet would evaluate or alter, such as `=1+1` or `000123`. Imports remove the apostrophe. Plain numbers are unaffected. *Scrip extension.*'}
     ExportToken: {name: token, in: query, schema: {type: string}, description: 'The token from `result.url`. Valid for one hour.'}
     Range: {name: Range, in: header, schema: {type: string}, description: 'A single byte range, such as `bytes=1000-`.'}
-    NotDry: {name: dry, in: query, schema: {type: boolean}, description: '`true` is rejected with `not_supported`. Only single redemptions, returns and validations support dry runs. *Scrip extension.*'}
+    NotDry: {name: dry, in: query, schema: {type: boolean}, description: '`true` is rejected with `not_supported`. This applies to every write that has no dry run. *Scrip extension.*'}
     NameFilter: {name: name, in: query, schema: {type: string}}
     CreatedAfter: {name: 'created_at[after]', in: query, schema: {type: string, format: date-time}, description: 'The lower bound, inclusive. A date without a time means the start of that day in the project''s time zone.'}
     CreatedBefore: {name: 'created_at[before]', in: query, schema: {type: string, format: date-time}}

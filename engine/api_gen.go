@@ -1497,6 +1497,16 @@ func (e *Engine) PromotionPlan(ctx context.Context, c Call, id string) (*wire.Pr
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// PreviewPromotionPlanUndo returns the effect of UndoPromotionPlan.
+func (e *Engine) PreviewPromotionPlanUndo(ctx context.Context, c Call, id string) (*wire.PromotionPlan, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.PreviewPromotionPlanUndo(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // UndoPromotionPlan restores the terms that a plan changed, and ends the promotions that it created. It
 // skips those that were edited since. id is the ID of the plan or of its job.
 func (e *Engine) UndoPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {

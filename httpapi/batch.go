@@ -16,10 +16,7 @@ import (
 func redeemBatch(x *exchange) error {
 	pool := &x.server.pools.batch
 	pair := fromPool[batchPair](pool)
-	err := rejectSimulation(x)
-	if err == nil {
-		err = pair.req.Begin(x.body)
-	}
+	err := pair.req.Begin(x.body)
 	if err == nil {
 		err = x.acquireMemory(batchMemory(len(x.body), x.minimal))
 	}

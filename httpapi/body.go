@@ -13,7 +13,7 @@ import (
 type bodyKind uint8
 
 const (
-	bodyNone        bodyKind = iota // any body is left unread
+	bodyNone        bodyKind = iota // a body is only checked for a dry run flag
 	bodyJSON                        // empty means {}
 	bodyForm                        // OAuth form
 	bodyUploadCSV                   // a file, raw or in a form; read by the handler

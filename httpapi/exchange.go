@@ -59,6 +59,7 @@ type exchange struct {
 	declined      bool      // a public-key request was declined in a non-error response
 	redaction     redaction // fields hidden from the caller
 	minimal       bool      // Prefer: return=minimal
+	dry           bool      // a dry run was requested; see also route.decodesDry
 	parsedQuery   *query    // tracks the query parameters the handler read
 	reachedEngine bool      // the engine counts the redemption's outcome
 	fileName      string    // multipart file name
@@ -123,6 +124,9 @@ func (x *exchange) run() (err error) {
 		return err
 	}
 	if x.fast == nil {
+		if err := x.checkDryRun(); err != nil {
+			return err
+		}
 		markServing(x.http.Conn())
 		setCommonHeaders(&x.http.Response.Header, x.call.RequestID) // the fast path does so in finish
 	}

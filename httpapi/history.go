@@ -17,11 +17,11 @@ type historyService interface {
 // redemptions.
 func importHistoryCSV(x *exchange) error {
 	q := x.query()
-	dry, hints := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}
+	hints := wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}
 	switch {
 	case q.err != nil:
 		return q.err
-	case !dry:
+	case !x.dry:
 		return x.receive(func(file io.Reader) (*wire.Accepted, error) {
 			return x.server.engine.ImportHistory(x.server.base, x.call, hints, file)
 		})

@@ -20,6 +20,10 @@ func previewMatching(x *exchange) error {
 
 // changeMatching handles POST /v1/vouchers/bulk/matching.
 func changeMatching(x *exchange) error {
+	if x.dry {
+		return previewMatching(x)
+	}
+
 	req, err := x.matchingChange()
 	if err != nil {
 		return err

@@ -32,6 +32,10 @@ func holdQuery(t *testing.T, r *route, op *openapi3.Operation, sources map[strin
 	if r.stale {
 		read["consistency"] = true // before the handler
 	}
+	describesRejection := slices.ContainsFunc(op.Parameters, func(p *openapi3.ParameterRef) bool { return strings.HasSuffix(p.Ref, "/NotDry") })
+	if r.dry == dryHandled || describesRejection {
+		read["dry"] = true
+	}
 	queryReads(sources, handlerName(t, r), map[string]bool{}, read)
 	for _, p := range op.Parameters {
 		name := p.Value.Name

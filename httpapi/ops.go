@@ -279,12 +279,14 @@ func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
 // allowWrite admits only POSTs from non-browser clients, which prevents CSRF. If it returns false it
 // has written the error.
 func (o *Ops) allowWrite(ctx *fasthttp.RequestCtx, allowed string) bool {
-	switch {
+	switch dry := checkOpsDryRun(ctx); {
 	case !ctx.IsPost():
 		ctx.Response.Header.Set(fasthttp.HeaderAllow, allowed)
 		o.fail(ctx, wire.KeyMethodNotAllowed, "")
 	case len(ctx.Request.Header.Peek(fasthttp.HeaderOrigin)) > 0:
 		o.fail(ctx, wire.KeyForbidden, "Browser requests are not allowed")
+	case dry != nil:
+		o.fail(ctx, dry.Key, dry.Details)
 	default:
 		return true
 	}

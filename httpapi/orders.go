@@ -49,9 +49,10 @@ func changeOrder(x *exchange) error {
 	}
 	q := x.query()
 	q.unsupported("now")
-	if req.Dry = q.oneOf("dry", "true", "false") == "true" || req.Dry; q.err != nil {
+	if q.err != nil {
 		return q.err
 	}
+	req.Dry = x.dry || req.Dry
 	out := new(wire.RedeemResponse)
 	if err := x.server.engine.ChangeOrder(x.ctx, x.call, id, req, out); err != nil {
 		return err

@@ -23,18 +23,26 @@ type planService interface {
 	UndoPromotionPlan(ctx context.Context, c engine.Call, id string) (*wire.Accepted, error)
 }
 
-var _ planService = (*engine.Engine)(nil)
+// undoPreviewer is separate from planService for the same reason.
+type undoPreviewer interface {
+	PreviewPromotionPlanUndo(ctx context.Context, c engine.Call, id string) (*wire.PromotionPlan, error)
+}
+
+var (
+	_ planService   = (*engine.Engine)(nil)
+	_ undoPreviewer = (*engine.Engine)(nil)
+)
 
 // planRoutes avoids /v1/promotions, where the next segment can be a campaign's name.
 func planRoutes() []route {
 	return []route{
-		{method: post, path: "/v1/promotion-plans/importCSV", name: "promotion_plans.import_csv", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyUploadCSV, handle: importPlan, repeatable: []string{"map"}},
+		{method: post, path: "/v1/promotion-plans/importCSV", name: "promotion_plans.import_csv", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, dry: dryHandled, priority: priorityNormal, body: bodyUploadCSV, handle: importPlan, repeatable: []string{"map"}},
 		{method: get, path: "/v1/promotion-plans/export.csv", name: "promotion_plans.export", access: accessRead, area: staff.Offers, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportPlan},
-		{method: post, path: "/v1/promotion-plans/bulk/preview", name: "promotion_plans.preview", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withPlans(previewPromotionsChange)},
-		{method: post, path: "/v1/promotion-plans/bulk/matching", name: "promotion_plans.matching", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withPlans(changePromotions)},
+		{method: post, path: "/v1/promotion-plans/bulk/preview", name: "promotion_plans.preview", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHarmless, priority: priorityNormal, body: bodyJSON, handle: withPlans(previewPromotionsChange)},
+		{method: post, path: "/v1/promotion-plans/bulk/matching", name: "promotion_plans.matching", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHandled, priority: priorityNormal, body: bodyJSON, handle: withPlans(changePromotions)},
 		{method: get, path: "/v1/promotion-plans/{planId}", name: "promotion_plans.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(getPlan)},
 		{method: post, path: "/v1/promotion-plans/{planId}/apply", name: "promotion_plans.apply", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: withPlans(applyPlan)},
-		{method: post, path: "/v1/promotion-plans/{planId}/undo", name: "promotion_plans.undo", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: withPlans(undoPlan)},
+		{method: post, path: "/v1/promotion-plans/{planId}/undo", name: "promotion_plans.undo", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, dry: dryHandled, priority: priorityNormal, body: bodyNone, handle: withPlans(undoPlan)},
 	}
 }
 
@@ -65,11 +73,7 @@ func importPlan(x *exchange) error {
 	}
 
 	q := x.query()
-	isDryRun := q.oneOf("dry", "true", "false") == "true"
 	req := &wire.PlanImport{Map: q.texts("map"), Selection: q.text("selection")}
-
-	// Ignoring this spelling would apply the plan.
-	q.unsupported("dry_run")
 
 	if q.err != nil {
 		return q.err
@@ -78,7 +82,7 @@ func importPlan(x *exchange) error {
 	var response any
 
 	err = x.readUpload(func(file io.Reader) (err error) {
-		if isDryRun {
+		if x.dry {
 			response, err = plans.PreviewPromotions(x.server.base, x.call, req, file)
 		} else {
 			response, err = plans.ImportPromotions(x.server.base, x.call, req, file)
@@ -120,6 +124,10 @@ func previewPromotionsChange(x *exchange, plans planService) error {
 }
 
 func changePromotions(x *exchange, plans planService) error {
+	if x.dry {
+		return previewPromotionsChange(x, plans)
+	}
+
 	return handleBody(x, plans.ChangePromotions)
 }
 
@@ -127,7 +135,18 @@ func getPlan(x *exchange, plans planService) error { return readOne(x, plans.Pro
 
 func applyPlan(x *exchange, plans planService) error { return readOne(x, plans.ApplyPromotionPlan) }
 
-func undoPlan(x *exchange, plans planService) error { return readOne(x, plans.UndoPromotionPlan) }
+func undoPlan(x *exchange, plans planService) error {
+	if !x.dry {
+		return readOne(x, plans.UndoPromotionPlan)
+	}
+
+	previewer, ok := plans.(undoPreviewer)
+	if !ok {
+		return errNoDryRun("dry")
+	}
+
+	return readOne(x, previewer.PreviewPromotionPlanUndo)
+}
 
 // day reads a timestamp, or a date that the engine interprets in the project's time zone.
 func (q *query) day(name string) wire.Time {

@@ -65,6 +65,9 @@ func publicValidate(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
+	if x.dry && req.Session != nil { // public keys cannot simulate a reservation
+		return errNoDryRun("dry")
+	}
 
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
 		x.validationConsistency(&req)
@@ -93,6 +96,9 @@ func publicValidateVoucher(x *exchange) error {
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
+	}
+	if x.dry && req.Session != nil { // public keys cannot simulate a reservation
+		return errNoDryRun("dry")
 	}
 
 	return x.schedule(validationPriority(&req), func(x *exchange) error {

@@ -247,20 +247,8 @@ func querySimulation(x *exchange, req *wire.RedeemRequest) error {
 		return nil
 	}
 	q := x.query()
-	req.Dry = q.oneOf("dry", "true", "false") == "true" || req.Dry
+	req.Dry = x.dry || req.Dry
 	req.Now = cmp.Or(q.instant("now"), req.Now)
-	return q.err
-}
-
-// rejectSimulation rejects dry=true on endpoints without a dry run.
-func rejectSimulation(x *exchange) error {
-	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no such query
-		return nil
-	}
-	q := x.query()
-	if q.oneOf("dry", "true", "false") == "true" {
-		return rejectField(wire.KeyNotSupported, "dry", "is only supported for single redemptions, returns and validations")
-	}
 	return q.err
 }
 
@@ -302,9 +290,6 @@ func validateVoucher(x *exchange) error {
 // rollbackBody parses a rollback request, including fields the SDK sends in the query.
 func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error) {
 	if id, err = x.idParam(); err != nil {
-		return "", nil, err
-	}
-	if err := rejectSimulation(x); err != nil {
 		return "", nil, err
 	}
 	if x.http.QueryArgs().Has("amount") { // ignoring it would refund everything
@@ -379,9 +364,10 @@ func returnItems(x *exchange) error {
 	}
 	q := x.query()
 	q.unsupported("now")
-	if req.Dry = q.oneOf("dry", "true", "false") == "true" || req.Dry; q.err != nil {
+	if q.err != nil {
 		return q.err
 	}
+	req.Dry = x.dry || req.Dry
 	done, err := x.server.engine.Return(x.ctx, x.call, id, req)
 	if err != nil {
 		return err

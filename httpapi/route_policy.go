@@ -31,6 +31,17 @@ const (
 	approvalBlocks
 )
 
+// dryPolicy states how a route treats a request for a dry run. A write that declares none rejects
+// the request, so an omission never executes it. GET routes that only read need no declaration.
+type dryPolicy uint8
+
+const (
+	// dryHandled marks writes whose handler changes nothing if exchange.dry is set.
+	dryHandled dryPolicy = iota + 1
+	// dryHarmless marks routes that never change anything.
+	dryHarmless
+)
+
 // priority states how a route competes for the CPU. Every route declares one. See scheduler.
 type priority uint8
 

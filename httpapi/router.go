@@ -82,7 +82,7 @@ func idName(path string) string {
 // serveOther serves paths outside the route table without authentication. Paths are public, and a
 // 401 would hide typos.
 func (s *Server) serveOther(m *routeMetrics, handle func(*exchange) error) fasthttp.RequestHandler {
-	return s.serve(&route{name: "other", access: accessPublic, priority: priorityNormal, metrics: m, handle: handle})
+	return s.serve(&route{name: "other", access: accessPublic, dry: dryHarmless, priority: priorityNormal, metrics: m, handle: handle})
 }
 
 // normalizePath removes a trailing slash, as the older PHP SDK sends, and repeated slashes before

@@ -12,14 +12,13 @@ import (
 func importRowsOrDryRun(kind string, format engine.ImportFormat) handler {
 	return func(x *exchange) error {
 		q := x.query()
-		dry := q.oneOf("dry", "true", "false") == "true"
 		hints := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
 		switch {
 		case q.err != nil:
 			return q.err
 		case hints.Answers != "" || hints.Map != nil:
-			return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: hints})
-		case !dry:
+			return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: x.dry, ImportHints: hints})
+		case !x.dry:
 			return x.importRows(kind, format)
 		}
 		var report *wire.ImportReport

@@ -3,11 +3,13 @@ package httpapi
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"mime"
 	"mime/multipart"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -29,7 +31,7 @@ func importInto(format engine.ImportFormat) handler {
 
 func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 	q := x.query()
-	req := &engine.ImportRequest{Campaign: campaign, Format: format, DryRun: q.oneOf("dry", "true", "false") == "true", ImportHints: wire.ImportHints{
+	req := &engine.ImportRequest{Campaign: campaign, Format: format, DryRun: x.dry, ImportHints: wire.ImportHints{
 		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
 		Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY, wire.DatesYMD)}}
 	req.Drop, req.Skip = splitNames(q.text("drop")), splitNames(q.text("skip"))
@@ -139,10 +141,13 @@ func (x *exchange) file(body *upload) (io.Reader, error) {
 		if err != nil {
 			return nil, formError(err)
 		}
+		if err := x.checkDryPart(part); err != nil {
+			return nil, err
+		}
 		switch part.FormName() {
 		case "file":
 			x.fileName = part.FileName()
-			return &formFile{part, body}, nil
+			return &formFile{part, body, sync.OnceValue(func() error { return x.checkTrailingParts(form) })}, nil
 		case "campaign": // destination of the imported codes
 			if x.campaignPart, err = io.ReadAll(io.LimitReader(part, campaignPartBytesMax+1)); err != nil {
 				return nil, formError(err)
@@ -191,6 +196,8 @@ func formError(err error) error {
 type formFile struct {
 	part io.Reader
 	up   *upload
+	// checkRest runs at the end of the file, before the engine can commit to it.
+	checkRest func() error
 }
 
 // Size approximates the file size by that of the form.
@@ -198,6 +205,9 @@ func (f *formFile) Size() int64 { return f.up.Size() }
 
 func (f *formFile) Read(p []byte) (int, error) {
 	n, err := f.part.Read(p)
+	if err == io.EOF {
+		err = cmp.Or(f.checkRest(), err)
+	}
 	if err != nil && err != io.EOF && f.up.err == nil {
 		err = f.up.failed(err)
 	}

@@ -111,6 +111,9 @@ func (b *BatchRequest) Begin(body []byte) error {
 	if err := r.finish(f.err); err != nil {
 		return err
 	}
+	if f.skippedDry {
+		return errNoDryRun()
+	}
 	if len(b.spans) == 0 {
 		return fieldErr(KeyInvalidPayload, "redemptions", "must have at least one item")
 	}

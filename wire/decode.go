@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -244,6 +245,9 @@ func (d *reflectDecoder) object(v reflect.Value) *FieldError {
 		}
 		field := &p.fields[f.index]
 		f.done(d.within(func() string { return p.names[f.index] }, v.FieldByIndex(field.index), field.rules))
+	}
+	if f.skippedDry && f.err == nil && slices.Contains(p.names, "dry") {
+		return errMisspelledDry()
 	}
 	return f.err
 }

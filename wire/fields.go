@@ -35,6 +35,7 @@ type fields struct {
 
 	strict       bool // reject a near miss even if the intended field is present
 	loose        bool // near misses are ignored
+	skippedDry   bool // a skipped field requests a dry run
 	null         uint64
 	harmlessWith uint64 // fields whose presence makes an alias harmless
 	object       string // type name, for fieldAliases

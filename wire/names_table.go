@@ -46,6 +46,8 @@ var fieldAliases = map[string][]aliasRow{
 		{name: "parameters.order", aliases: "order sort sortby orderby"}, {name: "parameters.campaign_id", aliases: "campaign campaignid campaignname"}},
 	"ExportParameters": {{name: "filters", aliases: "filter where query conditions"}, {name: "campaign_id", aliases: "campaign campaignname"},
 		{name: "fields", aliases: "columns"}, {name: "order", aliases: "sort sortby orderby"}},
+	"MatchingChange":          {{name: "filters", aliases: "filter where conditions"}},
+	"PromotionsChange":        {{name: "filters", aliases: "filter where conditions"}},
 	"PublicationCreate":       {{name: "campaign.count", aliases: "count quantity voucherscount"}},
 	"ReturnItem":              {{name: "quantity", aliases: "qty count units pieces"}},
 	"EarlierOrders":           {{name: "count", aliases: "orders orderscount ordercount quantity totalcount"}, {name: "amount", aliases: "total totalamount spent sum value revenue"}},

@@ -63,6 +63,9 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 			o.decodeField(&f, &o.space)
 		}
 	}
+	if f.skippedDry && f.err == nil {
+		return errNoDryRun()
+	}
 	// otherwise a historical order would be dated today
 	if o.Past.Value && dated && !o.CreatedAt.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)

@@ -243,6 +243,9 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.amount(&r.ExpectedTotal))
 		}
 	}
+	if f.skippedDry && !r.Dry && f.err == nil {
+		return errMisspelledDry()
+	}
 	if r.CreatedAt = placed.Value; (r.Past || r.Sold) && dated && !placed.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}

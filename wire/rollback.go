@@ -102,8 +102,12 @@ func (b *RollbackRequest) decode(r *reader) *FieldError {
 		case 6:
 			f.done(r.currency(&b.Currency))
 		default:
+			f.noteDryFlag()
 			f.done(r.rejectUnsupported("", rollbackFields[f.index]))
 		}
+	}
+	if f.skippedDry && f.err == nil {
+		return errNoDryRun()
 	}
 	return f.err
 }

@@ -42,6 +42,8 @@ func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
 
 // unknown skips an unknown field and records near misses.
 func (f *fields) unknown() *FieldError {
+	f.noteDryFlag()
+
 	var m misspelling
 	meant := false
 	if !f.loose {

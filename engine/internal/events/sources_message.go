@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/dryrun"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -91,6 +92,9 @@ func (m *inMessage) read() {
 	}
 	if m.content = canonicalJSON(input); err != nil {
 		m.invalid = "invalid command: " + err.Error()
+	}
+	if flags := dryrun.InJSON(m.body); len(flags) > 0 {
+		m.invalid = flags[0].Name + " " + dryrun.Unsupported
 	}
 }
 

@@ -60,6 +60,20 @@ func (svc *Service) UndoPromotionPlan(ctx context.Context, c core.Call, id strin
 	return svc.submit(ctx, &c, r, func(d *draft) error { return d.addReversals(id) })
 }
 
+// PreviewPromotionPlanUndo returns the effect of UndoPromotionPlan.
+func (svc *Service) PreviewPromotionPlanUndo(ctx context.Context, c core.Call, id string) (*wire.PromotionPlan, error) {
+	if err := svc.authorize(ctx, &c); err != nil {
+		return nil, err
+	}
+
+	d, err := svc.buildDraft(ctx, &c, wire.PlanOfUndo, func(d *draft) error { return d.addReversals(id) })
+	if err != nil {
+		return nil, err
+	}
+
+	return &d.preview, nil
+}
+
 func (d *draft) findApplied(id string) (*catalog.Document, error) {
 	if plan, found := findPlan(d.view, d.project.Ordinal, id); found && isApplied(plan) {
 		return plan, nil
