@@ -4668,7 +4668,7 @@ paths:
       operationId: changePromotions
       tags: [Promotions]
       summary: End or disable promotions
-      description: 'Changes up to 5,000 promotions together. *Scrip extension.*'
+      description: 'Changes up to 5,000 promotions together, and more in batches of that size. Each batch has a job. The response names the last, whose undo reverts all of them. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Dry'

@@ -62,6 +62,11 @@ func withPlans(handle func(*exchange, planService) error) handler {
 			return err
 		}
 
+		// A change to every promotion can outlast RequestTimeout on a busy node.
+		ctx, cancel := x.scanContext()
+		defer cancel()
+		x.setContext(ctx)
+
 		return handle(x, plans)
 	}
 }

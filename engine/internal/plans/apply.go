@@ -43,14 +43,20 @@ func (svc *Service) submit(ctx context.Context, c *core.Call, r request, fill fu
 		return svc.replay(ctx, c, r.digest, err)
 	case len(d.changes)+len(d.preview.Skipped) == 0:
 		return svc.acceptEmpty(ctx, c, r)
+	case len(d.changes) > svc.batchSize:
+		return d.applyBatches(ctx, r)
 	}
 
+	return d.storeAndApply(ctx, r)
+}
+
+func (d *draft) storeAndApply(ctx context.Context, r request) (*wire.Accepted, error) {
 	id, err := d.store(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 
-	return svc.apply(ctx, c, id)
+	return d.apply(ctx, d.call, id)
 }
 
 var errNoReceipt = errors.New("plans: no earlier request has the key")

@@ -31,6 +31,8 @@ type draft struct {
 	undoes    string          // a job ID, if any
 
 	learned map[string]wire.ImportAnswer // see Upload
+
+	earlierJobs []string // see header.EarlierJobs
 }
 
 // buildDraft returns the draft with the edits that fill adds.
@@ -74,7 +76,7 @@ func (d *draft) isValid() bool {
 
 // complete tries the changes, and adds what depends on their result.
 func (d *draft) complete(ctx context.Context, applied catalog.View) error {
-	if len(d.changes) > catalog.PlanChangesMax {
+	if d.preview.Origin == wire.PlanOfFile && len(d.changes) > catalog.PlanChangesMax {
 		return core.Fail(d.call, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can change at most %d promotions, and this one changes %d: split it", catalog.PlanChangesMax, len(d.changes)))
 	}
 
@@ -82,7 +84,7 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return err
 	}
 
-	trial := d.view.TryPlan(d.project.Ordinal, d.changes)
+	trial := d.tryBatches()
 
 	switch {
 	case trial.Exceeded.Quota != "":
@@ -95,6 +97,21 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		d.reversals[i].Result = fingerprint(trial.View, trial.View.Campaign(ordinal), trial.View.Time())
 	}
 
+	if err := d.addReview(); err != nil {
+		return err
+	}
+
+	if d.preview.Origin != wire.PlanOfFile {
+		return nil
+	}
+
+	contest := d.redemption.NewContest(d.call, applied, trial.View, d.currency)
+
+	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
+}
+
+// addReview records the state that the changes depend on, and whether they need approval.
+func (d *draft) addReview() error {
 	review, err := d.review(d.call, d.view, d.changes)
 	if err != nil {
 		return err
@@ -104,13 +121,7 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 	d.preview.NeedsApproval = review.Kind != ""
 	d.preview.Selection = digestOf(d.changes, review.Basis)
 
-	if d.preview.Origin != wire.PlanOfFile {
-		return nil
-	}
-
-	contest := d.redemption.NewContest(d.call, applied, trial.View, d.currency)
-
-	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
+	return nil
 }
 
 // review reviews changes under the approval settings that apply to the caller.

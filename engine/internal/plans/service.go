@@ -31,6 +31,7 @@ type Service struct {
 	campaigns  *campaigns.Service
 	reports    *reports.Service
 
+	batchSize int           // changes per plan; tests lower it
 	drafting  chan struct{} // semaphore
 	wake      chan struct{} // signals a new job
 	freshness core.Decoded[catalog.Document, freshness]
@@ -41,8 +42,9 @@ func New(b *bootstrap.Base) *Service {
 	return &Service{
 		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports,
-		drafting: make(chan struct{}, draftsMax),
-		wake:     make(chan struct{}, 1),
+		batchSize: catalog.PlanChangesMax,
+		drafting:  make(chan struct{}, draftsMax),
+		wake:      make(chan struct{}, 1),
 	}
 }
 

@@ -40,6 +40,9 @@ type header struct {
 	Basis   string          `json:"basis"`   // see campaigns.PlanReview
 	Counts  wire.PlanCounts `json:"counts"`
 	Job     jobParams       `json:"job"`
+
+	// EarlierJobs is set on the last batch of a change, from format 7. It lists the jobs of the others.
+	EarlierJobs []string `json:"earlier_jobs,omitempty"`
 }
 
 // findPlan finds a complete plan by its ID or key.
@@ -105,6 +108,7 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 	}
 
 	h := header{Request: r.digest, Basis: d.basis, Counts: d.preview.Counts, Job: jobParams{Changed: int64(len(d.changes)), Skipped: int64(len(d.preview.Skipped)), Undoes: d.undoes}}
+	h.EarlierJobs = d.earlierJobs
 	put := catalog.PutDocument{Project: d.project.Ordinal, Kind: catalog.DocumentPlan, Body: json.RawMessage(domain.MustJSON(&h))}
 
 	created, err := d.write(ctx, &put)

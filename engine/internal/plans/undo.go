@@ -2,6 +2,7 @@ package plans
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -95,12 +96,32 @@ func (d *draft) addReversals(id string) error {
 		return err
 	}
 
-	var reversals []reversal
-	if err := d.view.ReadPlan(plan, partReversals, &reversals); err != nil {
+	var h header
+	if err := json.Unmarshal(plan.Body, &h); err != nil {
 		return core.AsWire(d.call, err)
 	}
 
 	d.undoes = plan.Key
+
+	for _, job := range append(h.EarlierJobs, plan.Key) {
+		if err := d.addReversalsOfBatch(job); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
+func (d *draft) addReversalsOfBatch(job string) error {
+	plan, err := d.findApplied(job)
+	if err != nil {
+		return err
+	}
+
+	var reversals []reversal
+	if err := d.view.ReadPlan(plan, partReversals, &reversals); err != nil {
+		return core.AsWire(d.call, err)
+	}
 
 	for _, r := range reversals {
 		if err := d.addReversal(plan, r); err != nil {

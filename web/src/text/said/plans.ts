@@ -3,6 +3,9 @@ export const plans: Record<string, string> = {
   'A plan can have at most {} rows and {} MiB': 'Ein Plan darf höchstens {1} Zeilen und {2} MiB haben',
   'A plan can change at most {} promotions, and this one changes {}: split it':
     'Ein Plan darf höchstens {1} Aktionen ändern, dieser ändert {2}: Teilen Sie ihn auf',
+  'This batch has changes {} to {} of {}': 'Dieser Teil enthält die Änderungen {1} bis {2} von {3}',
+  'The change was interrupted after {} of {} promotions ({}). Repeat it for the rest':
+    'Die Änderung wurde nach {1} von {2} Aktionen unterbrochen ({3}). Wiederholen Sie sie für die übrigen',
   'The plan is too large: split it, or use collections instead of long lists of products':
     'Der Plan ist zu groß: Teilen Sie ihn auf, oder verwenden Sie Kollektionen statt langer Produktlisten',
   'The order of day and month is unclear: set @dates in the mapping':
