@@ -18,12 +18,6 @@ func (r *route) ignoresDry() bool {
 	return isPlainRead || r.dry == dryHarmless
 }
 
-// decodesDry reports whether the decoder of the route's body reads or rejects the flag. Checkout
-// cannot afford a second pass over a cart.
-func (r *route) decodesDry() bool {
-	return r.body == bodyJSON && (r.priority == priorityCheckout || r.priority == priorityBySession)
-}
-
 // checkDryRun applies the route's dryPolicy, and sets x.dry. The fast path skips it: its requests
 // have no such query, and its routes either ignore or decode the flag.
 func (x *exchange) checkDryRun() error {
@@ -49,7 +43,7 @@ func (x *exchange) dryFlagsOfBody() ([]dryrun.Flag, error) {
 	header := &x.http.Request.Header
 
 	switch {
-	case x.route.decodesDry(), x.route.body.upload(), emptyBody(header):
+	case x.route.decodesDry, x.route.body.upload(), emptyBody(header):
 		return nil, nil
 	case x.route.body != bodyNone:
 		return dryFlagsIn(x.body), nil

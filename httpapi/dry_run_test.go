@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -42,6 +41,8 @@ var dryBodies = map[string]string{
 	"history.import_csv":         ordersCSV,
 	"backtests.preview":          ordersCSV,
 	"backtests.upload":           ordersCSV,
+	"oauth.token":                "grant_type=client_credentials",
+	"oauth.revoke":               "access_token=unknown",
 	"oauth.introspect":           "access_token=unknown",
 }
 
@@ -62,7 +63,7 @@ func dryRequestsOf(r *route) (requests []dryRequest) {
 		contentType = types[len(types)-1]
 	}
 
-	for _, flag := range []string{"dry=true", "dry_run=true", "dryRun=true", "dry=1", "dry=0", `dryRun=""`} {
+	for _, flag := range []string{"dry=true", "dry_run=true", "dryRun=true", "dry=1", "dry_run=0", `dryRun=""`} {
 		name, value, _ := strings.Cut(flag, "=")
 		isDocumented := flag == "dry=true"
 		requests = append(requests, dryRequest{strings.Trim(flag, `"`), body, contentType, isDocumented})
@@ -100,6 +101,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 	n := startPlantedShop(t)
 	n.ids["orderId"] = formula // the order that has a redemption
 
+	n.want(200, "olga", put, "/v1/project", `{"public_keys":{"allow":["redeem","reserve"]}}`)
 	key := n.want(200, "olga", post, "/v1/keys", `{"role":"CLIENT"}`)
 	credentials := map[access][]string{
 		accessCustomer: {"Cookie", n.portalCookie("other")},
@@ -138,16 +140,14 @@ func TestDryRunsChangeNothing(t *testing.T) {
 	}
 }
 
-var namesDryFlag = regexp.MustCompile(`"(field|error_description)":"dry`)
-
 func isDryResponse(r *route, request dryRequest, status int, response string) bool {
-	isRejected := status >= 400 && namesDryFlag.MatchString(response)
+	isRejected := status >= 400 && strings.Contains(response, `"field":"dry`)
 	isPublicReservation := r.dry == dryHandled && r.access == accessClient
 
 	switch {
 	case r.dry == 0, isPublicReservation:
 		return isRejected
-	case request.isDocumented:
+	case request.isDocumented && r.access != accessClient: // a simulation would show drafts to the public
 		return status == 200
 	}
 
@@ -158,18 +158,18 @@ func isDryResponse(r *route, request dryRequest, status int, response string) bo
 func (n *team) shopState() (state string) {
 	n.t.Helper()
 
-	for _, path := range []string{"audit?limit=1", "async-actions?limit=1", "events?limit=100", "vouchers/{code}", "vouchers/CARD-0001"} {
+	for _, path := range []string{"async-actions?limit=1", "events?limit=100", "vouchers/{code}", "vouchers/CARD-0001"} {
 		state += n.want(200, "olga", get, "/v1/"+path, "")
 	}
 
-	return state
+	return state + n.want(200, "olga", get, "/staff/v1/audit?limit=1", "")
 }
 
 func TestFastRoutesNeedNoDryCheck(t *testing.T) {
 	t.Parallel()
 
 	for _, r := range routes() {
-		if r.fast && !r.ignoresDry() && !r.decodesDry() {
+		if r.fast && !r.ignoresDry() && !r.decodesDry {
 			t.Errorf("%s: the fast path skips checkDryRun", r.name)
 		}
 	}

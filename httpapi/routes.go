@@ -40,6 +40,9 @@ type route struct {
 	fast bool
 	// fastStale extends the fast path to requests whose whole query is consistency=stale.
 	fastStale bool
+	// decodesDry marks routes whose decoder reads or rejects a dry run flag in the body, which saves
+	// checkout a second pass over the cart.
+	decodesDry bool
 	// minimal enables Prefer: return=minimal.
 	minimal bool
 	// stale enables consistency=stale on a read. Validations call validationConsistency instead.
@@ -94,14 +97,14 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/oauth/introspect", name: "oauth.introspect", access: accessRead, area: staff.Project, data: dataNone, dry: dryHarmless, priority: priorityNormal, body: bodyForm, handle: introspectToken},
 		{method: post, path: "/v1/oauth/token/revoke", name: "oauth.revoke", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyForm, handle: revokeToken},
 
-		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeem, redeems: true, minimal: true, fast: true},
-		{method: post, path: "/v1/redemptions/batch", name: "redemptions.batch", access: accessChange, area: staff.RedeemMany, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: redeemBatch, redeems: true, limit: coupon.BatchBodyBytesMax, minimal: true},
+		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeem, decodesDry: true, redeems: true, minimal: true, fast: true},
+		{method: post, path: "/v1/redemptions/batch", name: "redemptions.batch", access: accessChange, area: staff.RedeemMany, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: redeemBatch, decodesDry: true, redeems: true, limit: coupon.BatchBodyBytesMax, minimal: true},
 		{method: get, path: "/v1/redemptions", name: "redemptions.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listRedemptions, stale: true},
 		{method: get, path: "/v1/redemptions/{redemptionId}", name: "redemptions.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Redemption), stale: true},
-		{method: post, path: "/v1/redemptions/{redemptionId}/rollback", name: "redemptions.rollback", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackOne},
-		{method: post, path: "/v1/redemptions/{redemptionId}/rollbacks", name: "redemptions.rollbacks", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackAll},
-		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: returnItems},
-		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: validate, minimal: true, fast: true, fastStale: true},
+		{method: post, path: "/v1/redemptions/{redemptionId}/rollback", name: "redemptions.rollback", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackOne, decodesDry: true},
+		{method: post, path: "/v1/redemptions/{redemptionId}/rollbacks", name: "redemptions.rollbacks", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackAll, decodesDry: true},
+		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: returnItems, decodesDry: true},
+		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: validate, decodesDry: true, minimal: true, fast: true, fastStale: true},
 		{method: del, path: "/v1/sessions/{sessionKey}", name: "sessions.end", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyNone, handle: deleteByID(Engine.EndSession)},
 		{method: post, path: "/v1/explain", name: "explain", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHarmless, priority: priorityBrowse, body: bodyJSON, handle: explain},
 		{method: get, path: "/v1/prospects/{offerId}", name: "prospects.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityBrowse, body: bodyNone, handle: getProspect},
@@ -122,8 +125,8 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/vouchers/{code}/balance", name: "vouchers.balance", access: accessChange, area: staff.Goodwill, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.ChangeBalance)},
 		{method: get, path: "/v1/vouchers/{code}/transactions", name: "vouchers.transactions", access: accessRead, area: staff.Balances, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listTransactions},
 		{method: get, path: "/v1/vouchers/{code}/timeline", name: "vouchers.timeline", access: accessRead, area: staff.Code, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOfCode(Engine.Timeline)},
-		{method: post, path: "/v1/vouchers/{code}/validate", name: "vouchers.validate", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: validateVoucher},
-		{method: post, path: "/v1/vouchers/{code}/redemption", name: "vouchers.redeem", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemVoucher, redeems: true, minimal: true},
+		{method: post, path: "/v1/vouchers/{code}/validate", name: "vouchers.validate", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: validateVoucher, decodesDry: true},
+		{method: post, path: "/v1/vouchers/{code}/redemption", name: "vouchers.redeem", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemVoucher, decodesDry: true, redeems: true, minimal: true},
 		{method: get, path: "/v1/vouchers/{code}/redemption", name: "vouchers.redemptions", access: accessRead, area: staff.Code, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOfCode(Engine.VoucherRedemptions)},
 		{method: get, path: "/v1/vouchers/{code}/publications", name: "vouchers.publications", access: accessRead, area: staff.Code, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listVoucherPublications},
 		{method: get, path: "/v1/codes.csv", name: "vouchers.export", access: accessRead, area: staff.Exports, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportAllCSV},
@@ -199,11 +202,11 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/publications", name: "publications.list", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listPublications},
 		{method: get, path: "/v1/publications/create", name: "publications.create_by_get", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: publishByQuery},
 		{method: put, path: "/v1/customers/{customerId}/earlier-orders", name: "customers.earlier_orders", access: accessChange, area: staff.Customers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.SetEarlierOrders)},
-		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: putOrder, fast: true},
-		{method: post, path: "/v1/orders/{orderId}/changes", name: "orders.change", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: changeOrder},
+		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: putOrder, decodesDry: true, fast: true},
+		{method: post, path: "/v1/orders/{orderId}/changes", name: "orders.change", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: changeOrder, decodesDry: true},
 		{method: get, path: "/v1/orders", name: "orders.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOrders, unmaskedFilter: "source_id"},
 		{method: get, path: "/v1/orders/{orderId}", name: "orders.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Order)},
-		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder, fast: true},
+		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder, decodesDry: true, fast: true},
 		{method: get, path: "/v1/sold-beyond-limit", name: "beyond_limit.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listBeyondLimit},
 		{method: put, path: "/v1/sold-beyond-limit/{entryId}", name: "beyond_limit.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.UpdateBeyondLimit)},
 
@@ -267,7 +270,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/enable", name: "promotions.enable_tier", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: setEnabled(Engine.SetPromotionTierEnabled, true)},
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/disable", name: "promotions.disable_tier", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: setEnabled(Engine.SetPromotionTierEnabled, false)},
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/validation", name: "promotions.validate_tier", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHarmless, priority: priorityBrowse, body: bodyJSON, handle: validateTier},
-		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/redemption", name: "promotions.redeem_tier", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemTier, redeems: true, minimal: true},
+		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/redemption", name: "promotions.redeem_tier", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemTier, decodesDry: true, redeems: true, minimal: true},
 		{method: post, path: "/v1/promotions/{campaignId}/tiers", name: "promotions.create_tier", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.CreatePromotionTier)},
 		{method: get, path: "/v1/promotions/{campaignId}/tiers", name: "promotions.campaign_tiers", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: listCampaignTiers},
 		{method: get, path: "/v1/promotions/stacks", name: "promotions.stacks", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: listStacks},
@@ -343,9 +346,9 @@ func keyRoutes() []route {
 		// Public-key routes for browsers.
 		{method: get, path: "/client/v1/validate", name: "client.validate", access: accessClient, data: dataOwn, dry: dryHandled, priority: priorityBySession, body: bodyNone, handle: publicValidateVoucher},
 		{method: get, path: "/client/v1/promotions/validation", name: "client.promotions", access: accessClient, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: publicValidatePromotions},
-		{method: post, path: "/client/v1/validations", name: "client.validations", access: accessClient, data: dataOwn, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: publicValidate},
-		{method: post, path: "/client/v1/redeem", name: "client.redeem", access: accessClient, data: dataOwn, priority: priorityCheckout, body: bodyJSON, handle: publicRedeemVoucher, redeems: true},
-		{method: post, path: "/client/v1/redemptions", name: "client.redemptions", access: accessClient, data: dataOwn, priority: priorityCheckout, body: bodyJSON, handle: publicRedeem, redeems: true},
+		{method: post, path: "/client/v1/validations", name: "client.validations", access: accessClient, data: dataOwn, dry: dryHandled, priority: priorityBySession, body: bodyJSON, handle: publicValidate, decodesDry: true},
+		{method: post, path: "/client/v1/redeem", name: "client.redeem", access: accessClient, data: dataOwn, priority: priorityCheckout, body: bodyJSON, handle: publicRedeemVoucher, decodesDry: true, redeems: true},
+		{method: post, path: "/client/v1/redemptions", name: "client.redemptions", access: accessClient, data: dataOwn, priority: priorityCheckout, body: bodyJSON, handle: publicRedeem, decodesDry: true, redeems: true},
 		{method: post, path: "/client/v1/qualifications", name: "client.qualifications", access: accessClient, data: dataOwn, dry: dryHarmless, priority: priorityBrowse, body: bodyJSON, handle: publicQualify},
 		{method: get, path: "/client/v1/promotions/tiers", name: "client.tiers", access: accessClient, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: publicTiers},
 		{method: get, path: "/client/v1/consents", name: "client.consents", access: accessClient, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PublicConsents)},
@@ -360,7 +363,7 @@ func keyRoutes() []route {
 // memberRoutes returns the loyalty and referral member routes.
 func memberRoutes() []route {
 	return append(withAndWithoutProgram("/v1/loyalties", "members", []route{
-		{method: post, path: "/redemption", name: "redeem", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemReward, redeems: true},
+		{method: post, path: "/redemption", name: "redeem", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeemReward, decodesDry: true, redeems: true},
 		{method: get, path: "", name: "get", access: accessRead, area: staff.Customers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: getMember},
 		{method: post, path: "/balance", name: "balance", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: putOfMember(Engine.ChangePoints)},
 		{method: get, path: "/transactions", name: "transactions", access: accessRead, area: staff.Customers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listMemberTransactions},

@@ -102,7 +102,6 @@ func (b *RollbackRequest) decode(r *reader) *FieldError {
 		case 6:
 			f.done(r.currency(&b.Currency))
 		default:
-			f.noteDryFlag()
 			f.done(r.rejectUnsupported("", rollbackFields[f.index]))
 		}
 	}
