@@ -17,7 +17,7 @@ import (
 func (b *Base) openCatalog() error {
 	b.Core.Catalog = catalog.New()
 	g, err := raftstore.OpenGroup(b.Core.Host,
-		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, SlowReplay: true, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
+		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, SlowReplay: true, MaxCommandBytes: catalog.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
 		raftstore.Machine[catalog.Reply](&node.CatalogMachine{Catalog: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
 	if err != nil {
 		return fmt.Errorf("open the catalog: %w", err)
