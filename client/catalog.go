@@ -67,7 +67,7 @@ func (c *Client) ProductCollection(ctx context.Context, ref string) (*wire.Produ
 	return get[wire.ProductCollection](ctx, c, readCall("product-collections", ref))
 }
 
-// UpdateProductCollection changes a collection's name or filter.
+// UpdateProductCollection changes a collection's name, filter or products.
 func (c *Client) UpdateProductCollection(ctx context.Context, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	return send[wire.ProductCollection](ctx, c, writeCall(http.MethodPut, nil, "product-collections", ref), req)
 }

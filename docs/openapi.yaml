@@ -4671,7 +4671,7 @@ paths:
       description: 'Changes up to 5,000 promotions together, and more in batches of that size. Each batch has a job. The response names the last, whose undo reverts all of them. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
-        - $ref: '#/components/parameters/Dry'
+        - {name: dry, in: query, schema: {type: boolean}, description: 'Changes nothing, and returns a `PromotionPlan` with status 200 instead of a job.'}
       requestBody:
         required: true
         content:
@@ -4685,11 +4685,6 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
-        '200':
-          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PromotionPlan'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotion-plans/{planId}:
     get:
@@ -4731,18 +4726,13 @@ paths:
       parameters:
         - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
         - $ref: '#/components/parameters/IdempotencyKey'
-        - $ref: '#/components/parameters/Dry'
+        - {name: dry, in: query, schema: {type: boolean}, description: 'Changes nothing, and returns a `PromotionPlan` with status 200 instead of a job.'}
       responses:
         '202':
           description: 'The changes are in effect. The job can be undone.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
-        '200':
-          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PromotionPlan'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers/{promotionTierId}:
     get:
@@ -5589,7 +5579,7 @@ paths:
     put:
       operationId: updateProductCollection
       tags: [Products]
-      summary: Update a collection's name or filter
+      summary: Update a product collection
       parameters:
         - $ref: '#/components/parameters/ProductCollectionId'
       requestBody:
@@ -6956,7 +6946,7 @@ paths:
       description: 'The job applies to the vouchers that match at the time of the request, and skips any that are modified in the meantime. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
-        - $ref: '#/components/parameters/Dry'
+        - {name: dry, in: query, schema: {type: boolean}, description: 'Changes nothing, and returns a `MatchingPreview` with status 200 instead of a job.'}
       requestBody:
         required: true
         content:
@@ -6970,11 +6960,6 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
-        '200':
-          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/MatchingPreview'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/metadata/async:
     post:
@@ -10767,7 +10752,7 @@ components:
         image_url: {type: [string, 'null'], maxLength: 1024}
         metadata: {type: [object, 'null']}
     ProductCollectionUpdate:
-      description: 'The collection fields to update. `type` and `products` are immutable, but you can send back their current values.'
+      description: 'The collection fields to update. `products` replaces the list of a `STATIC` collection; an empty list counts as absent. `type` is immutable, but you can send back its current value.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
@@ -11155,7 +11140,8 @@ components:
         state: {type: string, enum: [running, scheduled, paused, draft, ended]}
         paused_at: {type: string, format: date-time, description: 'When the campaign was paused, if the audit log still has the entry.'}
         paused_by: {$ref: '#/components/schemas/Actor'}
-        attention: {type: string, enum: [used_up, limit_refuses, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'The first applicable reason that a running campaign needs attention.'}
+        missing_targets: {type: array, maxItems: 20, items: {type: string}, description: 'Collections, products, SKUs and segments that the campaign refers to, but that do not exist. Omitted once it has ended.'}
+        attention: {type: string, enum: [used_up, target_missing, limit_refuses, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'The first applicable reason that a running campaign needs attention.'}
         used: {type: integer, description: 'The number of redemptions, net of rollbacks.'}
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}

@@ -2035,8 +2035,8 @@ func (e *Engine) UpdateCampaign(ctx context.Context, c Call, ref string, req *wi
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// UpdateProductCollection changes a collection's name or filter. The change is in effect when it
-// returns.
+// UpdateProductCollection changes a collection's name, filter or products. The change is in effect when
+// it returns.
 func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {

@@ -17,14 +17,15 @@ const (
 
 // Reasons a running campaign needs attention, most urgent first.
 const (
-	AttentionUsedUp       = "used_up"
-	AttentionLimitRefuses = "limit_refuses"
-	AttentionNoCodes      = "no_codes"
-	AttentionCodesOff     = "codes_off"
-	AttentionRunsOut      = "runs_out"
-	AttentionRefused      = "refused"
-	AttentionFewCodes     = "few_codes"
-	AttentionEndsSoon     = "ends_soon"
+	AttentionUsedUp        = "used_up"
+	AttentionTargetMissing = "target_missing"
+	AttentionLimitRefuses  = "limit_refuses"
+	AttentionNoCodes       = "no_codes"
+	AttentionCodesOff      = "codes_off"
+	AttentionRunsOut       = "runs_out"
+	AttentionRefused       = "refused"
+	AttentionFewCodes      = "few_codes"
+	AttentionEndsSoon      = "ends_soon"
 )
 
 // CampaignOverview is the response to GET /v1/overview/campaigns.
@@ -56,6 +57,9 @@ type CampaignProgress struct {
 	Campaign  *Campaign `json:"campaign"`
 	State     string    `json:"state"`
 	Attention string    `json:"attention,omitempty"`
+	// MissingTargets lists up to 20 collections, products, SKUs and segments that the campaign refers
+	// to, but that do not exist. It is empty once the campaign has ended.
+	MissingTargets []string `json:"missing_targets,omitempty"`
 	// PausedAt and PausedBy are set while the audit log retains the pause.
 	PausedAt Time   `json:"paused_at,omitzero"`
 	PausedBy *Actor `json:"paused_by,omitempty"`

@@ -107,7 +107,8 @@ type ProductCollection struct {
 type ProductCollectionUpdate struct {
 	Name   string `json:"name,omitempty" max:"255"`
 	Filter Raw    `json:"filter,omitempty"`
-	// Type and Products cannot change, and may be sent back as they were read.
+	// Type cannot change, and may be sent back as it was read. Products replaces the members of a
+	// static collection, unless it is empty.
 	Type     string           `json:"type,omitempty" enum:"STATIC,AUTO_UPDATE"`
 	Products []CollectionItem `json:"products,omitempty" most:"20000"`
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -111,32 +110,56 @@ func (svc *Service) storeFormerName(ctx context.Context, c *core.Call, d *catalo
 	return err
 }
 
-// UpdateProductCollection changes a collection's name or filter. The change is in effect when it
-// returns.
+// UpdateProductCollection changes a collection's name, filter or products. The change is in effect when
+// it returns.
 func (svc *Service) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
-	d, err := svc.core.EditDocument(ctx, &c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
-		now := svc.render.Collection(svc.core.Catalog.View(), old)
-		name, body = cmp.Or(req.Name, old.Key), old.Body
-		switch same := func(a, b wire.CollectionItem) bool { return a.ID == b.ID }; {
-		case req.Type != "" && req.Type != now.Type:
-			err = core.Field(&c, wire.KeyNotSupported, "type", "cannot be changed: create a new collection")
-		case len(req.Products) > 0 && !slices.EqualFunc(req.Products, now.Products, same):
-			err = core.Field(&c, wire.KeyNotSupported, "products", "cannot be changed: delete the collection and recreate it with the same name")
-		case len(req.Filter) > 0 && now.Type != wire.CollectionAutoUpdate:
-			err = core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
-		case len(req.Filter) > 0:
-			body = json.RawMessage(domain.MustJSON(&domain.SetContent{Type: now.Type, Filter: req.Filter}))
-			err = cmp.Or(domain.ProductFilter(&c, req.Filter), core.CheckBytes(&c, wire.KeyInvalidPayload, "filter", len(body), catalog.RawBytesMax))
-		}
-		if err == nil && name != old.Key {
-			err = svc.storeFormerName(ctx, &c, old)
-		}
-		return name, body, err
-	})
+	update := svc.editCollection
+	if len(req.Products) > 0 {
+		update = svc.replaceProducts
+	}
+
+	d, err := update(ctx, &c, ref, req)
 	if err != nil {
 		return nil, err
 	}
+
 	return svc.render.Collection(svc.core.Catalog.View(), d), nil
+}
+
+// editCollection applies the name and filter of an update.
+func (svc *Service) editCollection(ctx context.Context, c *core.Call, ref string, req *wire.ProductCollectionUpdate) (*catalog.Document, error) {
+	return svc.core.EditDocument(ctx, c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
+		now := svc.render.Collection(svc.core.Catalog.View(), old)
+		if err := checkCollectionType(c, now.Type, req); err != nil {
+			return "", nil, err
+		}
+
+		name, body = cmp.Or(req.Name, old.Key), old.Body
+		if len(req.Filter) > 0 {
+			body = json.RawMessage(domain.MustJSON(&domain.SetContent{Type: now.Type, Filter: req.Filter}))
+			err = cmp.Or(domain.ProductFilter(c, req.Filter), core.CheckBytes(c, wire.KeyInvalidPayload, "filter", len(body), catalog.RawBytesMax))
+		}
+
+		if err == nil && name != old.Key {
+			err = svc.storeFormerName(ctx, c, old)
+		}
+
+		return name, body, err
+	})
+}
+
+// checkCollectionType rejects an update that needs a collection of the other type.
+func checkCollectionType(c *core.Call, stored string, req *wire.ProductCollectionUpdate) error {
+	switch {
+	case req.Type != "" && req.Type != stored:
+		return core.Field(c, wire.KeyNotSupported, "type", "cannot be changed: create a new collection")
+	case len(req.Products) > 0 && stored != wire.CollectionStatic:
+		return core.Field(c, wire.KeyNotSupported, "products", "is only for collections of type STATIC; this one has a filter")
+	case len(req.Filter) > 0 && stored != wire.CollectionAutoUpdate:
+		return core.Field(c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
+	}
+
+	return nil
 }
 
 // CollectionProducts lists the products and SKUs that a collection has at the moment.

@@ -67,6 +67,10 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 			return nil, err
 		}
 
+		if row.State != wire.StateEnded {
+			row.MissingTargets = svc.campaigns.MissingTargets(v, row.campaign)
+		}
+
 		row.Campaign = svc.render.Campaign(v, row.campaign)
 		out.Data = append(out.Data, row.CampaignProgress)
 	}
@@ -90,6 +94,10 @@ func (s *overviewBuilder) survey(
 			row := s.progressOf(v.Campaign(m.Ordinal))
 			if err := s.setAttention(ctx, row); err != nil {
 				return nil, err
+			}
+
+			if row.Attention != wire.AttentionUsedUp && len(s.e.campaigns.MissingTargets(v, row.campaign)) > 0 {
+				row.Attention = wire.AttentionTargetMissing
 			}
 
 			s.running[m.Ordinal] = row

@@ -13,7 +13,7 @@ import (
 // The default order of the overview.
 var (
 	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
-	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
+	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionTargetMissing, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
 		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
 )
 

@@ -14,6 +14,7 @@ type season struct {
 	hasPromotions bool
 	hasSales      bool
 	limitsSales   bool // a cart may cost more than its page
+	editsLists    bool // static collections are edited instead of recreated
 
 	running []*seasonalOffer // the code comes first
 	serial  int

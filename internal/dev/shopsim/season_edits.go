@@ -107,10 +107,10 @@ func (n *season) withdrawTier(o *seasonalOffer) {
 
 func (n *season) editMembers(o *seasonalOffer) {
 	switch {
-	case o.isStatic: // its products cannot be edited
+	case o.isStatic && !n.editsLists:
 		n.deleteCollection(o)
 		o.collection = n.create(kindEditCollection, o.name+".collection", post("/v1/product-collections", n.collectionBody(o)))
-	case n.chance(25):
+	case o.isStatic, n.chance(25):
 		n.add(kindEditCollection, put("/v1/product-collections/"+o.collection, n.collectionBody(o)))
 	default:
 		n.feature(pick(n.dice, products...), n.chance(50))

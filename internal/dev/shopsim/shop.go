@@ -97,6 +97,7 @@ func newShop(seed uint64) *shop {
 
 	if seed >= FirstGrocerSeed {
 		s.addGrocerOffers()
+		s.season.editsLists = true
 	}
 
 	return s

@@ -1,0 +1,145 @@
+package campaigns
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// replaceProducts applies an update that lists products.
+func (svc *Service) replaceProducts(ctx context.Context, c *core.Call, ref string, req *wire.ProductCollectionUpdate) (*catalog.Document, error) {
+	for range core.EditAttemptsMax {
+		d, err := svc.tryReplaceProducts(ctx, c, ref, req)
+		if !core.IsReevaluate(err) {
+			return d, err
+		}
+	}
+
+	return nil, core.Fail(c, wire.KeyUnavailable, "The "+collectionKind.Name+" was modified concurrently; try again")
+}
+
+func (svc *Service) tryReplaceProducts(ctx context.Context, c *core.Call, ref string, req *wire.ProductCollectionUpdate) (*catalog.Document, error) {
+	old, err := svc.core.FindDocument(ctx, c, collectionKind, ref, core.RoleUser)
+	if err != nil {
+		return nil, err
+	}
+
+	members, isChanged, err := svc.requestedMembers(c, old, req)
+	if err != nil {
+		return nil, err
+	}
+
+	if !isChanged {
+		return svc.editCollection(ctx, c, ref, req)
+	}
+
+	// Older nodes cache a list on the assumption that it never changes.
+	if err := svc.core.VersionFor(ctx, catalog.Format7); err != nil {
+		return nil, core.Replication(c, err)
+	}
+
+	name := cmp.Or(req.Name, old.Key)
+	if name != old.Key {
+		if err := svc.storeFormerName(ctx, c, old); err != nil {
+			return nil, err
+		}
+	}
+
+	return svc.domain.ReplaceMembers(ctx, c, collectionKind, []any{ref, req}, old, name, members)
+}
+
+// requestedMembers validates an update, and reports whether its products differ from the stored ones.
+func (svc *Service) requestedMembers(c *core.Call, old *catalog.Document, req *wire.ProductCollectionUpdate) (members domain.Members, isChanged bool, err error) {
+	v := svc.core.Catalog.View()
+
+	current := svc.render.Collection(v, old)
+	if err := checkCollectionType(c, current.Type, req); err != nil {
+		return nil, false, err
+	}
+
+	// A list that is sent back as it was read needs only its IDs.
+	if slices.EqualFunc(req.Products, current.Products, func(a, b wire.CollectionItem) bool { return a.ID == b.ID }) {
+		return nil, false, nil
+	}
+
+	members, err = svc.resolveProducts(c, req.Products)
+	if err != nil {
+		return nil, false, err
+	}
+
+	added, removed := svc.diffMembers(v, old, members)
+
+	return members, len(added)+len(removed) > 0, nil
+}
+
+// diffMembers compares a list with that of a static collection. It disregards deleted products.
+func (svc *Service) diffMembers(v catalog.View, collection *catalog.Document, after domain.Members) (added, removed []*catalog.Document) {
+	var before domain.Members
+	if set, isReadable := svc.domain.Sets.Of(v, collection); isReadable {
+		before = set.Members
+	}
+
+	after = after.Sorted()
+
+	return itemsOutside(v, after, before), itemsOutside(v, before, after)
+}
+
+func itemsOutside(v catalog.View, list, other domain.Members) (items []*catalog.Document) {
+	for _, member := range list {
+		if item := v.Document(uint32(member)); item != nil && !other.Has(member) {
+			items = append(items, item)
+		}
+	}
+
+	return items
+}
+
+// memberChanges shows an approver the products that a command adds to and removes from a collection.
+func (svc *Service) memberChanges(v catalog.View, command catalog.Body) []wire.RequestChange {
+	put, hasPages := command.(*catalog.PutDocuments)
+	if !hasPages {
+		return nil
+	}
+
+	collection := v.Document(put.Documents[0].Document)
+	if collection == nil {
+		return nil
+	}
+
+	added, removed := svc.diffMembers(v, collection, domain.MembersOf(put.Documents))
+
+	return slices.Concat(shownItems(v, "added_products", added), shownItems(v, "removed_products", removed))
+}
+
+// shownItems names the first items and counts the rest.
+func shownItems(v catalog.View, field string, items []*catalog.Document) (changes []wire.RequestChange) {
+	var names []string
+	for _, item := range items[:min(len(items), namesShownMax)] {
+		names = append(names, itemName(v, item))
+	}
+
+	if len(names) > 0 {
+		changes = append(changes, vouchers.ChangeTo(field, names))
+	}
+
+	if more := len(items) - len(names); more > 0 {
+		changes = append(changes, vouchers.ChangeTo("more_"+field, more))
+	}
+
+	return changes
+}
+
+func itemName(v catalog.View, d *catalog.Document) string {
+	if product := render.CollectionProduct(v, d).Product; product != nil && product.Name != "" {
+		return string(product.Name)
+	}
+
+	return cmp.Or(d.Key, d.ID)
+}
