@@ -11,7 +11,7 @@ import (
 // documentEdit creates, changes or deletes a document.
 type documentEdit struct {
 	before, after *catalog.Document // nil if the document does not exist
-	members       int               // of a new static set
+	members       int               // of a static set whose list is written
 }
 
 // documentEditOf returns false for a command that affects no document.
@@ -22,11 +22,12 @@ func documentEditOf(v catalog.View, body catalog.Body) (edit documentEdit, ok bo
 		edit.after = &catalog.Document{Project: b.Project, Kind: b.Kind, Key: b.Key, Campaign: b.Campaign, Body: b.Body}
 	case *catalog.DeleteDocument:
 		edit.before = v.Document(b.Document)
-	case *catalog.PutDocuments: // see domain.CreateSet
+	case *catalog.PutDocuments: // see domain.CreateSet and domain.ReplaceMembers
 		if len(b.Documents) > 0 {
 			first := b.Documents[0]
+			edit.before = v.Document(first.Document)
 			edit.after = &catalog.Document{Project: b.Project, Kind: first.Kind, Key: first.Key, Body: first.Body}
-			edit.members = domain.CountMembers(b.Documents[1:])
+			edit.members = len(domain.MembersOf(b.Documents))
 		}
 	}
 

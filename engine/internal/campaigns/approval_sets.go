@@ -73,7 +73,7 @@ func (svc *Service) checkSetApproval(c *core.Call, v catalog.View, rules catalog
 	n := svc.NewCampaignChange(v, users[0])
 	n.Kind = wire.RequestCampaign
 	n.Basis = fmt.Sprintf("%x", sha256.Sum256([]byte(domain.MustJSON(command))))
-	n.Changes = slices.Concat([]wire.RequestChange{vouchers.ChangeTo(setFields[set.Kind], set.Key)}, changes, affectedCampaigns(users))
+	n.Changes = slices.Concat([]wire.RequestChange{vouchers.ChangeTo(setFields[set.Kind], set.Key)}, changes, svc.memberChanges(v, command), affectedCampaigns(users))
 
 	err := svc.vouchers.CheckApproval(c, n)
 	if core.IsKey(err, wire.KeyReleaseRequired) {

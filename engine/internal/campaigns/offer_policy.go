@@ -74,7 +74,7 @@ var documentRoles = map[catalog.DocumentKind]documentRole{
 	catalog.DocumentCollection: roleSet,
 	catalog.DocumentSegment:    roleSet,
 
-	catalog.DocumentMembers: roleImplied, // written once, with its set
+	catalog.DocumentMembers: roleImplied, // only written with its set
 	catalog.DocumentFormer:  roleImplied, // written when its collection is renamed or deleted
 	catalog.DocumentStack:   roleImplied, // abbreviates tiers that a request can also name
 

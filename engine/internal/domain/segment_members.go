@@ -176,6 +176,3 @@ func MembersOf(entries []catalog.DocumentEntry) (list Members) {
 
 	return list
 }
-
-// CountMembers counts the members in the entries of a set.
-func CountMembers(entries []catalog.DocumentEntry) int { return len(MembersOf(entries)) }

@@ -40,7 +40,8 @@ function useValue(r: Approval) {
 const Line = ({ name, children }: { name: string; children: ReactNode }) => <div><dt>{name}</dt><dd>{children}</dd></div>
 
 /** Fields that describe a change, and so have no previous value. */
-const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns']
+const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns',
+  'added_products', 'more_added_products', 'removed_products', 'more_removed_products']
 
 const order = ['job', 'undoes', 'tier', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
