@@ -79,6 +79,12 @@ func TestSystemConsolePromotionPlan(t *testing.T) {
 	runPages(t, "promotion-plan.mjs", startUnder(t, prefix, t.TempDir()), offset)
 }
 
+func TestSystemConsoleCollections(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "collections.mjs", start(t, t.TempDir()), 0)
+}
+
 // With 5,100 products, 105 collections and 122 promotions a week, every list has several pages.
 // The generator dates promotions by the real clock, so the server's is not pinned.
 func TestSystemConsoleRetailer(t *testing.T) {

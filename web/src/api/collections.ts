@@ -22,4 +22,42 @@ export const containing = (id: string) => queryOptions({
 })
 
 export const create = change(({ name, products }: { name: string; products: string[] }) => unwrap(api.POST('/v1/product-collections', { body: { name, type: 'STATIC', products: products.map((id) => ({ id, object: 'product' as const })) } })), 'collections', targets.choices.key)
-export const remove = (productCollectionId: string) => change(() => unwrap(api.DELETE('/v1/product-collections/{productCollectionId}', { params: { path: { productCollectionId } } })), 'collections', targets.choices.key)
+export const remove = (productCollectionId: string) => change(() => unwrap(api.DELETE('/v1/product-collections/{productCollectionId}', { params: { path: { productCollectionId } } })), 'collections', 'campaigns', targets.choices.key)
+
+export const membersPerPage = 6
+
+export const members = (productCollectionId: string, search: string, number: number) =>
+  queryOptions({
+    queryKey: ['collections', 'members', productCollectionId, search, number] as Key,
+    queryFn: ({ signal }) => {
+      const params = { path: { productCollectionId }, query: omitEmpty({ limit: membersPerPage, page: number, search }) }
+
+      return unwrap(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params }))
+    },
+    placeholderData: keepPreviousData,
+  })
+
+/** An edit would remove every product. The server would ignore the empty list. */
+export class EmptyCollection extends Error {}
+
+type Edit = { name: string; added: string[]; removed: string[] }
+
+/** Applies an edit to the current list, which may have changed while the dialog was open. */
+async function editedProducts(productCollectionId: string, { added, removed }: Edit) {
+  const params = { path: { productCollectionId } }
+  const { products = [] } = await unwrap(api.GET('/v1/product-collections/{productCollectionId}', { params }))
+
+  const kept = products.filter(({ id }) => !removed.includes(id)).map(({ id, object }) => ({ id, object }))
+  if (kept.length + added.length === 0) throw new EmptyCollection()
+
+  return [...kept, ...added.map((id) => ({ id, object: 'product' as const }))]
+}
+
+async function save(productCollectionId: string, edit: Edit) {
+  const editsList = edit.added.length + edit.removed.length > 0
+  const body = { name: edit.name, ...(editsList && { products: await editedProducts(productCollectionId, edit) }) }
+
+  return unwrap(api.PUT('/v1/product-collections/{productCollectionId}', { params: { path: { productCollectionId } }, body }))
+}
+
+export const update = (id: string) => change((edit: Edit) => save(id, edit), 'collections', 'products', 'campaigns', 'promotions')

@@ -40,6 +40,7 @@ export function useCampaignProblem() {
     switch (attention) {
       case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, !asked && a?.used_up && remainingOf(a) > 0 && t.br.tooLittle(write(remainingOf(a))), lasts].filter(Boolean).join(' ') }
       case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up || a?.all_reserved ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
+      case 'target_missing': return { when: g.now, urgent: true, head, more: g.targetMissingWhy }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }

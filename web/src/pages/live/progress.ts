@@ -65,6 +65,7 @@ export function useProgressSummary() {
     return empty >= end ? (a.money ? g.budgetToEnd : g.usesToEnd) : (a.money ? g.budgetLasts : g.usesLast)(near.about(empty))
   }
   const running = (p: Progress) => {
+    if (p.attention === 'target_missing') return g.targetMissing
     if (p.attention === 'no_codes') return g.noCodes
     if (p.attention === 'codes_off') return g.codesOff(p.codes_off ?? 0)
     if (p.attention === 'refused') return g.refused(f.count(p.refused), reason(p.campaign, { key: p.refused_key ?? '', cause: p.refused_cause }).title)
@@ -78,7 +79,7 @@ export function useProgressSummary() {
     if (asked) return (asked.kind === 'file' ? g.askedFile : g.askedRelease)(asked.asked_by.name || asked.asked_by.id || '')
     switch (p.state) {
       case 'running': return running(p)
-      case 'scheduled': return g.begins(near.moment(Date.parse(p.campaign.start_date ?? '')))
+      case 'scheduled': return p.missing_targets ? g.targetMissing : g.begins(near.moment(Date.parse(p.campaign.start_date ?? '')))
       case 'paused': return g.pausedHow
       case 'draft': return g.draftHow
       case 'ended': return p.used === 0 ? g.neverUsed : g.usedTimes(p.used)
@@ -103,6 +104,7 @@ export function useRemedy() {
   const g = t.going
   return (p: Progress): { label: string; tab: string } => {
     if (p.attention === 'refused') return { label: g.seeRefusals, tab: 'refused' }
+    if (p.attention === 'target_missing') return { label: g.reviewOffer, tab: 'settings' }
     if (p.attention === 'ends_soon') return { label: g.changeEnd, tab: 'settings' }
     if (p.attention === 'codes_off') return { label: g.seeCodes, tab: 'codes' }
     const a = tightest(p)

@@ -14,6 +14,7 @@ import { Picker } from '../../picker'
 import { Search } from '../../search'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { EditCollection } from './edit-collection'
 import { targetOption, useTargetName } from './targets'
 
 type Collection = components['schemas']['ProductCollection']
@@ -33,7 +34,6 @@ export function Collections() {
         <Search value={q} label={t.lists.searchCollections} onSearch={(next) => void navigate({ search: { tab, q: next, cursor: '' } })} />
         {may('offers', 'change') && <div className="acts"><Button variant="default" onClick={() => setAdds(true)}>{t.g.addCollection}</Button></div>}
       </div>
-      <p className="dim small">{t.g.again}</p>
       <List query={list} items={list.data?.data} empty={empty} paging={{ cursor, go: setCursor }}>
         <ul className="life">{list.data?.data.map((c) => <CollectionRow key={c.id} collection={c} />)}</ul>
       </List>
@@ -46,13 +46,20 @@ function CollectionRow({ collection: c }: { collection: Collection }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
+  const [isEditing, setEditing] = useState(false)
   const has = useQuery(products.inCollection(c.id))
   const total = exactTotal(has.data)
   const first = has.data?.data.map((p) => ('name' in p && p.name) || ('sku' in p && p.sku) || p.source_id || p.id).join(', ')
   return (
     <li>
       <div className="grow">{c.name}<span className="sub">{c.type === 'STATIC' ? t.g.chosen : t.g.bySelf}{total !== undefined && ` · ${t.g.hasNow(f.count(total))}`}{first && `: ${first}${has.data?.has_more ? ' …' : ''}`}</span></div>
-      {may('offers', 'change') && <ActionButton label={t.remove} danger question={t.g.removeCollection(c.name)} change={collections.remove(c.id)} />}
+      {may('offers', 'change') && (
+        <div className="acts">
+          <Button variant="default" aria-label={`${t.g.editCollection}: ${c.name}`} onClick={() => setEditing(true)}>{t.change}</Button>
+          <ActionButton label={t.remove} danger question={t.g.removeCollection(c.name)} change={collections.remove(c.id)} />
+        </div>
+      )}
+      {isEditing && <EditCollection collection={c} close={() => setEditing(false)} />}
     </li>
   )
 }

@@ -18,6 +18,7 @@ type State = Progress['state']
 
 type Props = Pick<Progress, 'campaign' | 'state'> & {
   results: Results | undefined
+  hasMissingTarget: boolean
   isSelected: boolean
   onToggle: () => void
   isMoving: boolean
@@ -32,7 +33,16 @@ function tierState(tier: Tier, ofPromotion: State): State | ReturnType<typeof st
 }
 
 /** A promotion's row, followed by one for each tier of a ladder. */
-export function PromotionRows({ campaign, state, results, isSelected, onToggle, isMoving, onMove }: Props) {
+export function PromotionRows({
+  campaign,
+  state,
+  results,
+  hasMissingTarget,
+  isSelected,
+  onToggle,
+  isMoving,
+  onMove,
+}: Props) {
   const { t } = useText()
   const canEdit = usePermission()('offers', 'change')
   const offer = useOffer()
@@ -63,6 +73,7 @@ export function PromotionRows({ campaign, state, results, isSelected, onToggle, 
                 {name}
               </Link>
               <span className="sub">{[only && offer(campaign), reference].filter(Boolean).join(' · ')}</span>
+              {hasMissingTarget && <span className="sub urgent">{t.going.targetMissing}</span>}
             </div>
           </div>
         </td>

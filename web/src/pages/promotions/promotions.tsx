@@ -126,11 +126,12 @@ function PromotionList({ selected, onToggle }: { selected: string[]; onToggle: (
         }
       >
         <tbody>
-          {rows?.map(({ campaign, state }) => (
+          {rows?.map(({ campaign, state, missing_targets: missing }) => (
             <PromotionRows
               key={campaign.id}
               campaign={campaign}
               state={state}
+              hasMissingTarget={missing !== undefined}
               results={results.data?.find((found) => found.campaign_id === campaign.id)}
               isSelected={selected.includes(campaign.id)}
               onToggle={() => onToggle(campaign.id)}
