@@ -72,7 +72,7 @@ func (svc *Service) PreviewPromotionPlanUndo(ctx context.Context, c core.Call, i
 		return nil, err
 	}
 
-	return &d.preview, nil
+	return d.fullPreview()
 }
 
 func (d *draft) findApplied(id string) (*catalog.Document, error) {
