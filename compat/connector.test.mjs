@@ -16,9 +16,10 @@ const require = createRequire(join(root, 'web/package.json'))
 const ts = require('typescript')
 process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
 
-/** Findings of the connection check that are faults of the released library. */
-const falseFindings = {
+/** Findings of the connection check in a new project. */
+const expectedFindings = {
   'v1.2.0': ['evaluation'], // accepts only evaluation 2, and new projects have 3
+  'v1.5.0': ['repricing'], // recommends as_sold, which is not the default
 }
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
@@ -117,7 +118,7 @@ for (const release of released) {
     const { findings } = await scrip.check({ currencies: ['USD'] })
     assert.deepEqual(
       findings.map(({ key }) => key),
-      falseFindings[release.version] ?? [],
+      expectedFindings[release.version] ?? [],
     )
 
     await sellAndCancel(library, scrip, server)
