@@ -60,8 +60,8 @@ func (t *twinSale) compare() {
 
 	// A connector quotes the lines in one order, and reports them in another.
 	checkout, quote = t.reserve("-reported", sample(t.shop.dice, len(t.cart.lines), t.cart.lines))
-	if t.losesQuote && !quote.addsUnits() && quote.hasPromotion() {
-		t.fetch(endSession(t.cart.id+"-reported"), nil)
+	if t.losesQuote && t.canPriceAgain(quote) {
+		t.send(kindRelease, endSession(t.cart.id+"-reported"))
 	}
 
 	got := t.sell(t.reportOf(checkout, quote), quote)
@@ -242,12 +242,16 @@ func (t *twinSale) readRefunds(books saleBooks, sale *exchange) {
 
 func (o *pricedOrder) addsUnits() bool { return o.Amount > o.Initial }
 
-func (o *pricedOrder) hasPromotion() bool {
-	for _, offer := range o.Offers {
+// canPriceAgain reports whether the report of a quote shows all of its request: that it asked for
+// promotions, which units were bought, and each code. Even a code without effect can displace a promotion.
+func (t *twinSale) canPriceAgain(quote *pricedOrder) bool {
+	promotions := 0
+
+	for _, offer := range quote.Offers {
 		if offer.Automatic {
-			return true
+			promotions++
 		}
 	}
 
-	return false
+	return promotions > 0 && !quote.addsUnits() && len(quote.Offers) == promotions+len(t.codes)
 }
