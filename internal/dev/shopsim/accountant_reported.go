@@ -24,6 +24,8 @@ type twinSale struct {
 
 	addsTax    bool // the report includes tax in the amounts of its lines
 	losesQuote bool // the reservation ends before the report
+
+	limitsOrderAmount bool // one of its offers does
 }
 
 // CheckReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
@@ -57,6 +59,10 @@ func (t *twinSale) compare() {
 	}
 
 	want := t.sell(checkout, quote)
+
+	if reportsLargerOrder := t.addsTax || quote.addsUnits(); reportsLargerOrder && t.limitsOrderAmount {
+		return // the limit counts the reported amount
+	}
 
 	// A connector quotes the lines in one order, and reports them in another.
 	checkout, quote = t.reserve("-reported", sample(t.shop.dice, len(t.cart.lines), t.cart.lines))
@@ -193,9 +199,8 @@ func (t *twinSale) readLimits(books saleBooks, campaign string) {
 	t.fetch(get("/v1/campaigns/"+campaign+"/summary"), &summary)
 
 	for i, limit := range summary.Limits {
-		if countsTaxAndGifts := limit.OrderAmount > 0; !countsTaxAndGifts {
-			books[fmt.Sprint("limit ", i, " of ", campaign)] = fmt.Sprint(limit.Used, " used and ", limit.Locked, " reserved")
-		}
+		books[fmt.Sprint("limit ", i, " of ", campaign)] = fmt.Sprint(limit.Used, " used and ", limit.Locked, " reserved")
+		t.limitsOrderAmount = t.limitsOrderAmount || limit.OrderAmount > 0
 	}
 }
 
