@@ -177,7 +177,7 @@ func (s *Stack) end(d *Discount, before *Result, outcome coupon.Outcome) coupon.
 func (s *Stack) endAs(model *Step, before *Result) {
 	planned := model.allocation
 	if step := s.record(model.Discount, before); step.ByUnit {
-		s.follow(step, planned, model.Discount.IsSale()) // a cap cannot change the sale price of a unit
+		s.follow(step, planned, isWholeWhenCapped)
 	}
 }
 

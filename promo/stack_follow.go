@@ -11,9 +11,9 @@ import (
 
 // follow computes the allocation of a step whose line amounts are given instead of evaluated: it was
 // recorded, capped, reported by a shop, or priced by an older evaluation. The amounts go to the units
-// that planned names as far as they fit, and otherwise to all units of their line. With inWholeUnits,
-// an amount that is just the planned discount of some units goes to those alone.
-func (s *Stack) follow(step *Step, planned allocation, inWholeUnits bool) {
+// that planned names as far as they fit, and otherwise to all units of their line. On a line that
+// isWhole accepts, an amount that is just the planned discount of some units goes to those alone.
+func (s *Stack) follow(step *Step, planned allocation, isWhole func(*Discount, *Item) bool) {
 	step.allocation = allocation{required: planned.required, withheld: planned.withheld}
 
 	if step.isOrderLevel() {
@@ -38,7 +38,7 @@ func (s *Stack) follow(step *Step, planned allocation, inWholeUnits bool) {
 			continue // the line did not get its planned discount
 		}
 
-		if inWholeUnits && amounts[index] < own.Off() {
+		if amounts[index] < own.Off() && isWhole(step.Discount, &s.order.Items[index]) {
 			if some, isExact := step.Discount.fewestUnits(own, amounts[index]); isExact {
 				own = some
 			}
@@ -48,6 +48,19 @@ func (s *Stack) follow(step *Step, planned allocation, inWholeUnits bool) {
 	}
 
 	step.allocation.discounted = sharesOf(discounted)
+}
+
+// isWholeWhenCapped accepts sales, because a cap cannot change the sale price of a unit.
+func isWholeWhenCapped(d *Discount, _ *Item) bool { return d.IsSale() }
+
+// isWholeWhenReported requires a unit price, because a line's amount may include tax. Four shoes at
+// 100.00 that sell for 80.00 plus 25% are reported as 480.00 with 80.00 off, just like two of four at 120.00.
+func isWholeWhenReported(d *Discount, line *Item) bool {
+	amount, _, _ := line.amount()
+	listed, isInRange := coupon.MulAmount(line.Price, line.Quantity)
+	hasUnitPrice := line.HasPrice && isInRange && listed == amount
+
+	return hasUnitPrice && d != nil && d.IsPerUnit()
 }
 
 // fewestUnits returns the fewest units of one line whose planned discounts reach amount, and reports

@@ -95,7 +95,7 @@ func (s *Stack) AsGiven(amount int64, lines []int64) bool {
 		return false
 	}
 	if given := s.record(step.Discount, &before); given.ByUnit {
-		s.follow(given, previous.allocation, step.Discount != nil && step.Discount.IsPerUnit())
+		s.follow(given, previous.allocation, isWholeWhenReported)
 	}
 	return true
 }

@@ -62,8 +62,8 @@ func evaluateAsQuoted(in *Input, quote *priceQuote) (*Evaluation, error) {
 	for _, offer := range match.offers {
 		offer.part.quoted, offer.part.discount = &offer.code, offer.code.step.Discount
 
-		// Only a reservation holds the limits of rules.
-		if quote == in.fixedPrice {
+		// Only the customer's own reservation has met the rules, and holds their limits.
+		if quote == in.fixedPrice && match.isSameCustomer {
 			offer.part.Rules = ev.historyRules(offer.part)
 		}
 	}

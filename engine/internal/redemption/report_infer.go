@@ -78,11 +78,12 @@ func (ev *Evaluation) countReportedUnits(p *Part) {
 		likely = min(likely, p.previous.units)
 	}
 
-	if discountedUnits(step) > likely {
-		ev.Stack.ConcentrateLast()
-	}
+	p.use.Units = discountedUnits(step)
 
-	p.use.Units = discountedUnits(ev.lastStep())
+	if p.use.Units > likely {
+		ev.Stack.ConcentrateLast()
+		p.use.Units = max(discountedUnits(ev.lastStep()), likely)
+	}
 }
 
 func discountedUnits(step *promo.Step) (count int64) {

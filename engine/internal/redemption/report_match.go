@@ -9,13 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// A report matches a quote if it has the same customer, goods, quantities and amount of each offer.
+// A report matches a quote if it has the same currency, goods, quantities and amount of each offer.
 // The order of its lines, their tax, the price of gifts and all payments may differ.
 
 // reportMatch is a quote in terms of the reported lines.
 type reportMatch struct {
 	offers []matchedOffer    // in order of application
 	terms  *saleterms.Quoted // nil if the quote has none
+
+	isSameCustomer bool // false if a guest has signed in since, for example
 }
 
 // matchedOffer is a reported discount with its result in the quote.
@@ -44,12 +46,11 @@ func matchReport(ev *Evaluation, quote *priceQuote) (*reportMatch, error) {
 		return nil, err
 	}
 
-	isSameBuyer := cart.customer == ev.customerDigest() && cart.currency == ev.Cart.Currency
-	if !isSameBuyer || ev.Price() != coupon.OK {
+	if cart.currency != ev.Cart.Currency || ev.Price() != coupon.OK {
 		return nil, nil
 	}
 
-	match := &reportMatch{offers: pairOffers(ev, quote, cart)}
+	match := &reportMatch{offers: pairOffers(ev, quote, cart), isSameCustomer: cart.customer == ev.customerDigest()}
 	if len(match.offers) == 0 {
 		return nil, nil
 	}

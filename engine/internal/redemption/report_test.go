@@ -92,6 +92,26 @@ func TestReportCountsDiscountedUnits(t *testing.T) {
 	}
 }
 
+// With 25% tax, four shoes at the sale price look like two of four at 120.00.
+func TestTaxInAnAmountHidesNoUnits(t *testing.T) {
+	t.Parallel()
+
+	const taxed = `"order":{"source_id":"o","items":[{"source_id":"shoe","quantity":4,"amount":48000}]}`
+
+	for _, sale := range []string{onSale, `"sale":false`} {
+		withAndWithoutQuote(t, func(s termsShop, quote func(int64, string)) {
+			tier := s.promotion("flash", salePriceOn(8000, "shoe"), sale, campaignLimit("units", 10))
+
+			quote(32000, "4*shoe@10000")
+			s.sell(40000, soldWith(tierGiving(tier, 8000)), taxed, payingSession, `"customer":{"source_id":"signed-in-late"}`)
+			s.wantUsed("flash", 4)
+
+			s.wantDue(0, soldWith(tierGiving(tier, 8000)), taxed)
+			s.wantUsed("flash", 4)
+		})
+	}
+}
+
 func TestReportedLineIsRefundedByUnit(t *testing.T) {
 	t.Parallel()
 
