@@ -63,7 +63,7 @@ func dryRequestsOf(r *route) (requests []dryRequest) {
 		contentType = types[len(types)-1]
 	}
 
-	for _, flag := range []string{"dry=true", "dry_run=true", "dryRun=true", "dry=1", "dry_run=0", `dryRun=""`} {
+	for _, flag := range []string{"dry=true", "dry_run=true", "dry-run=true", "dryRun=true", "dry=1", "dry_run=0", `dryRun=""`} {
 		name, value, _ := strings.Cut(flag, "=")
 		isDocumented := flag == "dry=true"
 		requests = append(requests, dryRequest{strings.Trim(flag, `"`), body, contentType, isDocumented})

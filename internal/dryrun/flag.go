@@ -20,7 +20,12 @@ type Flag struct {
 // IsName reports whether name spells the flag. Words such as "preview" do not count, because valid
 // requests use them as data.
 func IsName(name []byte) bool {
-	return string(name) == Name || string(name) == "dry_run" || string(name) == "dryRun"
+	switch string(name) {
+	case Name, "dry_run", "dry-run", "dryRun":
+		return true
+	}
+
+	return false
 }
 
 // IsSet reports whether a field requests a dry run. Only false and null do not, so that an unclear
