@@ -36,7 +36,6 @@ type logState interface {
 	TurnBack(ctx context.Context) error
 
 	Snapshot(ctx context.Context) (raftstore.SnapshotInfo, error)
-	Image(ctx context.Context) (raftstore.ImageInfo, error)
 	MarkDigest(ctx context.Context) (index uint64, err error)
 	DigestAt(ctx context.Context, index uint64) (raftstore.Digest, error)
 }
