@@ -95,8 +95,13 @@ func TestOverviewFlagsDeletedTargets(t *testing.T) {
 			missing := want[row.Campaign.Name]
 			wantFlag := missing != nil && row.State == wire.StateRunning
 
-			if !slices.Equal(row.MissingTargets, missing) || (row.Attention == wire.AttentionTargetMissing) != wantFlag {
-				t.Errorf("%s: missing = %v with attention %q, want %v", row.Campaign.Name, row.MissingTargets, row.Attention, missing)
+			var got []string
+			if row.MissingTargets != nil {
+				got = *row.MissingTargets
+			}
+
+			if !slices.Equal(got, missing) || (row.Attention == wire.AttentionTargetMissing) != wantFlag {
+				t.Errorf("%s: missing = %v with attention %q, want %v", row.Campaign.Name, got, row.Attention, missing)
 			}
 		}
 	}

@@ -58,8 +58,9 @@ type CampaignProgress struct {
 	State     string    `json:"state"`
 	Attention string    `json:"attention,omitempty"`
 	// MissingTargets lists up to 20 collections, products, SKUs and segments that the campaign refers
-	// to, but that do not exist. It is empty once the campaign has ended.
-	MissingTargets []string `json:"missing_targets,omitempty"`
+	// to, but that do not exist. It is nil if there are none or the campaign has ended. It is a pointer
+	// so that the struct is comparable.
+	MissingTargets *[]string `json:"missing_targets,omitempty"`
 	// PausedAt and PausedBy are set while the audit log retains the pause.
 	PausedAt Time   `json:"paused_at,omitzero"`
 	PausedBy *Actor `json:"paused_by,omitempty"`

@@ -68,7 +68,9 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 		}
 
 		if row.State != wire.StateEnded {
-			row.MissingTargets = svc.campaigns.MissingTargets(v, row.campaign)
+			if missing := svc.campaigns.MissingTargets(v, row.campaign); len(missing) > 0 {
+				row.MissingTargets = &missing
+			}
 		}
 
 		row.Campaign = svc.render.Campaign(v, row.campaign)
