@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,7 +56,7 @@ func (n *team) send(who, method, path, body string, header ...string) (int, stri
 	for name, id := range n.ids {
 		path, body = strings.ReplaceAll(path, "{"+name+"}", id), strings.ReplaceAll(body, "{"+name+"}", id)
 	}
-	if strings.Contains(path, "CSV") {
+	if strings.Contains(path, "CSV") && !slices.Contains(header, "Content-Type") {
 		header = append(header, "Content-Type", "text/csv")
 	}
 	if id, secret, isKey := strings.Cut(n.sessions[who], " "); isKey {

@@ -121,9 +121,6 @@ func TestDryRunsChangeNothing(t *testing.T) {
 
 		for _, request := range dryRequestsOf(&r) {
 			path := strings.TrimSuffix(walkPaths.Replace(r.path)+"?"+dryQueries[r.name]+request.query, "?")
-			if r.body.upload() {
-				path = strings.Replace(path, "importCSV", "importCSV/", 1) // or send would set the content type
-			}
 
 			headers := slices.Concat(credentials[r.access], []string{"Content-Type", request.contentType})
 			status, response := n.send("olga", r.method, path, request.body, headers...)
