@@ -64,6 +64,8 @@ const (
 	journalBytesMin = 64 << 20
 	// lineBytes is the size of a line item with an ID, quantity and price.
 	lineBytes = 80
+	// discountBytes is the discount that an order without lines stores instead.
+	discountBytes = 16
 	// promotionBytes is what a matching promotion adds to the records of a checkout.
 	promotionBytes = 520
 	// Line items above compressThreshold bytes are compressed by a factor of at least compressRatio.
@@ -78,7 +80,7 @@ func linesBytes(lines float64, bytesEach int) int {
 
 // Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
-	record := shard.AverageRecordBytes + linesBytes(q.Lines, q.LineBytes) + int(q.MatchingPromotions*promotionBytes)
+	record := shard.AverageRecordBytes + max(linesBytes(q.Lines, q.LineBytes), discountBytes) + int(q.MatchingPromotions*promotionBytes)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,
 		ProfileBytes: shard.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
 	l.Records = int64(q.Rate * max(q.Hours, 24) * 3600)

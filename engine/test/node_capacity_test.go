@@ -34,8 +34,8 @@ func TestCapacityGrowsWithTheLoad(t *testing.T) {
 	if b := Capacity(short); b != a {
 		t.Errorf("P3: for an hour %+v, for a day %+v", b, a)
 	}
-	// 100 a second are 8.64 million a day, of 124 bytes each.
-	if got, want := a.Records, int64(8_640_000*124); got != want {
+	// 100 a second are 8.64 million a day, of 140 bytes each.
+	if got, want := a.Records, int64(8_640_000*140); got != want {
 		t.Errorf("a day of redemptions takes %d bytes, want %d", got, want)
 	}
 }
