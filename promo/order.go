@@ -45,16 +45,16 @@ type Item struct {
 
 	Quantity int64 // the caller supplies the default of 1
 	Price    int64 // of one unit, minor units; read only with HasPrice
-	HasPrice bool
+	Amount   int64 // of the line, minor units; with HasAmount it overrides quantity × price
 
-	// Amount is the line total in minor units. With HasAmount it overrides quantity × price.
-	Amount    int64
-	HasAmount bool
+	// The fields from here to Role share one word, because orders are copied often.
 
 	// position is the 1-based index in an order recomputed from its record, and 0 otherwise.
 	position int32
 	// hadGift marks a line of such an order to which the sale added free units.
 	hadGift bool
+
+	HasPrice, HasAmount bool
 
 	// Role and Given, the units that the request's other codes make free, apply only to OfGoods
 	// discounts. Neither is recorded here.

@@ -18,7 +18,7 @@ import (
 // Its encoding needs data format 7. Numbers are uvarints:
 //
 //	customer, currency
-//	for each line: goods u32, metadata u32, quantity, amount
+//	for each line: goods u16, metadata u8, quantity, amount
 //	for each code: slot, ordinal
 type quotedCart struct {
 	customer uint64 // see Evaluation.customerDigest
@@ -27,9 +27,11 @@ type quotedCart struct {
 	codes    []saleterms.Code // parallel to priceQuote.codes
 }
 
-// lineOutline identifies a line without any of its text.
+// lineOutline identifies a line without any of its text. Short digests suffice, because a matching line
+// must also have the quoted quantity and discounts.
 type lineOutline struct {
-	goods, metadata  uint32 // digests
+	goods            uint16
+	metadata         uint8
 	quantity, amount int64
 }
 
@@ -45,7 +47,7 @@ func (ev *Evaluation) outlineOf(line int) lineOutline {
 
 	metadata := xxhash.Sum64(ev.Order.Items[line].Metadata)
 
-	return lineOutline{goods: uint32(goods), metadata: uint32(metadata), quantity: item.Quantity, amount: ledger.CostOf(item)}
+	return lineOutline{goods: uint16(goods), metadata: uint8(metadata), quantity: item.Quantity, amount: ledger.CostOf(item)}
 }
 
 // customerDigest is part of a keyed hash of the request's customer.
@@ -58,8 +60,7 @@ func (ev *Evaluation) encodeQuotedCart() []byte {
 	for i := range ev.Cart.Order.Items {
 		line := ev.outlineOf(i)
 
-		dst = binary.LittleEndian.AppendUint32(dst, line.goods)
-		dst = binary.LittleEndian.AppendUint32(dst, line.metadata)
+		dst = append(binary.LittleEndian.AppendUint16(dst, line.goods), line.metadata)
 		dst = appendNumbers(dst, uint64(line.quantity), uint64(line.amount))
 	}
 
@@ -77,7 +78,7 @@ func (q *priceQuote) decodeCart() (*quotedCart, error) {
 	cart := &quotedCart{customer: r.Uvarint(), currency: coupon.Currency(r.Uvarint())}
 
 	for i := 0; i < q.lines && r.Ok(); i++ {
-		line := lineOutline{goods: r.U32(), metadata: r.U32(), quantity: int64(r.Uvarint()), amount: int64(r.Uvarint())}
+		line := lineOutline{goods: r.U16(), metadata: r.U8(), quantity: int64(r.Uvarint()), amount: int64(r.Uvarint())}
 		cart.lines = append(cart.lines, line)
 	}
 
