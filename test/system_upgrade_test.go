@@ -78,7 +78,7 @@ func TestSystemUpgrade(t *testing.T) {
 	u.shop = startUpgradeShop(u.shift)
 	u.step("upgrade n1", func() { u.restart("n1", syscall.SIGTERM, u.newer) })
 	u.step("a new leader with two old followers", func() { u.lead("n1") })
-	u.shop.expectNoPlans("n1")
+	u.shop.expectOlderFormat("n1")
 	u.step("upgrade n2", func() { u.restart("n2", syscall.SIGTERM, u.newer) })
 	u.step("an old leader with two new followers", func() { u.lead("n3") })
 	u.step("downgrade n2", func() { u.restart("n2", syscall.SIGTERM, u.older) })
@@ -92,6 +92,7 @@ func TestSystemUpgrade(t *testing.T) {
 
 	u.step("transfer leadership in the new format", func() { u.lead("n1") })
 	u.step("apply a plan to the old promotion", u.shop.applyPlan)
+	u.step("edit a list in the new format", func() { u.shop.ok(u.shop.editList("n1", "Late")) })
 	u.step("kill the leader, which replays both formats", func() { u.restart("n1", syscall.SIGKILL, u.newer) })
 
 	u.shop.stop()
