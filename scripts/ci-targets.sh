@@ -46,7 +46,7 @@ fi
 if server_changed || changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then
 	targets+=(test-browser)
 fi
-if source_changed '^connectors/((medusa|node|testing)/|[^/]*$)'; then
+if source_changed '^connectors/(medusa|node|testing)/'; then
 	targets+=(test-medusa)
 fi
 if server_changed || changed '^connectors/'; then
