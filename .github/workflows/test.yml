@@ -31,7 +31,7 @@ jobs:
       - if: github.event_name == 'schedule'
         run: make explore
 
-  # The slow targets that .ci/run leaves out unless their own folders change.
+  # The slow targets that .ci/run leaves out or shortens.
   nightly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
@@ -40,7 +40,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [mutants, test-medusa, test-measure]
+        target: [mutants, test-browser, test-medusa, test-measure]
     steps:
       - uses: actions/checkout@v4
         with:
