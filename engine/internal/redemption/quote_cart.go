@@ -3,6 +3,7 @@ package redemption
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/promo"
 )
 
 // quotedCart outlines the request of a quote. A reported sale never has the quote's binding, because
@@ -18,8 +20,9 @@ import (
 // Its encoding needs data format 7. Numbers are uvarints:
 //
 //	customer, currency
-//	for each line: goods u16, metadata u8, quantity, amount
+//	for each line: goods u16, quantity
 //	for each code: slot, ordinal
+//	if two lines have the same goods, for each line: metadata u8, amount
 type quotedCart struct {
 	customer uint64 // see Evaluation.customerDigest
 	currency coupon.Currency
@@ -30,24 +33,30 @@ type quotedCart struct {
 // lineOutline identifies a line without any of its text. Short digests suffice, because a matching line
 // must also have the quoted quantity and discounts.
 type lineOutline struct {
-	goods            uint16
-	metadata         uint8
-	quantity, amount int64
+	goods    uint16
+	quantity int64
+
+	// These tell lines of the same goods apart, and are zero in a quote without such lines.
+	metadata uint8 // odd
+	amount   int64
+}
+
+func goodsDigest(item *promo.Item) uint16 {
+	const multiplier = 31
+
+	var digest uint64
+	for _, id := range [...]string{item.ProductID, item.SKUID, item.SourceID} {
+		digest = digest*multiplier + xxhash.Sum64String(id)
+	}
+
+	return uint16(digest)
 }
 
 func (ev *Evaluation) outlineOf(line int) lineOutline {
-	const multiplier = 31
-
 	item := &ev.Cart.Order.Items[line]
+	metadata := uint8(xxhash.Sum64(ev.Order.Items[line].Metadata)) | 1
 
-	var goods uint64
-	for _, id := range [...]string{item.ProductID, item.SKUID, item.SourceID} {
-		goods = goods*multiplier + xxhash.Sum64String(id)
-	}
-
-	metadata := xxhash.Sum64(ev.Order.Items[line].Metadata)
-
-	return lineOutline{goods: uint16(goods), metadata: uint8(metadata), quantity: item.Quantity, amount: ledger.CostOf(item)}
+	return lineOutline{goods: goodsDigest(item), quantity: item.Quantity, metadata: metadata, amount: ledger.CostOf(item)}
 }
 
 // customerDigest is part of a keyed hash of the request's customer.
@@ -57,15 +66,26 @@ func (ev *Evaluation) customerDigest() uint64 { return uint64(uint32(ev.Customer
 func (ev *Evaluation) encodeQuotedCart() []byte {
 	dst := appendNumbers(ev.buf.outline[:0], ev.customerDigest(), uint64(ev.Cart.Currency))
 
-	for i := range ev.Cart.Order.Items {
-		line := ev.outlineOf(i)
+	const typicalLinesMax = 64
 
-		dst = append(binary.LittleEndian.AppendUint16(dst, line.goods), line.metadata)
-		dst = appendNumbers(dst, uint64(line.quantity), uint64(line.amount))
+	seen := make([]uint16, 0, typicalLinesMax)
+	items, repeatsGoods := ev.Cart.Order.Items, false
+
+	for i := range items {
+		goods := goodsDigest(&items[i])
+		dst = appendNumbers(binary.LittleEndian.AppendUint16(dst, goods), uint64(items[i].Quantity))
+
+		repeatsGoods = repeatsGoods || slices.Contains(seen, goods)
+		seen = append(seen, goods)
 	}
 
 	for _, p := range ev.sorted {
 		dst = appendNumbers(dst, uint64(p.Look.View.Slot), uint64(p.Look.View.Ordinal))
+	}
+
+	for i := 0; repeatsGoods && i < len(items); i++ {
+		line := ev.outlineOf(i)
+		dst = appendNumbers(append(dst, line.metadata), uint64(line.amount))
 	}
 
 	ev.buf.outline = dst
@@ -78,12 +98,17 @@ func (q *priceQuote) decodeCart() (*quotedCart, error) {
 	cart := &quotedCart{customer: r.Uvarint(), currency: coupon.Currency(r.Uvarint())}
 
 	for i := 0; i < q.lines && r.Ok(); i++ {
-		line := lineOutline{goods: r.U16(), metadata: r.U8(), quantity: int64(r.Uvarint()), amount: int64(r.Uvarint())}
-		cart.lines = append(cart.lines, line)
+		cart.lines = append(cart.lines, lineOutline{goods: r.U16(), quantity: int64(r.Uvarint())})
 	}
 
 	for range q.codes {
 		cart.codes = append(cart.codes, saleterms.Code{Slot: uint16(r.Uvarint()), Ordinal: uint32(r.Uvarint())})
+	}
+
+	if repeatsGoods := r.Len() > 0; repeatsGoods {
+		for i := range cart.lines {
+			cart.lines[i].metadata, cart.lines[i].amount = r.U8(), int64(r.Uvarint())
+		}
 	}
 
 	if fault := r.End(); fault != "" {

@@ -154,10 +154,10 @@ func (m *reportMatch) pairLines(ev *Evaluation, quoted []lineOutline) *promo.Rep
 	return order
 }
 
-// dearestFirst returns the indexes of the lines that have units or an amount.
+// dearestFirst returns the indexes of the lines that have units.
 func dearestFirst(lines []lineOutline) (indexes []int) {
 	for i, line := range lines {
-		if line.quantity > 0 || line.amount > 0 {
+		if line.quantity > 0 {
 			indexes = append(indexes, i)
 		}
 	}
