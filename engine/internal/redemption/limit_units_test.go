@@ -82,6 +82,7 @@ func (s limitedSale) restartFromSnapshot() {
 // wantUsage checks the first campaign-wide limit.
 func (s limitedSale) wantUsage(used, reserved int64) {
 	s.t.Helper()
+	s.OK(s.Customers.AwaitViews(s.t.Context()))
 	summary, err := s.Reports.CampaignSummary(s.t.Context(), s.Call, "sale")
 	s.OK(err)
 	if l := summary.Limits[0]; l.Used != used || l.Locked != reserved {
