@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/access"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -157,7 +157,7 @@ const limitedCampaignsMax = 2 * catalog.LiveTiersMax
 func (e *Engine) maxLimitUsage(p *catalog.Project, c *catalog.Campaign) (highest float64) {
 	state, zone := e.core.Shards[0].State, e.domain.ZoneOf(p, c)
 	for i := range c.Limits {
-		l := domain.LimitAt(&c.Limits[i], state.Now(), zone)
+		l := offerterms.LimitAt(&c.Limits[i], state.Now(), zone)
 		if l.Scope != wire.ScopePerCampaign {
 			continue
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -55,7 +55,7 @@ func TestAnIdentifierContinuesCountingWhatItWasTypedAs(t *testing.T) {
 	w.ok(err)
 	v := &r.Codes[0].Look.View
 	meter := func(subject string) []byte {
-		h := w.domain.UsageFor(domain.LimitAt(&limit, r.Now, time.UTC), v, subject).Meter
+		h := w.domain.UsageFor(offerterms.LimitAt(&limit, r.Now, time.UTC), v, subject).Meter
 		return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, h.Hi), h.Lo)
 	}
 	// As the last release proposed it.

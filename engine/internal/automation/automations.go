@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
@@ -183,7 +184,7 @@ func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (w
 	switch {
 	case !ok:
 		return on, core.MissingRef(c, "campaign", input.Campaign, k.name+".campaign")
-	case domain.IsPromotion(m):
+	case offerterms.IsPromotion(m):
 		return bad("campaign", "is a promotion, which has no codes")
 	}
 	on.Campaign = m.ID

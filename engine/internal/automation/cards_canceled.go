@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -70,7 +71,7 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case d == nil || domain.MomentOf(rollback).IsBefore(&d.rec):
+		case d == nil || ledger.MomentOf(rollback).IsBefore(&d.rec):
 			return action, nil
 		case d.Event == wire.EventCardEnded:
 			action = k.newAction(wire.EventCanceledCardRefunded, amount, code)

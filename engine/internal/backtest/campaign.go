@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -39,7 +40,7 @@ func (r *run) loadCampaign(stored *catalog.Campaign) (*campaign, error) {
 		return nil, err
 	}
 
-	if domain.IsPromotion(stored) {
+	if offerterms.IsPromotion(stored) {
 		c.tiers, c.needs = r.promotionOffers(r.view, stored.Ordinal)
 		c.needs.requireSchedule(schedule)
 		if len(c.tiers) == 0 {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,8 +21,8 @@ type orderData struct {
 
 func dataOf(p *catalog.Project, items []wire.OrderItem) (has orderData) {
 	for i := range items {
-		it := domain.ToItem(&items[i])
-		it.Role = domain.RoleOf(p, &it)
+		it := orderlines.ToItem(&items[i])
+		it.Role = orderlines.RoleOf(p, &it)
 
 		switch {
 		case it.IsShipping():

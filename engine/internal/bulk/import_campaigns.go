@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -77,7 +78,7 @@ func (b *Bulk) campaignConflict(v catalog.View, campaign *catalog.Campaign, f *j
 	const other = ". Use a different name in the file to create a new campaign"
 	kind := f.Alike.Voucher.Type
 	switch {
-	case domain.IsPromotion(campaign):
+	case offerterms.IsPromotion(campaign):
 		return "already exists and has promotions instead of codes" + other
 	case kind != "" && kind != campaign.Voucher.Type:
 		return "already exists and its codes are " + campaign.Voucher.Type + ", not " + kind + other
@@ -134,7 +135,7 @@ func (b *Bulk) campaignRequest(c *core.Call, f *jobs.CampaignFound) (*campaignCo
 }
 
 // checkRuleOfCodes validates a rule for a new campaign of codes.
-func checkRuleOfCodes(c *core.Call, d *domain.RuleDefinition) error {
+func checkRuleOfCodes(c *core.Call, d *offerterms.RuleDefinition) error {
 	if rules, err := d.Compile(); err == nil && len(rules.CodeCampaigns()) > 0 {
 		return domain.ErrCannotFollowCodes(c, "validation_rules")
 	}
@@ -213,8 +214,8 @@ func (b *Bulk) ensureRules(ctx context.Context, c *core.Call, plan *campaignPlan
 	return nil
 }
 
-func definitionOf(req *wire.ValidationRuleCreate) *domain.RuleDefinition {
-	return &domain.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
+func definitionOf(req *wire.ValidationRuleCreate) *offerterms.RuleDefinition {
+	return &offerterms.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
 }
 
 // ensureRule returns the ID of an identical rule, creating one if needed.
@@ -249,7 +250,7 @@ func (b *Bulk) targetCampaign(ctx context.Context, c *core.Call, req *wire.Campa
 	}
 	found, err := b.domain.FindCampaign(ctx, c, req.Name, core.RoleUser)
 	switch {
-	case err == nil && domain.IsPromotion(found) || req.CampaignType == wire.CampaignPromotion:
+	case err == nil && offerterms.IsPromotion(found) || req.CampaignType == wire.CampaignPromotion:
 		return nil, domain.ErrPromotionHasNoCodes(c)
 	case err == nil || !core.IsKey(err, wire.KeyNotFound):
 		return found, err

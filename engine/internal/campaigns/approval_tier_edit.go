@@ -6,12 +6,13 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // tierEdit is a change to a tier of a running promotion.
 type tierEdit struct {
-	before, after *domain.TierBody
+	before, after *offerterms.TierBody
 }
 
 // isMoreGenerous reports whether the edit can increase the promotion's cost. It reverts the changes

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,12 +19,12 @@ func (svc *Service) checkTierApproval(c *core.Call, v catalog.View, rules catalo
 		return nil
 	}
 
-	before := offerTier{body: &domain.TierBody{Off: true}}
+	before := offerTier{body: &offerterms.TierBody{Off: true}}
 	if edit.before != nil {
 		before = svc.storedTier(v, edit.before)
 	}
 
-	after := offerTier{body: new(domain.TierBody), rule: before.rule}
+	after := offerTier{body: new(offerterms.TierBody), rule: before.rule}
 	if err := json.Unmarshal(edit.after.Body, after.body); err != nil {
 		return core.AsWire(c, err)
 	}
@@ -74,7 +75,7 @@ func (svc *Service) pendingTierChange(v catalog.View, m *catalog.Campaign, befor
 
 // checkTierUpdateApproval rejects an update of both a tier's rule and the tier if either needs approval.
 // They are separate writes, and a crash between them would leave terms that nobody approved.
-func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, after *domain.TierBody, ruleID string) error {
+func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, after *offerterms.TierBody, ruleID string) error {
 	v := svc.core.Catalog.View()
 
 	rules, applies := svc.vouchers.ApprovalSettings(c)
@@ -98,7 +99,7 @@ func (svc *Service) checkTierUpdateApproval(c *core.Call, d *catalog.Document, a
 // any other change to the terms of a tier or code.
 func (svc *Service) pendingAssignmentChange(v catalog.View, rules catalog.Releases, edit documentEdit) *core.PendingChange {
 	m := v.Campaign(edit.document().Campaign)
-	if !domain.IsPromotion(m) || !isGuarded(rules, m) {
+	if !offerterms.IsPromotion(m) || !isGuarded(rules, m) {
 		return nil
 	}
 

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -123,7 +124,7 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	if err != nil {
 		return body, err
 	}
-	if domain.IsPromotion(campaign) {
+	if offerterms.IsPromotion(campaign) {
 		if err := checkPromotionLimits(c, len(limits)); err != nil {
 			return body, err
 		}

@@ -3,7 +3,7 @@ package campaigns
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,7 +14,7 @@ func (svc *Service) compileAutomatic(c *core.Call, req *wire.CampaignCreate) (bo
 		return false, svc.checkSale(c, &catalog.Campaign{Sale: req.Sale.Or(false)}, nil, "")
 	}
 
-	var tiers []*domain.TierBody
+	var tiers []*offerterms.TierBody
 	if req.Promotion != nil {
 		for i := range req.Promotion.Tiers {
 			tier, err := svc.compileTier(c, &req.Promotion.Tiers[i])
@@ -36,7 +36,7 @@ func (svc *Service) patchAutomatic(c *core.Call, m *catalog.Campaign, requested 
 		return nil
 	}
 
-	var tiers []*domain.TierBody
+	var tiers []*offerterms.TierBody
 	for _, d := range svc.domain.TiersOf(svc.core.Catalog.View(), m.Ordinal) {
 		if tier, ok := svc.domain.Tiers.Of(d); ok {
 			tiers = append(tiers, &tier.TierBody)
@@ -48,7 +48,7 @@ func (svc *Service) patchAutomatic(c *core.Call, m *catalog.Campaign, requested 
 
 // checkAutomatic rejects a campaign whose tiers Scrip could not select. Tiers are written separately
 // from the flag, so selection must still skip a tier that a concurrent request added.
-func checkAutomatic(c *core.Call, campaignType string, tiers []*domain.TierBody) error {
+func checkAutomatic(c *core.Call, campaignType string, tiers []*offerterms.TierBody) error {
 	if campaignType != wire.CampaignPromotion {
 		return core.Field(c, wire.KeyInvalidCampaignParams, "automatic", "is only allowed in campaigns of type "+wire.CampaignPromotion)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/promo"
@@ -92,7 +93,7 @@ func (svc *Service) finishCampaignCreate(ctx context.Context, c *core.Call, camp
 	if reply.Replayed && svc.core.Catalog.View().Time() >= reply.Stamp+coupon.KeyMemoryMillis-coupon.StampJumpMillisMax {
 		return nil
 	}
-	if domain.IsPromotion(campaign) {
+	if offerterms.IsPromotion(campaign) {
 		return svc.createInitialTiers(ctx, c, campaign, req)
 	}
 	return svc.issueSoleCode(ctx, c, campaign, req)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,7 +15,7 @@ import (
 
 // checkSale rejects a campaign that is marked as a sale, but could not be one with the tier. Neither need be
 // stored, and tier may be nil. rule is the ID of the tier's own validation rule, or "". It writes nothing.
-func (svc *Service) checkSale(c *core.Call, campaign *catalog.Campaign, tier *domain.TierBody, rule string) error {
+func (svc *Service) checkSale(c *core.Call, campaign *catalog.Campaign, tier *offerterms.TierBody, rule string) error {
 	if campaign == nil || !campaign.Sale {
 		return nil
 	}
@@ -120,7 +120,7 @@ func (svc *Service) checkSaleOffer(c *core.Call, o *offer) error {
 
 // checkSalesOfRule rejects a new definition of a rule that a sale has. Ended sales count, because they can
 // be extended.
-func (svc *Service) checkSalesOfRule(c *core.Call, rule *catalog.ValidationRule, definition *domain.RuleDefinition) error {
+func (svc *Service) checkSalesOfRule(c *core.Call, rule *catalog.ValidationRule, definition *offerterms.RuleDefinition) error {
 	edited, err := definition.Compile()
 	if err != nil {
 		return core.AsWire(c, err)

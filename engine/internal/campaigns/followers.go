@@ -8,6 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,7 +48,7 @@ func (o *offer) mayFollowCodes(hasCondition func(*catalog.ValidationRule) bool) 
 }
 
 // discountsOnlyShipping also recognizes the project's own shipping IDs. A collection could gain other products.
-func (o *offer) discountsOnlyShipping(tier *domain.TierBody) bool {
+func (o *offer) discountsOnlyShipping(tier *offerterms.TierBody) bool {
 	d, _, err := promo.DecodeDiscount(tier.Discount)
 	if err != nil {
 		return false
@@ -72,13 +74,13 @@ func (o *offer) isShipping(ref string) bool {
 		item.SKUID = d.Key
 	}
 
-	item.Role = domain.RoleOf(project, &item)
+	item.Role = orderlines.RoleOf(project, &item)
 
 	return item.IsShipping()
 }
 
 // checkFollowerTier checks one tier with the ID of its own rule, or "".
-func (svc *Service) checkFollowerTier(c *core.Call, m *catalog.Campaign, tier *domain.TierBody, rule string) error {
+func (svc *Service) checkFollowerTier(c *core.Call, m *catalog.Campaign, tier *offerterms.TierBody, rule string) error {
 	v := svc.core.Catalog.View()
 
 	o := &offer{view: v, campaign: m, tiers: []offerTier{{body: tier, rule: ruleByID(v, m.Project, rule)}}}
@@ -90,7 +92,7 @@ func (svc *Service) checkFollowerTier(c *core.Call, m *catalog.Campaign, tier *d
 }
 
 // checkEditedFollower checks a tier's new discount. Other edits pass, so that it can always be disabled.
-func (svc *Service) checkEditedFollower(c *core.Call, old *catalog.Document, edited *domain.TierBody) error {
+func (svc *Service) checkEditedFollower(c *core.Call, old *catalog.Document, edited *offerterms.TierBody) error {
 	v := svc.core.Catalog.View()
 
 	stored := svc.storedTier(v, old)
@@ -139,7 +141,7 @@ func (svc *Service) checkAssignedFollowers(c *core.Call, m *catalog.Campaign, ru
 
 // checkCodeConditions checks the conditions of a rule. stored is nil for a new one, and may keep naming a
 // campaign that was deleted.
-func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, stored *catalog.ValidationRule, d *domain.RuleDefinition) error {
+func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, stored *catalog.ValidationRule, d *offerterms.RuleDefinition) error {
 	rules, err := d.Compile()
 	if err != nil || len(rules.CodeCampaigns()) == 0 {
 		return domain.WireError(c, err)
@@ -172,7 +174,7 @@ func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, store
 func hasDiscountCodes(v catalog.View, project uint32, id string) bool {
 	m, ok := v.CampaignByID(project, id)
 
-	return ok && m.Deleted == 0 && !domain.IsPromotion(m) && m.Voucher.Type == wire.VoucherDiscount
+	return ok && m.Deleted == 0 && !offerterms.IsPromotion(m) && m.Voucher.Type == wire.VoucherDiscount
 }
 
 // mayGainCodeCondition checks everything that has a rule. Ended campaigns count, because they can be extended.

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 )
 
@@ -55,7 +56,7 @@ func (svc *Service) targetsOfCampaign(v catalog.View, m *catalog.Campaign) (targ
 		targets = append(targets, svc.targetsOfRule(v.ValidationRule(assigned.Rule))...)
 	}
 
-	if !domain.IsPromotion(m) {
+	if !offerterms.IsPromotion(m) {
 		return append(targets, targetsOfDiscount(svc, &svc.targets.campaigns, m, m.Voucher.Discount)...)
 	}
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,8 +24,8 @@ type offer struct {
 }
 
 type offerTier struct {
-	document *catalog.Document // nil until the tier is stored
-	body     *domain.TierBody  // empty if a newer version wrote it
+	document *catalog.Document    // nil until the tier is stored
+	body     *offerterms.TierBody // empty if a newer version wrote it
 
 	rule       *catalog.ValidationRule // may be nil
 	assignment *catalog.Document       // of rule; nil until it is stored
@@ -62,7 +62,7 @@ func (svc *Service) storedTier(v catalog.View, d *catalog.Document) offerTier {
 	if decoded, ok := svc.domain.Tiers.Of(d); ok {
 		tier.body = &decoded.TierBody
 	} else {
-		tier.body = new(domain.TierBody)
+		tier.body = new(offerterms.TierBody)
 	}
 
 	return tier

@@ -2,32 +2,32 @@ package campaigns
 
 import (
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// tierField is the policy of one field of domain.TierBody. Any change outdates a request, so a
+// tierField is the policy of one field of offerterms.TierBody. Any change outdates a request, so a
 // row only states what the approver sees. tierEdit decides what needs approval.
 type tierField struct {
 	// shown is the field's name in an approval request, or empty if it cannot affect the cost.
 	shown string
 	// value returns the field's API form, or nil for a default.
-	value func(*domain.TierBody) any
+	value func(*offerterms.TierBody) any
 }
 
 // tierFields is keyed by Go name. A test fails if a field has no row.
 var tierFields = map[string]tierField{
-	"Name":      {"name", func(t *domain.TierBody) any { return t.Name }},
-	"Discount":  {"discount", func(t *domain.TierBody) any { return shownDiscount(t.Discount) }},
-	"Hierarchy": {"hierarchy", func(t *domain.TierBody) any { return unless(t.Hierarchy, 0) }},
-	"Category":  {"category", func(t *domain.TierBody) any { return unless(t.Category, "") }},
-	"Off":       {"active", func(t *domain.TierBody) any { return unless(!t.Off, true) }},
-	"Start":     {"start_date", func(t *domain.TierBody) any { return unless(wire.Time(t.Start), 0) }},
-	"End":       {"expiration_date", func(t *domain.TierBody) any { return unless(wire.Time(t.End), 0) }},
-	"Schedule":  {"schedule", func(t *domain.TierBody) any { return t.Schedule }},
-	"Limits":    {"limits", func(t *domain.TierBody) any { return shownLimits(t.Limits) }},
+	"Name":      {"name", func(t *offerterms.TierBody) any { return t.Name }},
+	"Discount":  {"discount", func(t *offerterms.TierBody) any { return shownDiscount(t.Discount) }},
+	"Hierarchy": {"hierarchy", func(t *offerterms.TierBody) any { return unless(t.Hierarchy, 0) }},
+	"Category":  {"category", func(t *offerterms.TierBody) any { return unless(t.Category, "") }},
+	"Off":       {"active", func(t *offerterms.TierBody) any { return unless(!t.Off, true) }},
+	"Start":     {"start_date", func(t *offerterms.TierBody) any { return unless(wire.Time(t.Start), 0) }},
+	"End":       {"expiration_date", func(t *offerterms.TierBody) any { return unless(wire.Time(t.End), 0) }},
+	"Schedule":  {"schedule", func(t *offerterms.TierBody) any { return t.Schedule }},
+	"Limits":    {"limits", func(t *offerterms.TierBody) any { return shownLimits(t.Limits) }},
 
 	"Banner":   {},
 	"Metadata": {},

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 )
 
 func TestEveryTierFieldHasAPolicy(t *testing.T) {
@@ -17,7 +17,7 @@ func TestEveryTierFieldHasAPolicy(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	fields := reflect.VisibleFields(reflect.TypeFor[domain.TierBody]())
+	fields := reflect.VisibleFields(reflect.TypeFor[offerterms.TierBody]())
 	if len(tierFields) != len(fields) {
 		t.Errorf("tierFields has %d rows, want %d", len(tierFields), len(fields))
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +22,7 @@ func (o *offer) isRunningOrScheduled(now int64) bool {
 		return false
 	}
 
-	return !domain.IsPromotion(o.campaign) || slices.ContainsFunc(o.tiers, canApply)
+	return !offerterms.IsPromotion(o.campaign) || slices.ContainsFunc(o.tiers, canApply)
 }
 
 // starts reports whether a change takes an offer from neither running nor scheduled to either. before

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +21,7 @@ type offerChange struct {
 	before, after *offer // before is nil for a new promotion
 
 	// newTier is nil if no tier is written, and oldTier if none is replaced.
-	oldTier, newTier *domain.TierBody
+	oldTier, newTier *offerterms.TierBody
 }
 
 func (svc *Service) offerChangeOf(v catalog.View, change *catalog.PromotionChange) (o offerChange, err error) {
@@ -40,7 +41,7 @@ func (svc *Service) offerChangeOf(v catalog.View, change *catalog.PromotionChang
 		return o, nil
 	}
 
-	o.newTier = new(domain.TierBody)
+	o.newTier = new(offerterms.TierBody)
 
 	for i := range o.after.tiers {
 		if tier := &o.after.tiers[i]; tier.document.Ordinal == change.Tier.Document {
@@ -73,7 +74,7 @@ func (svc *Service) CheckPromotionChange(c *core.Call, v catalog.View, change *c
 	}
 
 	if tier := o.newTier; tier != nil {
-		old := cmp.Or(o.oldTier, new(domain.TierBody))
+		old := cmp.Or(o.oldTier, new(offerterms.TierBody))
 		if err := cmp.Or(svc.checkTier(c, old.Metadata, tier), checkTierBytes(c, tier), checkTierDiscount(c, m, old.Discount, tier.Discount),
 			svc.checkFollowers(c, o.after)); err != nil {
 			return err

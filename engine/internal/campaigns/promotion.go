@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -27,7 +28,7 @@ const (
 
 func (svc *Service) findPromotion(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
 	campaign, err := svc.domain.FindCampaign(ctx, c, ref, role)
-	if err == nil && !domain.IsPromotion(campaign) {
+	if err == nil && !offerterms.IsPromotion(campaign) {
 		return nil, core.Fail(c, wire.KeyInvalidPayload, "Only campaigns of the type "+wire.CampaignPromotion+" have tiers; "+campaign.Name+" has vouchers")
 	}
 	return campaign, err
@@ -132,8 +133,8 @@ func (svc *Service) AssignTierRule(ctx context.Context, c *core.Call, d *catalog
 }
 
 // compileTier validates a tier and returns its stored form.
-func (svc *Service) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*domain.TierBody, error) {
-	t := &domain.TierBody{Name: req.Name, Banner: req.Banner, Metadata: json.RawMessage(req.Metadata), Hierarchy: req.Hierarchy.Or(0),
+func (svc *Service) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*offerterms.TierBody, error) {
+	t := &offerterms.TierBody{Name: req.Name, Banner: req.Banner, Metadata: json.RawMessage(req.Metadata), Hierarchy: req.Hierarchy.Or(0),
 		Off: !req.Active.Or(true), Start: int64(req.StartDate), End: int64(req.ExpirationDate)}
 	switch {
 	case req.Name == "":
@@ -157,7 +158,7 @@ func (svc *Service) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*d
 	return t, svc.checkTier(c, nil, t)
 }
 
-func (svc *Service) checkTier(c *core.Call, before json.RawMessage, t *domain.TierBody) error {
+func (svc *Service) checkTier(c *core.Call, before json.RawMessage, t *offerterms.TierBody) error {
 	if err := svc.domain.CheckChangedMetadata(c, wire.ObjectPromotionTier, before, t.Metadata); err != nil {
 		return err
 	}
@@ -184,7 +185,7 @@ func (svc *Service) compileTierLimits(c *core.Call, limits []wire.CampaignLimit)
 }
 
 // editTier edits a tier. The change applies to every redemption once it returns (P7).
-func (svc *Service) editTier(ctx context.Context, c *core.Call, id string, requested any, copied wire.Copied, edit func(*domain.TierBody) error) (*wire.PromotionTier, error) {
+func (svc *Service) editTier(ctx context.Context, c *core.Call, id string, requested any, copied wire.Copied, edit func(*offerterms.TierBody) error) (*wire.PromotionTier, error) {
 	var saved *domain.Edit
 	d, err := svc.core.EditDocument(ctx, c, redemption.TierKind, id, requested, func(old *catalog.Document) (string, json.RawMessage, error) {
 		changed, s, err := svc.editedTier(c, old, &copied, edit)
@@ -207,7 +208,7 @@ func (svc *Service) editTier(ctx context.Context, c *core.Call, id string, reque
 	return svc.render.Tier(svc.core.Catalog.View(), d), nil
 }
 
-func (svc *Service) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*domain.TierBody) error) (*domain.TierBody, *domain.Edit, error) {
+func (svc *Service) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*offerterms.TierBody) error) (*offerterms.TierBody, *domain.Edit, error) {
 	now, ok := svc.domain.Tiers.Of(old)
 	if !ok {
 		return nil, nil, core.Fail(c, wire.KeyNotSupported, "The tier was written by a newer version and cannot be read")
@@ -229,7 +230,7 @@ func (svc *Service) editedTier(c *core.Call, old *catalog.Document, copied *wire
 // SetPromotionTierEnabled enables or disables a tier. Once a disable returns, no node redeems it
 // (P7).
 func (svc *Service) SetPromotionTierEnabled(ctx context.Context, c core.Call, id string, on bool) (*wire.PromotionTier, error) {
-	return svc.editTier(ctx, &c, id, struct{ Enabled bool }{on}, wire.Copied{}, func(t *domain.TierBody) error {
+	return svc.editTier(ctx, &c, id, struct{ Enabled bool }{on}, wire.Copied{}, func(t *offerterms.TierBody) error {
 		t.Off = !on
 		return nil
 	})
@@ -246,7 +247,7 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 		svc.domain.ResolveDates(domain.ProjectOf(&c, v), v.Campaign(d.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
 	}
 	var notices []string
-	edit := func(t *domain.TierBody) error {
+	edit := func(t *offerterms.TierBody) error {
 		review := svc.vouchers.ReviewTierUpdate(&c, id, t, req)
 		notices = review.Notices
 		return cmp.Or(svc.patchTier(&c, t, req), review.Err)
@@ -266,7 +267,7 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 }
 
 // updateTierRule writes the rule of an update, unless the edit that follows would be rejected.
-func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string, req *wire.PromotionTierUpdate, edit func(*domain.TierBody) error) error {
+func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string, req *wire.PromotionTierUpdate, edit func(*offerterms.TierBody) error) error {
 	d, err := svc.core.FindDocument(ctx, c, redemption.TierKind, id, core.RoleUser)
 	if err != nil {
 		return err
@@ -294,7 +295,7 @@ func (svc *Service) updateTierRule(ctx context.Context, c *core.Call, id string,
 	return svc.vouchers.SetCodeRule(ctx, c, d.ID, d.Campaign, rule)
 }
 
-func (svc *Service) patchTier(c *core.Call, t *domain.TierBody, req *wire.PromotionTierUpdate) (err error) {
+func (svc *Service) patchTier(c *core.Call, t *offerterms.TierBody, req *wire.PromotionTierUpdate) (err error) {
 	if req.Name.Set {
 		if t.Name = req.Name.Value; t.Name == "" {
 			return core.Field(c, wire.KeyInvalidPayload, "name", "is required")

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,7 +43,7 @@ func (svc *Service) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*c
 }
 
 // checkTierBytes rejects a tier that would exceed the document size limit.
-func checkTierBytes(c *core.Call, t *domain.TierBody) error {
+func checkTierBytes(c *core.Call, t *offerterms.TierBody) error {
 	longest := *t
 	longest.Off, longest.Hierarchy = true, max(t.Hierarchy, tiersMax)
 	text, err := json.Marshal(&longest)

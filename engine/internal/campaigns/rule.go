@@ -12,11 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // EncodeRule validates and encodes a definition.
-func EncodeRule(c *core.Call, d *domain.RuleDefinition) (json.RawMessage, error) {
+func EncodeRule(c *core.Call, d *offerterms.RuleDefinition) (json.RawMessage, error) {
 	kind, _, _ := strings.Cut(d.ContextType, ".")
 	if kind != "" && kind != wire.RuleContextGlobal && kind != wire.ObjectCampaign && kind != wire.ObjectVoucher {
 		return nil, core.Field(c, wire.KeyNotSupported, "context_type", "Validation rules apply to redemptions, not to "+d.ContextType)
@@ -62,7 +63,7 @@ func (svc *Service) DefineRule(ctx context.Context, c *core.Call, req *wire.Vali
 	if err != nil {
 		return nil, err
 	}
-	d := &domain.RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: storedRuleType(req.Type)}
+	d := &offerterms.RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: storedRuleType(req.Type)}
 	text, err := EncodeRule(c, d)
 	if err != nil {
 		return nil, err

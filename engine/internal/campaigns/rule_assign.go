@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
@@ -134,7 +135,7 @@ func (svc *Service) assignToCode(ctx context.Context, c *core.Call, id string, r
 		code = svc.render.FullVoucher(svc.core.Catalog.View(), &l.View)
 		issued, campaign, related = string(l.View.Code), l.View.Campaign, svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
 	}
-	d, err := svc.vouchers.ChangeTerms(ctx, c, issued, campaign, func(t *domain.CodeTerms) error {
+	d, err := svc.vouchers.ChangeTerms(ctx, c, issued, campaign, func(t *offerterms.CodeTerms) error {
 		if t.Rule != "" && t.Rule != rule.ID {
 			return core.Fail(c, wire.KeyInvalidValidationRules, "The validation rule "+t.Rule+" is already assigned. Delete that assignment first, or combine both rules")
 		}
@@ -194,7 +195,7 @@ func (svc *Service) unassignCode(ctx context.Context, c *core.Call, rule *catalo
 	if !ok || terms.Rule != rule.ID {
 		return core.Missing(c, "validation rules assignment", d.ID)
 	}
-	_, err := svc.vouchers.ChangeTerms(ctx, c, terms.Code, d.Campaign, func(t *domain.CodeTerms) error {
+	_, err := svc.vouchers.ChangeTerms(ctx, c, terms.Code, d.Campaign, func(t *offerterms.CodeTerms) error {
 		if t.Rule == rule.ID { // otherwise reassigned concurrently
 			return svc.vouchers.SetTermsRule(c, t, "")
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -70,7 +71,7 @@ func (svc *Service) BranchBudgets(ctx context.Context, c core.Call, campaign str
 		row := wire.BranchBudget{BranchID: id, Branch: name, Limits: []wire.LimitUsage{}}
 		for i := range m.Limits {
 			if l := redemption.LimitOfBranch(m.Limits, &m.Limits[i], id); l != nil && l.Scope == wire.ScopePerBranch {
-				row.Limits = append(row.Limits, svc.redemption.RenderLimitUsage(m, domain.LimitAt(l, g.State.Now(), zone), id))
+				row.Limits = append(row.Limits, svc.redemption.RenderLimitUsage(m, offerterms.LimitAt(l, g.State.Now(), zone), id))
 			}
 		}
 		out.Data = append(out.Data, row)

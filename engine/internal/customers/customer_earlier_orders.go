@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -24,7 +25,7 @@ func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref strin
 	if coupon.CheckAmount(req.Amount) != nil || req.Count == 0 && req.Amount != 0 {
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "amount", "is not a valid total for this number of orders")
 	}
-	own := new(domain.Cart).ProjectCurrency(domain.ProjectOf(&c, svc.core.Catalog.View()))
+	own := new(orderlines.Cart).ProjectCurrency(domain.ProjectOf(&c, svc.core.Catalog.View()))
 	if err := domain.CheckCurrency(&c, wire.KeyInvalidCustomer, "currency", req.Currency, own.Numeric()); err != nil {
 		return nil, err
 	}
@@ -58,7 +59,7 @@ func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, customer
 	if err != nil {
 		return domain.ViewError(c, err)
 	}
-	q := shard.Sale{Project: p.Ordinal, Customer: customerID, Currency: new(domain.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
+	q := shard.Sale{Project: p.Ordinal, Customer: customerID, Currency: new(orderlines.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
 		Details: shard.AppendDetail(nil, shard.TagOrderName, name)}
 	if found.Sale != (views.Ref{}) {
 		var previous shard.Record

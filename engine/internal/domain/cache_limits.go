@@ -1,15 +1,18 @@
 package domain
 
-import "github.com/scrip-engine/scrip/catalog"
+import (
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+)
 
 // limitCaches bounds the caches that promotions fill, by estimated bytes. Each has room for 10,000
 // typical objects. A full member list takes 160 KiB.
 func (svc *Service) limitCaches() {
 	svc.Tiers.Most = 20 << 20
-	svc.Tiers.Weigh = func(d *catalog.Document, _ *Tier) int { return 1024 + 4*len(d.Body) }
+	svc.Tiers.Weigh = func(d *catalog.Document, _ *offerterms.Tier) int { return 1024 + 4*len(d.Body) }
 
 	svc.Terms.Most = 4 << 20
-	svc.Terms.Weigh = func(d *catalog.Document, _ *CompiledTerms) int { return 128 + 2*len(d.Body) }
+	svc.Terms.Weigh = func(d *catalog.Document, _ *offerterms.CompiledTerms) int { return 128 + 2*len(d.Body) }
 
 	svc.Sets.Most = 20 << 20
 	svc.Sets.Weigh = func(d *catalog.Document, set *MemberSet) int { return 128 + 8*len(d.Body) + 8*cap(set.Members) }

@@ -4,11 +4,11 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
-	"iter"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,24 +17,12 @@ import (
 // campaign's. Few do, so these terms are a catalog document. It is keyed by the code's text and
 // written first, so a new code is never redeemable without it.
 
-type CodeTerms struct {
-	Code     string          `json:"code"`               // as issued
-	Rule     string          `json:"rule,omitempty"`     // validation rule ID
-	Assigned int64           `json:"assigned,omitempty"` // when the rule was assigned
-	Schedule json.RawMessage `json:"schedule,omitempty"` // in API format
-}
-
-type CompiledTerms struct {
-	CodeTerms
-	CompiledSchedule *promo.Schedule // nil: always open
-}
-
 type termsCache struct {
-	core.Decoded[catalog.Document, CompiledTerms]
+	core.Decoded[catalog.Document, offerterms.CompiledTerms]
 }
 
-func (k *termsCache) Of(d *catalog.Document) (*CompiledTerms, bool) {
-	return k.Find(d, func() (t CompiledTerms, err error) {
+func (k *termsCache) Of(d *catalog.Document) (*offerterms.CompiledTerms, bool) {
+	return k.Find(d, func() (t offerterms.CompiledTerms, err error) {
 		if err := json.Unmarshal(d.Body, &t.CodeTerms); err != nil || len(t.Schedule) == 0 {
 			return t, err
 		}
@@ -60,24 +48,7 @@ func (svc *Service) TermsKey(p *catalog.Project, issued []byte) string {
 }
 
 // AssignmentOfCode renders the rule assignment of a code or tier, which shares the ID of its terms.
-func AssignmentOfCode(d *catalog.Document, t *CompiledTerms, object, id string) *wire.RuleAssignment {
+func AssignmentOfCode(d *catalog.Document, t *offerterms.CompiledTerms, object, id string) *wire.RuleAssignment {
 	return &wire.RuleAssignment{ID: d.ID, RuleID: t.Rule, RelatedObjectID: id, RelatedObjectType: object,
 		CreatedAt: wire.Time(t.Assigned), Object: "validation_rules_assignment"}
-}
-
-// RulesOfCode yields the validation rules of a campaign, and then that of a code's own terms, which is
-// nil if it was deleted. campaign and terms may be nil.
-func RulesOfCode(v catalog.View, project uint32, campaign *catalog.Campaign, terms *CompiledTerms) iter.Seq[*catalog.ValidationRule] {
-	return func(yield func(*catalog.ValidationRule) bool) {
-		for i := 0; campaign != nil && i < len(campaign.Rules); i++ {
-			if !yield(v.ValidationRule(campaign.Rules[i].Rule)) {
-				return
-			}
-		}
-
-		if terms != nil && terms.Rule != "" {
-			own, _ := v.ValidationRuleByID(project, terms.Rule)
-			yield(own)
-		}
-	}
 }

@@ -2,57 +2,15 @@ package domain
 
 import (
 	"encoding/binary"
-	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Campaign limits become usage of counters that are opaque to the shard. A counter's key covers the
 // campaign, limit, period and subject but not the maximum, so raising a limit preserves its usage.
-
-// Limit is a campaign limit in the request's period.
-type Limit struct {
-	*catalog.Limit
-	Within promo.Interval
-	// date is the same calendar period in UTC. It keys the counter, so that a change of time zone
-	// does not reset a budget. Only a counter unused since that change may expire at the period's
-	// old end.
-	date promo.Interval
-	// Term is the length of this customer's subscription, for a limit in calendar months.
-	Term time.Duration
-}
-
-// Ceiling returns the maximum in the unit of the shard's counter. Most is in the unit of the API,
-// and must not reach a shard.Take.
-func (l *Limit) Ceiling() int64 {
-	if l.Measure == wire.MeasureMonths {
-		return l.Term.Milliseconds()
-	}
-
-	return l.Most
-}
-
-// LimitAt binds a limit to the period that contains at.
-func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *Limit {
-	return new(Limit).Bind(l, at, zone)
-}
-
-// Bind is LimitAt in the memory of l.
-func (l *Limit) Bind(stored *catalog.Limit, at int64, zone *time.Location) *Limit {
-	p := promo.Period(stored.Period)
-	within, _ := p.At(at, zone)
-	date := within
-	if p != promo.AllTime && zone != time.UTC {
-		year, month, day := time.UnixMilli(within.From).In(zone).Date()
-		date, _ = p.At(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).UnixMilli(), time.UTC)
-	}
-	*l = Limit{Limit: stored, Within: within, date: date}
-	return l
-}
 
 // Scopes and Measures map API names to shard values.
 var Scopes = map[string]shard.Scope{
@@ -74,7 +32,7 @@ func IsAmount(measure string) bool {
 
 // UsageFor describes how a redemption of the code consumes l. subject is the identifier value, if
 // any.
-func (svc *Service) UsageFor(l *Limit, v *shard.CodeView, subject string) shard.Take {
+func (svc *Service) UsageFor(l *offerterms.Limit, v *shard.CodeView, subject string) shard.Take {
 	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: Measures[l.Measure], Scope: Scopes[l.Scope],
 		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
 		Limit:      l.Ceiling(), Until: l.Within.Until}
@@ -82,15 +40,15 @@ func (svc *Service) UsageFor(l *Limit, v *shard.CodeView, subject string) shard.
 
 // counterKey returns the key of a limit's counter. Zero selects the campaign's lifetime counters,
 // which include usage from before the limit, but only uses, discounts and card payments.
-func (svc *Service) counterKey(l *Limit, v *shard.CodeView, subject string) coupon.Hash {
+func (svc *Service) counterKey(l *offerterms.Limit, v *shard.CodeView, subject string) coupon.Hash {
 	if l.Scope == wire.ScopePerCampaign && l.Period == "" && Measures[l.Measure] <= shard.MeasureCredits {
 		return coupon.Hash{}
 	}
 	var stack [128]byte
 	b := binary.LittleEndian.AppendUint32(append(stack[:0], "scrip/1/meter"...), v.Campaign)
 	b = append(l.AppendIdentity(b), subject...)
-	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.From))
-	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.Until))
+	b = binary.LittleEndian.AppendUint64(b, uint64(l.Date.From))
+	b = binary.LittleEndian.AppendUint64(b, uint64(l.Date.Until))
 	if l.Scope != wire.ScopePerCode && l.Scope != wire.ScopePerCustomerPerCode {
 		return svc.core.Secret.KeyHash(b)
 	}

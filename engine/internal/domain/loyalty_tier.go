@@ -3,12 +3,12 @@ package domain
 import (
 	"cmp"
 	"context"
-	"math/bits"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -60,21 +60,10 @@ func applyTierMapping(m wire.TierMapping, points int64) int64 {
 	case wire.MappingCustom:
 		return m.Points.Value
 	case wire.MappingMultiply:
-		n, _ := MulDiv(points, int64(m.Multiplier.Value), 100)
+		n, _ := ledger.MulDiv(points, int64(m.Multiplier.Value), 100)
 		return n
 	}
 	return points
-}
-
-// MulDiv returns a*b/c, rounded down and capped at coupon.AmountMax, and whether there was a
-// remainder.
-func MulDiv(a, b, c int64) (n int64, fraction bool) {
-	high, low := bits.Mul64(uint64(a), uint64(b))
-	if high >= uint64(c) {
-		return coupon.AmountMax, false
-	}
-	quotient, rest := bits.Div64(high, low, uint64(c))
-	return int64(min(quotient, coupon.AmountMax)), rest != 0
 }
 
 // LoyaltyTiersOf returns a program's tiers, highest first.
@@ -246,14 +235,14 @@ func (svc *Service) isLater(entry, cause *shard.Record) (bool, error) {
 	if cause == nil {
 		return false, nil
 	}
-	if earned, ok := entry.Earned(); ok && MomentOf(cause).IsBefore(entry) {
+	if earned, ok := entry.Earned(); ok && ledger.MomentOf(cause).IsBefore(entry) {
 		var by shard.Record
 		if ok, err := Event(svc.core.ShardOf(earned.Cause.Slot), earned.Cause, &by); !ok {
 			return true, err
 		}
-		return !MomentOf(&by).IsBefore(cause), nil
+		return !ledger.MomentOf(&by).IsBefore(cause), nil
 	}
-	return entry.ID == cause.ID || entry.Ref == cause.ID || MomentOf(cause).IsBefore(entry), nil
+	return entry.ID == cause.ID || entry.Ref == cause.ID || ledger.MomentOf(cause).IsBefore(entry), nil
 }
 
 // add accumulates an entry and reports whether older ones may matter.

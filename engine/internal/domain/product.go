@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -55,7 +56,7 @@ func (svc *Service) WithIDs(p *catalog.Project, items []wire.OrderItem) []wire.O
 	items = slices.Clone(items)
 	for i := range items {
 		g := svc.LineProduct(v, p.Ordinal, &items[i])
-		if it := ToItem(&items[i]); it.SourceID == "" && it.SKUID == "" && (it.ProductID == "" || g.Sku != nil) {
+		if it := orderlines.ToItem(&items[i]); it.SourceID == "" && it.SKUID == "" && (it.ProductID == "" || g.Sku != nil) {
 			g.FillIDs(&items[i])
 		}
 	}
@@ -71,13 +72,13 @@ func (svc *Service) AtPricesOf(p *catalog.Project, items, before []wire.OrderIte
 	}
 	items = slices.Clone(items) // do not modify the request
 	for i := range items {
-		g, it := svc.LineProduct(v, p.Ordinal, &items[i]), ToItem(&items[i])
+		g, it := svc.LineProduct(v, p.Ordinal, &items[i]), orderlines.ToItem(&items[i])
 		if it.HasPrice || it.HasAmount || g.Product == nil || !g.IsCard() && (!isSold || EvaluationOf(p) < wire.EvaluationOfGoods) {
 			continue
 		}
 		for k := range before { // try the same position first
 			had := &before[(i+k)%len(before)]
-			if previous, resolved := ToItem(had), svc.LineProduct(v, p.Ordinal, had); previous.HasPrice && resolved.Product == g.Product && resolved.Sku == g.Sku {
+			if previous, resolved := orderlines.ToItem(had), svc.LineProduct(v, p.Ordinal, had); previous.HasPrice && resolved.Product == g.Product && resolved.Sku == g.Sku {
 				items[i].Price = wire.Some(previous.Price)
 				break
 			}
@@ -90,7 +91,7 @@ func (svc *Service) AtPricesOf(p *catalog.Project, items, before []wire.OrderIte
 // otherwise be free.
 func (svc *Service) CheckPriced(c *core.Call, p *catalog.Project, items []wire.OrderItem, currency string) error {
 	for i := range items {
-		it := ToItem(&items[i])
+		it := orderlines.ToItem(&items[i])
 		if it.HasAmount || it.HasPrice || it.Quantity == 0 {
 			continue
 		}
@@ -125,4 +126,9 @@ func (svc *Service) readCollection(v catalog.View, d *catalog.Document) (product
 // CalendarOf returns how the project's filters read dates.
 func (svc *Service) CalendarOf(p *catalog.Project) productindex.Calendar {
 	return productindex.Calendar{Zone: svc.zoneOrUTC(p.TimeZone), UTCBounds: svc.core.IsLegacy(p)}
+}
+
+// ProductsAt returns a project's product index for a catalog version.
+func (svc *Service) ProductsAt(v catalog.View, project uint32) *productindex.Index {
+	return svc.ProductIndexes.At(v, project)
 }

@@ -9,7 +9,6 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -156,13 +155,6 @@ func leavesOf(text []byte) map[string]string {
 	}
 	walk("", text)
 	return leaves
-}
-
-func DecodedDiscount(stored []byte) any {
-	if d, _, err := promo.DecodeDiscount(stored); err == nil && len(stored) > 0 {
-		return d.Shown()
-	}
-	return stored
 }
 
 func errStaleCopy(c *core.Call, kind string, changed wire.Time) error {

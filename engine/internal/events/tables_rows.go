@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -85,7 +86,7 @@ func (r *rowReader) campaign(ordinal uint32) {
 	}
 	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
 		Metadata: m.Metadata, CreatedAt: columnTime(m.Created), Deleted: m.Deleted != 0}
-	if template, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !domain.IsPromotion(m) {
+	if template, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !offerterms.IsPromotion(m) {
 		row.Gives = template
 	}
 	r.out.Campaigns = append(r.out.Campaigns, row)

@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -124,7 +125,7 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 	default:
 		return nil
 	}
-	if shard.HasField(rec.Details, shard.TagTier) || domain.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
+	if shard.HasField(rec.Details, shard.TagTier) || offerterms.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
 		return nil // promotion tiers are not codes
 	}
 	t.codes[place] = true

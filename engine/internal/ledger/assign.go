@@ -3,7 +3,7 @@ package ledger
 import (
 	"bytes"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +19,7 @@ type lot struct {
 }
 
 func newLot(line *wire.OrderItem, units int64) lot {
-	return lot{Item: domain.ToItem(line), metadata: line.Metadata, units: units}
+	return lot{Item: orderlines.ToItem(line), metadata: line.Metadata, units: units}
 }
 
 // lotsOf returns all units of some lines.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -51,7 +51,7 @@ func (g *Gift) FreeCost() int64 { return g.Cost - g.ReturnedCost - g.ChargedCost
 
 // AsItem returns some of the gift's units as a line of a request.
 func (g *Gift) AsItem(units, cost int64) wire.OrderItem {
-	product := domain.ToItem(g.Item)
+	product := orderlines.ToItem(g.Item)
 
 	return wire.OrderItem{
 		SourceID:  product.SourceID,
@@ -70,7 +70,7 @@ func (s *Sale) GiftsOf(step int, redemption coupon.ID) (gifts []Gift) {
 		}
 
 		item := s.item(free.Line)
-		product := domain.ToItem(item)
+		product := orderlines.ToItem(item)
 
 		gifts = append(gifts, Gift{
 			Redemption: redemption, Item: item, Position: None, Line: None, Units: free.Added, Cost: free.Cost,
@@ -106,12 +106,12 @@ func linesOfGifts(gifts []Gift, items []wire.OrderItem) []int {
 		units int64
 	}
 
-	listed := domain.AppendItems(nil, items)
+	listed := orderlines.AppendItems(nil, items)
 	lines := slices.Repeat([]int{None}, len(gifts))
 	consumed := map[purchase]int64{} // a request that bought more has already counted earlier gifts
 
 	for i := range gifts {
-		gift, product := &gifts[i], domain.ToItem(gifts[i].Item)
+		gift, product := &gifts[i], orderlines.ToItem(gifts[i].Item)
 		of := purchase{slices.IndexFunc(listed, func(it promo.Item) bool { return it.IsSame(&product) }), gift.purchased}
 
 		if surplus := unitsOf(&product, listed) - gift.purchased - consumed[of]; surplus < gift.Units {
@@ -186,7 +186,7 @@ func (l *Ledger) addGiftsOf(index int) {
 			gift.request, gift.isEnded = index, !redemption.IsActive()
 
 			if index > l.Basis { // the request lacks the units that were returned before it
-				product := domain.ToItem(gift.Item)
+				product := orderlines.ToItem(gift.Item)
 				gift.purchased = max(gift.purchased, unitsOf(&product, l.Requests[l.Basis].lines()))
 			}
 
@@ -271,10 +271,10 @@ func (l *Ledger) lineOf(gift *Gift) int {
 		return own
 	}
 
-	product := domain.ToItem(gift.Item)
+	product := orderlines.ToItem(gift.Item)
 
 	return slices.IndexFunc(l.Lines, func(line Line) bool {
-		other := domain.ToItem(line.Item)
+		other := orderlines.ToItem(line.Item)
 		return other.IsSame(&product)
 	})
 }

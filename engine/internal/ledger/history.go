@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -13,14 +12,14 @@ import (
 // left after a return. This file decides which of them describe the order.
 
 // IsPlacedAgain reports whether all earlier requests had ended by a moment.
-func (r *Records) IsPlacedAgain(at domain.Moment) bool {
+func (r *Records) IsPlacedAgain(at Moment) bool {
 	return !slices.ContainsFunc(r.Requests, func(request Request) bool {
 		return request.At.Compare(at) < 0 && (request.IsActive() || request.Redemptions.EndedAt().Compare(at) > 0)
 	})
 }
 
 // IsChangedSince reports whether an order change followed a moment.
-func (r *Records) IsChangedSince(at domain.Moment) bool {
+func (r *Records) IsChangedSince(at Moment) bool {
 	return slices.ContainsFunc(r.Requests, func(request Request) bool { return request.IsChange && at.Compare(request.At) < 0 })
 }
 

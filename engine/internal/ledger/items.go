@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +22,7 @@ func CostOf(it *promo.Item) int64 {
 
 func costOfAll(items []wire.OrderItem) (sum int64) {
 	for i := range items {
-		it := domain.ToItem(&items[i])
+		it := orderlines.ToItem(&items[i])
 		sum += CostOf(&it)
 	}
 
@@ -75,7 +75,7 @@ func LessUnits(line wire.OrderItem, removed int64) (wire.OrderItem, bool) {
 		return line, true
 	}
 
-	it := domain.ToItem(&line)
+	it := orderlines.ToItem(&line)
 	if removed >= it.Quantity {
 		return line, false
 	}

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -11,10 +11,10 @@ import (
 // them. For example, they bought two mugs and have paid for a free third. An order that lists two mugs
 // or three has three. It returns the units that it added to the lines.
 func (k *Kept) Complete(order *wire.Order) (added []wire.OrderItem) {
-	listed, purchased := domain.AppendItems(nil, order.Items), domain.AppendItems(nil, k.Items)
+	listed, purchased := orderlines.AppendItems(nil, order.Items), orderlines.AppendItems(nil, k.Items)
 
 	for _, gift := range k.ChargedItems() {
-		product := domain.ToItem(&gift)
+		product := orderlines.ToItem(&gift)
 		if unitsOf(&product, listed) > unitsOf(&product, purchased) {
 			continue
 		}

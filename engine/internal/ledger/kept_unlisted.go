@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,10 +19,10 @@ func (l *Ledger) UnlistedGifts(kept *Kept) (gifts []wire.OrderItem) {
 			continue
 		}
 
-		held := domain.AppendItems(nil, kept.Items)
+		held := orderlines.AppendItems(nil, kept.Items)
 
 		for _, gift := range request.Unlisted {
-			product := domain.ToItem(&gift)
+			product := orderlines.ToItem(&gift)
 			returned := max(unitsOf(&product, request.lines())-unitsOf(&product, held), 0)
 
 			if rest, some := LessUnits(gift, returned); some {
@@ -41,10 +41,10 @@ func (l *Ledger) UnlistedGifts(kept *Kept) (gifts []wire.OrderItem) {
 // OmittedBy returns the unlisted gifts that the lines of a change do not mention: they have neither more
 // units than were purchased, nor a line without units.
 func (k *Kept) OmittedBy(lines, unlisted []wire.OrderItem) []wire.OrderItem {
-	listed, held, gifts := domain.AppendItems(nil, lines), domain.AppendItems(nil, k.Items), domain.AppendItems(nil, unlisted)
+	listed, held, gifts := orderlines.AppendItems(nil, lines), orderlines.AppendItems(nil, k.Items), orderlines.AppendItems(nil, unlisted)
 
 	return slices.DeleteFunc(slices.Clone(unlisted), func(gift wire.OrderItem) bool {
-		product := domain.ToItem(&gift)
+		product := orderlines.ToItem(&gift)
 		purchased := unitsOf(&product, held) - unitsOf(&product, gifts)
 		isEmptied := slices.ContainsFunc(listed, func(it promo.Item) bool { return it.Quantity == 0 && it.IsSame(&product) })
 

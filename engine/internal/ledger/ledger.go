@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,7 +62,7 @@ func Fold(records Records) *Ledger {
 
 	l.Lines = make([]Line, len(l.Items))
 	for i := range l.Items {
-		item := domain.ToItem(&l.Items[i])
+		item := orderlines.ToItem(&l.Items[i])
 		l.Lines[i] = Line{Item: &l.Items[i], Purchased: item.Quantity, Cost: CostOf(&item)}
 	}
 
@@ -128,7 +128,7 @@ func (w *Write) yieldsTo(request *Request) bool {
 	}
 
 	return !slices.EqualFunc(w.Items, request.lines(), func(line wire.OrderItem, redeemed promo.Item) bool {
-		written := domain.ToItem(&line)
+		written := orderlines.ToItem(&line)
 
 		sameProduct := written.IsSame(&redeemed) || cmp.Or(redeemed.SourceID, redeemed.ProductID, redeemed.SKUID) == ""
 		sameCost := CostOf(&written) == CostOf(&redeemed) || !hasPrice(&written) || !hasPrice(&redeemed)

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -41,7 +41,7 @@ func format(items []wire.OrderItem) string {
 	var lines []string
 
 	for _, item := range items {
-		it := domain.ToItem(&item)
+		it := orderlines.ToItem(&item)
 		line := fmt.Sprintf("%d*%s@%d#%s", it.Quantity, it.SourceID, CostOf(&it)/it.Quantity, []byte(item.Metadata))
 		lines = append(lines, strings.TrimSuffix(line, "#"))
 	}
@@ -49,10 +49,10 @@ func format(items []wire.OrderItem) string {
 	return strings.Join(lines, " ")
 }
 
-func (o *testOrder) tick() domain.Moment {
+func (o *testOrder) tick() Moment {
 	o.seq++
 
-	return domain.MomentOf(&shard.Record{Seq: o.seq})
+	return MomentOf(&shard.Record{Seq: o.seq})
 }
 
 func (o *testOrder) write(lines string) *Write {
@@ -95,7 +95,7 @@ func freeMug(line int) code {
 
 func (o *testOrder) redeem(lines string, codes ...code) {
 	items := o.parse(lines)
-	order := &promo.Order{Items: domain.AppendItems(nil, items), Amount: costOfAll(items), HasAmount: true, ByUnit: o.byUnit}
+	order := &promo.Order{Items: orderlines.AppendItems(nil, items), Amount: costOfAll(items), HasAmount: true, ByUnit: o.byUnit}
 
 	var stack promo.Stack
 	stack.Start(order)

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -68,7 +68,7 @@ func (all OverLimits) Moved(from, to []wire.OrderItem) (moved OverLimits) {
 
 // Costs returns the cost of each line of an order, followed by its unitemized amount.
 func Costs(items []wire.OrderItem, amount int64) (costs []int64) {
-	for _, item := range domain.AppendItems(nil, items) {
+	for _, item := range orderlines.AppendItems(nil, items) {
 		costs = append(costs, CostOf(&item))
 	}
 

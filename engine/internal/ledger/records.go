@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,7 +20,7 @@ type Records struct {
 
 // Write is the order as the shop stored it.
 type Write struct {
-	At       domain.Moment
+	At       Moment
 	Items    []wire.OrderItem
 	Amount   int64
 	Discount int64 // the shop's own; ignored once the order has a request
@@ -44,7 +43,7 @@ type Sale struct {
 // Request is a redemption request or an order change.
 type Request struct {
 	Sale
-	At       domain.Moment
+	At       Moment
 	IsChange bool
 
 	// Unlisted are the units of a change's lines that Scrip added, because they are charged gifts.
@@ -68,14 +67,14 @@ type Redemption struct {
 	Deduction int64
 	Refunded  int64 // by returns and rollbacks
 
-	LastRollback coupon.ID     // partial or full; zero if it has none
-	EndedAt      domain.Moment // of the full rollback; zero while active
-	ReplacedBy   coupon.ID     // the order change that ended it, or zero
-	IsRetained   bool          // that change redeemed the code again
+	LastRollback coupon.ID // partial or full; zero if it has none
+	EndedAt      Moment    // of the full rollback; zero while active
+	ReplacedBy   coupon.ID // the order change that ended it, or zero
+	IsRetained   bool      // that change redeemed the code again
 }
 
 // IsActive reports whether the redemption is neither fully rolled back nor replaced.
-func (r Redemption) IsActive() bool { return r.EndedAt == domain.Moment{} }
+func (r Redemption) IsActive() bool { return r.EndedAt == Moment{} }
 
 // IsReplaced reports whether an order change ended the redemption.
 func (r Redemption) IsReplaced() bool { return r.ReplacedBy != coupon.ID{} }
@@ -106,21 +105,21 @@ func (all Redemptions) HaveRollbacks() bool {
 }
 
 // EndedAt returns when the request was fully rolled back or replaced, or zero.
-func (all Redemptions) EndedAt() (at domain.Moment) {
+func (all Redemptions) EndedAt() (at Moment) {
 	for i := range all {
 		// Points spent on a reward outlive a change.
 		if all[i].IsActive() && !all.AreReplaced() {
-			return domain.Moment{}
+			return Moment{}
 		}
 
-		at = domain.Latest(at, all[i].EndedAt)
+		at = Latest(at, all[i].EndedAt)
 	}
 
 	return at
 }
 
 // IsActive reports whether the request is neither fully rolled back nor replaced.
-func (r *Request) IsActive() bool { return r.Redemptions.EndedAt() == domain.Moment{} }
+func (r *Request) IsActive() bool { return r.Redemptions.EndedAt() == Moment{} }
 
 // IsRolledBack reports whether rollbacks, and not a change, ended the request.
 func (r *Request) IsRolledBack() bool { return !r.IsActive() && !r.Redemptions.AreReplaced() }

@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 )
 
 // Return is the latest return of a sale, which may join the steps of several requests.
 type Return struct {
 	Sale
-	At          domain.Moment
+	At          Moment
 	Redemptions []coupon.ID  // by step
 	Refunded    promo.Refund // including the sale's earlier returns
 	Withheld    int64        // the over-limit part of the cash in all of the order's returns so far

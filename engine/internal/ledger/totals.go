@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -106,7 +106,7 @@ func (l *Ledger) IsPricedAs(order *promo.Order, result *promo.Result) bool {
 	sold := append(slices.Clip(order.Items), result.Added...)
 
 	for i := range l.Lines {
-		item := domain.ToItem(l.Lines[i].Item)
+		item := orderlines.ToItem(l.Lines[i].Item)
 		units, cost, _ := l.Lines[i].WithGifts()
 
 		if !item.IsSame(&sold[i]) || units != result.Lines[i].Quantity || cost != result.Lines[i].Amount {

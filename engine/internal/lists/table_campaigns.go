@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -137,7 +137,7 @@ func (svc *Service) campaignTerms() listindex.Definition {
 func (svc *Service) storedCampaignWithTiers(v catalog.View, m *catalog.Campaign) *wire.Campaign {
 	out := svc.render.StoredCampaign(v, m)
 
-	if domain.IsPromotion(m) {
+	if offerterms.IsPromotion(m) {
 		count := len(appendTiers(nil, v, m.Ordinal))
 		out.Promotion = &wire.CampaignTiers{Object: "list", DataRef: wire.ListTiers, Tiers: []wire.PromotionTier{}, Total: int64(count)}
 	}
@@ -199,7 +199,7 @@ func (s scope) campaignFields() map[string]appendField[catalog.Campaign] {
 }
 
 func voucherType(m *catalog.Campaign) string {
-	if domain.IsPromotion(m) {
+	if offerterms.IsPromotion(m) {
 		return ""
 	}
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -59,7 +59,7 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 // keptSubtotal returns the subtotal of a line's kept units. They count with the discounts that they had
 // in sold, unless their price has changed.
 func (o *earningOrder) keptSubtotal(index int, sold *earningOrder) (subtotal int64) {
-	line, item := &o.state.Lines[index], domain.ToItem(&o.goods.Items[index])
+	line, item := &o.state.Lines[index], orderlines.ToItem(&o.goods.Items[index])
 	others := line.Kept()
 
 	for _, origin := range line.Origins {
@@ -69,7 +69,7 @@ func (o *earningOrder) keptSubtotal(index int, sold *earningOrder) (subtotal int
 		}
 
 		units := origin.Units - origin.Returned
-		if bought := domain.ToItem(&sold.goods.Items[then]); bought.IsAtPriceOf(&item) && bought.Quantity >= units {
+		if bought := orderlines.ToItem(&sold.goods.Items[then]); bought.IsAtPriceOf(&item) && bought.Quantity >= units {
 			subtotal += sold.goods.subtotalOf(then, units)
 			others -= units
 		}

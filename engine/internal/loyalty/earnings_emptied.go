@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -28,8 +27,8 @@ func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
 	}
 
 	before := *o.ShopOrder
-	if first := slices.IndexFunc(returns, func(r *shard.Record) bool { return !o.state.IsChangedSince(domain.MomentOf(r)) }); first >= 0 {
-		if before.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, domain.MomentOf(returns[first])); err != nil {
+	if first := slices.IndexFunc(returns, func(r *shard.Record) bool { return !o.state.IsChangedSince(ledger.MomentOf(r)) }); first >= 0 {
+		if before.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, ledger.MomentOf(returns[first])); err != nil {
 			return false, err
 		}
 	}

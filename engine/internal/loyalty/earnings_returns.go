@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -51,7 +52,7 @@ func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earn
 	}
 
 	records := *o.ShopOrder
-	if records.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, domain.MomentOf(basis)); err != nil {
+	if records.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, ledger.MomentOf(basis)); err != nil {
 		return 0, false, err
 	}
 
@@ -104,10 +105,10 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 	if err != nil {
 		return 0, err
 	}
-	at := domain.MomentOf(basis)
+	at := ledger.MomentOf(basis)
 	for _, t := range triggers { // a turn that earns the same points does not advance basis
 		if (t.placed || t.reopens || t.rec.IsChanged()) && at.IsBefore(t.rec) {
-			at = domain.MomentOf(t.rec)
+			at = ledger.MomentOf(t.rec)
 		}
 	}
 	earning := *o.AsRedeemed()

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -35,7 +35,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	}
 	if rec.Kind == shard.KindSale && !slices.ContainsFunc(sales, func(s *shard.Record) bool { return s.ID == rec.ID }) {
 		sales = append(slices.Clone(sales), rec) // beyond the read limit
-		slices.SortFunc(sales, func(a, b *shard.Record) int { return domain.MomentOf(a).Compare(domain.MomentOf(b)) })
+		slices.SortFunc(sales, func(a, b *shard.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
 	}
 	var purchase *shard.Record
 	add := func(t earnTrigger) {
@@ -48,10 +48,10 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
 	for i := range o.Redemptions {
 		rec := &o.Redemptions[i].Rec
-		if settled >= 0 && domain.MomentOf(sales[settled]).IsBefore(rec) {
+		if settled >= 0 && ledger.MomentOf(sales[settled]).IsBefore(rec) {
 			break
 		}
-		placed := o.state.IsPlacedAgain(domain.MomentOf(rec))
+		placed := o.state.IsPlacedAgain(ledger.MomentOf(rec))
 		if placed {
 			triggers = triggers[:0]
 		}
@@ -59,7 +59,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	}
 	for i, s := range sales {
 		if before := s.Before(); s.Uses > 0 && (before.Orders == 0 || before.Customer == coupon.ID{} || s.IsChanged()) {
-			wasUndone := i > settled || o.state.IsPlacedAgain(domain.MomentOf(s))
+			wasUndone := i > settled || o.state.IsPlacedAgain(ledger.MomentOf(s))
 			add(earnTrigger{rec: s, reopens: wasUndone && !s.IsChanged()})
 		}
 	}
@@ -134,9 +134,9 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 
 // isEarlierPlacement reports whether a request ended before the order was placed again. That excludes
 // orders already paid, whose items do not depend on the code.
-func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, endedAt domain.Moment) (bool, error) {
+func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, endedAt ledger.Moment) (bool, error) {
 	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
-	if endedAt == (domain.Moment{}) || domain.MomentOf(newest).Compare(endedAt) < 0 {
+	if endedAt == (ledger.Moment{}) || ledger.MomentOf(newest).Compare(endedAt) < 0 {
 		return false, nil
 	}
 	sale, err := ly.orderState.WriteAsOf(c, o, endedAt)
@@ -145,7 +145,7 @@ func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, end
 
 // orderAsOf returns the order as of rec, with the total that was paid before any returns.
 func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
-	at := domain.MomentOf(rec)
+	at := ledger.MomentOf(rec)
 	sale, err := ly.orderState.WriteAsOf(c, o.ShopOrder, at)
 	if err != nil {
 		return nil, err

@@ -3,7 +3,7 @@ package loyalty
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -22,7 +22,7 @@ func (o *earningOrder) returns() (all []*shard.Record, err error) {
 		}
 	}
 
-	slices.SortFunc(all, func(a, b *shard.Record) int { return domain.MomentOf(a).Compare(domain.MomentOf(b)) })
+	slices.SortFunc(all, func(a, b *shard.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
 
 	return all, nil
 }
@@ -37,7 +37,7 @@ func (o *earningOrder) reversedByReturns() (sum int64) {
 		for step := range min(len(last.Steps), len(last.Refunded.Steps)) {
 			redemption := o.state.Redemption(last.Redemptions[step])
 
-			if redemption != nil && redemption.IsActive() && orderstate.AddsNothing(&last.Steps[step]) {
+			if redemption != nil && redemption.IsActive() && ledger.AddsNothing(&last.Steps[step]) {
 				sum += last.Refunded.Steps[step]
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -132,7 +133,7 @@ func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *shard.R
 	basis := since
 
 	for i := range o.Redemptions {
-		if rec := &o.Redemptions[i].Rec; orderstate.IsChange(rec) && domain.MomentOf(basis).IsBefore(rec) {
+		if rec := &o.Redemptions[i].Rec; orderstate.IsChange(rec) && ledger.MomentOf(basis).IsBefore(rec) {
 			basis = rec
 		}
 	}
@@ -142,7 +143,7 @@ func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *shard.R
 		return nil, err
 	}
 	for _, rec := range sales {
-		if rec.IsChanged() && domain.MomentOf(basis).IsBefore(rec) {
+		if rec.IsChanged() && ledger.MomentOf(basis).IsBefore(rec) {
 			basis = rec
 		}
 	}
@@ -207,7 +208,7 @@ func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record, writes []*shard.Re
 		}
 	}
 
-	return slices.ContainsFunc(reversals, func(rec *shard.Record) bool { return domain.MomentOf(rec).IsBefore(trigger) }), nil
+	return slices.ContainsFunc(reversals, func(rec *shard.Record) bool { return ledger.MomentOf(rec).IsBefore(trigger) }), nil
 }
 
 // issueSkippedRewards issues the rewards that the referral worker skipped because the order was not

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -106,7 +107,7 @@ func (ly *Loyalty) setRewardTarget(c *core.Call, r *domain.RewardContent, q *wir
 		switch {
 		case !ok:
 			return core.MissingRef(c, "campaign", q.Campaign.ID, "parameters.campaign.id")
-		case given.Type != wire.CampaignAutoUpdate || len(given.Referral) > 0 || domain.IsPromotion(given):
+		case given.Type != wire.CampaignAutoUpdate || len(given.Referral) > 0 || offerterms.IsPromotion(given):
 			return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign.id", "must be a voucher campaign of type AUTO_UPDATE, so that a code is always available")
 		}
 		r.Campaign = given.ID

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -59,7 +59,7 @@ func (ix *Index) isEnabled(c *catalog.Campaign) bool {
 func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	if id&campaignBit != 0 {
 		c := ix.view.Campaign(id &^ campaignBit)
-		if !ix.isEnabled(c) || domain.IsPromotion(c) || !IsOffered(c) {
+		if !ix.isEnabled(c) || offerterms.IsPromotion(c) || !IsOffered(c) {
 			return nil, nil
 		}
 

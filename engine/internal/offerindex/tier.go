@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/promo"
@@ -15,12 +16,12 @@ import (
 // Tier is a promotion tier with everything that the catalog has about it, so that a request looks up
 // nothing but its counters.
 type Tier struct {
-	*domain.Tier
+	*offerterms.Tier
 
-	Code    domain.CodeRef        // of its hidden code
-	Terms   *domain.CompiledTerms // nil if it has none
-	Rules   []Rule                // the campaign's, followed by its own
-	Counted []catalog.Limit       // the campaign's limits, joined with its own and its counters
+	Code    domain.CodeRef            // of its hidden code
+	Terms   *offerterms.CompiledTerms // nil if it has none
+	Rules   []Rule                    // the campaign's, followed by its own
+	Counted []catalog.Limit           // the campaign's limits, joined with its own and its counters
 
 	// WithBenefit is the discount with its promo.Benefit, which is slow to compute. In a sale it comes
 	// from promo.Discount.AsSale instead.
@@ -34,7 +35,7 @@ type Rule struct {
 }
 
 // compileTier returns nil if the tier's terms are unreadable.
-func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
+func (ix *Index) compileTier(e *Entry, decoded *offerterms.Tier) *Tier {
 	project, code := ix.view.Project(ix.project), []byte(e.Document.ID)
 	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: withSharedNames(decoded.CountedIn(e.Campaign))}
 
@@ -56,7 +57,7 @@ func (ix *Index) compileTier(e *Entry, decoded *domain.Tier) *Tier {
 		t.Terms = terms
 	}
 
-	for rule := range domain.RulesOfCode(ix.view, ix.project, e.Campaign, t.Terms) {
+	for rule := range offerterms.RulesOfCode(ix.view, ix.project, e.Campaign, t.Terms) {
 		compiled, _ := ix.compile(rule)
 		t.Rules = append(t.Rules, Rule{Stored: rule, Compiled: compiled})
 	}

@@ -90,7 +90,7 @@ func (ch *change) withUnlistedGifts(requested *wire.Order) *wire.Order {
 		return requested
 	}
 
-	order := orderstate.AsOrdered(requested)
+	order := ledger.AsOrdered(requested)
 
 	ch.unlisted = ch.Held.OmittedBy(order.Items, ch.unlisted)
 	if len(ch.unlisted) == 0 {
@@ -112,7 +112,7 @@ func (ch *change) settleGifts() {
 	}
 
 	if len(ch.Held.ChargedGifts) > 0 || slices.ContainsFunc(order.Gifts, isRolledBack) {
-		ch.target = orderstate.AsOrdered(ch.target)
+		ch.target = ledger.AsOrdered(ch.target)
 
 		added := ch.Held.Complete(ch.target)
 		if ch.core.AllowsVersion(catalog.Format7) {
@@ -210,7 +210,7 @@ func (ch *change) replaceLines(requested *wire.Order) error {
 
 	var unitemized int64
 
-	before := orderstate.OrderAmount(&wire.Order{Items: order.Items})
+	before := ledger.OrderAmount(&wire.Order{Items: order.Items})
 	if len(order.Items) > 0 {
 		unitemized = order.Amount.Value - before
 	}
@@ -221,7 +221,7 @@ func (ch *change) replaceLines(requested *wire.Order) error {
 
 	order.Items = ch.domain.AtPricesOf(ch.Project, items, order.Items, true)
 	priced := ch.domain.PricedItems(ch.Project, render.WithoutDiscounts(order.Items), cmp.Or(order.Currency, ch.Project.Currency))
-	after := orderstate.OrderAmount(&wire.Order{Items: priced})
+	after := ledger.OrderAmount(&wire.Order{Items: priced})
 
 	if unitemized < 0 && after < before { // prorate the shop's own discount
 		off, _ := coupon.MulDivHalfUp(-unitemized, after, before)

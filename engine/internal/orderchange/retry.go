@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -66,7 +67,7 @@ func (ch *change) changedSince(on *orderstate.RedeemedOn) (bool, error) {
 			return returned, err
 		}
 	}
-	return ch.Order.Sale != nil && domain.MomentOf(&on.Rec).IsBefore(ch.Order.Sale) && !ch.Order.Sale.IsChanged(), nil
+	return ch.Order.Sale != nil && ledger.MomentOf(&on.Rec).IsBefore(ch.Order.Sale) && !ch.Order.Sale.IsChanged(), nil
 }
 
 // isStale reports whether the order gained a redemption or rollback since it was read. That

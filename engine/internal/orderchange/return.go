@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -157,7 +158,7 @@ func keepGifts(kept *owed.Kept, remaining *ledger.Ledger, id coupon.ID, earned [
 
 		var units int64
 
-		item := domain.ToItem(gift.Item)
+		item := orderlines.ToItem(gift.Item)
 		for _, one := range earned {
 			if item.IsSame(&promo.Item{ProductID: one.ProductID, SKUID: one.SKUID, SourceID: one.SourceID}) {
 				units += one.Count

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,9 +47,9 @@ func (ch *change) loadEarlier(current *ledger.Ledger) error {
 
 // earlierWith returns the latest earlier state that has these lines, or nil. The current lines have none.
 func (ch *change) earlierWith(items []wire.OrderItem) *redemption.Held {
-	lines := domain.AppendItems(nil, orderstate.WithoutAdded(items))
+	lines := orderlines.AppendItems(nil, ledger.WithoutAdded(items))
 	hasLines := func(held *redemption.Held) bool {
-		return ledger.AreSameLines(domain.AppendItems(nil, held.Items), lines)
+		return ledger.AreSameLines(orderlines.AppendItems(nil, held.Items), lines)
 	}
 
 	if i := slices.IndexFunc(ch.Earlier, hasLines); i >= 0 && !hasLines(ch.Held) {

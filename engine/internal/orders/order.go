@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -103,7 +104,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	h := svc.core.Header(c, shard.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
 	h.Flags |= ch.Guard
 	h.Seen = seen
-	if sale.Currency != new(domain.Cart).ProjectCurrency(p).Numeric() {
+	if sale.Currency != new(orderlines.Cart).ProjectCurrency(p).Numeric() {
 		h.Flags |= shard.FlagForeign
 	}
 	reply, err := svc.domain.ProposeOnce(ctx, c, g, shard.AppendSale(core.StartCommand(&h), sale))

@@ -101,7 +101,7 @@ func (r *ItemReturn) checkPaidAmount(all []*orderstate.OrderRequest) error {
 		return domain.WireError(r.Call, err)
 	}
 	for _, s := range all {
-		gifts := orderstate.OrderAmount(&wire.Order{Items: s.Items}) - orderstate.OrderAmount(&wire.Order{Items: orderstate.WithoutAdded(s.Items)})
+		gifts := ledger.OrderAmount(&wire.Order{Items: s.Items}) - ledger.OrderAmount(&wire.Order{Items: ledger.WithoutAdded(s.Items)})
 		if s.IsActive() && s.At().Compare(milestones.Paid) < 0 && !orderstate.IsChange(milestones.As) && milestones.As.Order < s.Order.Amount-gifts {
 			return core.Declined(r.Call, coupon.OrderRules, "The order total dropped between redemption and payment. First "+
 				"use POST /v1/orders/{id}/changes to recalculate its codes and the amount due")
@@ -218,7 +218,7 @@ func areParcels(all []*orderstate.OrderRequest) bool {
 		largest = max(largest, s.Order.Amount)
 		var byCards int64
 		for i := range s.Children {
-			if s.RolledBackAt[i] == (domain.Moment{}) || s.LastReturn != nil {
+			if s.RolledBackAt[i] == (ledger.Moment{}) || s.LastReturn != nil {
 				byCards += s.Children[i].Money()
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -73,7 +74,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 
 func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.ReturnedUse {
 	out := wire.ReturnedUse{Redemption: svc.domain.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
-	if domain.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
 		out.TierID = svc.domain.TierID(g, rec)
 	} else {
 		out.VoucherID, out.Code = svc.render.VoucherOf(g, rec)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
@@ -43,9 +43,9 @@ func (t *returnTerms) HasCodeOf(campaign string) bool { return slices.Contains(t
 // loadTerms reads the terms of r.Sold, which must have an order.
 func (r *ItemReturn) loadTerms() (*returnTerms, error) {
 	sale, view := r.Sold, r.Service.core.Catalog.View()
-	source := saleterms.Catalog{Domain: r.Service.domain, View: view, Project: view.Project(sale.Parent.Project)}
+	source := saleterms.Catalog{Decoded: r.Service.domain, View: view, Project: view.Project(sale.Parent.Project)}
 
-	terms, err := saleterms.Read(source, r.soldRequests(), nil)
+	terms, err := render.ReadSaleTerms(source, r.soldRequests(), nil)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (r *ItemReturn) offerOf(source saleterms.Catalog, terms *saleterms.Terms, r
 	var code shard.Look
 	r.Group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &code)
 
-	var own *domain.CompiledTerms
+	var own *offerterms.CompiledTerms
 	if d := r.Service.render.TermsOf(source.View, source.Project, code.View.Code); d != nil {
 		own, _ = r.Service.domain.Terms.Of(d) // nil if a newer version wrote them
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -175,10 +175,10 @@ func (s *cardSale) namesBlank(n int) bool {
 
 // lineOf returns a line with a free unit for a card from the line had, or -1.
 func (s *cardSale) lineOf(card *shard.SoldCard, had *wire.OrderItem, sameDelivery bool) int {
-	was, old := domain.ToItem(had), rawDelivery(had)
+	was, old := orderlines.ToItem(had), rawDelivery(had)
 	for i := range s.now.Items {
 		line := &s.now.Items[i]
-		it, requested := domain.ToItem(line), rawDelivery(line)
+		it, requested := orderlines.ToItem(line), rawDelivery(line)
 		if s.free[i] == 0 || !it.IsAtPriceOf(&was) || !it.IsSame(&was) && s.e.productOrdinal(s.v, s.p.Ordinal, line) != card.Product {
 			continue
 		}
@@ -233,7 +233,7 @@ func (s *cardSale) updateDelivery(card *shard.SoldCard, had *wire.OrderItem, i i
 // excludeUnsold excludes units that were paid earlier without issuing a card.
 func (s *cardSale) excludeUnsold() {
 	for had := range s.before {
-		was := domain.ToItem(&s.before[had])
+		was := orderlines.ToItem(&s.before[had])
 		unsold := was.Quantity
 		for n := range s.sold {
 			if s.sold[n].Line == int64(had) {
@@ -292,7 +292,7 @@ func (s *cardSale) rejectDelivery(line int, bad *deliveryError) error {
 
 // newCard returns the card that each unit of a line sells.
 func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, err error) {
-	it, terms, now := domain.ToItem(&s.now.Items[i]), g.Content.GiftCard, s.e.core.Clock.UnixMilli()
+	it, terms, now := orderlines.ToItem(&s.now.Items[i]), g.Content.GiftCard, s.e.core.Clock.UnixMilli()
 	m, ok := s.v.CampaignByRef(s.p.Ordinal, terms.Campaign)
 	if !ok {
 		return card, s.reject(i, "", "is a gift card of a campaign that was deleted")

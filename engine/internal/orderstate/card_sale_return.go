@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -157,7 +158,7 @@ func (cc *cardCancellation) kindOf(item *promo.Item) func(card *shard.SoldCard) 
 		if card.Product == product || card.Line == shard.NoLine {
 			return card.Product == product
 		}
-		it := domain.ToItem(&cc.lines[card.Line]) // the product may have been deleted
+		it := orderlines.ToItem(&cc.lines[card.Line]) // the product may have been deleted
 		return it.IsSame(item)
 	}
 }

@@ -3,8 +3,8 @@ package orderstate
 import (
 	"bytes"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +20,7 @@ func readVolumes(buf []promo.Volume, stored []byte) ([]promo.Volume, error) {
 
 	lines = lines[:0]
 	for i := range items {
-		item := domain.ToItem(&items[i])
+		item := orderlines.ToItem(&items[i])
 		lines = append(lines, promo.Volume{Units: item.Quantity, Amount: ledger.CostOf(&item)})
 	}
 

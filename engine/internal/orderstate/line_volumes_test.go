@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,7 +35,7 @@ func TestVolumesEqualTheDecodedLines(t *testing.T) {
 				Product:  wire.ItemProduct{Name: text(), Price: number()},
 				Metadata: wire.Raw(`{"amount":9,"parts":[{"price":1},{"quantity":2}]}`),
 			}
-			order.Items = append(order.Items, domain.ToItem(&items[i]))
+			order.Items = append(order.Items, orderlines.ToItem(&items[i]))
 		}
 
 		stored := wire.AppendItems(nil, items)

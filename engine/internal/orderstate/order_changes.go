@@ -160,7 +160,7 @@ func OriginalRedemption(g *core.ShardGroup, red *shard.Record) (id coupon.ID, si
 
 // BeforeChange returns an order whose ledger is the one that a change found. l is the present ledger.
 func (svc *Service) BeforeChange(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *shard.Record) (*ShopOrder, error) {
-	start := domain.MomentOf(change)
+	start := ledger.MomentOf(change)
 
 	for i := range l.Requests { // the change's rollbacks precede its own record
 		for _, redemption := range l.Requests[i].Redemptions {

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -57,7 +58,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		}
 		customer = customerID
 	}
-	currency := new(domain.Cart).ProjectCurrency(p)
+	currency := new(orderlines.Cart).ProjectCurrency(p)
 	if now.Currency != "" {
 		if currency, err = coupon.ParseCurrency(now.Currency); err != nil {
 			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is not an ISO 4217 currency code")
@@ -166,14 +167,14 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 	}
 	if req.HasItems() {
 		currency := cmp.Or(now.Currency, p.Currency)
-		now.Items = svc.domain.PricedItems(p, svc.domain.AtPricesOf(p, render.WithoutDiscounts(WithoutAdded(req.Items)), now.Items, isSold), currency)
+		now.Items = svc.domain.PricedItems(p, svc.domain.AtPricesOf(p, render.WithoutDiscounts(ledger.WithoutAdded(req.Items)), now.Items, isSold), currency)
 		if err := svc.domain.CheckPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
 			return err
 		}
-		now.Amount = wire.Some(OrderAmount(&wire.Order{Items: now.Items}))
+		now.Amount = wire.Some(ledger.OrderAmount(&wire.Order{Items: now.Items}))
 	}
 	if req.Amount.Set {
-		now.Amount = wire.Some(amountWithoutAdded(&req.Order))
+		now.Amount = wire.Some(ledger.AmountWithoutAdded(&req.Order))
 	}
 	if req.DiscountAmount.Set {
 		now.DiscountAmount = req.DiscountAmount

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,12 +18,12 @@ func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess
 	// The charged gifts are part of the order, whether or not the request includes them.
 	whole := *b
 	whole.Order.Items = slices.Concat(b.Order.Items, b.chargedGifts)
-	whole.Order.Amount.Value += OrderAmount(&wire.Order{Items: b.chargedGifts})
+	whole.Order.Amount.Value += ledger.OrderAmount(&wire.Order{Items: b.chargedGifts})
 
 	completed, _ := b.complete(requested)
 	own := *cmp.Or(completed, requested)
 
-	if omitsGifts := OrderAmount(&own) == b.Order.Amount.Value; !omitsGifts {
+	if omitsGifts := ledger.OrderAmount(&own) == b.Order.Amount.Value; !omitsGifts {
 		return whole.complete(requested)
 	}
 
@@ -33,7 +34,7 @@ func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess
 
 // complete implements Intended for b.Order.
 func (b *PurchasedOrder) complete(requested *wire.Order) (as *wire.Order, isLess bool) {
-	amount, priced := OrderAmount(requested), requested.Amount.Set || len(requested.Items) > 0 && !LacksPrice(requested.Items)
+	amount, priced := ledger.OrderAmount(requested), requested.Amount.Set || len(requested.Items) > 0 && !LacksPrice(requested.Items)
 	now := b.Order.Amount.Value
 	own := *requested
 	switch {
@@ -71,8 +72,8 @@ func (b *PurchasedOrder) hasLines(lines []wire.OrderItem) bool {
 // hasAmount reports whether a request states the order's amount before or after returns, the sum of its
 // lines, or a balance due.
 func (b *PurchasedOrder) hasAmount(requested *wire.Order) bool {
-	amount, current := OrderAmount(requested), b.Order.Amount.Value
-	isSumOfLines := !requested.Amount.Set && amount == OrderAmount(&wire.Order{Items: b.Order.Items})
+	amount, current := ledger.OrderAmount(requested), b.Order.Amount.Value
+	isSumOfLines := !requested.Amount.Set && amount == ledger.OrderAmount(&wire.Order{Items: b.Order.Items})
 
 	return amount == current || amount == b.GrossAmount || isSumOfLines || b.isBalanceDue(amount, current)
 }

@@ -37,7 +37,7 @@ func (o *ShopOrder) decodeWrite() (*ledger.Write, error) {
 	}
 
 	write := &ledger.Write{
-		At: domain.MomentOf(o.Sale), Items: items, Amount: o.Sale.Order, Discount: o.Sale.Discount, IsDraft: o.Sale == o.draft,
+		At: ledger.MomentOf(o.Sale), Items: items, Amount: o.Sale.Order, Discount: o.Sale.Discount, IsDraft: o.Sale == o.draft,
 	}
 	write.OverLimit, err = overLimitOf(o.Sale)
 
@@ -58,7 +58,7 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 			return records, err
 		}
 
-		*request = ledger.Request{Sale: on.request.forLedger(), At: domain.MomentOf(&on.Rec), IsChange: IsChange(&on.Rec)}
+		*request = ledger.Request{Sale: on.request.forLedger(), At: ledger.MomentOf(&on.Rec), IsChange: IsChange(&on.Rec)}
 		if request.Redemptions, err = o.until.readRedemptions(on.Group, sold.Members()); err != nil {
 			return records, err
 		}
@@ -117,7 +117,7 @@ func (o *ShopOrder) changeWithoutCodes(g *core.ShardGroup, replaced ledger.Redem
 }
 
 // OrderAsOf returns an order whose ledger is that of a past moment. write was then the latest, or nil.
-func (svc *Service) OrderAsOf(o *ShopOrder, write *shard.Record, at domain.Moment) *ShopOrder {
+func (svc *Service) OrderAsOf(o *ShopOrder, write *shard.Record, at ledger.Moment) *ShopOrder {
 	isLater := func(on RedeemedOn) bool { return at.IsBefore(&on.Rec) }
 	earlier := slices.DeleteFunc(slices.Clone(o.Redemptions), isLater)
 
@@ -126,7 +126,7 @@ func (svc *Service) OrderAsOf(o *ShopOrder, write *shard.Record, at domain.Momen
 
 // cutoff is the moment up to which rollbacks and returns are read. The zero value is the present.
 type cutoff struct {
-	at      domain.Moment
+	at      ledger.Moment
 	history *domain.Service
 }
 
@@ -162,7 +162,7 @@ func (c cutoff) readRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Re
 
 	if rollback.Flags&shard.RecordEnd != 0 {
 		change, _ := rollback.Replaced()
-		status.EndedAt, status.ReplacedBy, status.IsRetained = domain.MomentOf(&rollback), change.By, change.Next != coupon.ID{}
+		status.EndedAt, status.ReplacedBy, status.IsRetained = ledger.MomentOf(&rollback), change.By, change.Next != coupon.ID{}
 	}
 
 	return status, err
@@ -196,7 +196,7 @@ func (c cutoff) readReturn(g *core.ShardGroup, sold *render.StoredOrder) (*ledge
 		return nil, err
 	}
 
-	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: domain.MomentOf(&last.Record), Refunded: last.Totals.Sum, Withheld: last.Totals.Withheld.Total}
+	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: ledger.MomentOf(&last.Record), Refunded: last.Totals.Sum, Withheld: last.Totals.Withheld.Total}
 	for i := range sold.Children {
 		decoded.Redemptions = append(decoded.Redemptions, sold.Children[i].ID)
 	}

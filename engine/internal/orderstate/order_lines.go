@@ -57,13 +57,13 @@ func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 }
 
 func (o *ShopOrder) isRedeemedSinceWrite() bool {
-	return len(o.Redemptions) > 0 && domain.MomentOf(o.Sale).IsBefore(&o.Redemptions[len(o.Redemptions)-1].Rec)
+	return len(o.Redemptions) > 0 && ledger.MomentOf(o.Sale).IsBefore(&o.Redemptions[len(o.Redemptions)-1].Rec)
 }
 
 func (svc *Service) CostOfCards(p *catalog.Project, lines []wire.OrderItem) (cost int64) {
 	for i := range lines {
 		if g := svc.domain.LineProduct(svc.core.Catalog.View(), p.Ordinal, &lines[i]); g.IsCard() {
-			cost += OrderAmount(&wire.Order{Items: lines[i : i+1]})
+			cost += ledger.OrderAmount(&wire.Order{Items: lines[i : i+1]})
 		}
 	}
 	return cost
@@ -75,18 +75,6 @@ func (svc *Service) WarnIgnoredRedeemables(c *core.Call, req *wire.OrderPut, out
 		out.Notice = domain.JoinSentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")
 	}
 	return out
-}
-
-// OrderAmount returns an order's amount, or else the sum of its lines.
-func OrderAmount(o *wire.Order) (sum int64) {
-	if amount, ok := o.Amount.Get(); ok {
-		return amount
-	}
-	for i := range o.Items {
-		it := domain.ToItem(&o.Items[i])
-		sum += ledger.CostOf(&it)
-	}
-	return sum
 }
 
 // SlotOfKey returns the slot for a new unnamed object, where a retry finds its receipt.

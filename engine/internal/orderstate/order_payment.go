@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -16,7 +17,7 @@ import (
 // OrderRequest is one redemption request on an order, with its current status.
 type OrderRequest struct {
 	*render.StoredOrder
-	RolledBackAt []domain.Moment // per member; zero while active
+	RolledBackAt []ledger.Moment // per member; zero while active
 	Remaining    []int64         // per member, net of rollbacks
 	replacedBy   coupon.ID       // an order change, or zero
 
@@ -24,14 +25,14 @@ type OrderRequest struct {
 	ReturnBasis []render.PaidUse // the redemptions used to compute that return
 }
 
-func (s *OrderRequest) IsActive() bool { return slices.Contains(s.RolledBackAt, domain.Moment{}) }
+func (s *OrderRequest) IsActive() bool { return slices.Contains(s.RolledBackAt, ledger.Moment{}) }
 
-func (s *OrderRequest) At() domain.Moment { return domain.MomentOf(s.Parent) }
+func (s *OrderRequest) At() ledger.Moment { return ledger.MomentOf(s.Parent) }
 
 // wasActiveAt reports whether any of s was redeemed and not yet rolled back at a moment.
-func (s *OrderRequest) wasActiveAt(at domain.Moment) bool {
-	return s.At().Compare(at) <= 0 && slices.ContainsFunc(s.RolledBackAt, func(rolledBackAt domain.Moment) bool {
-		return rolledBackAt == domain.Moment{} || rolledBackAt.Compare(at) > 0
+func (s *OrderRequest) wasActiveAt(at ledger.Moment) bool {
+	return s.At().Compare(at) <= 0 && slices.ContainsFunc(s.RolledBackAt, func(rolledBackAt ledger.Moment) bool {
+		return rolledBackAt == ledger.Moment{} || rolledBackAt.Compare(at) > 0
 	})
 }
 
@@ -43,7 +44,7 @@ func (s *OrderRequest) has(uses []render.PaidUse) bool {
 // IsReversed reports whether any part of s was rolled back.
 func (s *OrderRequest) IsReversed() bool {
 	for i := range s.Children {
-		if s.RolledBackAt[i] != (domain.Moment{}) || s.Remaining[i] < render.DeductionOf(&s.Children[i]) {
+		if s.RolledBackAt[i] != (ledger.Moment{}) || s.Remaining[i] < render.DeductionOf(&s.Children[i]) {
 			return true
 		}
 	}
@@ -59,7 +60,7 @@ func (s *OrderRequest) Continues(all []*OrderRequest) bool {
 		if from.IsActive() || len(from.Members()) == 0 {
 			return true
 		}
-		end := slices.MaxFunc(from.RolledBackAt, domain.Moment.Compare)
+		end := slices.MaxFunc(from.RolledBackAt, ledger.Moment.Compare)
 		for _, next := range all {
 			if (next.Parent.ID == from.replacedBy || next.wasActiveAt(end)) && !slices.Contains(reached, next) {
 				reached = append(reached, next)
@@ -76,7 +77,7 @@ func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
 func LastReturn(all []*OrderRequest, named *OrderRequest) (last *OrderRequest) {
 	for _, s := range all {
 		counts := func(request *OrderRequest) bool {
-			return (request == named || request.IsActive()) && request.isCoveredBy(s.ReturnBasis, domain.MomentOf(s.LastReturn))
+			return (request == named || request.IsActive()) && request.isCoveredBy(s.ReturnBasis, ledger.MomentOf(s.LastReturn))
 		}
 		if s.LastReturn != nil && (last == nil || s.LastReturn.Seq > last.LastReturn.Seq) && slices.ContainsFunc(all, counts) {
 			last = s
@@ -92,9 +93,9 @@ func isPaid(status string) bool { return status == wire.OrderPaid || status == w
 // ReadOrderRequest loads the rollbacks and returns of a request.
 func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
 	members := stored.Members()
-	s := &OrderRequest{StoredOrder: stored, RolledBackAt: make([]domain.Moment, len(members)), Remaining: make([]int64, len(members))}
+	s := &OrderRequest{StoredOrder: stored, RolledBackAt: make([]ledger.Moment, len(members)), Remaining: make([]int64, len(members))}
 
-	var replacedAt domain.Moment
+	var replacedAt ledger.Moment
 
 	for k := range members {
 		member, err := ReadRedemption(g, &members[k])
@@ -105,13 +106,13 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 		s.RolledBackAt[k], s.Remaining[k] = member.EndedAt, member.Remaining()
 
 		if member.IsReplaced() {
-			s.replacedBy, replacedAt = member.ReplacedBy, domain.Latest(replacedAt, member.EndedAt)
+			s.replacedBy, replacedAt = member.ReplacedBy, ledger.Latest(replacedAt, member.EndedAt)
 		}
 	}
 
 	if s.IsReplaced() { // spent points outlive a change, but the request no longer describes the order
 		for k, at := range s.RolledBackAt {
-			if at == (domain.Moment{}) || at.Compare(replacedAt) > 0 {
+			if at == (ledger.Moment{}) || at.Compare(replacedAt) > 0 {
 				s.RolledBackAt[k] = replacedAt
 			}
 		}
@@ -132,7 +133,7 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 
 // orderMilestones records when an order became paid, and its last cancellation and change.
 type orderMilestones struct {
-	Paid, cancelled, changed domain.Moment
+	Paid, cancelled, changed ledger.Moment
 	As                       *shard.Record // the order when paid; nil if unpaid
 	lastPaid                 *shard.Record // like As, but kept after a cancellation
 	reservations             []lateReservation
@@ -145,11 +146,11 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
 			return m, errors.Join(node.ErrHistory, err)
 		}
-		at := domain.MomentOf(rec)
+		at := ledger.MomentOf(rec)
 		switch {
 		case rec.IsCancelled():
-			m.Paid, m.cancelled, m.As = domain.Moment{}, at, nil
-		case rec.Uses > 0 && m.Paid == domain.Moment{}:
+			m.Paid, m.cancelled, m.As = ledger.Moment{}, at, nil
+		case rec.Uses > 0 && m.Paid == ledger.Moment{}:
 			m.Paid, m.As, m.lastPaid = at, rec, rec
 		}
 		if rec.IsChanged() {
@@ -163,7 +164,7 @@ func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones
 }
 
 // deductionAt returns a redemption's deduction as of a moment.
-func (svc *Service) deductionAt(s *OrderRequest, i int, at domain.Moment) (int64, error) {
+func (svc *Service) deductionAt(s *OrderRequest, i int, at ledger.Moment) (int64, error) {
 	red := &s.Children[i]
 	status, err := cutoff{at, svc.domain}.readRedemption(svc.core.ShardOf(red.ID.Slot), red)
 

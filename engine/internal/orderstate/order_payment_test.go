@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -15,7 +15,7 @@ func TestContinuesWithRequestsThatLeadToEachOther(t *testing.T) {
 		parent := &shard.Record{Seq: redeemed, ID: coupon.ID{Seq: redeemed}}
 		return &OrderRequest{
 			StoredOrder:  &render.StoredOrder{Parent: parent, Children: make([]shard.Record, 1)},
-			RolledBackAt: []domain.Moment{domain.MomentOf(&shard.Record{Seq: rolledBack})},
+			RolledBackAt: []ledger.Moment{ledger.MomentOf(&shard.Record{Seq: rolledBack})},
 		}
 	}
 	original, replacement := request(1, 5), request(2, 3)

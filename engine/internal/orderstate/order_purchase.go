@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -83,14 +83,14 @@ func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
 // areSameItems compares products and quantities, ignoring prices.
 func areSameItems(a, b []wire.OrderItem) bool {
 	return slices.EqualFunc(a, b, func(a, b wire.OrderItem) bool {
-		itemA, itemB := domain.ToItem(&a), domain.ToItem(&b)
+		itemA, itemB := orderlines.ToItem(&a), orderlines.ToItem(&b)
 		return itemA.IsSame(&itemB) && itemA.Quantity == itemB.Quantity
 	})
 }
 
 func LacksPrice(items []wire.OrderItem) bool {
 	return slices.ContainsFunc(items, func(line wire.OrderItem) bool {
-		it := domain.ToItem(&line)
+		it := orderlines.ToItem(&line)
 		return !it.HasAmount && !it.HasPrice && it.Quantity > 0
 	})
 }
@@ -134,7 +134,7 @@ func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
 	}
 	amount := req.Amount.Value
 	if amount >= whole || !b.isBalanceDue(amount, whole-(b.GrossAmount-b.Order.Amount.Value)) ||
-		len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == OrderAmount(&wire.Order{Items: req.Items})) {
+		len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == ledger.OrderAmount(&wire.Order{Items: req.Items})) {
 		return req, nil
 	}
 	own := *req
@@ -149,7 +149,7 @@ func (o *ShopOrder) AsRedeemed() *ShopOrder {
 		return o
 	}
 	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
-	if newest.Order == o.Sale.Order || domain.MomentOf(newest).Compare(domain.MomentOf(o.Sale)) < 0 {
+	if newest.Order == o.Sale.Order || ledger.MomentOf(newest).Compare(ledger.MomentOf(o.Sale)) < 0 {
 		return o
 	}
 	return &ShopOrder{Name: o.Name, ID: o.ID, Redemptions: o.Redemptions, until: o.until}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -122,7 +123,7 @@ func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 			return core.AsWire(c, err)
 		}
 	}
-	slices.SortStableFunc(o.Redemptions, func(a, b RedeemedOn) int { return domain.MomentOf(&a.Rec).Compare(domain.MomentOf(&b.Rec)) })
+	slices.SortStableFunc(o.Redemptions, func(a, b RedeemedOn) int { return ledger.MomentOf(&a.Rec).Compare(ledger.MomentOf(&b.Rec)) })
 	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
 		o.ID = o.Redemptions[0].Rec.ID
 	}
@@ -216,7 +217,7 @@ func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) 
 			return nil, domain.HistoryError(c, err)
 		}
 
-		if !domain.MomentOf(o.Sale).IsBefore(rec) {
+		if !ledger.MomentOf(o.Sale).IsBefore(rec) {
 			o.writes = append(o.writes, rec)
 		}
 	}
@@ -229,7 +230,7 @@ func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) 
 }
 
 // WriteAsOf returns the shop's latest write at a moment, or nil.
-func (svc *Service) WriteAsOf(c *core.Call, o *ShopOrder, at domain.Moment) (found *shard.Record, err error) {
+func (svc *Service) WriteAsOf(c *core.Call, o *ShopOrder, at ledger.Moment) (found *shard.Record, err error) {
 	if o.Sale == nil || !at.IsBefore(o.Sale) {
 		return o.Sale, nil
 	}

@@ -29,7 +29,7 @@ func Retaxed(unitemized int64, old, lines []wire.OrderItem) int64 {
 // CheckTax rejects an order whose amount, at the path field, does not include its lines' tax.
 func CheckTax(c *core.Call, field string, o *wire.Order) error {
 	tax := ledger.TotalTax(o.Items)
-	if least := OrderAmount(&wire.Order{Items: o.Items}) + tax; tax > 0 && o.Amount.Value < least {
+	if least := ledger.OrderAmount(&wire.Order{Items: o.Items}) + tax; tax > 0 && o.Amount.Value < least {
 		return core.Field(c, wire.KeyInvalidOrder, field, fmt.Sprintf("must be at least %d, the sum of the items and their exclusive_tax_amount", least))
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -63,15 +63,15 @@ func (svc *Service) ComposeReservation(c *core.Call, p *catalog.Project, o *Shop
 
 // lateReservation is what the reservations of a paid order held when one of them opened.
 type lateReservation struct {
-	at   domain.Moment
+	at   ledger.Moment
 	held int64
 }
 
 // applyReservations adds the reservations that opened in a period to the payment. The zero moment
 // ends it in the present. Those of an order that was since placed again do not count.
-func (h *paymentHistory) applyReservations(p *Payment, after, until domain.Moment) {
+func (h *paymentHistory) applyReservations(p *Payment, after, until ledger.Moment) {
 	for _, r := range h.reservations {
-		inPeriod := r.at.Compare(after) > 0 && (until == domain.Moment{} || r.at.Compare(until) < 0)
+		inPeriod := r.at.Compare(after) > 0 && (until == ledger.Moment{} || r.at.Compare(until) < 0)
 		precedesAll := len(h.requests) > 0 && r.at.Compare(h.requests[0].At()) < 0 && h.isCurrent(h.requests[0])
 		continues := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(r.at) && h.isCurrent(s) })
 

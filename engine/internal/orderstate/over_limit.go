@@ -3,8 +3,8 @@ package orderstate
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
@@ -70,7 +70,7 @@ func deductOverLimit(sale *render.StoredOrder, l *ledger.Ledger) error {
 
 // overLimitSale returns the sale of an order whose only deductions are over-limit amounts.
 func overLimitSale(l *ledger.Ledger) (*render.StoredOrder, error) {
-	order := promo.Order{Amount: l.Amount, HasAmount: true, Items: domain.AppendItems(nil, l.Items)}
+	order := promo.Order{Amount: l.Amount, HasAmount: true, Items: orderlines.AppendItems(nil, l.Items)}
 	sale := &render.StoredOrder{OrderSteps: render.OrderSteps{HasOrder: true, Order: order, Items: l.Items}}
 
 	return sale, deductOverLimit(sale, l)

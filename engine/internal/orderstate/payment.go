@@ -117,7 +117,7 @@ func (p *Payment) listedGifts(in *OrderRequest, requests []*OrderRequest) int64 
 
 	for _, s := range requests {
 		for i := range s.Children {
-			if id := s.Children[i].ID; !AddsNothing(&s.Steps[i]) && p.includes(id) {
+			if id := s.Children[i].ID; !ledger.AddsNothing(&s.Steps[i]) && p.includes(id) {
 				sale := SaleForLedger(s.StoredOrder)
 				gifts = append(gifts, sale.GiftsOf(i, id)...)
 			}

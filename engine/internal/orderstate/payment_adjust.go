@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 )
 
 // adjust applies the redemptions that followed a settlement to its payment.
 func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 	later := slices.DeleteFunc(slices.Clone(h.requests), func(s *OrderRequest) bool {
-		return s.At().Compare(domain.Latest(from.at(), h.changed)) <= 0
+		return s.At().Compare(ledger.Latest(from.at(), h.changed)) <= 0
 	})
 
 	if h.stillApplies(p, from, later) {
@@ -42,7 +42,7 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 		p.Settled = p.Settled || isPaid
 	}
 
-	h.applyReservations(p, previous, domain.Moment{})
+	h.applyReservations(p, previous, ledger.Moment{})
 	h.applyCancellation(p, previous, h.cancelled)
 	h.sortUses(p)
 
@@ -51,7 +51,7 @@ func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
 
 // applyCancellation lets an order be paid anew if it was cancelled in a period. Until it is, the
 // amounts remain.
-func (h *paymentHistory) applyCancellation(p *Payment, after, until domain.Moment) {
+func (h *paymentHistory) applyCancellation(p *Payment, after, until ledger.Moment) {
 	if p.Returned == nil && after.Compare(h.cancelled) < 0 && h.cancelled.Compare(until) <= 0 {
 		p.Settled = false
 	}
@@ -120,7 +120,7 @@ func (h *paymentHistory) apply(p *Payment, s *OrderRequest) error {
 
 // dropRolledBack moves up to limit from redemptions that were rolled back by a moment to the cash,
 // newest first. The zero moment is the present.
-func (h *paymentHistory) dropRolledBack(p *Payment, at domain.Moment, limit int64) error {
+func (h *paymentHistory) dropRolledBack(p *Payment, at ledger.Moment, limit int64) error {
 	returned, err := p.returnedPerUse()
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (h *paymentHistory) dropRolledBack(p *Payment, at domain.Moment, limit int6
 		s, child := h.find(use)
 
 		remaining := s.Remaining[child]
-		if at != (domain.Moment{}) {
+		if at != (ledger.Moment{}) {
 			if remaining, err = h.service.deductionAt(s, child, at); err != nil {
 				return err
 			}

@@ -3,7 +3,7 @@ package orderstate
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -21,12 +21,12 @@ type settlement struct {
 	request *OrderRequest // that was changed to or returned from; nil for the status
 }
 
-func (s settlement) at() domain.Moment {
+func (s settlement) at() ledger.Moment {
 	if s.record == nil {
-		return domain.Moment{}
+		return ledger.Moment{}
 	}
 
-	return domain.MomentOf(s.record)
+	return ledger.MomentOf(s.record)
 }
 
 func (svc *Service) readPaymentHistory(project uint32, name []byte, requests []*OrderRequest) (h *paymentHistory, err error) {
@@ -96,7 +96,7 @@ func (h *paymentHistory) impliesStatus(s settlement) bool {
 
 // isCoveredBy reports whether a payment that was recorded at a moment is that of exactly these
 // requests. It is not if they are returned separately, as parcels or on several shards.
-func (h *paymentHistory) isCoveredBy(p *Payment, at domain.Moment) bool {
+func (h *paymentHistory) isCoveredBy(p *Payment, at ledger.Moment) bool {
 	isUnknown := func(use render.PaidUse) bool {
 		s, _ := h.find(use)
 		return s == nil
@@ -122,11 +122,11 @@ func (h *paymentHistory) isCurrent(s *OrderRequest) bool {
 	return !s.IsReplaced() && s.Continues(h.requests)
 }
 
-func (h *paymentHistory) isPaid() bool { return h.Paid != domain.Moment{} }
+func (h *paymentHistory) isPaid() bool { return h.Paid != ledger.Moment{} }
 
 // wasPaidAt reports whether a moment lies in the order's latest period with a paid status.
-func (h *paymentHistory) wasPaidAt(at domain.Moment) bool {
-	if h.lastPaid == nil || domain.MomentOf(h.lastPaid).Compare(at) > 0 {
+func (h *paymentHistory) wasPaidAt(at ledger.Moment) bool {
+	if h.lastPaid == nil || ledger.MomentOf(h.lastPaid).Compare(at) > 0 {
 		return false
 	}
 
@@ -138,7 +138,7 @@ func (h *paymentHistory) reportsPayment(s *OrderRequest) bool {
 	return s.hasPaidStatus() && s.At().Compare(h.cancelled) > 0
 }
 
-func (h *paymentHistory) wasRedeemedAt(at domain.Moment) bool {
+func (h *paymentHistory) wasRedeemedAt(at ledger.Moment) bool {
 	return slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(at) })
 }
 
@@ -153,7 +153,7 @@ func (h *paymentHistory) sortUses(p *Payment) {
 	var discounts, cards []render.PaidUse
 	for _, use := range p.Uses[fixed:] {
 		switch s, i := h.find(use); {
-		case use.Amount == 0 && s.RolledBackAt[i] != domain.Moment{}:
+		case use.Amount == 0 && s.RolledBackAt[i] != ledger.Moment{}:
 		case isCardPayment(s.Children[i]):
 			cards = append(cards, use)
 		default:

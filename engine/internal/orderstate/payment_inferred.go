@@ -3,7 +3,6 @@ package orderstate
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 )
@@ -22,7 +21,7 @@ func (h *paymentHistory) inferPayment(named *OrderRequest) (*Payment, error) {
 	p := &Payment{Inferred: true, Returned: LastReturn(h.requests, named)}
 	p.Uncaptured, p.ignoresReservations = inferUncaptured(h.requests)
 
-	var at domain.Moment
+	var at ledger.Moment
 	if p.Returned != nil {
 		p.Settled = true
 		p.Uses = slices.Clone(p.Returned.ReturnBasis)
@@ -52,18 +51,18 @@ func (p *Payment) inferCash(order ledger.Totals, unpaid int64) {
 }
 
 // inferPaymentTime returns the last time that the customer was charged.
-func (h *paymentHistory) inferPaymentTime() domain.Moment {
+func (h *paymentHistory) inferPaymentTime() ledger.Moment {
 	at := h.changed
 
 	fixedByStatus := h.isPaid() && h.wasRedeemedAt(h.Paid)
 	if fixedByStatus {
-		at = domain.Latest(at, h.Paid)
+		at = ledger.Latest(at, h.Paid)
 	}
 
 	for _, s := range h.requests {
 		charged := !fixedByStatus && (s.IsActive() || h.isPaid() || h.reportsPayment(s))
 		if !s.IsReplaced() && (charged || IsChange(s.Parent)) {
-			at = domain.Latest(at, s.At())
+			at = ledger.Latest(at, s.At())
 		}
 	}
 
@@ -72,7 +71,7 @@ func (h *paymentHistory) inferPaymentTime() domain.Moment {
 
 // inferUses adds the missing redemptions to p, with their deductions at payment time. It returns the
 // sum of those that came later.
-func (h *paymentHistory) inferUses(p *Payment, at domain.Moment) (later int64, err error) {
+func (h *paymentHistory) inferUses(p *Payment, at ledger.Moment) (later int64, err error) {
 	countsRolledBack := p.Settled && p.Returned == nil
 
 	for _, s := range h.requests {

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -79,7 +80,7 @@ func (svc *Service) paymentDue(project uint32, o *ShopOrder) (*Payment, error) {
 	}
 
 	if !p.Settled {
-		err = h.dropRolledBack(p, domain.Moment{}, coupon.AmountMax)
+		err = h.dropRolledBack(p, ledger.Moment{}, coupon.AmountMax)
 		h.sortUses(p)
 	}
 

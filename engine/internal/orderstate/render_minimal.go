@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -72,7 +73,7 @@ func (svc *Service) RenderParent(b *render.Buffer, c *core.Call, g *core.ShardGr
 
 // renderRelatedMinimal sets the redeemed voucher or promotion tier. A tier's code is its ID.
 func (svc *Service) renderRelatedMinimal(out *wire.Redemption, campaign uint32, voucher, code string, into *wire.Voucher) {
-	if domain.IsPromotion(svc.core.Catalog.View().Campaign(campaign)) {
+	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(campaign)) {
 		out.PromotionTier = &wire.PromotionTier{ID: code, Object: wire.ObjectPromotionTier}
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, code
 		return

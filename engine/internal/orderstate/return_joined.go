@@ -92,10 +92,6 @@ func stepOnBase(step *promo.Step, request, base *render.StoredOrder) (promo.Step
 	return step.OnLines(request.Order.Items, base.Order.Items)
 }
 
-func AddsNothing(s *promo.Step) bool {
-	return !slices.ContainsFunc(s.Units, func(u promo.StepUnits) bool { return u.Added != 0 })
-}
-
 // returnedWith decodes AppendJoined. nil means the parent's own redemptions.
 func returnedWith(rec *shard.Record) (with []render.PaidUse, err error) {
 	ids, took := shard.DetailOf(rec.Details, shard.TagWhole), shard.DetailOf(rec.Details, shard.TagWholeTook)

@@ -3,8 +3,8 @@ package orderstate
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -115,7 +115,7 @@ func splitSingle(rec *shard.Record, items []wire.OrderItem) (promo.Order, promo.
 	step.Lines, order.Items = slices.Grow(step.Lines, len(items)), slices.Grow(order.Items, ordered)
 
 	for i := range items {
-		line, item := &sold.Lines[i], domain.ToItem(&items[i])
+		line, item := &sold.Lines[i], orderlines.ToItem(&items[i])
 		step.Lines = append(step.Lines, line.TotalDiscountAmount())
 
 		if line.DiscountQuantity != 0 {

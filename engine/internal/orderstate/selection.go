@@ -2,7 +2,6 @@ package orderstate
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -41,7 +40,7 @@ func (r *RedeemedOn) isCurrent() (bool, error) {
 
 // isCoveredBy reports whether a payment or return, made with uses at a moment, included s. An empty
 // selection has no use to list.
-func (s *OrderRequest) isCoveredBy(uses []render.PaidUse, at domain.Moment) bool {
+func (s *OrderRequest) isCoveredBy(uses []render.PaidUse, at ledger.Moment) bool {
 	return s.has(uses) || s.Parent.IsEmptySelection() && s.wasActiveAt(at)
 }
 

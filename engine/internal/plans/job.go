@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -124,7 +125,7 @@ func (svc *Service) tiersWithoutCounter(v catalog.View, p *catalog.Project) (tie
 	var look shard.Look
 
 	for m := range v.LiveCampaigns(p.Ordinal) {
-		if !domain.IsPromotion(m) {
+		if !offerterms.IsPromotion(m) {
 			continue
 		}
 

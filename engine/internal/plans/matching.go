@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +90,7 @@ func isEmptyFilter(filters wire.Raw) bool { return strings.Trim(string(filters),
 func (d *draft) matchIDs(ids []string) (matches []*catalog.Campaign, err error) {
 	for _, id := range ids {
 		m, found := d.findCampaign(id)
-		if !found || m.Deleted != 0 || !domain.IsPromotion(m) {
+		if !found || m.Deleted != 0 || !offerterms.IsPromotion(m) {
 			return nil, core.MissingRef(d.call, "promotion", id, "ids")
 		}
 

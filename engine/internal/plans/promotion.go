@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,7 +40,7 @@ type terms struct {
 	Limits      []catalog.Limit `json:"limits,omitempty"`
 
 	// Tier is empty unless the promotion has exactly one.
-	Tier domain.TierBody `json:"tier"`
+	Tier offerterms.TierBody `json:"tier"`
 }
 
 func (t *terms) hasEndedBy(now int64) bool { return t.End != 0 && t.End <= now }
@@ -77,7 +78,7 @@ func (s *shop) promotionOf(m *catalog.Campaign) *promotion {
 func newPromotion(sourceID string) *promotion {
 	return &promotion{
 		campaign: &catalog.Campaign{SourceID: sourceID},
-		terms:    terms{Active: true, Tier: domain.TierBody{Hierarchy: 1}},
+		terms:    terms{Active: true, Tier: offerterms.TierBody{Hierarchy: 1}},
 	}
 }
 

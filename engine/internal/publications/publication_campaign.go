@@ -38,7 +38,7 @@ func (pub *Request) setLifetime() error {
 
 // openPool selects the pool of free codes not reserved for exports.
 func (pub *Request) openPool(reserved shard.Spans) {
-	pub.reserved, pub.pool = reserved, pub.Service.redemption.CodePools.Of(pub.Group, pub.campaign.Ordinal, pub.body.Shared, reserved)
+	pub.reserved, pub.pool = reserved, pub.Service.domain.CodePools.Of(pub.Group, pub.campaign.Ordinal, pub.body.Shared, reserved)
 }
 
 // checkReserved rechecks export reservations in v, the view whose index the shard fences. retry means

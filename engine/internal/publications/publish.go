@@ -9,10 +9,11 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/codepool"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -31,7 +32,7 @@ type Request struct {
 	customer   customers.CustomerRef
 	Group      *core.ShardGroup // of the customer, and of all codes
 	id         core.Identity
-	pool       *redemption.CodePool // nil if the request specifies the code
+	pool       *codepool.Pool // nil if the request specifies the code
 	want       int
 	reserved   shard.Spans       // codes reserved for exports
 	issued     int64             // creation time of the specified code, if unassigned
@@ -201,7 +202,7 @@ func (pub *Request) resolveCampaign(ctx context.Context) (err error) {
 	if pub.campaign, err = pub.Service.domain.FindCampaign(ctx, pub.Call, cmp.Or(input.ID, input.Name), core.RoleUser); err != nil {
 		return err
 	}
-	if domain.IsPromotion(pub.campaign) {
+	if offerterms.IsPromotion(pub.campaign) {
 		return domain.ErrPromotionHasNoCodes(pub.Call)
 	}
 	if err = vouchers.AuthorizeCardPublication(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {

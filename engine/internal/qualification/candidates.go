@@ -80,7 +80,7 @@ func (q *Qualification) canIssue(campaign uint32) bool {
 	}
 	home := q.Customer.Shard(q.svc.customers)
 	return c.Type == wire.CampaignAutoUpdate || q.svc.domain.CountCodes(c) > 0 && slices.ContainsFunc(q.svc.core.Shards, func(g *core.ShardGroup) bool {
-		return (home == nil || g == home) && q.Service.CodePools.HasFree(g, campaign, domain.IsShared(c), q.svc.domain.ReservedSpans(q.View, c))
+		return (home == nil || g == home) && q.svc.domain.CodePools.HasFree(g, campaign, domain.IsShared(c), q.svc.domain.ReservedSpans(q.View, c))
 	})
 }
 

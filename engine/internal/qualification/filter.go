@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -84,7 +85,7 @@ func campaignField(c *catalog.Campaign, name string) string {
 		return c.ID
 	case name == "campaign_type":
 		return c.CampaignType
-	case name == "voucher_type" && !domain.IsPromotion(c):
+	case name == "voucher_type" && !offerterms.IsPromotion(c):
 		return c.Voucher.Type
 	}
 

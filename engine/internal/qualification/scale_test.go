@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,10 +63,10 @@ func (s shop) loadCampaign(first, size int) {
 
 		rule := s.change(&catalog.CreateRule{Project: project.Ordinal, Definition: []byte(numberedRule(n))})
 		tier := s.change(&catalog.PutDocument{Project: project.Ordinal, Kind: catalog.DocumentTier, Campaign: campaign.Ordinal,
-			Body: encode(domain.TierBody{Name: "T", Discount: discount, Hierarchy: 1})})
+			Body: encode(offerterms.TierBody{Name: "T", Discount: discount, Hierarchy: 1})})
 
 		members := map[string][]byte{"list": binary.LittleEndian.AppendUint64(nil, product+uint64(n-first))}
-		terms := domain.CodeTerms{Code: tier.ID, Rule: rule.ID}
+		terms := offerterms.CodeTerms{Code: tier.ID, Rule: rule.ID}
 
 		others = append(others,
 			catalog.DocumentEntry{Kind: catalog.DocumentCollection, Key: fmt.Sprint("c", n), Body: []byte(`{"type":"STATIC"}`)},

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -56,7 +56,7 @@ func (ld *loader) followedByTier(id string) (ids []string) {
 
 // codeCampaign returns the ID of a discount code's campaign, or "" for anything else.
 func (p *loadedCode) codeCampaign() string {
-	if p.automatic || p.Campaign == nil || p.Look.View.IsGift || domain.IsPromotion(p.Campaign) {
+	if p.automatic || p.Campaign == nil || p.Look.View.IsGift || offerterms.IsPromotion(p.Campaign) {
 		return ""
 	}
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -163,7 +163,7 @@ func (ld *loader) quotesUnavailableGift() bool {
 		return false
 	}
 
-	items := domain.AppendItems(nil, ld.effectiveItems())
+	items := orderlines.AppendItems(nil, ld.effectiveItems())
 
 	return slices.ContainsFunc(ld.fixedPrice.codes, func(code quotedCode) bool {
 		return code.step.Discount.Use().Automatic && len(ld.unavailableGifts().addedBy(&code.step, items)) > 0

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -54,7 +56,7 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 // continueSale handles a request that is no exact repetition. It sets the receipt if the request names
 // nothing new. With a new code, the order may also have grown.
 func (ld *loader) continueSale(order *orderstate.ShopOrder, selection *shard.Record, onOrder *redeemedOffers) error {
-	ld.paid.intended = orderstate.AsOrdered(ld.effectiveOrder())
+	ld.paid.intended = ledger.AsOrdered(ld.effectiveOrder())
 
 	goods, err := ld.compareWithSale(order, selection)
 	if err != nil {
@@ -111,7 +113,7 @@ func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *shard.
 	cart := NewEvaluation(&ld.Input) // completes the prices from the catalog
 	defer cart.Release()
 
-	amount := orderstate.OrderAmount(cart.Order)
+	amount := ledger.OrderAmount(cart.Order)
 
 	goods, err := ld.compareWith(selection)
 	if err != nil || goods == sameGoods && amount == selection.Order {
@@ -142,7 +144,7 @@ func (ld *loader) compareWith(parent *shard.Record) (cartMatch, error) {
 		return otherGoods, domain.HistoryError(ld.Call, err)
 	}
 
-	return compareGoods(ld.req.Order.Items, orderstate.WithoutAdded(redeemed)), nil
+	return compareGoods(ld.req.Order.Items, ledger.WithoutAdded(redeemed)), nil
 }
 
 // checkSameGoods rejects the reuse of a key for other goods, which its fingerprint does not cover.
@@ -161,16 +163,16 @@ func (ld *loader) checkSameGoods(receipt *shard.Record) error {
 func compareGoods(requested, redeemed []wire.OrderItem) cartMatch {
 	var cart, sale, mayBeFree []promo.Item
 
-	for _, line := range orderstate.WithoutAdded(requested) {
-		cart = append(cart, domain.ToItem(&line))
+	for _, line := range ledger.WithoutAdded(requested) {
+		cart = append(cart, orderlines.ToItem(&line))
 
 		if onlyPriced(&line) && hasQuantities(requested) {
-			mayBeFree = append(mayBeFree, domain.ToItem(&line))
+			mayBeFree = append(mayBeFree, orderlines.ToItem(&line))
 		}
 	}
 
 	for i := range redeemed {
-		sale = append(sale, domain.ToItem(&redeemed[i]))
+		sale = append(sale, orderlines.ToItem(&redeemed[i]))
 	}
 
 	products := slices.Concat(cart, sale)

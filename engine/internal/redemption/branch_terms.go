@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -86,7 +87,7 @@ func (in *Input) validStoresMessage(m *catalog.Campaign) string {
 	return "This code is only valid at these stores: " + strings.Join(names, ", ")
 }
 
-func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *domain.Limit, subject string) wire.LimitUsage {
+func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *offerterms.Limit, subject string) wire.LimitUsage {
 	take := svc.domain.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
 	m := svc.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
 	out := wire.LimitUsage{CampaignLimit: render.Limit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: IsUsedUp(c, l.Measure, l.Most, m.Used)}

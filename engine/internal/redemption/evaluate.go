@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -286,7 +287,7 @@ func (ev *Evaluation) addStep(p *Part, d *promo.Discount) coupon.Outcome {
 // amount, or if a budget in the project's currency would have to count it.
 func (ev *Evaluation) discountInOrderCurrency(p *Part, d *promo.Discount) (*promo.Discount, bool) {
 	one, ok := d.In(ev.Cart.Currency, ev.Cart.Home)
-	if !ok || ev.Cart.Currency == domain.UnknownCurrency {
+	if !ok || ev.Cart.Currency == orderlines.UnknownCurrency {
 		return nil, false
 	}
 	p.converted, p.use.Foreign = one != d, ev.Cart.IsForeign()

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -147,7 +147,7 @@ func (ev *Evaluation) alignPriorSteps() {
 		prior := &ev.paid.steps[i]
 
 		// A step also lists the lines that earlier offers of its request added, which the cart lacks.
-		hasOnlyOrderedLines := orderstate.AddsNothing(&prior.Step) && len(prior.Lines) <= len(prior.items)
+		hasOnlyOrderedLines := ledger.AddsNothing(&prior.Step) && len(prior.Lines) <= len(prior.items)
 		if prior.items == nil || hasOnlyOrderedLines && ev.sameLines(prior.items) {
 			continue
 		}

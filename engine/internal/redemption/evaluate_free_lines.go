@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -57,14 +56,14 @@ func (ev *Evaluation) normalizeFreeItemLines() {
 	ev.Order = &order
 	if given > 0 && cart.HasAmount {
 		cart.Amount = amountWithoutFreeUnits(cart, given)
-		if orderstate.IncludesAdded(&order, given) {
+		if ledger.IncludesAdded(&order, given) {
 			cart.Amount = order.InitialAmount.Value
 		}
 		order.Amount = wire.Some(cart.Amount)
 	}
 
 	// The amount of an order without lines is merchandise. Beside an empty line it would count as tax.
-	hadNoLines := cart.Amount > 0 && len(orderstate.WithoutAdded(requested)) == 0
+	hadNoLines := cart.Amount > 0 && len(ledger.WithoutAdded(requested)) == 0
 	if hadNoLines && ev.pricesByUnit() {
 		order.Items, cart.Items, ev.lines = nil, cart.Items[:0], ev.lines[:0]
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -99,5 +100,5 @@ func (svc *Service) IsMerchandise(project uint32, item *wire.OrderItem) bool {
 	v := svc.core.Catalog.View()
 	product := svc.domain.LineProduct(v, project, item)
 
-	return domain.IsMerchandise(v.Project(project), &product, item)
+	return orderlines.IsMerchandise(v.Project(project), &product, item)
 }

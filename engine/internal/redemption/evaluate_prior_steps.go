@@ -109,7 +109,7 @@ func (ev *Evaluation) replayPriorSteps() {
 		less := min(deducted, prior.off)
 		deducted -= less
 		switch off := prior.off - less; {
-		case less == 0 && orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items):
+		case less == 0 && ledger.AddsNothing(&prior.Step) && ev.sameLines(prior.items):
 			ev.Stack.Repeat(&prior.Step, true)
 		case off <= 0:
 		case prior.Discount == nil || ev.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
@@ -127,7 +127,7 @@ func (ev *Evaluation) replayPriorSteps() {
 func (ev *Evaluation) countPriorFreeUnits(lines int) {
 	for i := range ev.paid.steps {
 		prior := &ev.paid.steps[i]
-		if len(prior.Units) == 0 || !orderstate.AddsNothing(&prior.Step) || !ev.sameLines(prior.items) {
+		if len(prior.Units) == 0 || !ledger.AddsNothing(&prior.Step) || !ev.sameLines(prior.items) {
 			continue
 		}
 		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
@@ -148,7 +148,7 @@ func (ev *Evaluation) carryFreeUnits(lines int) {
 			run = nil
 		}
 		run = append(run, prior.Step)
-		if orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items) {
+		if ledger.AddsNothing(&prior.Step) && ev.sameLines(prior.items) {
 			continue
 		}
 		then := promo.Order{Items: prior.items, Coin: ev.Cart.Order.Coin}

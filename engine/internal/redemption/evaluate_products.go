@@ -2,7 +2,7 @@ package redemption
 
 import (
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/internal/idfilter"
@@ -27,7 +27,7 @@ func (svc *Service) ItemAt(project uint32, item *wire.OrderItem, at int64) promo
 	ev := svc.lineEvaluation(project, item)
 	ev.Now = at
 
-	it := domain.ToItem(item)
+	it := orderlines.ToItem(item)
 	it.Known = &resolvedLine{Line: &ev.resolved.Lines[0], ev: ev}
 
 	return it
@@ -65,7 +65,7 @@ func (ev *Evaluation) resolveLines() {
 func (ev *Evaluation) AttachProducts() {
 	for i := range ev.lines {
 		it := &ev.Cart.Order.Items[i]
-		it.Known, it.Role = &ev.lines[i], domain.RoleOfProduct(ev.Project, &ev.lines[i].Item, it.Role)
+		it.Known, it.Role = &ev.lines[i], orderlines.RoleOfProduct(ev.Project, &ev.lines[i].Item, it.Role)
 	}
 
 	if ev.soldCart != nil {

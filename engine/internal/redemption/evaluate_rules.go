@@ -8,6 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -67,7 +69,7 @@ func (ld *loader) loadRules(p *loadedCode) {
 			p.Rules = append(p.Rules, PartRule{ValidationRule: rule.Stored, Rules: rule.Compiled})
 		}
 	default:
-		for rule := range domain.RulesOfCode(ld.View, ld.Project.Ordinal, p.Campaign, p.terms) {
+		for rule := range offerterms.RulesOfCode(ld.View, ld.Project.Ordinal, p.Campaign, p.terms) {
 			ld.addRule(p, rule)
 		}
 	}
@@ -220,7 +222,7 @@ func (k *ruleContext) InCollection(collection string, line int) (in, known bool)
 
 // IsCollection reports whether a text names a collection, and no product or SKU.
 func (k *ruleContext) IsCollection(text string) bool {
-	return domain.IsCollection(k.Ev.View, k.Ev.Project.Ordinal, text)
+	return orderlines.IsCollection(k.Ev.View, k.Ev.Project.Ordinal, text)
 }
 
 // Product returns the catalog data of a line's product.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -52,7 +52,7 @@ type evaluationBuffers struct {
 	sorted []*Part // in order of application
 	chosen []*Part // the parts of sorted that apply
 
-	Cart         domain.Cart
+	Cart         orderlines.Cart
 	lines        []resolvedLine // catalog data of each line; empty if the project has no products
 	Stack        promo.Stack
 	purchased    promo.Goods           // the purchased part of the order

@@ -3,7 +3,7 @@ package redemption
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -17,8 +17,8 @@ func (ld *loader) echoes(rec *shard.Record) bool {
 	}
 
 	// The record of a single code includes the free items in its amount.
-	ordered := orderstate.OrderAmount(orderstate.AsOrdered(ld.req.Order))
-	if rec.Order != ordered && rec.Order != orderstate.OrderAmount(ld.req.Order) {
+	ordered := ledger.OrderAmount(ledger.AsOrdered(ld.req.Order))
+	if rec.Order != ordered && rec.Order != ledger.OrderAmount(ld.req.Order) {
 		return false
 	}
 

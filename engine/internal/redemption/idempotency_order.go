@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -30,7 +31,7 @@ func isOncePerOrder(id *core.Identity) bool {
 // lines and session, which change over an order's life. sameCustomer compares the customer, who may
 // have several identifiers; only an anonymous one is hashed here.
 func (ld *loader) orderFingerprint() uint64 {
-	return ld.orderFingerprintAt(orderstate.OrderAmount(ld.req.Order), ld.req.Order.Currency)
+	return ld.orderFingerprintAt(ledger.OrderAmount(ld.req.Order), ld.req.Order.Currency)
 }
 
 func (ld *loader) orderFingerprintAt(amount int64, currency string) uint64 {
@@ -115,7 +116,7 @@ func (ld *loader) sameRequest(rec *shard.Record) bool {
 	case rec.Fingerprint != ld.id.Fingerprint && ld.echoes(rec):
 		return ld.sameCustomer(rec)
 	case isOncePerOrder(&ld.id) && (!ld.id.IsKeyed() || rec.Key != ld.id.Key):
-		return rec.SameOrder(ld.id.Version(), ld.id.Fingerprint, orderstate.OrderAmount(ld.req.Order)) && ld.sameCustomer(rec)
+		return rec.SameOrder(ld.id.Version(), ld.id.Fingerprint, ledger.OrderAmount(ld.req.Order)) && ld.sameCustomer(rec)
 	case rec.FPVersion == coupon.ListedFingerprintVersion:
 		return ld.sameOrderSource(rec)
 	case rec.FPVersion == ld.id.Version():

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -70,7 +71,7 @@ func (ld *loader) addOwnLimits(p *loadedCode, own []catalog.Limit, zone *time.Lo
 	}
 }
 
-func (ld *loader) addLimit(p *loadedCode, l *domain.Limit, subject string) {
+func (ld *loader) addLimit(p *loadedCode, l *offerterms.Limit, subject string) {
 	p.limits = append(p.limits, l)
 	p.usages = append(p.usages, ld.Service.domain.UsageFor(l, &p.Look.View, subject))
 	ld.loadReservedPeriod(p, len(p.limits)-1, subject)
@@ -95,7 +96,7 @@ func (svc *Service) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.
 	svc.AdvancePeriods(ctx, call, g, c, zone)
 	for i := range c.Limits {
 		// these require a single shard
-		if l := domain.LimitAt(&c.Limits[i], g.State.Now(), zone); l.Scope == wire.ScopePerCampaign {
+		if l := offerterms.LimitAt(&c.Limits[i], g.State.Now(), zone); l.Scope == wire.ScopePerCampaign {
 			out = append(out, svc.RenderLimitUsage(c, l, ""))
 		}
 	}
@@ -105,7 +106,7 @@ func (svc *Service) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.
 // AdvancePeriods advances replicated time if the log has been idle since a limit's period ended.
 func (svc *Service) AdvancePeriods(ctx context.Context, call *core.Call, g *core.ShardGroup, c *catalog.Campaign, zone *time.Location) {
 	for i := range c.Limits {
-		if domain.LimitAt(&c.Limits[i], g.State.Now(), zone).Within.Until <= svc.core.Clock.UnixMilli() {
+		if offerterms.LimitAt(&c.Limits[i], g.State.Now(), zone).Within.Until <= svc.core.Clock.UnixMilli() {
 			svc.tryTick(ctx, call, g)
 			return
 		}
@@ -148,7 +149,7 @@ func (ev *Evaluation) renderDecline(p *Part, c *shard.Check) *wire.Error {
 }
 
 // describeUsage identifies a limit in a decline message.
-func describeUsage(l *domain.Limit) (text string) {
+func describeUsage(l *offerterms.Limit) (text string) {
 	switch text = " used"; l.Measure {
 	case wire.MeasureRedemptions:
 		text = " redemptions used"

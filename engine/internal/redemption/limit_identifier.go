@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -29,7 +30,7 @@ func (ld *loader) subtractLegacyUsage(p *loadedCode, l *catalog.Limit, zone *tim
 		return l
 	}
 	v := &p.Look.View
-	take := ld.Service.domain.UsageFor(domain.LimitAt(l, ld.Now, zone), v, typed)
+	take := ld.Service.domain.UsageFor(offerterms.LimitAt(l, ld.Now, zone), v, typed)
 	used := ld.verified().LookTakes(nil, v.Campaign, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0].Used
 	if used == 0 {
 		return l

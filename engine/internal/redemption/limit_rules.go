@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,7 +58,7 @@ func (ld *loader) addRuleLimit(p *loadedCode, l *promo.RuleLimit) int {
 			subject = key.ID
 		}
 	}
-	ld.addLimit(p, domain.LimitAt(&want, ld.countsAt(), ld.zoneOf(p.Campaign)), subject)
+	ld.addLimit(p, offerterms.LimitAt(&want, ld.countsAt(), ld.zoneOf(p.Campaign)), subject)
 	return len(p.usages) - 1
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/shard"
@@ -37,7 +37,7 @@ type loadBuffers struct {
 	record  shard.Record // of a replayed result
 
 	requested slab.Slab[wire.Redeemable] // with the candidate tiers
-	limits    slab.Slab[domain.Limit]
+	limits    slab.Slab[offerterms.Limit]
 }
 
 // loadState is the part of loadBuffers that is used both before and after the commit.

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -77,7 +78,7 @@ func (in *Input) resolveCart(items []wire.OrderItem) *resolvedCart {
 	if index.HasCollections() {
 		for i := range cart.Lines {
 			line := &cart.Lines[i]
-			line.IsMerchandise = domain.IsMerchandise(in.Project, &line.Item, line.Requested)
+			line.IsMerchandise = orderlines.IsMerchandise(in.Project, &line.Item, line.Requested)
 		}
 	}
 

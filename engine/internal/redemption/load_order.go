@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -173,7 +174,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	// The free units of earlier requests were not bought, even if the shop sends them back.
 	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return hasAddedUnits(&it) })
 	if isEcho && b.HasFreeUnits() && !ld.req.Sold {
-		ld.paid.intended = orderstate.AsOrdered(ld.effectiveOrder())
+		ld.paid.intended = ledger.AsOrdered(ld.effectiveOrder())
 	}
 
 	ev := NewEvaluation(&ld.Input) // completes the lines from the catalog
@@ -181,7 +182,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	meant, isLess := b.Intended(ev.Order)
 	if isLess && !ld.quote { // a quote may be for a different order
 		// A v1.1.0 project may send part of the balance due.
-		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || orderstate.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
+		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || ledger.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
 	}
 	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
 		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store

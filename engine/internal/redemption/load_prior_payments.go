@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -229,7 +230,7 @@ func (in *Input) orderCurrency() uint16 {
 			return v.Currency
 		}
 	}
-	return domain.HomeCurrency(in.Project).Numeric()
+	return orderlines.HomeCurrency(in.Project).Numeric()
 }
 
 // affectsResult reports whether the result depends on earlier requests.

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,10 +20,10 @@ type loadedCode struct {
 	Ref       domain.CodeRef
 	exists    bool // the code exists and can be evaluated
 
-	Campaign  *catalog.Campaign     // nil for a standalone code
-	tier      *catalog.Document     // nil for a voucher
-	promotion *domain.Tier          // the decoded tier
-	terms     *domain.CompiledTerms // the code's own schedule and rule, if any
+	Campaign  *catalog.Campaign         // nil for a standalone code
+	tier      *catalog.Document         // nil for a voucher
+	promotion *offerterms.Tier          // the decoded tier
+	terms     *offerterms.CompiledTerms // the code's own schedule and rule, if any
 	Rules     []PartRule
 	declared  *promo.Discount // the discount as stored; nil for a card
 	discount  *promo.Discount // declared, within the scopes of the rules
@@ -51,8 +52,8 @@ type loadedCode struct {
 // redeemableBuffers is the memory that a redeemable reuses. Each load overwrites it.
 type redeemableBuffers struct {
 	Look     *shard.Look
-	windows  []window        // schedules, all of which must be open
-	limits   []*domain.Limit // parallel to the next two slices
+	windows  []window            // schedules, all of which must be open
+	limits   []*offerterms.Limit // parallel to the next two slices
 	usages   []shard.Take
 	counters []shard.MeterView
 	reserved []reservedUsage // limits that the session reserved in an earlier period
@@ -106,7 +107,7 @@ func (p *loadedCode) storedCampaign(v catalog.View) *catalog.Campaign {
 }
 
 // storedTier returns the requested tier, or false if it is missing or unreadable.
-func (p *loadedCode) storedTier(ld *loader) (*catalog.Document, *domain.Tier, bool) {
+func (p *loadedCode) storedTier(ld *loader) (*catalog.Document, *offerterms.Tier, bool) {
 	if p.indexed != nil {
 		return p.indexed.Document, p.indexed.Tier.Tier, true
 	}

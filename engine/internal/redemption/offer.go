@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,7 +49,7 @@ func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Proj
 	if !c.Active || expired(c.End) {
 		return offers
 	}
-	if !domain.IsPromotion(c) {
+	if !offerterms.IsPromotion(c) {
 		if !offerindex.IsOffered(c) {
 			return offers
 		}

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -46,7 +47,7 @@ func (co *checkout) tryAmendOrder(ctx context.Context, format uint32, compose am
 	header := svc.core.Header(c, shard.KindSale, slot, id, svc.core.Catalog.View().Index())
 	header.Seen = seen
 
-	if sale.Currency != domain.HomeCurrency(co.Project).Numeric() {
+	if sale.Currency != orderlines.HomeCurrency(co.Project).Numeric() {
 		header.Flags |= shard.FlagForeign
 	}
 

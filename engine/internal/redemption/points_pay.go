@@ -2,7 +2,8 @@ package redemption
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -34,7 +35,7 @@ func (ev *Evaluation) payWithPoints(p *Part) coupon.Outcome {
 	if offered == 0 {
 		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
 	}
-	worth, _ := domain.MulDiv(offered, money, points)
+	worth, _ := ledger.MulDiv(offered, money, points)
 	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
 	if decline := ev.Stack.Discount(d); decline != coupon.OK {
 		return decline
@@ -44,7 +45,7 @@ func (ev *Evaluation) payWithPoints(p *Part) coupon.Outcome {
 	if p.use.GiftAsked = offered; worth == 0 || step.Taken() == 0 {
 		return coupon.NoEffect
 	}
-	needed, fraction := domain.MulDiv(step.Taken(), points, money)
+	needed, fraction := ledger.MulDiv(step.Taken(), points, money)
 	if fraction {
 		needed++
 	}
@@ -67,7 +68,7 @@ func (ev *Evaluation) reapplyPoints(p *Part) coupon.Outcome {
 		return coupon.OK
 	}
 	p.fillStep(ev.lastStep())
-	refunded, _ := domain.MulDiv(was.points, was.remaining-p.use.Applied, was.remaining)
+	refunded, _ := ledger.MulDiv(was.points, was.remaining-p.use.Applied, was.remaining)
 	p.use.Gift = was.points - refunded
 	p.use.GiftMax = p.use.Gift
 	return coupon.OK
@@ -86,7 +87,7 @@ func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int6
 // PointsValue returns the maximum discount that a number of points buys.
 func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
 	money, points := rateOf(coin, currency)
-	worth, _ := domain.MulDiv(has, money, points)
+	worth, _ := ledger.MulDiv(has, money, points)
 	return worth
 }
 
@@ -94,7 +95,7 @@ func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int
 // project's.
 func (in *Input) isInOrderCurrency(red *shard.Record) bool {
 	if red.PaysWithPoints() {
-		return domain.HomeCurrency(in.Project).Numeric() == in.orderCurrency()
+		return orderlines.HomeCurrency(in.Project).Numeric() == in.orderCurrency()
 	}
 	return red.Currency == in.orderCurrency()
 }

@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,9 +52,9 @@ func (ev *Evaluation) matchTiers(matches []TierMatch, cart []wire.OrderItem, fir
 	for i := range cart {
 		it, line := &items[i], &ev.resolved.Lines[i]
 
-		*it = domain.ToItem(&cart[i])
+		*it = orderlines.ToItem(&cart[i])
 		it.Known = &resolvedLine{Line: line, ev: ev}
-		it.Role = domain.RoleOfProduct(ev.Project, &line.Item, domain.RoleOf(ev.Project, it))
+		it.Role = orderlines.RoleOfProduct(ev.Project, &line.Item, orderlines.RoleOf(ev.Project, it))
 	}
 
 	matcher := promo.NewMatcher(items)

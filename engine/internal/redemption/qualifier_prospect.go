@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,7 +52,7 @@ func (q Qualifier) offerByID(id string) (Offer, bool) {
 	if _, ok := q.Service.core.Secret.ParseID(coupon.PrefixVoucher, id); ok {
 		return Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: id}}, Ref: q.Service.domain.ResolveText(q.Project, id, nil)}, true
 	}
-	if c, ok := q.View.CampaignByRef(q.Project.Ordinal, id); ok && !domain.IsPromotion(c) {
+	if c, ok := q.View.CampaignByRef(q.Project.Ordinal, id); ok && !offerterms.IsPromotion(c) {
 		return q.Service.offerOf(c), true
 	}
 	return Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectCampaign}}}, false

@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -51,7 +50,7 @@ func (ev *Evaluation) binding(inputs []ruleInput) uint64 {
 	}
 
 	cart := &ev.Cart.Order
-	addInts(int64(len(cart.Items)), orderstate.OrderAmount(ev.Order), int64(ev.Cart.Currency))
+	addInts(int64(len(cart.Items)), ledger.OrderAmount(ev.Order), int64(ev.Cart.Currency))
 
 	requested := ev.effectiveOrder().Items
 

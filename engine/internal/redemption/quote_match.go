@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,14 +43,14 @@ func (q *priceQuote) matchExactly(in *Input) *Evaluation {
 	return ev
 }
 
-// withoutAddedUnits is orderstate.AsOrdered, except that the quoted lines stay even if they are empty,
+// withoutAddedUnits is ledger.AsOrdered, except that the quoted lines stay even if they are empty,
 // because the quoted steps refer to their positions.
 func (q *priceQuote) withoutAddedUnits(echoed *wire.Order) *wire.Order {
-	order := orderstate.AsOrdered(echoed)
+	order := ledger.AsOrdered(echoed)
 	order.Items = nil
 
 	for i, line := range echoed.Items {
-		ordered := orderstate.WithoutAdded(echoed.Items[i : i+1])
+		ordered := ledger.WithoutAdded(echoed.Items[i : i+1])
 		if len(ordered) == 0 && i < q.lines {
 			line.Quantity, line.Amount = wire.Some[int64](0), wire.Opt[int64]{}
 			ordered = append(ordered, line)

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -177,9 +177,9 @@ func redactOrder(c *core.Call, o *wire.OrderCalculated) {
 // MayJoin reports whether the caller can claim a code from the campaign.
 func MayJoin(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) bool {
 	if core.AsShopper(c) != nil && core.AsShopper(c).InPortal {
-		return campaign.Claimable && !domain.IsPromotion(campaign)
+		return campaign.Claimable && !offerterms.IsPromotion(campaign)
 	}
-	return core.AsShopper(c) == nil || campaign.JoinOnce && !domain.IsPromotion(campaign) && p.PublicKeys.Allows(AllowPublish)
+	return core.AsShopper(c) == nil || campaign.JoinOnce && !offerterms.IsPromotion(campaign) && p.PublicKeys.Allows(AllowPublish)
 }
 
 // IsPublicationDeclined reports whether err reveals campaign state that public callers must not see.

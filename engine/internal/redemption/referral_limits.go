@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,11 +29,11 @@ func (ld *loader) addReferralLimits(p *loadedCode) {
 	// A friend can collect any number of codes, so per_customer counts the whole program.
 	if maximum := p.Look.View.PerCustomer; maximum > 0 && !ld.assume.AnyCustomer {
 		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: maximum}
-		l := domain.LimitAt(perFriend, ld.countsAt(), ld.zoneOf(p.Campaign))
+		l := offerterms.LimitAt(perFriend, ld.countsAt(), ld.zoneOf(p.Campaign))
 		p.addImplicitLimit(l, ld.Service.domain.UsageFor(l, &p.Look.View, ""))
 	}
 	if o := ld.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
-		l := domain.LimitAt(referralsPerOrder(), ld.countsAt(), ld.zoneOf(p.Campaign))
+		l := offerterms.LimitAt(referralsPerOrder(), ld.countsAt(), ld.zoneOf(p.Campaign))
 		take := ld.Service.domain.UsageFor(l, &p.Look.View, "")
 		take.Meter = ld.referralCounter()
 		p.addImplicitLimit(l, take)
@@ -46,7 +46,7 @@ func (in *Input) referralCounter() coupon.Hash {
 }
 
 // addImplicitLimit adds a limit unless the campaign or a rule already uses its counter.
-func (p *loadedCode) addImplicitLimit(l *domain.Limit, take shard.Take) {
+func (p *loadedCode) addImplicitLimit(l *offerterms.Limit, take shard.Take) {
 	if len(p.usages) < shard.TakesMax && !take.IsAmong(p.usages) {
 		p.limits = append(p.limits, l)
 		p.usages = append(p.usages, take)

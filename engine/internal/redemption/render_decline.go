@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -132,7 +132,7 @@ func (ev *Evaluation) currencyMismatchDetails(p *Part) string {
 		}
 	} else if d, ok := ev.discountOf(p); ok {
 		own = cmp.Or(d.Currencies(), own)
-		if _, fits := d.In(ev.Cart.Currency, ev.Cart.Home); fits && ev.Cart.Currency != domain.UnknownCurrency && ev.Cart.IsForeign() {
+		if _, fits := d.In(ev.Cart.Currency, ev.Cart.Home); fits && ev.Cart.Currency != orderlines.UnknownCurrency && ev.Cart.IsForeign() {
 			return "The order is in " + order + ", but " + ev.countedBy(p) + " in " + ev.Project.Currency
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
@@ -193,7 +195,7 @@ func (rep *Replacement) addActive(g *core.ShardGroup, sold *orderstate.OrderRequ
 
 	for k := range s.Children {
 		one := activeRedemption{rec: s.Children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
-		if sold.RolledBackAt[k] != (domain.Moment{}) || one.boughtReward() {
+		if sold.RolledBackAt[k] != (ledger.Moment{}) || one.boughtReward() {
 			continue
 		}
 		if rep.Group != g {
@@ -258,7 +260,7 @@ func (rep *Replacement) Redeemables() (all []wire.Redeemable) {
 			continue // see loadCandidates
 		}
 		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}
-		if domain.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
+		if offerterms.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
 			one = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: e.domain.TierID(rep.Group, rec)}
 		}
 		all = append(all, one)

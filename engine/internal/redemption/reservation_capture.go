@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -56,7 +56,7 @@ func (co *checkout) checkCapturable() error {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "is not a gift card: redeem it before the multi-capture reservation")
 		}
 		// The number and dates of the captures are unknown, so their usage cannot be reserved.
-		if v.Limit != shard.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.limits, func(l *domain.Limit) bool { return l.Most != countOnly }) {
+		if v.Limit != shard.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.limits, func(l *offerterms.Limit) bool { return l.Most != countOnly }) {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "has a usage limit or budget that could decline a later capture: omit multi_capture")
 		}
 	}

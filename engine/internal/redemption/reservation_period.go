@@ -2,7 +2,7 @@ package redemption
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -11,7 +11,7 @@ import (
 
 // periodUsage is a limit in one period, with its usage.
 type periodUsage struct {
-	limit   *domain.Limit
+	limit   *offerterms.Limit
 	usage   shard.Take
 	counter shard.MeterView
 }
@@ -35,7 +35,7 @@ func (ld *loader) loadReservedPeriod(p *loadedCode, at int, subject string) {
 	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
 	zone := ld.Service.domain.ZoneOf(ld.Project, p.Campaign)
 	for end := now.Within.From; end > ld.Now-coupon.SessionSecondsMax*1000; {
-		then := domain.LimitAt(now.Limit, end-1, zone)
+		then := offerterms.LimitAt(now.Limit, end-1, zone)
 		take := ld.Service.domain.UsageFor(then, v, subject)
 		if maximum := ld.Group.State.Reserved(ld.session.name, &place, &take, ld.Customer.ID); maximum >= 0 {
 			p.reserved = append(p.reserved, reservedUsage{at: at, then: periodUsage{limit: then, usage: take}, amount: maximum})
@@ -66,7 +66,7 @@ func (p *Part) choosePeriods() {
 }
 
 // isReserved reports whether l belongs to an earlier period.
-func (p *Part) isReserved(l *domain.Limit) bool {
+func (p *Part) isReserved(l *offerterms.Limit) bool {
 	for i := range p.reserved {
 		if p.reserved[i].then.limit == l {
 			return true

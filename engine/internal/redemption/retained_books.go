@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -45,7 +46,7 @@ func (h *Held) grantOf(share ledger.Share) owed.Grant {
 			continue
 		}
 
-		item := domain.ToItem(gift.Item)
+		item := orderlines.ToItem(gift.Item)
 		grant.Gifts = append(grant.Gifts, owed.Gift{
 			ProductID: item.ProductID, SKUID: item.SKUID, SourceID: item.SourceID, Count: gift.Free(), Cost: gift.FreeCost(),
 		})

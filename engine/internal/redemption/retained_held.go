@@ -3,9 +3,8 @@ package redemption
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -24,7 +23,7 @@ type Held struct {
 // NewHeld returns what a ledger's order has left.
 func NewHeld(head wire.Order, l *ledger.Ledger) *Held {
 	h := &Held{Kept: l.Kept(), Head: head, Ledger: l}
-	h.items = domain.AppendItems(nil, h.order().Items)
+	h.items = orderlines.AppendItems(nil, h.order().Items)
 	h.overLimit = l.KeptOverLimit(&h.Kept)
 
 	return h
@@ -33,7 +32,7 @@ func NewHeld(head wire.Order, l *ledger.Ledger) *Held {
 // order returns the order in request form, with each charged gift as a line of its own.
 func (h *Held) order() *wire.Order {
 	order, gifts := h.Head, h.ChargedItems()
-	order.Amount = wire.Some(h.Amount + orderstate.OrderAmount(&wire.Order{Items: gifts}))
+	order.Amount = wire.Some(h.Amount + ledger.OrderAmount(&wire.Order{Items: gifts}))
 
 	if len(h.Ledger.Items) > 0 {
 		order.Items = slices.Concat(h.Items, gifts)

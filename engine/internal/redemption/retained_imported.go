@@ -3,7 +3,6 @@ package redemption
 import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +19,7 @@ import (
 // reapplyImportedDiscount applies the prorated remainder of an imported discount.
 func (ev *Evaluation) reapplyImportedDiscount(p *Part) {
 	held := ev.replaces.Held
-	itemized := orderstate.OrderAmount(&wire.Order{Items: held.Items})
+	itemized := ledger.OrderAmount(&wire.Order{Items: held.Items})
 
 	before, now := held.Amount, ev.Cart.Order.Amount
 	if lines := ev.Cart.Order.Items; itemized > 0 && len(lines) > 0 {

@@ -21,7 +21,7 @@ func (svc *Service) readTerms(project uint32, requests []*orderstate.OrderReques
 
 	view := svc.core.Catalog.View()
 
-	return saleterms.Read(saleterms.Catalog{Domain: svc.domain, View: view, Project: view.Project(project)}, active, replaced)
+	return render.ReadSaleTerms(saleterms.Catalog{Decoded: svc.domain, View: view, Project: view.Project(project)}, active, replaced)
 }
 
 // sold returns the recorded terms of a retained offer, or nil.

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -56,7 +56,7 @@ func (p *loadedCode) loadTerms(ld *loader) {
 }
 
 // storedTerms returns the code's own terms, or nil.
-func (p *loadedCode) storedTerms(ld *loader) (terms *domain.CompiledTerms, readable bool) {
+func (p *loadedCode) storedTerms(ld *loader) (terms *offerterms.CompiledTerms, readable bool) {
 	if p.indexed != nil {
 		return p.indexed.Tier.Terms, true
 	}

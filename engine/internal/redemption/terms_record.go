@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -208,7 +208,7 @@ func (ev *Evaluation) recordMentions(r *saleterms.Record, p *Part) {
 	}
 
 	for _, text := range m.Texts {
-		if domain.IsCollection(ev.View, ev.Project.Ordinal, text) {
+		if orderlines.IsCollection(ev.View, ev.Project.Ordinal, text) {
 			r.Mention(text, ev.isPurchasedOnly(p), true)
 		}
 	}

@@ -64,9 +64,9 @@ func (s termsShop) termsOf(sale *wire.RedeemResponse) *saleterms.Terms {
 	s.OK(err)
 
 	view := s.Core.Catalog.View()
-	source := saleterms.Catalog{Domain: s.Domain, View: view, Project: view.Project(s.Call.Caller.Project)}
+	source := saleterms.Catalog{Decoded: s.Domain, View: view, Project: view.Project(s.Call.Caller.Project)}
 
-	terms, err := saleterms.Read(source, []*render.StoredOrder{stored}, nil)
+	terms, err := render.ReadSaleTerms(source, []*render.StoredOrder{stored}, nil)
 	s.OK(err)
 
 	return terms

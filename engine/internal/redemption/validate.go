@@ -353,7 +353,7 @@ func (ev *Evaluation) steps() *render.OrderSteps {
 		}
 	}
 	if requested := ev.Order; requested != nil {
-		s.Items, s.Head = ev.redactLines(requested.Items), ev.Cart.OrderHeader(requested)
+		s.Items, s.Head = ev.redactLines(requested.Items), render.OrderHeader(&ev.Cart, requested)
 	}
 	return s
 }

@@ -1,7 +1,7 @@
 package render
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -105,7 +105,7 @@ func WithoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 
 // lineOf returns the amounts of a stored line, without its share of an order discount.
 func lineOf(stored *wire.OrderItem) promo.Line {
-	item := domain.ToItem(stored)
+	item := orderlines.ToItem(stored)
 	if !item.HasAmount {
 		item.Amount = item.Price * item.Quantity
 	}

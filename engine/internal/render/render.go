@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -216,7 +217,7 @@ func GiftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin(), CardsInCoins: true}
 	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
-		o.Items = append(o.Items, domain.ToItem(&items[i]))
+		o.Items = append(o.Items, orderlines.ToItem(&items[i]))
 	}
 	promo.ApplyGift(rec.Money(), &o, res)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -129,10 +130,10 @@ func (b *Buffer) newChildren(n int) []shard.Record {
 // cartOf converts stored lines for pricing.
 func (b *Buffer) cartOf(lines []wire.OrderItem) []promo.Item {
 	if b == nil {
-		return domain.AppendItems(nil, lines)
+		return orderlines.AppendItems(nil, lines)
 	}
 
-	return domain.AppendItems(b.cart.make(len(lines))[:0], lines)
+	return orderlines.AppendItems(b.cart.make(len(lines))[:0], lines)
 }
 
 // NewResults returns n results for the caller to overwrite.

@@ -7,13 +7,14 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (svc *Service) Campaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
 	out := svc.StoredCampaign(v, c)
-	if domain.IsPromotion(c) {
+	if offerterms.IsPromotion(c) {
 		out.Promotion = svc.Tiers(v, c)
 	}
 
@@ -38,7 +39,7 @@ func (svc *Service) StoredCampaign(v catalog.View, c *catalog.Campaign) *wire.Ca
 	if c.InStore {
 		out.InStore = wire.Some(true)
 	}
-	if domain.IsPromotion(c) {
+	if offerterms.IsPromotion(c) {
 		return out
 	}
 	out.Voucher = svc.CampaignVoucher(c)
@@ -76,7 +77,7 @@ type CodeStatus struct {
 // CodeStatus returns the current status of a campaign's codes.
 func (svc *Service) CodeStatus(v catalog.View, c *catalog.Campaign) CodeStatus {
 	status := CodeStatus{Generation: wire.GenerationDone}
-	if domain.IsPromotion(c) {
+	if offerterms.IsPromotion(c) {
 		return status
 	}
 

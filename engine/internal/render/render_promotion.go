@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -86,7 +87,7 @@ func (svc *Service) tierSummary(v catalog.View, d *catalog.Document) *wire.Promo
 	}
 	takes := make([]shard.Take, len(domain.TierCounters))
 	for i := range domain.TierCounters {
-		takes[i] = svc.domain.UsageFor(domain.LimitAt(&domain.TierCounters[i], l.Now, time.UTC), &l.View, "")
+		takes[i] = svc.domain.UsageFor(offerterms.LimitAt(&domain.TierCounters[i], l.Now, time.UTC), &l.View, "")
 	}
 	meters := ref.Group.State.LookTakes(nil, l.View.Campaign, takes, coupon.ID{}, coupon.Hash{})
 	out.Redemptions.Total = l.View.Used
@@ -111,7 +112,7 @@ type LoadedTier struct {
 	Campaign *catalog.Campaign // may be nil
 
 	// These save lookups if they are set.
-	Decoded    *domain.Tier
+	Decoded    *offerterms.Tier
 	LacksTerms bool
 }
 
@@ -142,7 +143,7 @@ func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, 
 	}
 
 	campaign := v.Campaign(rec.Campaign)
-	if !domain.IsPromotion(campaign) {
+	if !offerterms.IsPromotion(campaign) {
 		return nil
 	}
 

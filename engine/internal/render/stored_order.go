@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -202,4 +203,10 @@ func (s *StoredOrder) LinesOf(res *promo.Result) []promo.Item {
 
 func (s *StoredOrder) IsPaidWithPoints() bool {
 	return slices.ContainsFunc(s.Children, func(red shard.Record) bool { return red.PaysWithPoints() })
+}
+
+// OrderHeader renders an order without amounts and lines.
+func OrderHeader(c *orderlines.Cart, o *wire.Order) wire.OrderCalculated {
+	return wire.OrderCalculated{ID: o.ID, SourceID: o.SourceID, Status: o.Status, Currency: c.Currency.String(),
+		Metadata: domain.MetadataOr(o.Metadata), Object: "order"}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -45,7 +46,7 @@ func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req 
 		Codes:     wire.PreflightCodes{Count: svc.domain.CountCodes(campaign), Held: counts.Held},
 		StartDate: wire.Time(campaign.Start), ExpirationDate: wire.Time(campaign.End), TimeZone: svc.domain.ZoneOf(p, new(catalog.Campaign)).String(),
 		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf), Notices: svc.vouchers.CampaignConflicts(campaign)}
-	if !domain.IsPromotion(campaign) && codes > 0 {
+	if !offerterms.IsPromotion(campaign) && codes > 0 {
 		svc.guessesOf(p, campaign, codes, &out.Codes)
 	}
 	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli()}

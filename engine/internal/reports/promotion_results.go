@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +21,7 @@ func (svc *Service) PromotionResults(ctx context.Context, c core.Call, ref strin
 		return nil, err
 	}
 
-	if !domain.IsPromotion(campaign) {
+	if !offerterms.IsPromotion(campaign) {
 		return nil, core.Fail(&c, wire.KeyInvalidCampaignParams, "Only promotions have results: use the report of this campaign")
 	}
 
@@ -47,7 +48,7 @@ func (svc *Service) ListPromotionResults(ctx context.Context, c core.Call, ids [
 	var promotions []*catalog.Campaign
 
 	for _, id := range ids {
-		if campaign, ok := v.CampaignByID(p.Ordinal, id); ok && campaign.Deleted == 0 && domain.IsPromotion(campaign) {
+		if campaign, ok := v.CampaignByID(p.Ordinal, id); ok && campaign.Deleted == 0 && offerterms.IsPromotion(campaign) {
 			promotions = append(promotions, campaign)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -163,7 +164,7 @@ func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.
 		svc.render.EventPublished(rec, d)
 		return
 	}
-	if domain.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
 		d.TierID = svc.domain.TierID(g, rec)
 		return
 	}

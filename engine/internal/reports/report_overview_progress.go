@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
@@ -171,7 +172,7 @@ func (s *overviewBuilder) isResolved(ctx context.Context, r *progress) bool {
 
 // hasFixedCodes reports whether a campaign does not generate codes on demand.
 func hasFixedCodes(m *catalog.Campaign) bool {
-	return m.Type == wire.CampaignStatic && !domain.IsPromotion(m)
+	return m.Type == wire.CampaignStatic && !offerterms.IsPromotion(m)
 }
 
 func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
@@ -192,7 +193,7 @@ func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
 	}
 
 	// A promotion's hidden codes cannot be disabled or assigned, and thousands may be running.
-	if r.codes > 0 && !domain.IsPromotion(m) {
+	if r.codes > 0 && !offerterms.IsPromotion(m) {
 		n, _, err := s.e.domain.Views.CampaignCounts(m.Project, m.Ordinal)
 		if err != nil {
 			return domain.ViewError(s.c, err)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -89,7 +90,7 @@ func (svc *Service) daySums(ctx context.Context, c *core.Call, date string, want
 func (svc *Service) dayRow(v catalog.View, p *catalog.Project, key views.TakingsOf, t *views.Takings) wire.DayRow {
 	in := coupon.Currency(key.Currency)
 	if key.Currency == 0 {
-		in = new(domain.Cart).ProjectCurrency(p)
+		in = new(orderlines.Cart).ProjectCurrency(p)
 	}
 	row := wire.DayRow{Branch: svc.core.LocationContent(v.Document(key.Branch)).Name, Till: svc.core.LocationContent(v.Document(key.Till)).Name, Currency: in.String(),
 		Redemptions: t.Redemptions, DiscountAmount: t.Discount, GiftAmount: t.Gift, CardsSold: t.CardsSold, SoldAmount: t.Sold,

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,7 +19,7 @@ type Cart struct {
 	terms  *Terms
 	order  *wire.Order // as requested
 	asSold wire.Order  // without the catalog's metadata on sold lines
-	priced domain.Cart
+	priced orderlines.Cart
 	today  productindex.Cart
 }
 
@@ -34,19 +34,19 @@ type Line struct {
 // Cart matches the lines of an order with those that were sold. now is the time at which today's
 // collections are evaluated, in Unix milliseconds.
 func (t *Terms) Cart(order *wire.Order, now int64) *Cart {
-	svc, project := t.catalog.Domain, t.catalog.Project
+	decoded, project := t.catalog.Decoded, t.catalog.Project
 
 	c := &Cart{Lines: make([]Line, len(order.Items)), terms: t, order: order, asSold: *order}
 	c.asSold.Items = slices.Clone(order.Items)
 	c.priced.Fill(project, order)
 
 	items := slices.Clone(order.Items)
-	c.today.Resolve(svc.ProductIndexes.At(t.catalog.View, project.Ordinal), items, svc.CalendarOf(project))
+	c.today.Resolve(decoded.ProductsAt(t.catalog.View, project.Ordinal), items, decoded.CalendarOf(project))
 	c.today.SetTime(now)
 
 	for i := range c.Lines {
 		today := &c.today.Lines[i]
-		today.IsMerchandise = domain.IsMerchandise(project, &today.Item, &items[i])
+		today.IsMerchandise = orderlines.IsMerchandise(project, &today.Item, &items[i])
 		today.FillPrice(project, &items[i], c.priced.Currency.String())
 
 		c.Lines[i] = Line{cart: c, today: today, sold: t.match(today, i)}

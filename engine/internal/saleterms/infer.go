@@ -4,21 +4,21 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 )
 
 // Infer returns the terms of a redemption without a record: one from before format 6, or one that had
 // nothing to record. Its rules are those that the code had at the time and still has. campaign and own
 // are the code's current ones, or nil.
-func (t *Terms) Infer(campaign *catalog.Campaign, own *domain.CompiledTerms, at int64) *Offer {
+func (t *Terms) Infer(campaign *catalog.Campaign, own *offerterms.CompiledTerms, at int64) *Offer {
 	c := t.catalog
-	offer := &Offer{OfferRef: OfferRef{At: at}, Zone: c.Domain.ZoneOf(c.Project, cmp.Or(campaign, new(catalog.Campaign)))}
+	offer := &Offer{OfferRef: OfferRef{At: at}, Zone: c.Decoded.ZoneOf(c.Project, cmp.Or(campaign, new(catalog.Campaign)))}
 
 	if campaign != nil && campaign.Deleted != 0 {
 		return offer
 	}
 
-	for rule := range domain.RulesOfCode(c.View, c.Project.Ordinal, campaign, own) {
+	for rule := range offerterms.RulesOfCode(c.View, c.Project.Ordinal, campaign, own) {
 		then := RuleAsOf(rule, campaign, own, at)
 		if then == nil {
 			continue
@@ -35,7 +35,7 @@ func (t *Terms) Infer(campaign *catalog.Campaign, own *domain.CompiledTerms, at 
 
 // RuleAsOf returns the version that one of a code's rules had at a time, or nil if it was not assigned
 // then or is unknown.
-func RuleAsOf(rule *catalog.ValidationRule, campaign *catalog.Campaign, own *domain.CompiledTerms, at int64) *catalog.ValidationRule {
+func RuleAsOf(rule *catalog.ValidationRule, campaign *catalog.Campaign, own *offerterms.CompiledTerms, at int64) *catalog.ValidationRule {
 	if rule == nil || assignedAt(rule, campaign, own) > at {
 		return nil
 	}
@@ -43,7 +43,7 @@ func RuleAsOf(rule *catalog.ValidationRule, campaign *catalog.Campaign, own *dom
 	return rule.AsOf(at)
 }
 
-func assignedAt(rule *catalog.ValidationRule, campaign *catalog.Campaign, own *domain.CompiledTerms) int64 {
+func assignedAt(rule *catalog.ValidationRule, campaign *catalog.Campaign, own *offerterms.CompiledTerms) int64 {
 	if own != nil && own.Rule == rule.ID {
 		return own.Assigned
 	}

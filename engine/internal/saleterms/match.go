@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -67,7 +67,7 @@ func compare(line *productindex.Line, stored *wire.OrderItem, facts *LineFacts) 
 		return unlike
 	}
 
-	now, then := domain.ToItem(item), domain.ToItem(stored)
+	now, then := orderlines.ToItem(item), orderlines.ToItem(stored)
 	isSamePrice := !now.HasPrice && !now.HasAmount || then.IsAtPriceOf(&now)
 
 	if !isSameGoods(line, &now, &then, facts) {

@@ -6,7 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,7 +27,7 @@ func (c Catalog) resolve(o *Offer, currency string) error {
 		return err
 	}
 
-	o.Zone = c.Domain.ZoneOf(project, &catalog.Campaign{TimeZone: o.ZoneName})
+	o.Zone = c.Decoded.ZoneOf(project, &catalog.Campaign{TimeZone: o.ZoneName})
 
 	for _, ref := range o.RuleRefs {
 		rules, err := compile(c.View.RuleAt(ref.Ordinal, o.Index))
@@ -49,7 +50,7 @@ func (c Catalog) resolve(o *Offer, currency string) error {
 }
 
 func compile(definition []byte) (*promo.Rules, error) {
-	var rule domain.RuleDefinition
+	var rule offerterms.RuleDefinition
 	if err := json.Unmarshal(definition, &rule); err != nil {
 		return nil, err
 	}
@@ -61,7 +62,7 @@ func compile(definition []byte) (*promo.Rules, error) {
 func (c Catalog) resolveTier(o *Offer, project *catalog.Project, currency string) error {
 	id, body := c.View.TierAt(o.Tier, o.Index)
 
-	var tier domain.TierBody
+	var tier offerterms.TierBody
 	if err := json.Unmarshal(body, &tier); err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (c Catalog) resolveTier(o *Offer, project *catalog.Project, currency string
 		discount = discount.AsSale()
 	}
 
-	once := domain.StackingRules(project).ProductsMode == wire.ProductsOnce
+	once := project.Stacking.Products == wire.ProductsOnce
 	o.Discount = discount.WithUse(promo.Use{Benefit: declared.BenefitIn(o.Campaign), Once: once})
 
 	if o.Units != 0 {
@@ -103,7 +104,7 @@ func (c Catalog) resolveTier(o *Offer, project *catalog.Project, currency string
 }
 
 func inCurrency(d *promo.Discount, project *catalog.Project, currency string) (*promo.Discount, bool) {
-	var cart domain.Cart
+	var cart orderlines.Cart
 	cart.Fill(project, &wire.Order{Currency: currency})
 
 	if !cart.IsForeign() && d.Currency == coupon.NoCurrency {

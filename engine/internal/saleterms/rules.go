@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -41,7 +41,7 @@ func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
 	c.Attach(q.Items)
 
 	q.Context, q.OrderAlone, q.Room = context, true, nil
-	q.Now, q.Zone, q.UTCBounds = offer.At, offer.Zone, source.Domain.CalendarOf(source.Project).UTCBounds
+	q.Now, q.Zone, q.UTCBounds = offer.At, offer.Zone, source.Decoded.CalendarOf(source.Project).UTCBounds
 
 	for _, rules := range offer.Rules {
 		if decline, _ := rules.Check(&q); decline != coupon.OK {
@@ -81,7 +81,7 @@ func (k *ruleContext) InCollection(collection string, line int) (in, known bool)
 func (k *ruleContext) IsCollection(text string) bool {
 	if k.request == nil {
 		source := k.cart.terms.catalog
-		return domain.IsCollection(source.View, source.Project.Ordinal, text)
+		return orderlines.IsCollection(source.View, source.Project.Ordinal, text)
 	}
 
 	m := k.request.membership(text, k.asPurchased)

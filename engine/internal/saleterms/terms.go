@@ -8,8 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,9 +16,24 @@ import (
 
 // Catalog is the source of the versions that records refer to, and of today's products.
 type Catalog struct {
-	Domain  *domain.Service
+	Decoded Decoded
 	View    catalog.View // at least as recent as the records
 	Project *catalog.Project
+}
+
+// Decoded supplies the decoded forms of catalog data, which are cached between requests.
+type Decoded interface {
+	ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location
+	CalendarOf(p *catalog.Project) productindex.Calendar
+	ProductsAt(v catalog.View, project uint32) *productindex.Index
+}
+
+// Sale is a stored request that has recorded its terms.
+type Sale struct {
+	Terms    []byte           // an encoded Record
+	Items    []wire.OrderItem // as stored
+	Currency string
+	Children []shard.Record
 }
 
 // Terms are the terms on which an order was sold. They are immutable.
@@ -65,7 +79,7 @@ type Offer struct {
 
 // Read returns the terms of an order's active requests. Those that changes have replaced contribute
 // only the lines that have left the order since. Both lists are oldest first.
-func Read(c Catalog, active, replaced []*render.StoredOrder) (*Terms, error) {
+func Read(c Catalog, active, replaced []Sale) (*Terms, error) {
 	t := &Terms{Project: c.Project, catalog: c, redeemed: map[coupon.ID]*Offer{}}
 
 	for _, sale := range active {
@@ -113,24 +127,13 @@ func (r *Record) mentionAll(other *Record) {
 	r.MentionFields(other.Fields)
 }
 
-func (t *Terms) add(sale *render.StoredOrder, isActive bool) error {
-	encoded := shard.DetailOf(sale.Parent.Details, shard.TagTerms)
-	if encoded == nil {
-		return nil
-	}
-
-	// Not sale.Items, which can lack a line that only gave the price of a gift.
-	items, err := render.StoredItems(sale.Parent)
+func (t *Terms) add(sale Sale, isActive bool) error {
+	record, err := decodeRecord(sale.Terms, sale.Items)
 	if err != nil {
 		return err
 	}
 
-	record, err := decodeRecord(encoded, items)
-	if err != nil {
-		return err
-	}
-
-	req := &request{record, items}
+	req := &request{record, sale.Items}
 	t.requests = append(t.requests, req)
 
 	if !isActive {
@@ -150,10 +153,10 @@ func (t *Terms) add(sale *render.StoredOrder, isActive bool) error {
 	return t.addOffers(req, sale)
 }
 
-func (t *Terms) addOffers(req *request, sale *render.StoredOrder) error {
+func (t *Terms) addOffers(req *request, sale Sale) error {
 	for _, ref := range req.Offers {
 		offer := &Offer{OfferRef: ref, request: req}
-		if err := t.catalog.resolve(offer, sale.Head.Currency); err != nil {
+		if err := t.catalog.resolve(offer, sale.Currency); err != nil {
 			return err
 		}
 

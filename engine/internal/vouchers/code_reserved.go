@@ -9,9 +9,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/codepool"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -41,7 +41,7 @@ func (svc *Service) countFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	for _, g := range svc.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Shared: domain.IsShared(m), Among: in.Has}
 		for done := false; !done; n += int64(len(found)) {
-			found, done = search.Find(g.State, found[:0], redemption.PoolCodesMax)
+			found, done = search.Find(g.State, found[:0], codepool.CodesMax)
 		}
 	}
 	return n

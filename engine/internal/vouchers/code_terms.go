@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,7 +48,7 @@ func (svc *Service) ScheduleOfCode(v catalog.View, p *catalog.Project, code *sha
 
 // ChangeTerms edits a code's terms, retrying on conflict, and deletes them if empty. When it
 // returns, they apply to every redemption (P7).
-func (svc *Service) ChangeTerms(ctx context.Context, c *core.Call, issued string, campaign uint32, edit func(*domain.CodeTerms) error) (*catalog.Document, error) {
+func (svc *Service) ChangeTerms(ctx context.Context, c *core.Call, issued string, campaign uint32, edit func(*offerterms.CodeTerms) error) (*catalog.Document, error) {
 	quiet := *c
 	quiet.Key = "" // the key belongs to the enclosing operation
 	for range core.EditAttemptsMax {
@@ -55,7 +56,7 @@ func (svc *Service) ChangeTerms(ctx context.Context, c *core.Call, issued string
 		p := domain.ProjectOf(c, v)
 		old := svc.render.TermsOf(v, p, []byte(issued))
 		put := &catalog.PutDocument{Key: svc.domain.TermsKey(p, []byte(issued)), Campaign: campaign}
-		terms := domain.CodeTerms{Code: issued}
+		terms := offerterms.CodeTerms{Code: issued}
 		if old != nil {
 			put.Document, put.Basis, put.Campaign = old.Ordinal, old.Version, 0
 			if err := json.Unmarshal(old.Body, &terms); err != nil {
@@ -108,11 +109,11 @@ func (svc *Service) DropTerms(ctx context.Context, c *core.Call, d *catalog.Docu
 // SetCodeRule assigns a validation rule to a code or tier; "" removes it. issued is the code's text
 // or the tier's ID.
 func (svc *Service) SetCodeRule(ctx context.Context, c *core.Call, issued string, campaign uint32, rule string) error {
-	_, err := svc.ChangeTerms(ctx, c, issued, campaign, func(t *domain.CodeTerms) error { return svc.SetTermsRule(c, t, rule) })
+	_, err := svc.ChangeTerms(ctx, c, issued, campaign, func(t *offerterms.CodeTerms) error { return svc.SetTermsRule(c, t, rule) })
 	return err
 }
 
-func (svc *Service) SetTermsRule(c *core.Call, t *domain.CodeTerms, rule string) error {
+func (svc *Service) SetTermsRule(c *core.Call, t *offerterms.CodeTerms, rule string) error {
 	if rule == t.Rule {
 		return nil
 	}
@@ -160,14 +161,14 @@ func (svc *Service) CreateTerms(ctx context.Context, c *core.Call, ref *domain.C
 	if campaign != nil {
 		ordinal = campaign.Ordinal
 	}
-	_, err = svc.ChangeTerms(ctx, c, issued, ordinal, func(t *domain.CodeTerms) error {
+	_, err = svc.ChangeTerms(ctx, c, issued, ordinal, func(t *offerterms.CodeTerms) error {
 		t.Schedule = requested.Schedule
 		return svc.SetTermsRule(c, t, requested.Rule)
 	})
 	return err
 }
 
-func compileOwnTerms(c *core.Call, w *wire.VoucherCreate) (t domain.CodeTerms, err error) {
+func compileOwnTerms(c *core.Call, w *wire.VoucherCreate) (t offerterms.CodeTerms, err error) {
 	if t.Rule, err = OneRule(c, w.ValidationRules); err == nil {
 		t.Schedule, err = domain.CompileSchedule(c, &w.Schedule)
 	}
@@ -180,7 +181,7 @@ func (svc *Service) CheckOwnTerms(c *core.Call, w *wire.VoucherCreate) error {
 	if err != nil {
 		return err
 	}
-	return svc.SetTermsRule(c, new(domain.CodeTerms), requested.Rule)
+	return svc.SetTermsRule(c, new(offerterms.CodeTerms), requested.Rule)
 }
 
 // checkTermsUpdate runs the validation of updateTerms.
@@ -192,7 +193,7 @@ func (svc *Service) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.
 	if err != nil {
 		return err
 	}
-	return svc.SetTermsRule(c, new(domain.CodeTerms), rule)
+	return svc.SetTermsRule(c, new(offerterms.CodeTerms), rule)
 }
 
 // updateTerms applies a partial update. A request may echo values inherited from the campaign.
@@ -210,7 +211,7 @@ func (svc *Service) updateTerms(ctx context.Context, c *core.Call, code *shard.C
 	if err != nil {
 		return err
 	}
-	_, err = svc.ChangeTerms(ctx, c, string(code.Code), code.Campaign, func(t *domain.CodeTerms) error {
+	_, err = svc.ChangeTerms(ctx, c, string(code.Code), code.Campaign, func(t *offerterms.CodeTerms) error {
 		if !same {
 			t.Schedule = text
 		}

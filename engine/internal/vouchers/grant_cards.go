@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -57,7 +58,7 @@ func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
 }
 
 // authorizeTermsChange guards removing a rule or schedule from a card with a balance.
-func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previous, current *domain.CodeTerms) error {
+func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previous, current *offerterms.CodeTerms) error {
 	dropped := previous.Rule != "" && previous.Rule != current.Rule || len(previous.Schedule) > 0 && !bytes.Equal(previous.Schedule, current.Schedule)
 	if !dropped || domain.CanGrantValue(c) || c.Caller.LegacyRights {
 		return nil

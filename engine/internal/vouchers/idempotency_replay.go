@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +20,7 @@ import (
 // catalog's receipt.
 func (svc *Service) CampaignForJob(ctx context.Context, c *core.Call, ref, kind string) (*catalog.Campaign, error) {
 	campaign, err := svc.domain.FindCampaign(ctx, c, ref, core.RoleUser)
-	if err == nil && domain.IsPromotion(campaign) {
+	if err == nil && offerterms.IsPromotion(campaign) {
 		return nil, domain.ErrPromotionHasNoCodes(c)
 	}
 	if c.Key == "" || !core.IsKey(err, wire.KeyNotFound) {

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +31,7 @@ type offerTerms struct {
 
 // offersOf returns the terms of a campaign's codes, or of each enabled tier of a promotion.
 func (svc *Service) offersOf(v catalog.View, m *catalog.Campaign) (offers []*offerTerms) {
-	if domain.IsPromotion(m) {
+	if offerterms.IsPromotion(m) {
 		for _, d := range svc.domain.TiersOf(v, m.Ordinal) {
 			if tier, ok := svc.domain.Tiers.Of(d); ok && !tier.Off {
 				offers = append(offers, svc.tierTerms(v, m, d.ID, tier))
@@ -76,7 +77,7 @@ func (svc *Service) sharedTerms(v catalog.View, m *catalog.Campaign) *offerTerms
 	return offer
 }
 
-func (svc *Service) tierTerms(v catalog.View, m *catalog.Campaign, id string, tier *domain.Tier) *offerTerms {
+func (svc *Service) tierTerms(v catalog.View, m *catalog.Campaign, id string, tier *offerterms.Tier) *offerTerms {
 	offer := svc.sharedTerms(v, m)
 	offer.tier, offer.discount = tier.Name, &tier.CompiledDiscount
 	offer.limits = append(offer.limits, tier.Limits...)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +34,7 @@ func (b bound) opt() wire.Opt[int64] {
 // own terms.
 func (svc *Service) CostOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
 	w := svc.valueOf(v, p, campaign, codes, nil)
-	if campaign.Voucher.Type != wire.VoucherGift && (domain.IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
+	if campaign.Voucher.Type != wire.VoucherGift && (offerterms.IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
 		w.add(bound{}, svc.maxPerUse(v, p, campaign))
 	}
 	return svc.withinUnitLimit(v, campaign, svc.withinLimits(p, campaign, w))
@@ -86,7 +86,7 @@ func (svc *Service) maxPerUse(v catalog.View, p *catalog.Project, campaign *cata
 	if err != nil {
 		return each
 	}
-	if domain.IsPromotion(campaign) {
+	if offerterms.IsPromotion(campaign) {
 		for _, d := range svc.domain.TiersOf(v, campaign.Ordinal) {
 			t, ok := svc.domain.Tiers.Of(d)
 			if !ok || t.Off {

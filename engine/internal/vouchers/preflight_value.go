@@ -3,9 +3,9 @@ package vouchers
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/codepool"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -96,7 +96,7 @@ func (svc *Service) eachCustomCode(m *catalog.Campaign, freeIn *shard.Spans, vis
 	for _, g := range svc.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Special: true}
 		for done := false; !done; {
-			found, done = search.Find(g.State, found[:0], redemption.PoolCodesMax)
+			found, done = search.Find(g.State, found[:0], codepool.CodesMax)
 			for _, place := range found {
 				if counts(g, place) {
 					visit(&l.View)

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -67,7 +68,7 @@ func (svc *Service) ReviewCampaignUpdate(c *core.Call, now *catalog.Campaign, re
 	return v
 }
 
-func (svc *Service) ReviewTierUpdate(c *core.Call, id string, now *domain.TierBody, req *wire.PromotionTierUpdate) *orders.Review {
+func (svc *Service) ReviewTierUpdate(c *core.Call, id string, now *offerterms.TierBody, req *wire.PromotionTierUpdate) *orders.Review {
 	v, view := svc.orders.NewReview(c, req.IgnoredLimit), svc.core.Catalog.View()
 	v.Limits("", req.Limits.Value)
 	if d, ok := view.DocumentByRef(c.Caller.Project, catalog.DocumentTier, id); ok {

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,7 +18,7 @@ import (
 // defaults to the project's.
 func (svc *Service) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (shard.Spec, error) {
 	var sp shard.Spec
-	if domain.IsPromotion(campaign) {
+	if offerterms.IsPromotion(campaign) {
 		return sp, domain.ErrPromotionHasNoCodes(c)
 	}
 	svc.domain.ResolveDates(p, campaign, &w.StartDate, &w.ExpirationDate)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -106,7 +107,7 @@ func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpda
 	t.Schedule = *domain.PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
 	is := func(bit shard.SpecMask) bool { return changed&bit != 0 }
 	if is(shard.SpecDiscount) {
-		t.Discount = domain.DecodedDiscount(q.Set.Discount)
+		t.Discount = offerterms.DecodedDiscount(q.Set.Discount)
 	}
 	if is(shard.SpecLimit) {
 		t.Quantity = req.Redemption.Quantity

@@ -1,4 +1,5 @@
-package redemption
+// Package codepool offers concurrent publications different free codes of a campaign.
+package codepool
 
 import (
 	"context"
@@ -9,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// codePools caches each campaign's free codes on this node. It only reduces contention, by offering
+// Pools caches each campaign's free codes on this node. It only reduces contention, by offering
 // concurrent publications different codes; the shard decides.
-type codePools struct {
+type Pools struct {
 	mu    sync.Mutex
-	pools map[poolKey]*CodePool // guarded by mu
+	pools map[poolKey]*Pool // guarded by mu
 }
 
 type poolKey struct {
@@ -26,20 +27,20 @@ type poolKey struct {
 const (
 	// poolsMax bounds the pools. Exceeding it clears the cache.
 	poolsMax = 1024
-	// PoolCodesMax bounds the prefetched codes.
-	PoolCodesMax = 256
+	// CodesMax bounds the prefetched codes.
+	CodesMax = 256
 )
 
-func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) *CodePool {
+func (p *Pools) Of(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) *Pool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	name := poolKey{g.Index, campaign, shared, reserved.String()}
 	pool := p.pools[name]
 	if pool == nil {
 		if p.pools == nil || len(p.pools) >= poolsMax {
-			p.pools = map[poolKey]*CodePool{}
+			p.pools = map[poolKey]*Pool{}
 		}
-		pool = &CodePool{search: shard.FreeCodes{Campaign: campaign, Shared: shared, Among: reserved.Lacks}, changed: make(chan struct{})}
+		pool = &Pool{search: shard.FreeCodes{Campaign: campaign, Shared: shared, Among: reserved.Lacks}, changed: make(chan struct{})}
 		p.pools[name] = pool
 	}
 	return pool
@@ -47,15 +48,15 @@ func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, reserve
 
 // HasFree reports whether a campaign has a free code on a shard. With a full cache it assumes so,
 // to avoid a scan per request.
-func (p *codePools) HasFree(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) bool {
+func (p *Pools) HasFree(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) bool {
 	p.mu.Lock()
 	unknown := len(p.pools) >= poolsMax && p.pools[poolKey{g.Index, campaign, shared, reserved.String()}] == nil
 	p.mu.Unlock()
 	return unknown || p.Of(g, campaign, shared, reserved).hasFree(g.State)
 }
 
-// CodePool holds free codes of one campaign on one shard.
-type CodePool struct {
+// Pool holds free codes of one campaign on one shard.
+type Pool struct {
 	mu      sync.Mutex
 	search  shard.FreeCodes   // guarded by mu
 	free    []shard.CodePlace // guarded by mu; not yet offered, next one last
@@ -69,7 +70,7 @@ type CodePool struct {
 
 // Take fills codes up to want, or as far as possible. If wait is set, it waits for codes that other
 // callers may return.
-func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlace, want int, wait bool) error {
+func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlace, want int, wait bool) error {
 	for {
 		p.mu.Lock()
 		p.find(s, want-len(*codes))
@@ -100,10 +101,10 @@ func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.Code
 
 // find scans until n codes are free. A finished scan restarts if codes may have been freed, but not
 // while any are on offer, since it would find those again.
-func (p *CodePool) find(s *shard.Shard, n int) {
+func (p *Pool) find(s *shard.Shard, n int) {
 	for len(p.free) < n {
 		var found []shard.CodePlace
-		found, done := p.search.Find(s, found, PoolCodesMax)
+		found, done := p.search.Find(s, found, CodesMax)
 		slices.Reverse(found)
 		p.free = append(found, p.free...)
 		if !done || len(p.free) >= n {
@@ -118,7 +119,7 @@ func (p *CodePool) find(s *shard.Shard, n int) {
 }
 
 // hasFree reports whether a code is free, dropping stale entries.
-func (p *CodePool) hasFree(s *shard.Shard) bool {
+func (p *Pool) hasFree(s *shard.Shard) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for {
@@ -132,16 +133,16 @@ func (p *CodePool) hasFree(s *shard.Shard) bool {
 }
 
 // MarkUsed reports that the codes were assigned.
-func (p *CodePool) MarkUsed(codes *[]shard.CodePlace) {
+func (p *Pool) MarkUsed(codes *[]shard.CodePlace) {
 	if p != nil {
 		p.settle(codes, nil)
 	}
 }
 
 // Return returns unused codes. An unknown outcome is safe, because the shard checks them again.
-func (p *CodePool) Return(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
+func (p *Pool) Return(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
 
-func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
+func (p *Pool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 	if len(*codes) == 0 {
 		return
 	}
@@ -156,7 +157,7 @@ func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 }
 
 // MarkTaken reports that code is not free.
-func (p *CodePool) MarkTaken(codes *[]shard.CodePlace, code shard.CodePlace) {
+func (p *Pool) MarkTaken(codes *[]shard.CodePlace, code shard.CodePlace) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.rescan = true // its reservation may expire
@@ -170,7 +171,7 @@ func (p *CodePool) MarkTaken(codes *[]shard.CodePlace, code shard.CodePlace) {
 }
 
 // notifyLocked wakes waiters. mu must be held.
-func (p *CodePool) notifyLocked() {
+func (p *Pool) notifyLocked() {
 	close(p.changed)
 	p.changed = make(chan struct{})
 }

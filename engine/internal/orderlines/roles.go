@@ -1,4 +1,4 @@
-package domain
+package orderlines
 
 import (
 	"github.com/scrip-engine/scrip/catalog"

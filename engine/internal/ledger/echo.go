@@ -1,8 +1,28 @@
-package orderstate
+package ledger
 
 import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
+
+// OrderAmount returns an order's amount, or else the sum of its lines.
+func OrderAmount(o *wire.Order) (sum int64) {
+	if amount, ok := o.Amount.Get(); ok {
+		return amount
+	}
+	for i := range o.Items {
+		it := orderlines.ToItem(&o.Items[i])
+		sum += CostOf(&it)
+	}
+	return sum
+}
+
+func AddsNothing(s *promo.Step) bool {
+	return !slices.ContainsFunc(s.Units, func(u promo.StepUnits) bool { return u.Added != 0 })
+}
 
 // Shops send the order of a response back. These functions reduce such a request to the purchase.
 
@@ -24,8 +44,8 @@ func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
 	return requested
 }
 
-// amountWithoutAdded returns the amount without added units, which o.Amount may already exclude.
-func amountWithoutAdded(o *wire.Order) int64 {
+// AmountWithoutAdded returns the amount without added units, which o.Amount may already exclude.
+func AmountWithoutAdded(o *wire.Order) int64 {
 	all, bought := OrderAmount(&wire.Order{Items: o.Items}), OrderAmount(&wire.Order{Items: WithoutAdded(o.Items)})
 	if o.Amount.Value < all && !IncludesAdded(o, all-bought) {
 		return o.Amount.Value
@@ -39,7 +59,7 @@ func AsOrdered(echoed *wire.Order) *wire.Order {
 	order.Items = WithoutAdded(echoed.Items)
 
 	if order.Amount.Set {
-		order.Amount.Value = amountWithoutAdded(echoed)
+		order.Amount.Value = AmountWithoutAdded(echoed)
 	}
 
 	return &order

@@ -1,4 +1,4 @@
-package domain
+package orderlines
 
 import (
 	"math"
@@ -36,7 +36,7 @@ func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
 			c.Currency = UnknownCurrency
 		}
 	}
-	c.Order.Currency, c.Order.Coin, c.Order.CardsInCoins = c.Currency, c.Currency.Coin(), EvaluationOf(p) >= wire.EvaluationOfGoods
+	c.Order.Currency, c.Order.Coin, c.Order.CardsInCoins = c.Currency, c.Currency.Coin(), p.Evaluation >= wire.EvaluationOfGoods
 	c.Order.Amount, c.Order.HasAmount = o.Amount.Get()
 	c.Order.Items = AppendItems(c.Order.Items, o.Items)
 	for i := range c.Order.Items {
@@ -60,12 +60,6 @@ func (c *Cart) ProjectCurrency(p *catalog.Project) coupon.Currency {
 		c.homeCode = p.Currency
 	}
 	return c.Home
-}
-
-// OrderHeader renders an order without amounts and lines.
-func (c *Cart) OrderHeader(o *wire.Order) wire.OrderCalculated {
-	return wire.OrderCalculated{ID: o.ID, SourceID: o.SourceID, Status: o.Status, Currency: c.Currency.String(),
-		Metadata: MetadataOr(o.Metadata), Object: "order"}
 }
 
 // UnknownCurrency represents a code that is not in ISO 4217. It matches no card, no project and not
