@@ -311,7 +311,7 @@ func (ev *Evaluation) applyGiftCard(p *Part) coupon.Outcome {
 	g := promo.Gift{Balance: v.Balance - v.ReservedBalance}
 	g.Credits, g.HasCredits = p.requested.Gift.Credits.Get()
 	if ev.req.Sold {
-		g.Credits, g.HasCredits = p.offlineCredits(), true
+		g.Credits, g.HasCredits = ev.offlineCredits(p), true
 	}
 	requested := g.Credits
 	if coupon.CheckAmount(requested) == nil {

@@ -117,7 +117,7 @@ func TestOrderKeepsOverLimitAmounts(t *testing.T) {
 		"change refunds the card": func(s overLimitShop) {
 			s.report("CARD" + paidBy(3000))
 			s.report(item)
-			s.wantDue(0, isSold, naming("CARD"+paidBy(3000)), orderOf("o", "2*b@2000 1*a@6000"))
+			s.wantDue(0, isSold, naming(gave("ITEM", 0, 5000), "CARD"+paidBy(3000)), orderOf("o", "2*b@2000 1*a@6000"))
 			s.wantDue(-2000, orderOf("o", "1*a@6000"))
 			s.Ledger("CARD", 2000)
 		},
@@ -130,6 +130,32 @@ func TestOrderKeepsOverLimitAmounts(t *testing.T) {
 			s.report(five, item)
 			s.wantDue(1000, isSold, naming(five, gave("ITEM", 4000, 0)), orderOf("o", "1*a@6000 2*b@2000"))
 			s.wantDue(4000, isSold, naming(five), orderOf("o", "1*a@6000 2*b@2000"))
+		},
+		"dropped beside a card": func(s overLimitShop) {
+			s.report("CARD" + paidBy(3000))
+			s.report(item)
+			s.wantDue(5000, isSold, naming("CARD"+paidBy(3000)), orderOf("o", "1*a@6000 2*b@2000"))
+			s.wantCash(7000)
+		},
+		"empty card first": func(s overLimitShop) {
+			s.sell(0, withCodes("CARD"), orderOf("other", "1*a@3000"))
+			s.report("CARD" + paidBy(3000))
+			s.report("CARD" + paidBy(3000))
+
+			sale := s.report(five)
+			s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+			s.wantCash(6500)
+			s.takeBack(3900, sale, "a", wire.PolicyKeep)
+		},
+		"excess of a card is refunded first, and never charged": func(s overLimitShop) {
+			other := s.sell(0, withCodes("CARD"), orderOf("other", "1*a@2000"))
+			s.report(five, "CARD"+paidBy(4000))
+			s.rollBack(other)
+
+			for _, step := range []struct{ paid, due, balance int64 }{{4000, 0, 2000}, {4500, -500, 1500}, {2000, 2500, 1500}, {500, 1500, 2500}} {
+				s.wantDue(step.due, isSold, naming(five, "CARD"+paidBy(step.paid)), orderOf("o", "1*a@6000 2*b@2000"))
+				s.Ledger("CARD", step.balance)
+			}
 		},
 		"later card": func(s overLimitShop) {
 			s.report(five, gave("USED", 5000, 3000))
@@ -166,6 +192,22 @@ func TestOrderKeepsOverLimitAmounts(t *testing.T) {
 			t.Run(name+"/"+repricing, func(t *testing.T) { run(newOverLimitShop(newTermsShop(t, repricing))) })
 		}
 	}
+}
+
+func TestReportThatRedeemsNothingCreatesItsOrder(t *testing.T) {
+	t.Parallel()
+
+	s := newOverLimitShop(newTermsShop(t, wire.RepricingAsSold))
+
+	_, err := s.redeemAll(isSold, naming(gave("USED", 5000)), orderOf("o", "1*a@6000"), `"customer":{"source_id":"ann"}`)
+	s.OK(err)
+
+	if order := s.order("o"); order.Status != wire.OrderCreated || order.CustomerID == "" {
+		t.Errorf("status = %s and customer = %q, want CREATED with a customer", order.Status, order.CustomerID)
+	}
+
+	s.PutOrder(`{"source_id":"o","status":"PAID","discount_amount":5000,"customer":{"source_id":"ann"}}`)
+	s.wantCash(1000)
 }
 
 func TestOverLimitAmountsWaitForFormat7(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 )
 
 // writeOverLimit records the amounts of an offline sale that redeemed nothing, and so has no record of
-// its own. It repeats the stored order with them, if there is one. After an error, a retry of the sale
+// its own. It repeats the stored order with them, or creates it. After an error, a retry of the sale
 // completes it.
 func (r *Redemption) writeOverLimit(ctx context.Context) error {
 	if len(r.Evaluation.overLimit()) == 0 {
@@ -26,7 +26,7 @@ func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) 
 	orders, sourceID := r.Service.orderState, r.req.Order.SourceID
 
 	order, err := orders.FindOrder(ctx, r.Call, r.Project, sourceID)
-	if err != nil || order.ID == (coupon.ID{}) {
+	if err != nil {
 		return nil, err
 	}
 
@@ -41,6 +41,12 @@ func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) 
 		return nil, nil
 	}
 
+	if isNew := order.ID == (coupon.ID{}); isNew {
+		if err := r.describeNewOrder(ctx, write); err != nil {
+			return nil, err
+		}
+	}
+
 	sale, err := orders.ComposeSale(r.Call, r.Project, write, order)
 	if err != nil {
 		return nil, err
@@ -49,4 +55,24 @@ func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) 
 	sale.Details = order.WithImportMark(sale.Details)
 
 	return sale, orders.RecordPayment(ctx, r.Call, order, sale)
+}
+
+// describeNewOrder adds the reported order and its customer to a write. It leaves the status to the shop's
+// own write, because a paid order earns points and issues cards.
+func (r *Redemption) describeNewOrder(ctx context.Context, write *orderstate.OrderWrite) (err error) {
+	reported := r.req.Order
+
+	write.Req.Order = wire.Order{
+		Currency: reported.Currency,
+		Amount:   reported.Amount,
+		Items:    r.Service.domain.WithIDs(r.Project, reported.Items),
+		Metadata: reported.Metadata,
+	}
+
+	write.Customer, err = r.Service.customers.IdentifyCustomer(r.Call, r.Project, r.req.Customer)
+	if err != nil || write.Customer.Anonymous { // no later request could name that customer
+		return err
+	}
+
+	return r.Service.customers.EnsureCustomer(ctx, r.Call, &write.Customer, nil)
 }

@@ -194,8 +194,15 @@ func (ev *Evaluation) excessAmountDetails(p *Part) (field, details string) {
 }
 
 // offlineCredits returns the reported payment, capped at the balance. An empty card is declined.
-func (p *Part) offlineCredits() int64 {
+//
+// A change does not charge an earlier excess, which the merchant may have collected. If a card paid 10.00
+// of 40.00, it pays 10.00 of any amount between the two, and 15.00 of 45.00.
+func (ev *Evaluation) offlineCredits(p *Part) int64 {
 	given := reportedAmount(p.requested)
+	if p.previous != nil && given > p.previous.remaining {
+		given = max(given-ev.heldOverLimit(p), p.previous.remaining)
+	}
+
 	return min(given, cmp.Or(p.Look.View.Balance, given))
 }
 

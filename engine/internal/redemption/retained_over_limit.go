@@ -11,9 +11,10 @@ import (
 // An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
 // replacements up to the same price, and otherwise leaves the order with them.
 
-// retainedOverLimit returns the amounts that a change takes over, on its own lines.
+// retainedOverLimit returns the amounts that a change takes over, on its own lines. A reported change
+// lists all of its amounts, so it takes over none.
 func (ev *Evaluation) retainedOverLimit() (all ledger.OverLimits) {
-	if ev.replaces == nil || len(ev.replaces.Held.overLimit) == 0 || ev.priced != coupon.OK {
+	if ev.replaces == nil || ev.req.Sold || len(ev.replaces.Held.overLimit) == 0 || ev.priced != coupon.OK {
 		return nil
 	}
 
@@ -22,10 +23,6 @@ func (ev *Evaluation) retainedOverLimit() (all ledger.OverLimits) {
 	chargedGifts := make([]int64, len(held.items)-len(held.Items))
 
 	for _, one := range held.overLimit {
-		if ev.restatesOverLimit(one.Code) {
-			continue
-		}
-
 		shares := exchange.carry(slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...))
 		amount := max(owed.Sum(shares)-ev.growthOfCode(one.Code), 0)
 
@@ -35,20 +32,15 @@ func (ev *Evaluation) retainedOverLimit() (all ledger.OverLimits) {
 	return all
 }
 
-// restatesOverLimit reports whether an offline change replaces a code's amount. One that lists only
-// other cards does not, since connectors omit the discounts of an order that could redeem none.
-func (ev *Evaluation) restatesOverLimit(code uint64) bool {
-	if !ev.req.Sold {
-		return false
-	}
-
-	for i := range ev.named() {
-		if p := &ev.Parts[i]; !p.requested.Gift.Credits.Set || ev.overLimitCode(p) == code {
-			return true
+// heldOverLimit returns the amount that a code had before the change.
+func (ev *Evaluation) heldOverLimit(p *Part) int64 {
+	for _, one := range ev.replaces.Held.overLimit {
+		if one.Code == ev.overLimitCode(p) {
+			return owed.Sum(one.Shares)
 		}
 	}
 
-	return len(ev.named()) == 0
+	return 0
 }
 
 // growthOfCode returns how much more of a discount the change redeems than the order had.
