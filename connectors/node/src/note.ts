@@ -1,5 +1,6 @@
 // The order state that Scrip has acknowledged, stored in the order's outbox row.
 
+import { sum } from './money'
 import type { Minor, Promotion } from './shapes'
 import { type Body, codeOf, type Request, sameCode } from './wire'
 
@@ -20,6 +21,8 @@ export interface Note {
   given?: string
   codes: Taken[]
   cards: Taken[]
+  /** A card was refunded, but Scrip still deducts what it had paid beyond its balance. */
+  excessRefunded?: boolean
   /** Reservations that were redeemed or released. */
   sessions: string[]
   /** Messages that staff have not dismissed: sales beyond a limit, and the order's warnings. */
@@ -88,11 +91,11 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
     case 'change':
       return redeemed(note, effect, body)
     case 'refund':
-      return { ...note, cards: note.cards.map((card) => (card.code === effect.code ? { ...card, said: effect.left, amount: effect.left } : card)) }
+      return withRefund(note, note.cards.map((card) => (card.code === effect.code ? { ...card, said: effect.left, amount: effect.left } : card)))
     case 'roll back': {
       const stays = (taken: Taken) => taken.redemption !== effect.redemption
       const codes = note.codes.filter(stays)
-      return { ...note, codes, cards: note.cards.filter(stays), given: codes.length < note.codes.length ? undefined : note.given }
+      return { ...withRefund(note, note.cards.filter(stays)), codes, given: codes.length < note.codes.length ? undefined : note.given }
     }
     case 'return':
       return { ...note, basket: note.basket && { ...note.basket, returned: effect.returned, restReturned: effect.restReturned, hasReturns: true } }
@@ -103,6 +106,14 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
     case 'release':
       return { ...note, sessions: [...note.sessions, effect.session] }
   }
+}
+
+function withRefund(note: Note, cards: Taken[]): Note {
+  return { ...note, cards, excessRefunded: excessOf(cards) < excessOf(note.cards) || note.excessRefunded }
+}
+
+function excessOf(cards: readonly Taken[]): Minor {
+  return sum(cards.map((card) => card.said - card.amount))
 }
 
 function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, body: Body): Note {
@@ -116,14 +127,14 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     return { ...reported, said: reported.amount, amount: redemption ? redemption.gift?.amount ?? reported.amount : 0, redemption: redemption?.id }
   }
   const merged = (old: Taken[], reported: Reported[]) => (
-    [...old.filter((t) => !(effect.kind === 'change' && t.redemption) && !reported.some((s) => sameCode(s.code, t.code))), ...reported.map(taken)])
+    [...old.filter((t) => effect.kind !== 'change' && !reported.some((s) => sameCode(s.code, t.code))), ...reported.map(taken)])
   const messages = beyond.map((entry) => {
     const promotion = effect.codes.find(({ code }) => code === entry.code)?.promotion
     const offer = promotion ? `The promotion ${promotion.name}` : `The code ${entry.code}`
     const what = effect.cards.some((card) => sameCode(card.code, entry.code)) ? `The gift card …${entry.code.slice(-4)}` : offer
     return `${what} was sold beyond its limit: ${entry.message ?? entry.key}`
   })
-  // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.
+  // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
   const done = redemptions.length > 0
   return {
     ...note,
@@ -132,6 +143,7 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     given: effect.given ?? note.given,
     codes: merged(note.codes, effect.codes),
     cards: merged(note.cards, effect.cards),
+    excessRefunded: effect.kind === 'change' ? undefined : note.excessRefunded,
     sessions: done && effect.session ? [...new Set([...note.sessions, effect.session])] : note.sessions,
     beyond: [...new Set([...note.beyond, ...messages])],
   }

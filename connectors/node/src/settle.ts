@@ -127,19 +127,20 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
     const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
       : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body, note)
     const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, promotion: entry.promotion, amount: entry.amount }))
-    const reportsCodes = discounts.length > 0 || (kind === 'change' && live(note.codes).length > 0)
+    const reportsCodes = discounts.length > 0 || (kind === 'change' && note.codes.length > 0)
     return { request, effect: { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key, named: customer !== undefined } }
   }
 
   const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
   const hasCodes = live(note.codes).length > 0
-  if (hasRedemptions(note) && (needsChange(order, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
-    const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
+  const paying = paymentsOf(cards, note, topUp)
+  const amountsDiffer = topUp || (note.codes.length > 0 && given !== note.given) || hasStaleExcess(order, paying, note)
+  if (hasRedemptions(note) && (needsChange(order, note, cards.length > 0) || amountsDiffer)) {
     // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code discounts
     // nothing.
     const idle = leaving(order, note).map(({ code, promotion }) => ({ code, promotion, amount: 0, items: sale.items.map(() => 0) }))
-    // An order that had no codes gets them below, with their reservation.
-    yield report('change', hasCodes ? [...codes, ...idle] : [], paying, topUp?.session)
+    // An order without redeemed codes gets new ones below, with their reservation.
+    yield report('change', hasCodes ? [...codes, ...idle] : codes.filter(({ code }) => withCode(note.codes, code)), paying, topUp?.session)
     return
   }
   // Cards first: their reservations could expire while a code is locked by other sessions.
@@ -147,6 +148,26 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
   // An over-limit code remains so for this order, even if the lines change.
   const fresh = codes.filter(({ code }) => !withCode(note.codes, code))
   if (fresh.length > 0) yield report('redeem', fresh, [], order.cartId)
+}
+
+/** A change replaces every amount, so it also lists what cards paid beyond their balance. It can raise only one redemption. */
+function paymentsOf(cards: readonly CardDue[], note: Note, topUp: CardDue | undefined): Reported[] {
+  return note.cards.flatMap(({ code, said, amount: charged, redemption }) => {
+    if (topUp && sameCode(topUp.code, code)) return [topUp]
+
+    const due = withCode(cards, code)?.amount ?? 0
+    const amount = redemption ? Math.max(Math.min(due, said), charged) : due
+
+    return amount > 0 ? [{ code, amount }] : []
+  })
+}
+
+/** An over-limit amount has no redemption to roll back, so only a change corrects it. */
+function hasStaleExcess(order: Order, payments: readonly Reported[], note: Note): boolean {
+  const lostCode = note.codes.some(({ code, redemption }) => !redemption && !withCode(order.discounts, code))
+  const cardDiffers = note.cards.some(({ code, said }) => withCode(payments, code)?.amount !== said)
+
+  return lostCode || cardDiffers || note.excessRefunded === true
 }
 
 /** A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid or rounding matters. */

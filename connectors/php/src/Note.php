@@ -26,6 +26,7 @@ final class Note
     public array $codes = [];
     /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */
     public array $cards = [];
+    public bool $excessRefunded = false;
     /** @var list<string> */
     public array $sessions = [];
     /** @var list<string> */
@@ -80,7 +81,7 @@ final class Note
     private function refunded(string $code, int $left): void
     {
         $lowered = static fn (array $card): array => $card['code'] === $code ? ['said' => $left, 'amount' => $left] + $card : $card;
-        $this->cards = array_map($lowered, $this->cards);
+        $this->lowerCards(array_map($lowered, $this->cards));
     }
 
     private function rolledBack(string $redemption): void
@@ -89,7 +90,14 @@ final class Note
         $codes = array_values(array_filter($this->codes, $stays));
         $this->given = $codes === $this->codes ? $this->given : '';
         $this->codes = $codes;
-        $this->cards = array_values(array_filter($this->cards, $stays));
+        $this->lowerCards(array_values(array_filter($this->cards, $stays)));
+    }
+
+    private function lowerCards(array $cards): void
+    {
+        $excess = static fn (array $list): int => array_sum(array_column($list, 'said')) - array_sum(array_column($list, 'amount'));
+        $this->excessRefunded = $this->excessRefunded || $excess($cards) < $excess($this->cards);
+        $this->cards = $cards;
     }
 
     private function redeemed(array $effect, array $body): void
@@ -97,17 +105,18 @@ final class Note
         $redemptions = $body['redemptions'] ?? throw new UnexpectedValueException('the response has no redemptions field');
         $beyond = $body['beyond_limit'] ?? [];
         $taken = self::taken([...$effect['codes'], ...$effect['cards']], $redemptions, $beyond);
-        $stays = static fn (array $old): bool => !($effect['kind'] === 'change' && isset($old['redemption'])) && !Wire::withCode($taken, $old['code']);
+        $stays = static fn (array $old): bool => $effect['kind'] !== 'change' && !Wire::withCode($taken, $old['code']);
         $this->codes = [...array_filter($this->codes, $stays), ...array_slice($taken, 0, count($effect['codes']))];
         $this->cards = [...array_filter($this->cards, $stays), ...array_slice($taken, count($effect['codes']))];
         $this->given = $effect['given'] ?? $this->given;
+        $this->excessRefunded = $this->excessRefunded && $effect['kind'] !== 'change';
         foreach ($beyond as $entry) {
             $promotion = Wire::withCode($effect['codes'], $entry['code'])['promotion'] ?? null;
             $offer = $promotion ? "The promotion {$promotion['name']}" : "The code {$entry['code']}";
             $what = Wire::withCode($effect['cards'], $entry['code']) ? 'The gift card …' . mb_substr($entry['code'], -4) : $offer;
             $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
         }
-        // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.
+        // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
         if ($redemptions !== []) {
             $this->basket = $effect['basket'];
             $this->named = $this->named || $effect['named'];

@@ -61,8 +61,8 @@ final class Redemptions
         $taken = fn (array $card): ?array => Wire::withCode($this->note->cards, $card['code']);
         $more = array_filter($this->cards, static fn (array $card): bool => $card['amount'] > ($taken($card)['said'] ?? 0));
         $topUp = current(array_filter($more, static fn (array $card): bool => isset($taken($card)['redemption']))) ?: null;
-        $codesDiffer = Note::live($this->note->codes) !== [] && $this->given !== $this->note->given;
-        if ($this->note->hasRedemptions() && ($this->needsChange($this->cards !== []) || $topUp || $codesDiffer)) {
+        $codesDiffer = $this->note->codes !== [] && $this->given !== $this->note->given;
+        if ($this->note->hasRedemptions() && ($this->needsChange($this->cards !== []) || $topUp || $codesDiffer || $this->hasStaleExcess())) {
             yield $this->change($codes, $topUp);
             return;
         }
@@ -116,18 +116,42 @@ final class Redemptions
         ]);
     }
 
-    /** An order that had no codes gets them afterwards, with their reservation. */
+    /** An order without redeemed codes gets new ones afterwards, with their reservation. */
     private function change(array $codes, ?array $topUp): array
     {
-        $paying = array_map(
-            static fn (array $card): array => $topUp && Wire::sameCode($topUp['code'], $card['code']) ? $topUp : $card,
-            Note::live($this->note->cards),
-        );
+        $known = array_values(array_filter($codes, fn (array $given): bool => Wire::withCode($this->note->codes, $given['code']) !== null));
         // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code
         // discounts nothing.
         $nothing = ['amount' => 0, 'items' => array_fill(0, count($this->sale->items), 0)];
         $idle = array_map(static fn (array $taken): array => Wire::identity($taken) + $nothing, $this->leaving());
-        return $this->report('change', Note::live($this->note->codes) === [] ? [] : [...$codes, ...$idle], $paying, $topUp['session'] ?? null);
+        return $this->report('change', Note::live($this->note->codes) === [] ? $known : [...$codes, ...$idle], $this->payments($topUp), $topUp['session'] ?? null);
+    }
+
+    /** A change replaces every amount, so it also lists what cards paid beyond their balance. It can raise only one redemption. */
+    private function payments(?array $topUp): array
+    {
+        $payments = [];
+        foreach ($this->note->cards as $card) {
+            $due = Wire::withCode($this->cards, $card['code'])['amount'] ?? 0;
+            $amount = isset($card['redemption']) ? max(min($due, $card['said']), $card['amount']) : $due;
+
+            if ($topUp && Wire::sameCode($topUp['code'], $card['code'])) {
+                $payments[] = $topUp;
+            } elseif ($amount > 0) {
+                $payments[] = ['code' => $card['code'], 'amount' => $amount];
+            }
+        }
+
+        return $payments;
+    }
+
+    /** An over-limit amount has no redemption to roll back, so only a change corrects it. */
+    private function hasStaleExcess(): bool
+    {
+        $isLost = fn (array $taken): bool => !isset($taken['redemption']) && !Wire::withCode($this->sale->given, $taken['code']);
+        $cardsDiffer = array_column($this->payments(null), 'amount') !== array_column($this->note->cards, 'said');
+
+        return array_filter($this->note->codes, $isLost) !== [] || $cardsDiffer || $this->note->excessRefunded;
     }
 
     private function report(string $kind, array $discounts, array $payments, ?string $session): array
@@ -143,7 +167,7 @@ final class Redemptions
         $request = $kind === 'redeem'
             ? Wire::post('/v1/redemptions', $body + ['customer' => $customer, 'created_at' => $this->order['placedAt'] ?? null])
             : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body);
-        $reportsCodes = $discounts !== [] || ($kind === 'change' && Note::live($this->note->codes) !== []);
+        $reportsCodes = $discounts !== [] || ($kind === 'change' && $this->note->codes !== []);
         $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $reportsCodes ? $this->given : null, 'named' => $customer !== null];
         return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session]];
     }
