@@ -87,7 +87,9 @@ func (a *Accountant) checkReports(rule invariant) {
 		evidence.equal(rule, "redemptions of "+card.id, state.Redemption.Count, totals[card.id].count)
 	}
 
-	for _, card := range a.shop.points {
+	for _, member := range slices.Sorted(maps.Keys(a.shop.points)) {
+		card := a.shop.points[member]
+
 		var state cardState
 		a.fetch(get("/v1/vouchers/"+card.id), &state)
 
