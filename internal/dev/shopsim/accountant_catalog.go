@@ -12,15 +12,22 @@ const ordersPerEdit = 2
 
 // catalogBook records what the staff did to the shop's offers.
 type catalogBook struct {
-	requests      []*exchange          // the successful ones
-	seasonal      []string             // the season's campaigns, unless deleted
-	tiers         map[string]string    // names by ID
-	ended         map[string]*exchange // the request that ended, paused or deleted each campaign or tier
-	varyingLimits map[string]bool      // by campaign
+	requests     []*exchange          // the successful ones
+	seasonal     []string             // the season's campaigns, unless deleted
+	tiers        map[string]string    // names by ID
+	ended        map[string]*exchange // the request that ended, paused or deleted each campaign or tier
+	editedLimits map[string]bool      // by campaign
+
+	limits map[string][]campaignLimit // the current ones, by campaign
 }
 
 func newCatalogBook() *catalogBook {
-	return &catalogBook{tiers: map[string]string{}, ended: map[string]*exchange{}, varyingLimits: map[string]bool{}}
+	return &catalogBook{
+		tiers:        map[string]string{},
+		ended:        map[string]*exchange{},
+		editedLimits: map[string]bool{},
+		limits:       map[string][]campaignLimit{},
+	}
 }
 
 func (c *catalogBook) record(x *exchange) {
@@ -40,10 +47,10 @@ func (c *catalogBook) record(x *exchange) {
 		c.tiers[x.reply.ID] = x.sent.Name
 	}
 
-	for _, limit := range x.sent.Limits {
-		if x.Kind == kindEdit || limit.Period != "" {
-			c.varyingLimits[cmp.Or(x.sent.Name, x.campaign())] = true
-		}
+	if len(x.sent.Limits) > 0 {
+		campaign := cmp.Or(x.sent.Name, x.campaign())
+		c.limits[campaign] = x.sent.Limits
+		c.editedLimits[campaign] = x.Kind == kindEdit
 	}
 }
 
@@ -141,9 +148,9 @@ func (p *probe) isCappedByEnd(edit Operation, before, after *exchange) bool {
 		}
 	}
 
-	// A raised unit limit spreads the same amount over more units, which alters the later discounts.
-	if p.catalog.varyingLimits[campaign] && ended == held && running == held && held > 0 {
-		return true
+	// Units that have become available spread the same amount further, which alters the later discounts.
+	if ended == held && running == held && held > 0 {
+		return p.catalog.editedLimits[campaign] || p.wasShortOfUnits(campaign)
 	}
 
 	return running > held && ended < running && ended <= p.book.given[campaign]

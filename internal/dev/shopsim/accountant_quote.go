@@ -16,8 +16,8 @@ var quoteBreakers = []string{"voucher_disabled", "promotion_inactive", "voucher_
 // quote is a paying reservation that awaits its redemption.
 type quote struct {
 	*exchange
-	until           time.Time
-	hasVaryingLimit bool // of an offer that it names, which may now be below what is reserved
+	until          time.Time
+	hasEditedLimit bool // of an offer that it names, which may now be below what is reserved
 }
 
 // noteEditedLimit marks the open quotes that name a campaign's code or tier.
@@ -28,7 +28,7 @@ func (a *Accountant) noteEditedLimit(campaign string) {
 
 	for _, book := range a.orders {
 		if q := book.quote; q != nil && slices.ContainsFunc(q.sent.Redeemables, isOfCampaign) {
-			q.hasVaryingLimit = true
+			q.hasEditedLimit = true
 		}
 	}
 }
@@ -67,7 +67,7 @@ func (b *orderBook) requireQuote(quoted *quote, x *exchange) {
 
 func (q *quote) binds(x *exchange, now time.Time) bool {
 	sameRequest := x.sent.Session == q.sent.Session && slices.Equal(x.sent.Redeemables, q.sent.Redeemables)
-	exceedsNewLimit := q.hasVaryingLimit && slices.Contains([]string{"budget_exceeded", "quantity_exceeded"}, x.reply.Key)
+	exceedsNewLimit := q.hasEditedLimit && slices.Contains([]string{"budget_exceeded", "quantity_exceeded"}, x.reply.Key)
 
 	return sameRequest && now.Before(q.until) && !exceedsNewLimit && !slices.Contains(quoteBreakers, x.reply.Key)
 }

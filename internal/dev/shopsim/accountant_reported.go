@@ -71,11 +71,37 @@ func (t *twinSale) compare() {
 	}
 
 	got := t.sell(t.reportOf(checkout, quote), quote)
+	if t.exceedsOrderLimit(quote) {
+		return
+	}
 
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		t.evidence.require(reportIsRedemption, got[name] == want[name], "%s = %s, want %s", name, got[name], want[name])
 	}
 }
+
+// exceedsOrderLimit reports whether gifts and tax take a quote over a limit on the order amount, even for
+// a new customer. Summaries do not list limits per customer.
+func (t *twinSale) exceedsOrderLimit(quote *pricedOrder) bool {
+	reported := quote.Amount
+	if t.addsTax {
+		for _, l := range quote.Items {
+			reported += l.tax()
+		}
+	}
+
+	for _, offer := range quote.Offers {
+		for _, limit := range t.catalog.limits[campaignOf(cmp.Or(offer.Name, offer.ID))] {
+			if limit.OrderAmount > 0 && reported > limit.OrderAmount {
+				return true
+			}
+		}
+	}
+
+	return false
+}
+
+func (l pricedLine) tax() int { return (l.Price*l.Quantity - l.Deducted) * taxPercent / 100 }
 
 // reserve quotes lines for a new order of a new customer.
 func (t *twinSale) reserve(suffix string, lines []line) (checkout object, quote *pricedOrder) {
@@ -119,7 +145,7 @@ func (t *twinSale) reportOf(checkout object, quote *pricedOrder) object {
 		item["quantity"] = l.Quantity
 		if t.addsTax {
 			delete(item, "price")
-			item["amount"] = l.Price*l.Quantity + (l.Price*l.Quantity-l.Deducted)*taxPercent/100
+			item["amount"] = l.Price*l.Quantity + l.tax()
 		}
 
 		priced[position], items[position] = l, item

@@ -233,19 +233,23 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 
 		evidence := p.evidence(undoRestores, undone)
 		evidence.require(undoRestores, undone.succeeded(), "the change was declined")
+
+		if undone.total() != paid && p.lostToFullPeriod(undone, preview) {
+			return
+		}
+
 		evidence.equal(undoRestores, "total in cash and cards", undone.total(), paid)
 	}
 }
 
 // canUndoChange reports whether the next change of an order, which may be nil, must be reversible. An
-// edited limit can be below what is used, so that the order cannot take back what it releases. So can
-// the limit of a later period, to which a larger discount is charged.
+// edited limit can be below what is used, so that the order cannot take back what it releases.
 func (a *Accountant) canUndoChange(book *orderBook) bool {
 	if a.repricing != AsSold || book == nil || !book.isOpen() {
 		return false
 	}
 
-	hasVaryingLimit := slices.ContainsFunc(book.activeUses(), func(u *use) bool { return a.catalog.varyingLimits[u.code] })
+	hasEditedLimit := slices.ContainsFunc(book.activeUses(), func(u *use) bool { return a.catalog.editedLimits[u.code] })
 
-	return book.till.isCollected() && !book.till.hasRollbacks && !hasVaryingLimit
+	return book.till.isCollected() && !book.till.hasRollbacks && !hasEditedLimit
 }

@@ -44,7 +44,7 @@ type requestBody struct {
 	Automatic bool // of a campaign
 	Items     []struct{}
 	Order     struct{ Items []struct{} }
-	Limits    []struct{ Period string }
+	Limits    []campaignLimit
 	Action    struct{ Discount discountTerms }
 	Voucher   struct {
 		Discount discountTerms
