@@ -3432,7 +3432,7 @@ func (e *Engine) Prices(ctx context.Context, c Call, req *wire.PricesRequest) (*
 	if failure != nil {
 		return nil, failure
 	}
-	r0, failure := e.redemption.Prices(ctx, c, req)
+	r0, failure := e.qualification.Prices(ctx, c, req)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
@@ -3454,7 +3454,7 @@ func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wi
 	if failure != nil {
 		return nil, failure
 	}
-	r0, failure := e.redemption.Prospect(ctx, c, id, customer)
+	r0, failure := e.qualification.Prospect(ctx, c, id, customer)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

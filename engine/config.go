@@ -11,9 +11,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/languages"
@@ -174,4 +174,4 @@ func (c *Config) withDefaults() error {
 
 // ShopperSentences returns the English decline messages shown to shoppers, for translation in
 // Config.Languages.
-func ShopperSentences() []string { return redemption.ShopperMessages() }
+func ShopperSentences() []string { return declines.ShopperMessages() }

@@ -80,7 +80,7 @@ func TestCurrentMessageKeyTakesPrecedence(t *testing.T) {
 // loadMessages loads a language file against the messages in the sources, which may be newer than dist.
 func loadMessages(t *testing.T, file languages.File) *languages.Language {
 	t.Helper()
-	shoppers := serverSentences(t, []place{{"../engine/internal/redemption/shopper_languages.go", nil}})
+	shoppers := serverSentences(t, []place{{"../engine/internal/declines/shopper_languages.go", nil}})
 	english, err := languages.English([]byte(`{"server": {}}`), shoppers)
 	if err != nil {
 		t.Fatal(err)

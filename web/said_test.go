@@ -29,7 +29,7 @@ var dryRun = []place{
 // elsewhere the server refuses people and programs alike.
 var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
-	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/redemption/render_decline.go", nil},
+	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/declines/details.go", nil},
 	{"../internal/importer/planfile/*.go", []string{"Invalid", "check"}}, {"../engine/internal/plans/*.go", []string{"Invalid", "add", "append"}},
 	{"../internal/importer/mapping/plan.go", nil}, {"../wire/cell.go", nil},
 	{"../engine/internal/campaigns/campaign_limits.go", []string{"bad"}},

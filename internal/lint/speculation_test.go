@@ -19,14 +19,14 @@ const (
 		"first, or extend verifiedState if the shard verifies the result"
 )
 
-// speculationRoots are the entry points, as methods or whole types. Package promo calls the latter.
+// speculationRoots are the entry points, as methods or whole types. Package pricing calls the latter.
 var speculationRoots = []string{
 	"Redemption.begin", "Redemption.Attempt", "validation.begin", "validation.Attempt",
-	"checkout.buildCommand", "checkout.Command", "ruleContext", "resolvedLine",
+	"checkout.buildCommand", "checkout.Command", "customerFacts", "decodedCatalog",
 }
 
 // speculationGuards end a speculation for the rest of the block that calls them.
-var speculationGuards = []string{"Input.endSpeculation", "Input.requireBarrier", "loader.confirm"}
+var speculationGuards = []string{"requestState.endSpeculation", "requestState.requireBarrier", "loader.confirm"}
 
 // stateTypes hold replicated state other than the catalog, or change it.
 var stateTypes = []string{"shard.Shard", "views.Views", "history.Store", "core.shardLog"}
@@ -211,10 +211,10 @@ import "m/shard"
 
 type verifiedState interface{ Look() }
 
-type Input struct{ state *shard.Shard }
-func (*Input) endSpeculation() {}
+type requestState struct{ state *shard.Shard }
+func (*requestState) endSpeculation() {}
 
-type Redemption struct{ Input }
+type Redemption struct{ requestState }
 func (*Redemption) begin() {}
 func (r *Redemption) Attempt() { BODY }
 
@@ -226,11 +226,11 @@ type checkout struct{}
 func (checkout) buildCommand() {}
 func (checkout) Command() {}
 
-type ruleContext struct{}
-func (ruleContext) Past() {}
+type customerFacts struct{}
+func (customerFacts) History() {}
 
-type resolvedLine struct{}
-func (resolvedLine) In() {}
+type decodedCatalog struct{}
+func (decodedCatalog) ZoneOf() {}
 `
 	const shard = `package shard
 type Shard struct{}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/codeimage"
@@ -23,7 +24,7 @@ func (p *Service) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wal
 	if err != nil {
 		return nil, err
 	}
-	r, err := p.redemption.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, redemption.Assumptions{AnyOrder: true})
+	r, err := p.qualification.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, pricing.Assumptions{AnyOrder: true})
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func (p *Service) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wal
 }
 
 // addRewardTerms adds each reward's terms, for the customer to read before spending points.
-func (p *Service) addRewardTerms(ctx context.Context, r redemption.Qualifier, program *wire.WalletProgram) error {
+func (p *Service) addRewardTerms(ctx context.Context, r qualification.Qualifier, program *wire.WalletProgram) error {
 	for i := 0; program != nil && i < len(program.Rewards); i++ {
 		out := &program.Rewards[i]
 		c, ok := r.View.CampaignByRef(r.Call.Caller.Project, out.CampaignID)
@@ -97,8 +98,8 @@ func (p *Service) addRewardTerms(ctx context.Context, r redemption.Qualifier, pr
 	return nil
 }
 
-func (p *Service) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, decline *wire.Error) wire.WalletOffer {
-	c := ev.View.Campaign(o.Campaign)
+func (p *Service) walletOffer(ev *qualification.Evaluation, o *qualification.Offer, decline *wire.Error) wire.WalletOffer {
+	c := ev.Input.View.Campaign(o.Campaign)
 	displayName := domain.DisplayName(ev.Call, c)
 
 	voucher := p.render.CampaignVoucher(c)
@@ -109,18 +110,18 @@ func (p *Service) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, de
 		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(decline)}
 }
 
-func (p *Service) walletCode(ctx context.Context, ev *redemption.Evaluation, o *redemption.Offer) (out wire.WalletCode, err error) {
+func (p *Service) walletCode(ctx context.Context, ev *qualification.Evaluation, o *qualification.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Lookup(&l)
-	out = wire.WalletCode{Voucher: p.render.Voucher(ev.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
+	out = wire.WalletCode{Voucher: p.render.Voucher(ev.Input.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
 	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.redemption.ReservedUntil(&l.View))
-	if c := ev.View.Campaign(o.Campaign); c != nil {
+	if c := ev.Input.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, domain.DisplayName(ev.Call, c)
 		out.Voucher.Campaign = cmp.Or(out.DisplayName, c.Name)
 		clampToCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
-		out.TimeZone = p.domain.ZoneOfCode(ev.View, &l.View).String()
+		out.TimeZone = p.domain.ZoneOfCode(ev.Input.View, &l.View).String()
 		var pending []wire.WalletPending
 		l.View.EachPending(func(p shard.Pending) {
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})

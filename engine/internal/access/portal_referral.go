@@ -5,15 +5,17 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // addReferral adds a referral code, or the offer of one, to its referrer's wallet. Customer
 // conditions and limits apply to the friends, so the referrer is not tested against them.
-func (p *Service) addReferral(ctx context.Context, c *core.Call, item *redemption.Offer, wallet *wire.Wallet) error {
+func (p *Service) addReferral(ctx context.Context, c *core.Call, item *qualification.Offer, wallet *wire.Wallet) error {
 	req := &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(c).ID}}
-	friend, err := p.redemption.NewQualifier(ctx, c, req, redemption.Assumptions{AnyOrder: true, AnyCustomer: true})
+	friend, err := p.qualification.NewQualifier(ctx, c, req, pricing.Assumptions{AnyOrder: true, AnyCustomer: true})
 	if err != nil {
 		return err
 	}
@@ -58,13 +60,13 @@ func (p *Service) addReferral(ctx context.Context, c *core.Call, item *redemptio
 }
 
 // referrerReward returns the terms of the referrer's reward, or nil if none can be issued now.
-func (p *Service) referrerReward(ev *redemption.Evaluation, program *wire.ReferralProgram) *wire.CampaignVoucher {
+func (p *Service) referrerReward(ev *qualification.Evaluation, program *wire.ReferralProgram) *wire.CampaignVoucher {
 	if program == nil || program.ReferrerReward == nil {
 		return nil
 	}
 
-	rewards, ok := ev.View.CampaignByRef(ev.Call.Caller.Project, program.ReferrerReward.Campaign)
-	if !ok || !redemption.CanIssueRewards(rewards, ev.Now) {
+	rewards, ok := ev.Input.View.CampaignByRef(ev.Call.Caller.Project, program.ReferrerReward.Campaign)
+	if !ok || !redemption.CanIssueRewards(rewards, ev.Input.Now) {
 		return nil
 	}
 

@@ -39,7 +39,7 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 		case item.Declined != nil:
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
 		case !partial:
-			out.Redeemables = append(out.Redeemables, p.redemption.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
+			out.Redeemables = append(out.Redeemables, p.redemption.Declines.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
 	redemption.ListOmitted(out, domain.ProjectOf(call, p.core.Catalog.View()), partial)

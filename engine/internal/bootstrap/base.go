@@ -96,7 +96,7 @@ func New(cfg Config) *Base {
 	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Changes)
 	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
 	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)
-	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers, b.Campaigns)
+	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Qualification, b.Orders, b.Vouchers, b.Campaigns)
 	c.Policy = b.Campaigns
 	n.WakeReaders = b.notifyViews
 	n.Views = b.Domain

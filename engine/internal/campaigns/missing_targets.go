@@ -8,9 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 )
 
 const missingTargetsMax = 20
@@ -114,7 +114,7 @@ func (svc *Service) appendTargets(targets []target, value any) []target {
 			targets = svc.appendTargets(targets, item)
 		}
 	case map[string]any:
-		if id, hasID := value["id"].(string); hasID && value["object"] == redemption.ObjectCollection {
+		if id, hasID := value["id"].(string); hasID && value["object"] == declines.ObjectCollection {
 			return append(targets, target{catalog.DocumentCollection, id})
 		}
 

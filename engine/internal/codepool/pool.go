@@ -1,4 +1,3 @@
-// Package codepool offers concurrent publications different free codes of a campaign.
 package codepool
 
 import (

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +21,7 @@ type CodeRef struct {
 }
 
 func RulesOf(p *catalog.Project) coupon.CodeRules {
-	return coupon.CodeRules{Version: p.CodeVersion, Fold: !p.CaseSensitive}
+	return offerterms.CodeRules(p)
 }
 
 // Resolve returns the code with exactly this text or, failing that, a lookalike.

@@ -3,6 +3,7 @@ package domain
 import (
 	"encoding/binary"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
@@ -54,4 +55,9 @@ func (svc *Service) counterKey(l *offerterms.Limit, v *shard.CodeView, subject s
 	}
 	b = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint16(b, v.Slot), v.Ordinal)
 	return svc.core.Secret.KeyHash(b).In(v.Slot) // colocated with its code
+}
+
+// ReferralCounter names the counter of referral codes on an order.
+func (svc *Service) ReferralCounter(p *catalog.Project, order *wire.Order) coupon.Hash {
+	return svc.core.Secret.Hash(p.ID, coupon.DomainName, []byte("referred order\x00"+order.SourceID))
 }

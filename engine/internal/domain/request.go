@@ -45,17 +45,6 @@ func Languages(c *core.Call) []string {
 	return tags
 }
 
-// Every operation that prices an order passes through the same stages:
-//
-//	decode    wire.RedeemRequest  httpapi parses the body
-//	load      loader              reads the catalog, shard and views into an input (load.go)
-//	evaluate  evaluate            maps the input to an Evaluation (evaluate.go)
-//	commit    checkout            proposes one command, which the shard decides (commit.go)
-//	encode    renderBuffer        renders the committed records (render.go)
-//
-// Redemption, validation, Qualifier and changeCheckout each compose the stages they need in their
-// Attempt method. An attempt is repeated when the state that it loaded turns out to be stale.
-
 // AttemptsMax bounds the attempts of one request. Conflicts are common only on a shared gift card,
 // where each payment changes the amounts of the codes that follow it.
 const AttemptsMax = 40

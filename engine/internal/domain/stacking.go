@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,4 +42,19 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 // IsPartial reports whether declined codes are omitted instead of failing the request.
 func IsPartial(req *wire.RedeemRequest, rules *wire.StackingRules) bool {
 	return cmp.Or(req.Options.ApplicationMode, rules.ApplicationMode) == wire.ModePartial
+}
+
+// StackingPolicy returns a project's stacking rules for pricing. A count limit includes automatic
+// promotions if the project has set it to something other than its default.
+func StackingPolicy(p *catalog.Project) selection.Policy {
+	defaults := StackingRules(&catalog.Project{Defaults: p.Defaults})
+	isCustom := func(limit, byDefault int64) bool {
+		return limit != 0 && limit != byDefault && limit < wire.RedeemablesMax
+	}
+
+	return selection.Policy{
+		StackingRules:    new(StackingRules(p)),
+		LimitsTotal:      isCustom(p.Stacking.Applicable, defaults.ApplicableLimit),
+		LimitsCategories: isCustom(p.Stacking.PerCategory, defaults.ApplicablePerCategory),
+	}
 }

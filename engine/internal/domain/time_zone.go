@@ -52,6 +52,10 @@ func (svc *Service) CheckZone(c *core.Call, key, field, name string) error {
 // ZoneOf returns the campaign's time zone, or else the project's. A zone unknown to this node falls
 // back to UTC.
 func (svc *Service) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
+	if c == nil {
+		return svc.zoneOrUTC(p.TimeZone)
+	}
+
 	return svc.zoneOrUTC(cmp.Or(c.TimeZone, p.TimeZone))
 }
 

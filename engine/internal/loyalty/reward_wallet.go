@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -38,7 +39,7 @@ func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.
 			continue
 		}
 		if home, err := coupon.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
-			out.Pays = wire.Some(max(out.Pays.Value, redemption.PointsValue(reward.Coin, home, has)))
+			out.Pays = wire.Some(max(out.Pays.Value, pricing.PointsValue(reward.Coin, home, has)))
 		}
 		given, exists := v.CampaignByRef(card.Project, reward.Campaign)
 		if price.Points == 0 || reward.Campaign != "" && (!exists || !redemption.CanIssueRewards(given, ly.core.Clock.UnixMilli())) {

@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,4 +54,9 @@ func (d *RuleDefinition) Compile() (*promo.Rules, error) {
 		message = promo.Message{Text: d.Error.Message, In: d.Error.Messages}
 	}
 	return promo.ReadRules(d.Rules, message)
+}
+
+// CodeRules returns how a project compares the text of codes.
+func CodeRules(p *catalog.Project) coupon.CodeRules {
+	return coupon.CodeRules{Version: p.CodeVersion, Fold: !p.CaseSensitive}
 }

@@ -19,9 +19,8 @@ const opChangeOrder core.Operation = 26
 // change holds the state of one attempt at an order change.
 type change struct {
 	*Service
-	*redemption.Replacement
+	*replaced
 
-	call       *core.Call
 	id         core.Identity
 	journalPos uint64 // before the order was read
 	proposed   bool   // the shard decides the result
@@ -56,7 +55,7 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 
 		done, err := ch.run(ctx, out)
 		if done && err == nil && req.Sold {
-			err = ch.RecordOverLimit(ctx, out)
+			err = svc.redemption.RecordOverLimit(ctx, &c, ch.Order.Name, req, out)
 		}
 
 		if done || err != nil {
@@ -85,12 +84,12 @@ func (svc *Service) begin(ctx context.Context, c *core.Call, ref string, req *wi
 		return nil, core.Missing(c, "order", ref)
 	}
 
-	replaced, err := svc.redemption.LoadReplacement(c, project, order, req)
+	replaced, err := svc.loadReplaced(c, project, order, req)
 	if err != nil {
 		return nil, err
 	}
 
-	ch := &change{Service: svc, Replacement: replaced, call: c, journalPos: seen[replaced.Group.Index]}
+	ch := &change{Service: svc, replaced: replaced, journalPos: seen[replaced.Group.Index]}
 
 	return ch, ch.identify()
 }
@@ -135,7 +134,7 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return true, err
 	}
 
-	priced, err := ch.Price(ctx, ch.target)
+	priced, err := ch.price(ctx, ch.target)
 	if err != nil {
 		return true, err
 	}
@@ -146,10 +145,17 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return true, err
 	}
 
-	record := redemption.ChangeRecord{Details: ch.details(priced, due), Seen: ch.journalPos, Until: until}
-	if ch.write != nil {
-		record.Sale, record.SaleSlot = ch.write.sale, ch.write.slot
+	body, err := ch.rollbacks()
+	if err != nil {
+		return true, err
 	}
+
+	body.BackUntil = until
+	if ch.write != nil {
+		body.Sale, body.SaleSlot = ch.write.sale, ch.write.slot
+	}
+
+	record := redemption.ChangeRecord{Body: body, Details: ch.details(priced, due), Seen: ch.journalPos}
 
 	if !ch.Request.Dry {
 		return ch.commit(ctx, priced, record, out)
@@ -166,7 +172,7 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 
 // accept checks the priced order against the request's difference_due and the caller's limits.
 func (ch *change) accept(ctx context.Context, priced *redemption.Repricing) (due orderstate.AmountsDue, err error) {
-	if ch.write == nil && priced.DropsAllCodes() {
+	if ch.write == nil && len(priced.Result().Applied) == 0 {
 		if err := ch.composeWrite(); err != nil {
 			return due, err
 		}
@@ -217,7 +223,7 @@ func (ch *change) format() uint32 {
 	switch {
 	case len(ch.unlisted) > 0:
 		return catalog.Format7
-	case ch.paid.isRecorded || len(ch.Originals()) > shard.ReplacedMaxOfFormat4:
+	case ch.paid.isRecorded || len(ch.originals()) > shard.ReplacedMaxOfFormat4:
 		return catalog.Format5
 	}
 
@@ -231,13 +237,13 @@ func (ch *change) changeableUntil() (until int64, err error) {
 		return 0, core.Declined(ch.call, coupon.OrderRules, "The order was cancelled. If it has since been paid, update its status first")
 	}
 
-	if err := ch.CheckReplaceable(); err != nil {
+	if err := ch.checkReplaceable(); err != nil {
 		return 0, err
 	}
 
 	until = shard.AlwaysUntil
 
-	for _, id := range ch.Originals() {
+	for _, id := range ch.originals() {
 		end, err := ch.orderState.RollbackUntil(ch.call, ch.Group, id)
 		if err != nil {
 			return 0, domain.HistoryError(ch.call, err)
@@ -260,7 +266,7 @@ func (ch *change) render(ctx context.Context, rec *shard.Record, replayed bool, 
 		return domain.HistoryError(ch.call, nil)
 	}
 
-	if err := ch.RenderRedemptions(rec, replayed, out); err != nil {
+	if err := ch.redemption.RenderChange(ch.call, ch.Group, rec, replayed, out); err != nil {
 		return err
 	}
 

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,7 +58,7 @@ func (ch *change) compose() error {
 
 	ch.settleGifts()
 
-	if ch.Order.Sale == nil && len(ch.Redeemables()) > 0 {
+	if ch.Order.Sale == nil && len(ch.redeemables(ch.Request)) > 0 {
 		return nil
 	}
 
@@ -122,8 +122,8 @@ func (ch *change) settleGifts() {
 }
 
 // newHeld returns what the customer holds of an order.
-func (ch *change) newHeld(head wire.Order, order *ledger.Ledger) *redemption.Held {
-	held := redemption.NewHeld(head, order)
+func (ch *change) newHeld(head wire.Order, order *ledger.Ledger) *pricing.HeldOrder {
+	held := pricing.NewHeldOrder(head, order)
 	if ch.Terms.AsSold {
 		held.Amount = order.SettledAmount(held.Kept)
 	}

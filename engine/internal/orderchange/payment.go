@@ -41,8 +41,8 @@ func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) error {
 // due compares the priced order with what was paid for it.
 func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 	due := orderstate.AmountsDue{
-		Difference: priced.Total() - ch.paid.cash,
-		Credits:    priced.CreditsDue(),
+		Difference: totalOf(priced.Result()) - ch.paid.cash,
+		Credits:    creditsOf(priced.Result()) - ch.cardsPaid,
 		Back:       ch.paid.rolledBack,
 	}
 
@@ -66,7 +66,7 @@ func (ch *change) details(priced *redemption.Repricing, due orderstate.AmountsDu
 	}
 
 	if ch.paid.isRecorded {
-		details = orderstate.PaymentAfterChange(priced.Result(), due.Uncaptured).Append(details)
+		details = orderstate.PaymentAfterChange(priced.Result().Cart.Stack.Result(), due.Uncaptured).Append(details)
 	}
 
 	return orderstate.AppendUnlistedGifts(due.Append(details), ch.unlisted)

@@ -27,14 +27,17 @@ func (ch *change) identify() error {
 
 	ch.id = ch.core.Identify(ch.call, opChangeOrder, ch.core.FingerprintOf(opChangeOrder, ch.Order.Name, text))
 
-	return ch.SetIdentity(ch.id)
+	key, err := ch.redemption.NewChangeKey(ch.Project, ch.Group, ch.Order.Name, ch.id)
+	ch.key = key
+
+	return domain.WireError(ch.call, err)
 }
 
 // findReceipt returns the key's receipt or, without a key, the latest change if it was the same request.
 func (ch *change) findReceipt() (*shard.Record, error) {
 	rec := new(shard.Record)
 	if ch.call.Key != "" {
-		if found, err := ch.Group.Receipt(ch.ReceiptKey(), rec); !found {
+		if found, err := ch.Group.Receipt(ch.key.Receipt(), rec); !found {
 			return nil, domain.WireError(ch.call, err)
 		}
 		ch.Group.Show(rec)

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
@@ -38,7 +38,7 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 		return nil, nil
 	}
 
-	replaced, err := svc.redemption.LoadReplacement(c, domain.ProjectOf(c, svc.core.Catalog.View()), r.Order, &wire.OrderChange{Dry: true})
+	replaced, err := svc.loadReplaced(c, domain.ProjectOf(c, svc.core.Catalog.View()), r.Order, &wire.OrderChange{Dry: true})
 	if err != nil {
 		return nil, err
 	}
@@ -49,16 +49,16 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 		sold = stored.WithLines(r.Sale.PurchasedLines(), r.Sale.Order.Amount)
 	}
 
-	ch := &change{Service: svc, Replacement: replaced, call: c}
-	ch.Held = redemption.NewHeld(ch.head(r.Order, stored), sold)
+	ch := &change{Service: svc, replaced: replaced}
+	ch.Held = pricing.NewHeldOrder(ch.head(r.Order, stored), sold)
 
 	if err := ch.loadEarlier(stored); err != nil {
 		return nil, err
 	}
 
-	remaining := redemption.NewHeld(ch.Held.Head, sold.AfterReturn(r.forLedger()))
+	remaining := pricing.NewHeldOrder(ch.Held.Head, sold.AfterReturn(r.forLedger()))
 
-	discounts, err := ch.PriceKept(ctx, remaining)
+	discounts, err := ch.priceKept(ctx, remaining)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (r Return) booked(step int) int64 {
 }
 
 // byPosition moves a discount from the remaining lines to those of the sale.
-func byPosition(remaining *redemption.Held, discount redemption.KeptDiscount, positions int) owed.Kept {
+func byPosition(remaining *pricing.HeldOrder, discount pricing.KeptDiscount, positions int) owed.Kept {
 	kept := owed.Kept{Lines: make([]int64, positions), Units: discount.Units}
 
 	for line, amount := range discount.Lines {

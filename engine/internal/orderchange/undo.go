@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,9 +46,9 @@ func (ch *change) loadEarlier(current *ledger.Ledger) error {
 }
 
 // earlierWith returns the latest earlier state that has these lines, or nil. The current lines have none.
-func (ch *change) earlierWith(items []wire.OrderItem) *redemption.Held {
+func (ch *change) earlierWith(items []wire.OrderItem) *pricing.HeldOrder {
 	lines := orderlines.AppendItems(nil, ledger.WithoutAdded(items))
-	hasLines := func(held *redemption.Held) bool {
+	hasLines := func(held *pricing.HeldOrder) bool {
 		return ledger.AreSameLines(orderlines.AppendItems(nil, held.Items), lines)
 	}
 

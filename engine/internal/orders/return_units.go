@@ -3,6 +3,7 @@ package orders
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -16,7 +17,7 @@ func (r *ItemReturn) limitedSteps() ([]promo.Step, error) {
 		if err != nil {
 			return nil, err
 		}
-		if held != redemption.Uncounted && steps[i].Discount != nil {
+		if held != pricing.Uncounted && steps[i].Discount != nil {
 			steps[i].Discount = steps[i].Discount.AtMostUnits(held)
 		}
 	}

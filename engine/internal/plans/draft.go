@@ -105,7 +105,7 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
-	contest := d.redemption.NewContest(d.call, applied, trial.View, d.currency)
+	contest := d.qualification.NewContest(d.call, applied, trial.View, d.currency)
 
 	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
 }

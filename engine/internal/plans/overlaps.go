@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,7 +33,7 @@ const (
 // overlapSearch prices each product of a plan alone, in each period in which its promotions differ.
 type overlapSearch struct {
 	*draft
-	contest *redemption.Contest
+	contest *qualification.Contest
 
 	rows    map[uint32]*rowRecord // by campaign ordinal
 	visited map[*catalog.Document]bool
@@ -51,7 +51,7 @@ type rowRecord struct {
 }
 
 // findOverlaps completes the preview for the campaigns of a file.
-func (d *draft) findOverlaps(ctx context.Context, contest *redemption.Contest, planned []uint32) error {
+func (d *draft) findOverlaps(ctx context.Context, contest *qualification.Contest, planned []uint32) error {
 	s := &overlapSearch{draft: d, contest: contest, rows: map[uint32]*rowRecord{}, visited: map[*catalog.Document]bool{}, groups: map[string]*wire.PlanOverlap{}}
 	for _, ordinal := range planned {
 		s.rows[ordinal] = new(rowRecord)
@@ -137,20 +137,20 @@ func (s *overlapSearch) namedItems(targets []wire.DiscountTarget) (items []*cata
 	return items, isComplete
 }
 
-func (s *overlapSearch) isPlanned(c *redemption.Contender) bool {
+func (s *overlapSearch) isPlanned(c *qualification.Contender) bool {
 	return s.rows[c.Campaign.Ordinal] != nil
 }
 
-func (s *overlapSearch) isUndecided(c *redemption.Contender) bool {
+func (s *overlapSearch) isUndecided(c *qualification.Contender) bool {
 	return s.isPlanned(c) && !s.rows[c.Campaign.Ordinal].mayWin
 }
 
-func (s *overlapSearch) isOverlap(running []*redemption.Contender) bool {
+func (s *overlapSearch) isOverlap(running []*qualification.Contender) bool {
 	return slices.ContainsFunc(running, s.isPlanned) && running[0].Campaign != running[len(running)-1].Campaign
 }
 
 // visit scores the promotions of an item, and records the periods for which isReported is true.
-func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*redemption.Contender) bool) {
+func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*qualification.Contender) bool) {
 	if s.visited[item] || s.isSpent() {
 		return
 	}
@@ -181,7 +181,7 @@ func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*redempt
 
 // recheckSKUs gives a row that lost on all products another chance, since SKUs have prices of their own.
 func (s *overlapSearch) recheckSKUs(row *rowRecord) {
-	never := func([]*redemption.Contender) bool { return false }
+	never := func([]*qualification.Contender) bool { return false }
 
 	for _, product := range row.lostOnPrice {
 		for _, sku := range s.view.DocumentsOfParent(product.Ordinal) {
@@ -192,8 +192,8 @@ func (s *overlapSearch) recheckSKUs(row *rowRecord) {
 	}
 }
 
-func (s *overlapSearch) score(item *catalog.Document, running []*redemption.Contender, winsAt map[uint32]int64, hasPrice bool) {
-	dependsOnPrice := slices.ContainsFunc(running, func(c *redemption.Contender) bool { return c.HasAmounts })
+func (s *overlapSearch) score(item *catalog.Document, running []*qualification.Contender, winsAt map[uint32]int64, hasPrice bool) {
+	dependsOnPrice := slices.ContainsFunc(running, func(c *qualification.Contender) bool { return c.HasAmounts })
 
 	for _, c := range running {
 		row := s.rows[c.Campaign.Ordinal]
@@ -213,9 +213,9 @@ func (s *overlapSearch) score(item *catalog.Document, running []*redemption.Cont
 
 // compete returns the smallest quantity at which each campaign wins, among those that the contenders
 // need. A conditional promotion must beat the unconditional ones, but does not displace them.
-func (s *overlapSearch) compete(item *catalog.Document, running []*redemption.Contender) map[uint32]int64 {
+func (s *overlapSearch) compete(item *catalog.Document, running []*qualification.Contender) map[uint32]int64 {
 	winsAt := map[uint32]int64{}
-	winners := map[int64][]*redemption.Contender{} // among the unconditional, by quantity
+	winners := map[int64][]*qualification.Contender{} // among the unconditional, by quantity
 
 	for _, c := range running {
 		if s.isSpent() {
@@ -224,7 +224,7 @@ func (s *overlapSearch) compete(item *catalog.Document, running []*redemption.Co
 
 		selected, isKnown := winners[c.Quantity]
 		if c.IsConditional || !isKnown {
-			rivals := slices.DeleteFunc(slices.Clone(running), func(other *redemption.Contender) bool { return other.IsConditional && other != c })
+			rivals := slices.DeleteFunc(slices.Clone(running), func(other *qualification.Contender) bool { return other.IsConditional && other != c })
 			selected = s.contest.Select(item, c.Quantity, rivals)
 			s.work += len(running)
 		}
@@ -242,7 +242,7 @@ func (s *overlapSearch) compete(item *catalog.Document, running []*redemption.Co
 }
 
 // record adds an item to the overlap with the same period, promotions and winners.
-func (s *overlapSearch) record(item *catalog.Document, p period, running []*redemption.Contender, winsAt map[uint32]int64) {
+func (s *overlapSearch) record(item *catalog.Document, p period, running []*qualification.Contender, winsAt map[uint32]int64) {
 	if s.isSpent() { // winsAt may be incomplete
 		return
 	}
@@ -270,7 +270,7 @@ func (s *overlapSearch) record(item *catalog.Document, p period, running []*rede
 }
 
 // newOverlap lists the winners first.
-func (s *overlapSearch) newOverlap(p period, running []*redemption.Contender, winsAt map[uint32]int64) *wire.PlanOverlap {
+func (s *overlapSearch) newOverlap(p period, running []*qualification.Contender, winsAt map[uint32]int64) *wire.PlanOverlap {
 	overlap := &wire.PlanOverlap{ExpirationDate: wire.Time(p.end)}
 	if p.start > s.view.Time() {
 		overlap.StartDate = wire.Time(p.start)

@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 )
 
 // period is an interval in Unix milliseconds. An end of 0 means never.
@@ -19,8 +19,8 @@ type boundary struct {
 
 // periodsOf splits the future wherever a contender starts or ends. It yields each period in which some
 // run, with those contenders in their given order. The slice is reused for the next period.
-func periodsOf(contenders []*redemption.Contender, now int64) iter.Seq2[period, []*redemption.Contender] {
-	return func(yield func(period, []*redemption.Contender) bool) {
+func periodsOf(contenders []*qualification.Contender, now int64) iter.Seq2[period, []*qualification.Contender] {
+	return func(yield func(period, []*qualification.Contender) bool) {
 		var running runningSet
 
 		boundaries := boundariesOf(contenders, now)
@@ -42,7 +42,7 @@ func periodsOf(contenders []*redemption.Contender, now int64) iter.Seq2[period, 
 }
 
 // boundariesOf sorts by time. At one time, ascending indexes let a set that starts together be appended.
-func boundariesOf(contenders []*redemption.Contender, now int64) []boundary {
+func boundariesOf(contenders []*qualification.Contender, now int64) []boundary {
 	boundaries := make([]boundary, 0, 2*len(contenders))
 
 	for i, c := range contenders {
@@ -62,11 +62,11 @@ func boundariesOf(contenders []*redemption.Contender, now int64) []boundary {
 // runningSet holds contenders in the order of their indexes. Its slices are parallel.
 type runningSet struct {
 	indexes    []int
-	contenders []*redemption.Contender
+	contenders []*qualification.Contender
 }
 
 // update adds or removes the contender of a boundary.
-func (s *runningSet) update(b boundary, c *redemption.Contender) {
+func (s *runningSet) update(b boundary, c *qualification.Contender) {
 	i, ran := slices.BinarySearch(s.indexes, b.contender)
 
 	switch runs := c.RunsAt(b.at); {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -16,12 +16,12 @@ func TestPeriodsHoldTheRunningContenders(t *testing.T) {
 	rng := suite.Rand(t)
 
 	for range 200 {
-		contenders := make([]*redemption.Contender, rng.IntN(8))
+		contenders := make([]*qualification.Contender, rng.IntN(8))
 		for i := range contenders {
-			contenders[i] = &redemption.Contender{Start: rng.Int64N(horizon), End: rng.Int64N(horizon)}
+			contenders[i] = &qualification.Contender{Start: rng.Int64N(horizon), End: rng.Int64N(horizon)}
 		}
 
-		got := map[int64][]*redemption.Contender{}
+		got := map[int64][]*qualification.Contender{}
 
 		for p, running := range periodsOf(contenders, now) {
 			for at := p.start; at <= horizon && at != p.end; at++ {
@@ -30,7 +30,7 @@ func TestPeriodsHoldTheRunningContenders(t *testing.T) {
 		}
 
 		for at := int64(now); at <= horizon; at++ {
-			want := slices.DeleteFunc(slices.Clone(contenders), func(c *redemption.Contender) bool { return !c.RunsAt(at) })
+			want := slices.DeleteFunc(slices.Clone(contenders), func(c *qualification.Contender) bool { return !c.RunsAt(at) })
 			if !slices.Equal(got[at], want) {
 				t.Fatalf("running at %d = %v, want %v", at, got[at], want)
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -23,13 +24,14 @@ const draftsMax = 2
 
 // Service previews, applies and exports promotion plans.
 type Service struct {
-	core       *core.Core
-	domain     *domain.Service
-	lists      *lists.Service
-	redemption *redemption.Service
-	vouchers   *vouchers.Service
-	campaigns  *campaigns.Service
-	reports    *reports.Service
+	core          *core.Core
+	domain        *domain.Service
+	lists         *lists.Service
+	qualification *qualification.Service
+	redemption    *redemption.Service
+	vouchers      *vouchers.Service
+	campaigns     *campaigns.Service
+	reports       *reports.Service
 
 	batchSize int           // changes per plan; tests lower it
 	drafting  chan struct{} // semaphore
@@ -40,7 +42,7 @@ type Service struct {
 // New returns a Service.
 func New(b *bootstrap.Base) *Service {
 	return &Service{
-		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption,
+		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption, qualification: b.Qualification,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports,
 		batchSize: catalog.PlanChangesMax,
 		drafting:  make(chan struct{}, draftsMax),

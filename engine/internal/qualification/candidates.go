@@ -16,7 +16,7 @@ import (
 )
 
 // Candidates returns the offers that match the scenario and filters, and may apply to the order.
-func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []redemption.Offer, err error) {
+func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []Offer, err error) {
 	if q.filter, err = readFilter(q.Call, o); err != nil {
 		return nil, err
 	}
@@ -37,9 +37,9 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []redempti
 		query.CreatedAt = cursor.UnixMilli()
 	}
 
-	out = slices.Concat(out, open, q.Offers(query))
+	out = slices.Concat(out, open, q.offers(query))
 
-	return slices.DeleteFunc(out, func(offer redemption.Offer) bool { return !q.considers(&offer) }), nil
+	return slices.DeleteFunc(out, func(offer Offer) bool { return !q.considers(&offer) }), nil
 }
 
 // kinds returns the catalog's offers that the scenario includes.
@@ -60,7 +60,7 @@ func (s Scenario) kinds() (kinds []offerindex.Kind) {
 }
 
 // considers reports whether an offer is available and meets the filters.
-func (q *Qualification) considers(o *redemption.Offer) bool {
+func (q *Qualification) considers(o *Offer) bool {
 	if o.Object() == wire.ObjectCampaign && !q.canIssue(o.Campaign) {
 		return false
 	}
@@ -85,7 +85,7 @@ func (q *Qualification) canIssue(campaign uint32) bool {
 }
 
 // ownedCodes returns the customer's codes.
-func (q *Qualification) ownedCodes() ([]redemption.Offer, error) {
+func (q *Qualification) ownedCodes() ([]Offer, error) {
 	if q.Customer.ID == (coupon.ID{}) || redemption.IsAnonymous(q.Call) {
 		return nil, nil
 	}
@@ -118,7 +118,7 @@ func (q *Qualification) isSpent(v *shard.CodeView) bool {
 
 // standalone returns unowned discount codes without a campaign, if the project offers them. Knowing
 // such a code is enough to use it, so the caller must be allowed to list codes.
-func (q *Qualification) standalone() ([]redemption.Offer, error) {
+func (q *Qualification) standalone() ([]Offer, error) {
 	if !q.tiers || !domain.DefaultsOf(q.Project).OffersStandalone || core.AsShopper(q.Call) != nil || !q.Call.Caller.May(staff.Codes, staff.Read) {
 		return nil, nil
 	}
@@ -126,7 +126,7 @@ func (q *Qualification) standalone() ([]redemption.Offer, error) {
 }
 
 // newest returns the newest codes of a list that match wanted.
-func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []redemption.Offer, err error) {
+func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []Offer, err error) {
 	list.Project, list.Descending = q.Project.Ordinal, true
 	page, err := q.svc.domain.Views.Codes(list)
 	if err != nil {
@@ -140,7 +140,7 @@ func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView
 		if q.svc.domain.LookupRef(q.Project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
 			continue
 		}
-		out = append(out, q.OfferOfCode(&l.View))
+		out = append(out, q.offerOfCode(&l.View))
 	}
 	return out, nil
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -39,7 +38,7 @@ func readFilter(c *core.Call, o *wire.QualificationOptions) (*promo.Filter, erro
 	return filter, nil
 }
 
-func (q *Qualification) meetsFilter(o *redemption.Offer) bool {
+func (q *Qualification) meetsFilter(o *Offer) bool {
 	return q.filter == nil || q.filter.Meets(q.Now, time.UTC, func(name string) []byte {
 		value := q.field(o, name)
 		if value == "" {
@@ -51,12 +50,12 @@ func (q *Qualification) meetsFilter(o *redemption.Offer) bool {
 }
 
 // field returns a filter field, or "" if the offer does not have it.
-func (q *Qualification) field(o *redemption.Offer, name string) string {
+func (q *Qualification) field(o *Offer, name string) string {
 	switch name {
 	case "resource_type":
 		return o.Object()
 	case "resource_id":
-		return o.ID()
+		return o.id()
 	case "category":
 		return q.describe(o).Category
 	case "category_id":
@@ -66,7 +65,7 @@ func (q *Qualification) field(o *redemption.Offer, name string) string {
 	if o.Object() == wire.ObjectVoucher {
 		switch name {
 		case "code":
-			return o.ID()
+			return o.id()
 		case "holder_role":
 			return q.roleOf(o)
 		case "voucher_type":
@@ -92,7 +91,7 @@ func campaignField(c *catalog.Campaign, name string) string {
 	return ""
 }
 
-func (q *Qualification) voucherType(o *redemption.Offer) string {
+func (q *Qualification) voucherType(o *Offer) string {
 	var l shard.Look
 	if o.Ref.Lookup(&l); !l.View.Found {
 		return ""
@@ -102,7 +101,7 @@ func (q *Qualification) voucherType(o *redemption.Offer) string {
 }
 
 // roleOf returns the customer's holder_role for a code.
-func (q *Qualification) roleOf(o *redemption.Offer) string {
+func (q *Qualification) roleOf(o *Offer) string {
 	var l shard.Look
 	switch o.Ref.Lookup(&l); {
 	case l.View.Holder == coupon.ID{}:

@@ -6,7 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -79,10 +80,10 @@ func (s shop) qualify(req *wire.QualificationRequest) *wire.Qualification {
 }
 
 // qualifier returns a qualifier that the caller must release.
-func (s shop) qualifier(cart *wire.RedeemRequest) redemption.Qualifier {
+func (s shop) qualifier(cart *wire.RedeemRequest) qualification.Qualifier {
 	s.Helper()
 
-	q, err := s.Redemption.NewQualifier(s.Context(), &s.Call, cart, redemption.Assumptions{})
+	q, err := s.Qualification.NewQualifier(s.Context(), &s.Call, cart, pricing.Assumptions{})
 	s.OK(err)
 
 	return q

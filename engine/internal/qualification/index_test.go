@@ -12,7 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,10 +21,10 @@ var allKinds = []offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier
 
 // fullScan evaluates every offer without the index. It returns the sorted IDs of those that apply, and
 // the nearest misses.
-func (s shop) fullScan(q redemption.Qualifier) (applicable, near []string) {
-	var offers, misses []redemption.Offer
+func (s shop) fullScan(q qualification.Qualifier) (applicable, near []string) {
+	var offers, misses []qualification.Offer
 	for campaign := range q.View.Campaigns(q.Project.Ordinal) {
-		offers = s.Redemption.AppendOffers(offers, q.View, q.Project, campaign)
+		offers = s.Qualification.AppendOffers(offers, q.View, q.Project, campaign)
 	}
 
 	missing := map[string]int64{}
@@ -34,20 +34,20 @@ func (s shop) fullScan(q redemption.Qualifier) (applicable, near []string) {
 		s.OK(err)
 
 		if ev.Applies() {
-			applicable = append(applicable, offer.ID())
-		} else if amount := ev.MissingAmount(); amount > 0 {
-			missing[offer.ID()] = amount
+			applicable = append(applicable, offer.id())
+		} else if amount := ev.missingAmount(); amount > 0 {
+			missing[offer.id()] = amount
 			misses = append(misses, offer)
 		}
 	}
 
 	slices.Sort(applicable)
-	slices.SortFunc(misses, func(a, b redemption.Offer) int {
-		return cmp.Or(cmp.Compare(missing[a.ID()], missing[b.ID()]), cmp.Compare(b.Created(), a.Created()), cmp.Compare(a.ID(), b.ID()))
+	slices.SortFunc(misses, func(a, b qualification.Offer) int {
+		return cmp.Or(cmp.Compare(missing[a.id()], missing[b.id()]), cmp.Compare(b.created, a.created), cmp.Compare(a.id(), b.id()))
 	})
 
 	for _, offer := range misses[:min(len(misses), 5)] {
-		near = append(near, fmt.Sprint(offer.ID(), ":", missing[offer.ID()]))
+		near = append(near, fmt.Sprint(offer.id(), ":", missing[offer.id()]))
 	}
 
 	return applicable, near
@@ -104,8 +104,8 @@ func (s shop) candidates(v catalog.View, cart *wire.RedeemRequest) (ids []string
 
 	q.UseView(v)
 
-	for _, offer := range q.Offers(offerindex.Query{Kinds: allKinds, NearMisses: true}) {
-		ids = append(ids, offer.ID())
+	for _, offer := range q.offers(offerindex.Query{Kinds: allKinds, NearMisses: true}) {
+		ids = append(ids, offer.id())
 	}
 
 	return ids
@@ -295,9 +295,9 @@ func TestEvaluationStopsAtDeadline(t *testing.T) {
 	expired, cancel := context.WithCancel(t.Context())
 	cancel()
 
-	_, err := q.Try(expired, &q.Offers(offerindex.Query{Kinds: allKinds})[0])
+	_, err := q.Try(expired, &q.offers(offerindex.Query{Kinds: allKinds})[0])
 	s.Wants(err, wire.KeyUnavailable)
 
-	_, err = q.TryTogether(expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
+	_, err = q.tryTogether(expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
 	s.Wants(err, wire.KeyUnavailable)
 }

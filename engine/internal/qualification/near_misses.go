@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,9 +22,9 @@ func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 	for _, candidate := range nearest[:min(len(nearest), nearMax)] {
 		shown := q.describe(candidate.Offer)
 		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
-			MissingAmount: candidate.missingAmount, Message: q.Evaluation.Cart.Currency.Decimal(candidate.missingAmount) + " more"}
-		if candidate.Tier() != nil {
-			if t, ok := q.svc.domain.Tiers.Of(candidate.Tier()); ok {
+			MissingAmount: candidate.missingAmount, Message: q.Last.Cart.Currency.Decimal(candidate.missingAmount) + " more"}
+		if candidate.tier != nil {
+			if t, ok := q.svc.domain.Tiers.Of(candidate.tier); ok {
 				near.Discount = t.CompiledDiscount.Shown()
 			}
 		} else if d, ok := q.svc.domain.Discounts.Of(q.View.Campaign(candidate.Campaign), new(shard.CodeView)); ok {
@@ -38,7 +37,7 @@ func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 
 // findUnmatchedNearMisses adds the nearest misses among the offers that are not candidates, because
 // their discount matches no line.
-func (q *Qualification) findUnmatchedNearMisses(ctx context.Context, candidates []redemption.Offer) error {
+func (q *Qualification) findUnmatchedNearMisses(ctx context.Context, candidates []Offer) error {
 	index := q.Index()
 	if !q.SelectsByLines() || len(index.Ladders()) == 0 {
 		return nil
@@ -46,7 +45,7 @@ func (q *Qualification) findUnmatchedNearMisses(ctx context.Context, candidates 
 
 	isCandidate := make(map[string]bool, len(candidates))
 	for i := range candidates {
-		isCandidate[candidates[i].ID()] = true
+		isCandidate[candidates[i].id()] = true
 	}
 
 	for _, ladder := range index.Ladders() {
@@ -89,7 +88,7 @@ func (s ladderSearch) run(ctx context.Context) error {
 			return err
 		}
 
-		if missing := ev.MissingAmount(); missing > 0 {
+		if missing := ev.missingAmount(); missing > 0 {
 			s.q.found = append(s.q.found, qualified{Offer: offer, missingAmount: missing})
 		}
 
@@ -103,7 +102,7 @@ func (s ladderSearch) run(ctx context.Context) error {
 
 // orderAmount evaluates one offer to learn the amount that all of them test.
 func (s ladderSearch) orderAmount(ctx context.Context) (amount int64, known bool, err error) {
-	var offer *redemption.Offer
+	var offer *Offer
 	for entry := range s.index.Above(s.ladder, 0) {
 		if offer = s.offerOf(entry); offer != nil {
 			break
@@ -119,15 +118,15 @@ func (s ladderSearch) orderAmount(ctx context.Context) (amount int64, known bool
 		return 0, false, err
 	}
 
-	amount, known = ev.TestedAmount(s.ladder.Basis)
+	amount, known = ev.testedAmount(s.ladder.Basis)
 
 	return amount, known, nil
 }
 
 // offerOf returns nil for an entry that the search skips.
-func (s ladderSearch) offerOf(entry *offerindex.Entry) *redemption.Offer {
-	offer := s.q.OfferOfEntry(entry)
-	if s.isCandidate[offer.ID()] || !s.q.considers(&offer) {
+func (s ladderSearch) offerOf(entry *offerindex.Entry) *Offer {
+	offer := s.q.offerOfEntry(entry)
+	if s.isCandidate[offer.id()] || !s.q.considers(&offer) {
 		return nil
 	}
 

@@ -8,14 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
 // independently.
 func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	q, err := svc.redemption.NewQualifier(ctx, &c, req, redemption.Assumptions{})
+	q, err := svc.NewQualifier(ctx, &c, req, pricing.Assumptions{})
 	if err != nil {
 		return nil, err
 	}
@@ -27,9 +27,9 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 }
 
 // applicableTiers evaluates each tier of the included campaigns alone.
-func (svc *Service) applicableTiers(ctx context.Context, q redemption.Qualifier, trackingID string, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
+func (svc *Service) applicableTiers(ctx context.Context, q Qualifier, trackingID string, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
 	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: trackingID}
-	offers := q.Offers(offerindex.Query{Kinds: Scenario{tiers: true}.kinds()})
+	offers := q.offers(offerindex.Query{Kinds: Scenario{tiers: true}.kinds()})
 	for i := range offers {
 		if !include(q.View.Campaign(offers[i].Campaign)) {
 			continue
@@ -41,7 +41,7 @@ func (svc *Service) applicableTiers(ctx context.Context, q redemption.Qualifier,
 		if !ev.Applies() {
 			continue
 		}
-		offer, err := ev.PromotionOffer()
+		offer, err := ev.promotionOffer()
 		if err != nil {
 			return nil, core.AsWire(q.Call, err)
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -50,9 +50,8 @@ const (
 
 // Qualification holds the state of a qualification request.
 type Qualification struct {
-	redemption.Qualifier
+	Qualifier
 	Scenario
-	svc    *Service
 	filter *promo.Filter // set by Candidates; may be nil
 	found  []qualified
 	// walletAsOf is the time of the views if the customer's newest codes may be missing, or 0.
@@ -62,12 +61,12 @@ type Qualification struct {
 }
 
 // Begin starts a qualification on a qualifier, which the caller still owns.
-func (svc *Service) Begin(r redemption.Qualifier, scenario Scenario) *Qualification {
-	return &Qualification{Qualifier: r, Scenario: scenario, svc: svc}
+func (svc *Service) Begin(r Qualifier, scenario Scenario) *Qualification {
+	return &Qualification{Qualifier: r, Scenario: scenario}
 }
 
 type qualified struct {
-	*redemption.Offer
+	*Offer
 	fits          bool
 	discount      int64 // discount on the order
 	missingAmount int64 // additional order amount needed; 0 if that would not help
@@ -79,7 +78,7 @@ type qualified struct {
 // independently at sale prices, with the same checks as a redemption.
 func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
-	r, err := svc.redemption.NewQualifier(ctx, &c, &req.Cart, redemption.Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
+	r, err := svc.NewQualifier(ctx, &c, &req.Cart, pricing.Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +111,7 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 		candidate.discount, candidate.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
 		switch {
 		case !candidate.fits:
-			candidate.missingAmount = ev.MissingAmount()
+			candidate.missingAmount = ev.missingAmount()
 		case len(offers) <= wire.QualificationsDefault:
 			if candidate.shown, err = q.render(candidate.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
@@ -129,16 +128,16 @@ func (q *Qualification) matchesScenario() bool {
 	if !q.aboutLines && !q.discountsLines {
 		return true
 	}
-	if q.Evaluation.DiscountsLines() {
+	if q.Last.discountsLines() {
 		return true
 	}
-	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(rule redemption.PartRule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
+	return q.aboutLines && slices.ContainsFunc(q.Last.Verdicts[0].Rules, func(rule pricing.Rule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
 }
 
 // sort orders the offers by rule, which defaults to best deal first.
 func (q *Qualification) sort(rule string) {
 	slices.SortStableFunc(q.found, func(a, b qualified) int {
-		newest := cmp.Or(cmp.Compare(b.Created(), a.Created()), strings.Compare(a.ID(), b.ID()))
+		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.id(), b.id()))
 		switch rule {
 		case wire.SortNewest:
 			return newest
@@ -202,7 +201,7 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 // cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
 // ties.
 func (o *qualified) cursor() string {
-	at := time.UnixMilli(o.Created()).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.ID()))%999_999))
+	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.id()))%999_999))
 	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
 }
 
@@ -219,7 +218,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	}
 	timeOnly := at.Nanosecond()%int(time.Millisecond) == 0
 	for i := range q.found {
-		if candidate := &q.found[i]; candidate.Created() == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
+		if candidate := &q.found[i]; candidate.created == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
 			if candidate.fits || o.SortingRule == wire.SortNewest {
 				return i + 1, nil
 			}

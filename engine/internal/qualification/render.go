@@ -4,16 +4,15 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // render renders the offer that was evaluated last.
-func (q *Qualification) render(o *redemption.Offer) (*wire.Qualified, error) {
+func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 	out := q.describe(o)
-	if err := q.Evaluation.RenderEffect(&out); err != nil {
+	if err := q.Last.renderEffect(&out); err != nil {
 		return nil, err
 	}
 
@@ -21,8 +20,8 @@ func (q *Qualification) render(o *redemption.Offer) (*wire.Qualified, error) {
 }
 
 // describe renders an offer without its effect on the order.
-func (q *Qualification) describe(o *redemption.Offer) wire.Qualified {
-	out := wire.Qualified{ID: o.ID(), Object: o.Object(), CreatedAt: wire.Time(o.Created()), Metadata: domain.MetadataOr(nil),
+func (q *Qualification) describe(o *Offer) wire.Qualified {
+	out := wire.Qualified{ID: o.id(), Object: o.Object(), CreatedAt: wire.Time(o.created), Metadata: domain.MetadataOr(nil),
 		Assignments: wire.NoAssignments()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.CampaignID, out.CampaignName, out.Category, out.Assignments = c.ID, c.Name, c.Category, render.Assignments(q.View, c)
@@ -31,8 +30,8 @@ func (q *Qualification) describe(o *redemption.Offer) wire.Qualified {
 		}
 	}
 	switch {
-	case o.Tier() != nil:
-		shown := q.svc.render.DescribeTier(q.View, o.Tier())
+	case o.tier != nil:
+		shown := q.svc.render.DescribeTier(q.View, o.tier)
 		out.Name, out.Banner, out.Hierarchy, out.Metadata = shown.Name, shown.Banner, shown.Hierarchy, shown.Metadata
 		out.Category, out.Assignments = cmp.Or(shown.Category, out.Category), render.WithOwn(shown.ValidationAssignment, out.Assignments)
 	case o.Stack != nil:

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +17,7 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 	sale := *req
 	sale.Options.ApplicationMode = wire.ModePartial
 	sale.Options.AutomaticPromotions, sale.Options.InStore = false, true
-	q, err := svc.redemption.NewQualifier(ctx, &c, &sale, redemption.Assumptions{})
+	q, err := svc.NewQualifier(ctx, &c, &sale, pricing.Assumptions{})
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 
 	evaluate := func(together []wire.Redeemable) (storeCombination, error) { return tryCombination(ctx, q, together) }
 
-	out.Promotions, err = selectTiers(out.Promotions, req.Redeemables, len(q.Evaluation.Cart.Order.Items), evaluate)
+	out.Promotions, err = selectTiers(out.Promotions, req.Redeemables, len(q.Last.Cart.Order.Items), evaluate)
 	if err != nil {
 		return nil, err
 	}
@@ -98,13 +98,13 @@ type storeCombination struct {
 }
 
 // tryCombination accepts nothing if the redeemables cannot share a request.
-func tryCombination(ctx context.Context, q redemption.Qualifier, redeemables []wire.Redeemable) (storeCombination, error) {
+func tryCombination(ctx context.Context, q Qualifier, redeemables []wire.Redeemable) (storeCombination, error) {
 	out := storeCombination{redeemables: redeemables}
 	if len(redeemables) == 0 || len(redeemables) > wire.RedeemablesMax {
 		return out, nil
 	}
 
-	ev, err := q.TryTogether(ctx, redeemables)
+	ev, err := q.tryTogether(ctx, redeemables)
 	if isStackingError(err) {
 		return out, nil
 	}
@@ -112,7 +112,7 @@ func tryCombination(ctx context.Context, q redemption.Qualifier, redeemables []w
 		return out, err
 	}
 
-	out.discount, out.accepted = ev.TotalDiscount(), ev.AcceptedTiersAndCards()
+	out.discount, out.accepted = ev.TotalDiscount(), ev.acceptedTiersAndCards()
 
 	return out, nil
 }

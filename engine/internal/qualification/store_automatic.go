@@ -3,13 +3,12 @@ package qualification
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // leaveToSelection removes the tiers of automatic campaigns, which the sale's validation selects
 // itself. They stay where that is unavailable, so that the customer still gets them.
-func leaveToSelection(q redemption.Qualifier, out *wire.PromotionValidation) {
+func leaveToSelection(q Qualifier, out *wire.PromotionValidation) {
 	if !q.SupportsAutomatic() {
 		return
 	}

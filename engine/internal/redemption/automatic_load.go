@@ -2,7 +2,6 @@ package redemption
 
 import (
 	"context"
-	"encoding/binary"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -11,21 +10,24 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/messages"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-const automaticOption = "options.automatic_promotions"
+const (
+	automaticOption        = "options.automatic_promotions"
+	unavailableGiftsOption = "options.unavailable_gifts"
+)
 
 // automaticMode is the state of a request that is priced with automatic promotions. Its candidate
-// tiers follow the named codes in Input.Codes.
+// tiers follow the named codes in requestState.Codes.
 type automaticMode struct {
 	enabled    bool
 	selects    bool // new promotions may join the order
 	extent     selectionExtent
-	candidates int // trailing entries of Input.Codes
+	candidates int // trailing entries of requestState.Codes
 
 	quoteIsVoid bool // an attempt has found that the session's quote is for another cart
 	wasDeclined bool // the shard has declined an attempt
@@ -33,7 +35,6 @@ type automaticMode struct {
 	onOrder redeemedOffers
 	replays bool // the receipt is an earlier request on the order, under any key
 
-	cancelled func() error // the request's context.Context.Err
 }
 
 // selectionExtent is the last result that an evaluation with automatic promotions computes.
@@ -46,7 +47,7 @@ const (
 )
 
 // named returns the codes and tiers that the request names.
-func (in *Input) named() []loadedCode { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
+func (in *requestState) named() []loadedCode { return in.Codes[:len(in.Codes)-in.automatic.candidates] }
 
 // enableAutomatic validates the option.
 func (ld *loader) enableAutomatic() error {
@@ -75,15 +76,12 @@ func (ld *loader) checkAutomaticAvailable() error {
 	}
 
 	// Not a server error, so that a shop can price the cart without the list.
-	if len(ld.unavailableGifts()) > 0 && !ld.Service.core.AllowsVersion(catalog.Format6) {
+	if len(ld.req.Options.UnavailableGifts) > 0 && !ld.Service.core.AllowsVersion(catalog.Format6) {
 		return core.Field(ld.Call, wire.KeyNotSupported, unavailableGiftsOption, "needs format 6. When all nodes are upgraded, run: scrip cluster finalize")
 	}
 
 	return nil
 }
-
-// SupportsAutomatic reports whether the server accepts requests with automatic promotions.
-func (q Qualifier) SupportsAutomatic() bool { return q.checkAutomaticAvailable() == nil }
 
 // isSelectable reports whether a tier of the campaign may join the order. A store sale gets only
 // promotions that are meant for stores.
@@ -110,7 +108,7 @@ func (ld *loader) loadCandidates() error {
 
 	ld.endSpeculation()
 
-	if ld.quotesUnavailableGift() {
+	if ld.fixedPrice.AddsAny(ld.req.Options.UnavailableGifts, ld.effectiveItems()) {
 		ld.fixedPrice = nil
 	}
 
@@ -134,7 +132,7 @@ func (ld *loader) loadCandidates() error {
 		ref.Prefetch()
 
 		ld.requested = append(ld.requested, wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.id})
-		ld.Codes[named+i].automatic, ld.Codes[named+i].indexed = true, tier.entry
+		ld.Codes[named+i].IsPromotion, ld.Codes[named+i].indexed = true, tier.entry
 
 		if err := ld.addCode(named+i, ref); err != nil {
 			return err
@@ -176,8 +174,13 @@ func (ld *loader) codeOf(tier candidateTier) domain.CodeRef {
 
 // candidateTiers returns the candidates that the request does not name.
 func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
-	required := append(ld.fixedPrice.tiers(), ld.replaces.automaticTiers(ld.Service)...)
+	required := ld.fixedPrice.Tiers()
+	if ld.replaces != nil {
+		required = ld.replaces.TierIDs
+	}
+
 	listed := slices.Grow(ld.markNamedTiers(required), len(required))
+
 	tiers = make([]candidateTier, 0, len(required))
 
 	for i, entry := range ld.offerIndex().FindTiers(required) {
@@ -204,40 +207,39 @@ func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
 }
 
 // reliesOnQuote reports whether the request loads only the promotions of its session's quote.
-func (in *Input) reliesOnQuote() bool { return in.fixedPrice != nil && !in.automatic.quoteIsVoid }
+func (in *requestState) reliesOnQuote() bool {
+	return in.fixedPrice != nil && !in.automatic.quoteIsVoid
+}
 
 // markNamedTiers leaves a named tier to selection if that could pick it anyway, so that it applies
 // once and at the same price. It returns the IDs of all named tiers.
 func (ld *loader) markNamedTiers(required []string) (ids []string) {
 	for i := range ld.named() {
 		code := &ld.Codes[i]
-		if !code.isTier() {
+		if !code.IsTier() {
 			continue
 		}
 
-		id := code.requested.ID
+		id := code.Requested.ID
 		tier, exists := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, id)
 
 		ids = append(ids, id)
-		code.automatic = slices.Contains(required, id) || exists && ld.isSelectable(ld.View.Campaign(tier.Campaign))
+		code.IsPromotion = slices.Contains(required, id) || exists && ld.isSelectable(ld.View.Campaign(tier.Campaign))
 	}
 
 	return ids
 }
 
-// evaluateCart is priceOffers for a request with automatic promotions.
-func (co *checkout) evaluateCart(ctx context.Context) error {
-	if !co.pricesByUnit() {
+// priceCart is price for a request with automatic promotions.
+func (co *checkout) priceCart(ctx context.Context, in *pricing.Input) error {
+	if !in.PricesByUnit() {
 		return core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder)
 	}
 
-	co.automatic.cancelled = ctx.Err
+	in.Interrupted = ctx.Err
+	co.setResult(pricing.Price(in, &co.workspace))
 
-	if !co.reliesOnQuote() {
-		co.setEvaluation(evaluate(&co.Input))
-	} else if quoted := evaluateQuoted(&co.Input); quoted != nil {
-		co.setEvaluation(quoted)
-	} else {
+	if co.reliesOnQuote() && !co.result.FollowsQuote {
 		co.automatic.quoteIsVoid = true
 		return errReload
 	}
@@ -252,38 +254,38 @@ func (co *checkout) evaluateCart(ctx context.Context) error {
 // checkCart declines a cart that no offer could apply to. Without the option, a code carries such a
 // decline.
 func (co *checkout) checkCart() error {
-	ev := co.Evaluation
+	ev := co.result
 
 	switch {
 	case co.automatic.extent == appliedSales: // the offers that follow carry the decline
-	case ev.priced == coupon.MissingAmount:
-		field, details := ev.missingAmountDetails()
-		return core.Field(co.Call, ev.priced.Key(), field, details)
-	case ev.priced != coupon.OK:
-		return core.Declined(co.Call, ev.priced, "")
-	case ev.isCancelled():
-		field, details := ev.cancelledOrderDetails()
+	case ev.Cart.Outcome == coupon.MissingAmount:
+		field, details := co.Describer().MissingAmountDetails()
+		return core.Field(co.Call, ev.Cart.Outcome.Key(), field, details)
+	case ev.Cart.Outcome != coupon.OK:
+		return core.Declined(co.Call, ev.Cart.Outcome, "")
+	case co.isCancelled():
+		field, details := co.Describer().CancelledOrderDetails()
 		return core.Field(co.Call, coupon.OrderRules.Key(), field, details)
-	case ev.paid.isLess:
+	case ev.Input.Earlier.IsLess:
 		return core.Field(co.Call, coupon.OrderRules.Key(), "order.amount", orderstate.OrderTotalDropped)
-	case ev.sessionLimit != nil && len(ev.sorted) == 0:
-		return ev.renderDecline(cartPart(), ev.sessionLimit)
+	case ev.SessionLimit != nil && len(ev.Sequence) == 0:
+		return co.Describer().Decline(cartVerdict(), ev.SessionLimit)
 	}
 
 	return nil
 }
 
-// cartPart returns the subject of a decline that concerns no code.
-func cartPart() *Part {
-	p := new(Part)
-	p.requested, p.Look = &wire.Redeemable{Object: "order"}, new(shard.Look)
+// cartVerdict returns the subject of a decline that concerns no code.
+func cartVerdict() *pricing.Verdict {
+	p := new(pricing.Verdict)
+	p.Requested, p.Look = &wire.Redeemable{Object: "order"}, new(shard.Look)
 
 	return p
 }
 
 // reservesPromotions reports whether the request's session holds budgets of automatic promotions.
 // Other sessions do not, so that abandoned carts use up nothing.
-func (in *Input) reservesPromotions() bool {
+func (in *requestState) reservesPromotions() bool {
 	return in.session.reserves() && in.session.requested.Paying && !IsAnonymous(in.Call)
 }
 
@@ -291,27 +293,5 @@ func (in *Input) reservesPromotions() bool {
 func (co *checkout) changesSession() bool {
 	fixesOrEnds := co.automatic.enabled && (co.reservesPromotions() || co.session.exists)
 
-	return fixesOrEnds || slices.ContainsFunc(co.Evaluation.chosen, (*Part).needsCommit)
-}
-
-// withSelection marks the parent record of the request that decided the order's promotions.
-func (ev *Evaluation) withSelection(details []byte) []byte {
-	emptied := ev.replaces != nil && ev.replaces.wasAutomatic && len(ev.chosen) == 0
-	reported := ev.req.Sold && ev.req.Options.AutomaticPromotions && (ev.Cart.Order.ByUnit || emptied)
-	addsCodes := !ev.automatic.selects && ev.replaces == nil && !ev.session.reserves()
-
-	if !reported && (!ev.automatic.enabled || addsCodes) {
-		return details
-	}
-
-	return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(ev.omittedPromotions)))
-}
-
-// markReportedPromotion records a tier of an offline sale as selected, so that returns and changes
-// treat it like one.
-func (p *Part) markReportedPromotion(step *promo.Step) {
-	isMarked := p.previous == nil && step.Discount.Use().Automatic
-	if p.reported && step.Discount != nil && !isMarked {
-		step.Discount = step.Discount.WithUse(promo.Use{Automatic: true, Competes: p.stage() == promo.StageItems})
-	}
+	return fixesOrEnds || slices.ContainsFunc(co.result.Applied, (*pricing.Verdict).NeedsCommit)
 }

@@ -209,7 +209,7 @@ func (ld *loader) isCapture() bool {
 // checkPayments rejects another amount for a card that has paid, unless the order needed no more. The
 // shop would take a success for a charge of that amount.
 func (ld *loader) checkPayments(onOrder *redeemedOffers) error {
-	if isCovered := ld.paid.taken >= ld.paid.amount; onOrder.otherAmount == nil || isCovered {
+	if isCovered := ld.paid.Taken >= ld.paid.Amount; onOrder.otherAmount == nil || isCovered {
 		return nil
 	}
 

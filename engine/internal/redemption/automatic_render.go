@@ -1,24 +1,17 @@
 package redemption
 
 import (
-	"cmp"
 	"encoding/binary"
-	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// nearPromotionsMax bounds the near misses of a validation.
-const nearPromotionsMax = 5
-
 // renderStep renders the order after n of the applied codes.
-func (ev *Evaluation) renderStep(s *render.OrderSteps, n int) (*wire.OrderCalculated, error) {
-	if ev.automatic.enabled {
+func (val validation) renderStep(s *render.OrderSteps, n int) (*wire.OrderCalculated, error) {
+	if val.automatic.enabled {
 		return s.RenderAmountsAfter(n)
 	}
 
@@ -26,19 +19,19 @@ func (ev *Evaluation) renderStep(s *render.OrderSteps, n int) (*wire.OrderCalcul
 }
 
 // renderOffers adds the applied offers to the final order of a request with automatic promotions.
-func (ev *Evaluation) renderOffers(s *render.OrderSteps, order *wire.OrderCalculated) {
-	if !ev.automatic.enabled || order == nil {
+func (val validation) renderOffers(s *render.OrderSteps, order *wire.OrderCalculated) {
+	if !val.automatic.enabled || order == nil {
 		return
 	}
 
-	offers := make([]wire.AppliedOffer, len(ev.chosen))
-	names := ev.Service.domain.DisplayNames(ev.Call)
+	offers := make([]wire.AppliedOffer, len(val.result.Applied))
+	names := val.Service.domain.DisplayNames(val.Call)
 
-	for i, p := range ev.chosen {
-		offers[i] = wire.AppliedOffer{ID: p.requested.ID, Object: p.object(), DisplayName: names.Of(p.Campaign)}
+	for i, p := range val.result.Applied {
+		offers[i] = wire.AppliedOffer{ID: p.Requested.ID, Object: p.Object(), DisplayName: names.Of(p.Campaign)}
 
-		if p.promotion != nil {
-			offers[i].Name = p.promotion.Name
+		if p.Tier != nil {
+			offers[i].Name = p.Tier.Name
 		}
 
 		if p.Look.View.IsGift {
@@ -46,7 +39,7 @@ func (ev *Evaluation) renderOffers(s *render.OrderSteps, order *wire.OrderCalcul
 		}
 	}
 
-	s.RenderOffers(order, offers, ev.omittedPromotions)
+	s.RenderOffers(order, offers, val.result.OmittedPromotions)
 }
 
 // renderRedeemedOffers is renderOffers for a redemption whose children are rendered.
@@ -83,97 +76,4 @@ func (svc *Service) addDisplayNames(c *core.Call, offers []wire.AppliedOffer, s 
 	for i := range offers {
 		offers[i].DisplayName = names.Of(view.Campaign(s.Children[i].Campaign))
 	}
-}
-
-// nearPromotions lists the promotions that a larger order would get, nearest first.
-func (ev *Evaluation) nearPromotions() (near []wire.NearRedeemable) {
-	for i := range ev.Parts {
-		p := &ev.Parts[i]
-		if p.selection == nil || p.selection.missingAmount == 0 {
-			continue
-		}
-
-		missing := p.selection.missingAmount
-		near = append(near, wire.NearRedeemable{
-			ID: p.requested.ID, Object: p.object(), Name: p.promotion.Name, Banner: p.promotion.Banner, CampaignID: p.Campaign.ID,
-			Discount: p.declared.Shown(), MissingAmount: missing, Message: ev.Cart.Currency.Decimal(missing) + " more",
-		})
-	}
-
-	slices.SortFunc(near, func(a, b wire.NearRedeemable) int {
-		return cmp.Or(cmp.Compare(a.MissingAmount, b.MissingAmount), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
-	})
-
-	return near[:min(len(near), nearPromotionsMax)]
-}
-
-// explainPromotions reports the result of every automatic tier, oldest first.
-func (ev *Evaluation) explainPromotions() (all []wire.ExplainedPromotion) {
-	for _, p := range ev.automaticParts() {
-		if p.selection == nil || !p.isAutomaticTier() {
-			continue
-		}
-
-		one := wire.ExplainedPromotion{ID: p.requested.ID, Name: p.promotion.Name, CampaignID: p.Campaign.ID, Lines: ev.matchedLines(p)}
-
-		switch {
-		case slices.Contains(ev.chosen, p):
-			one.Applied, one.Amount = true, p.use.Applied
-		case p.selection.lost == wire.LostIneligible && p.check.Refuses:
-			decline := ev.renderDecline(p, &p.check)
-			one.Reason, one.Key, one.Details = wire.LostIneligible, decline.Key, cmp.Or(decline.Details, decline.Message)
-			one.Lacks = ev.UnmetRequirements(p, p.check.Outcome)
-		default:
-			one.Reason, one.LostTo = p.selection.lost, ev.winnersOver(p, one.Lines)
-		}
-
-		all = append(all, one)
-	}
-
-	return all
-}
-
-// matchedLines returns the lines that an item promotion could discount or require.
-func (ev *Evaluation) matchedLines(p *Part) (lines []int) {
-	if p.stage() != promo.StageItems {
-		return nil
-	}
-
-	ev.PurchasedOnly = true
-	bid := ev.Stack.Bid(p.discount)
-
-	for line := range ev.Cart.Order.Items {
-		if bid.Involves(line) {
-			lines = append(lines, line)
-		}
-	}
-
-	return lines
-}
-
-// winnersOver returns the IDs of the promotions that applied in place of loser, which matches lines.
-func (ev *Evaluation) winnersOver(loser *Part, lines []int) (ids []string) {
-	sharesLine := func(span units.Span) bool {
-		_, found := slices.BinarySearch(lines, span.Line)
-		return found
-	}
-
-	for i, p := range ev.chosen {
-		won := false
-
-		switch loser.selection.lost {
-		case wire.LostBetterTier:
-			won = p.Campaign == loser.Campaign
-		case wire.LostExcluded:
-			won = p.automatic
-		case wire.LostOutbid:
-			won = p.automatic && p.isSale() == loser.isSale() && slices.ContainsFunc(ev.ownSteps()[i].Involved(), sharesLine)
-		}
-
-		if won {
-			ids = append(ids, p.requested.ID)
-		}
-	}
-
-	return ids
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -110,10 +111,10 @@ func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *shard.
 		return otherGoods, nil
 	}
 
-	cart := NewEvaluation(&ld.Input) // completes the prices from the catalog
+	cart := ld.unpriced() // completes the prices from the catalog
 	defer cart.Release()
 
-	amount := ledger.OrderAmount(cart.Order)
+	amount := ledger.OrderAmount(cart.Cart.Completed)
 
 	goods, err := ld.compareWith(selection)
 	if err != nil || goods == sameGoods && amount == selection.Order {
@@ -166,7 +167,7 @@ func compareGoods(requested, redeemed []wire.OrderItem) cartMatch {
 	for _, line := range ledger.WithoutAdded(requested) {
 		cart = append(cart, orderlines.ToItem(&line))
 
-		if onlyPriced(&line) && hasQuantities(requested) {
+		if pricing.OnlyPriced(&line) && pricing.HasQuantities(requested) {
 			mayBeFree = append(mayBeFree, orderlines.ToItem(&line))
 		}
 	}
@@ -185,10 +186,10 @@ func compareGoods(requested, redeemed []wire.OrderItem) cartMatch {
 	match := sameGoods
 
 	for i := range products {
-		switch added := unitsOf(&products[i], cart) - unitsOf(&products[i], sale); {
+		switch added := pricing.UnitsOf(&products[i], cart) - pricing.UnitsOf(&products[i], sale); {
 		case added < 0:
 			return otherGoods
-		case added > unitsOf(&products[i], mayBeFree):
+		case added > pricing.UnitsOf(&products[i], mayBeFree):
 			match = moreGoods
 		}
 	}

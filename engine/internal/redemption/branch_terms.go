@@ -3,7 +3,6 @@ package redemption
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -18,12 +17,8 @@ import (
 // A campaign can be restricted to stores and have per-store budgets. Both require a store, which
 // older nodes cannot have, so they never see either.
 
-const (
-	// CampaignBranchesMax bounds a campaign's stores, which each redemption scans.
-	CampaignBranchesMax = 1000
-	// branchesNamedMax bounds the stores listed in a decline.
-	branchesNamedMax = 10
-)
+// CampaignBranchesMax bounds a campaign's stores, which each redemption scans.
+const CampaignBranchesMax = 1000
 
 // LimitOfBranch returns a ScopePerBranch limit as it applies to one store, or nil. A store-specific
 // limit overrides the general one and shares its counter. Redemptions outside any store count as
@@ -58,33 +53,10 @@ func (ld *loader) isWrongStore(p *loadedCode) bool {
 		return false
 	}
 	if ld.assume.AnyChannel {
-		open, _ := ld.branchNames(p.Campaign)
+		open, _ := ld.Service.Declines.BranchNames(ld.View, p.Campaign)
 		return len(open) == 0
 	}
 	return !slices.Contains(p.Campaign.Branches, ld.branch)
-}
-
-func (in *Input) branchNames(m *catalog.Campaign) (open, closed []string) {
-	for _, id := range m.Branches {
-		d, _ := in.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
-		if branch := in.Service.core.LocationContent(d); branch.Closed {
-			closed = append(closed, branch.Name)
-		} else {
-			open = append(open, branch.Name)
-		}
-	}
-	return open, closed
-}
-
-func (in *Input) validStoresMessage(m *catalog.Campaign) string {
-	names, _ := in.branchNames(m)
-	if len(names) == 0 {
-		return "This code is only valid at stores that are closed"
-	}
-	if len(names) > branchesNamedMax {
-		names = append(names[:branchesNamedMax], "…")
-	}
-	return "This code is only valid at these stores: " + strings.Join(names, ", ")
 }
 
 func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *offerterms.Limit, subject string) wire.LimitUsage {

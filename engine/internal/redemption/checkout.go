@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -39,8 +40,9 @@ type operation interface {
 // survive a reset.
 type checkout struct {
 	loader
-	Evaluation *Evaluation // of the last attempt; nil before it, and while an asynchronous commit waits
-	blamed     *Part       // the code that a decline refers to
+	result  *pricing.Result  // of the last attempt; nil before it, and while an asynchronous commit waits
+	builder *commandBuilder  // holds the command of that result, or nil
+	blamed  *pricing.Verdict // the code that a decline refers to
 
 	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
@@ -63,7 +65,7 @@ func (co *checkout) Release() {
 }
 
 func (co *checkout) reset() {
-	co.setEvaluation(nil)
+	co.setResult(nil)
 	co.releaseCarts()
 	buf := co.buf
 	buf.reset()
@@ -71,12 +73,23 @@ func (co *checkout) reset() {
 	co.buf = buf
 }
 
-// setEvaluation replaces the current evaluation and releases the previous one.
-func (co *checkout) setEvaluation(ev *Evaluation) {
-	if co.Evaluation != nil {
-		co.Evaluation.Release()
+// setResult replaces the current evaluation and releases the previous one.
+func (co *checkout) setResult(ev *pricing.Result) {
+	if co.result != nil {
+		co.result.Release()
 	}
-	co.Evaluation, co.blamed = ev, nil
+
+	if co.builder != nil {
+		co.builder.release()
+	}
+
+	if count := &co.workspace.UnansweredRules; *count > 0 {
+		co.Service.Metrics.RulesUnanswered.Add(float64(*count))
+		*count = 0
+	}
+
+	co.result, co.builder, co.blamed = ev, nil, nil
+
 }
 
 // run repeats op until it has a result. A decline is a reply with an outcome other than OK.
@@ -117,7 +130,7 @@ func (co *checkout) decide(ctx context.Context, op operation) (reply shard.Reply
 				return reply, true, err
 			}
 		case action == actionDecline:
-			check, _ := co.Evaluation.Declined()
+			check, _ := co.result.Declined()
 			return shard.Reply{Outcome: check.Outcome}, true, nil
 		default:
 			return reply, action == actionReport, nil
@@ -140,16 +153,18 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}
-	if err := co.priceOffers(ctx); err != nil {
+	if err := co.price(ctx); err != nil {
 		return err
 	}
 	if o := co.req.Order; o != nil && orderstate.HasTax(o.Items) {
-		if err := orderstate.CheckTax(co.Call, "order.amount", co.Evaluation.Order); err != nil {
+		if err := orderstate.CheckTax(co.Call, "order.amount", co.result.Cart.Completed); err != nil {
 			return err
 		}
 	}
-	if co.replaces.isAsSold() && co.Evaluation.priced == coupon.OK && co.Evaluation.Applies() {
-		if err := (changeCheckout{co}).settleAsSold(ctx); err != nil {
+	if co.replaces != nil && co.replaces.AsSold && co.result.Cart.Outcome == coupon.OK && co.result.Applies() {
+		co.endSpeculation()
+
+		if err := co.replaces.Settle(ctx, co.result); err != nil {
 			return err
 		}
 	}
@@ -157,20 +172,6 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 		return err
 	}
 	return co.checkHistory()
-}
-
-// priceOffers sets the evaluation.
-func (co *checkout) priceOffers(ctx context.Context) error {
-	switch {
-	case co.automatic.enabled:
-		return co.evaluateCart(ctx)
-	case co.req.Sold && co.replaces == nil:
-		return co.evaluateReport(ctx)
-	}
-
-	co.setEvaluation(evaluate(&co.Input))
-
-	return nil
 }
 
 // conclude maps the evaluation to an action. A result that bypasses the log must come from a single
@@ -183,12 +184,12 @@ func (co *checkout) conclude(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	action := ActionCommit
-	switch check, _ := co.Evaluation.Declined(); {
+	switch check, _ := co.result.Declined(); {
 	case check != nil:
 		action = actionDecline
 	case co.readOnly, co.quote && !co.changesSession():
 		action = actionReport
-	case co.Evaluation.isVerifiedByCommit():
+	case co.isVerifiedByCommit():
 		return ActionCommit, nil
 	}
 	if err := co.confirm(ctx); err != nil {
@@ -209,16 +210,16 @@ func (co *checkout) declineError(reply *shard.Reply, err error) error {
 	if err != nil || reply.Outcome == coupon.OK {
 		return err
 	}
-	_, co.blamed = co.Evaluation.Declined()
-	return co.Evaluation.DeclineError()
+	_, co.blamed = co.result.Declined()
+	return co.Describer().DeclineError()
 }
 
-// blamedPart returns the code that an error refers to, or nil if no code was resolved.
-func (co *checkout) blamedPart() *Part {
+// blamedOffer returns the code that an error refers to, or nil if no code was resolved.
+func (co *checkout) blamedOffer() *pricing.Verdict {
 	if co.blamed != nil || len(co.named()) == 0 {
 		return co.blamed
 	}
-	return &Part{loadedCode: co.Codes[0]}
+	return &pricing.Verdict{Offer: co.Codes[0].Offer}
 }
 
 // needsClockTick reports whether a decline depends on a deadline that the local clock has passed
@@ -227,18 +228,18 @@ func (co *checkout) needsClockTick() bool {
 	if co.req.Now != 0 || co.Call.Stale {
 		return false
 	}
-	for i := range co.Evaluation.Parts {
-		p := &co.Evaluation.Parts[i]
-		if p.units.blocked && co.expiredLocally(&shard.Check{Outcome: coupon.LockedBySession}, p.Look.Now) {
+	for i := range co.result.Verdicts {
+		p := &co.result.Verdicts[i]
+		if p.Units.Blocked && co.expiredLocally(&shard.Check{Outcome: coupon.LockedBySession}, p.Look.Now) {
 			return true
 		}
-		opened := (p.check.Outcome == coupon.VoucherNotActiveNow || p.check.Outcome == p.violation.outcome) && p.Look.Now < p.from
-		ended := p.check.Outcome == coupon.PointsExceeded && p.Look.View.EndedByClock
-		if p.check.Refuses && (opened || ended || co.expiredLocally(&p.check, p.Look.Now)) {
+		opened := (p.Check.Outcome == coupon.VoucherNotActiveNow || p.Check.Outcome == p.Violation.Outcome) && p.Look.Now < p.From
+		ended := p.Check.Outcome == coupon.PointsExceeded && p.Look.View.EndedByClock
+		if p.Check.Refuses && (opened || ended || co.expiredLocally(&p.Check, p.Look.Now)) {
 			return true
 		}
 	}
-	return co.Evaluation.sessionLimit != nil && co.expiredLocally(co.Evaluation.sessionLimit, co.Evaluation.Parts[0].Look.Now)
+	return co.result.SessionLimit != nil && co.expiredLocally(co.result.SessionLimit, co.result.Verdicts[0].Look.Now)
 }
 
 // expiredLocally is needsClockTick for an expired code or reservation.

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -48,13 +49,13 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	h.Flags |= co.historyFlag() | co.customerFlag()
 	h.AfterBarrier = co.Confirmed && co.Service.core.HasSoftFences()
 	co.markReconciled(&h)
-	if co.Evaluation.Cart.IsForeign() {
+	if co.result.Cart.IsForeign() {
 		h.Flags |= shard.FlagForeign
 	}
 	if q.MultiCapture && co.session.reserves() { // a renewal excludes what was captured
 		h.Flags |= shard.FlagPaid
 	}
-	if co.paid.stack.checked {
+	if co.paid.stackChecked {
 		h.Flags |= shard.FlagPaid
 	}
 	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
@@ -70,16 +71,16 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 
 // addCodePreconditions limits the command to the time in which its codes' schedules and periods hold.
 func (co *checkout) addCodePreconditions(h *shard.Header, q *shard.Order) {
-	for _, p := range co.Evaluation.chosen {
-		if p.use.Keeps {
+	for _, p := range co.result.Applied {
+		if p.Use.Keeps {
 			continue
 		}
-		if p.use.GiftAsked > p.use.GiftMax {
+		if p.Use.GiftAsked > p.Use.GiftMax {
 			h.Flags |= shard.FlagNeeds
 		}
-		h.ValidFrom, h.ValidUntil = max(h.ValidFrom, p.from), min(h.ValidUntil, p.until)
-		for _, l := range p.limits {
-			if p.isReserved(l) {
+		h.ValidFrom, h.ValidUntil = max(h.ValidFrom, p.From), min(h.ValidUntil, p.Until)
+		for _, l := range p.Limits {
+			if isReserved(p, l) {
 				q.Kept = true
 				continue
 			}
@@ -88,55 +89,67 @@ func (co *checkout) addCodePreconditions(h *shard.Header, q *shard.Order) {
 	}
 }
 
-// commandBody returns the body of the command, in the evaluation's memory.
+// commandBody returns the body of the command, which is valid as long as the result.
 func (co *checkout) commandBody() (*shard.Order, error) {
-	q, err := co.Evaluation.proposal()
+	if co.builder == nil {
+		co.builder = fromPool[commandBuilder](&co.Service.builders)
+	}
+
+	b := co.builder
+
+	b.checkout, b.cart = co, &co.result.Cart
+
+	q, err := b.proposal()
+
 	if err != nil {
 		return nil, err
 	}
 	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
-	co.Evaluation.encryptMetadata(q)
-	co.storedLines, co.storedSteps = co.Evaluation.storedLines, co.Evaluation.stepsForResponse()
+	b.encryptMetadata(q)
+	co.storedSteps = co.stepsForResponse()
 	return q, nil
 }
 
 // proposal builds the command body. A single code yields one record with the request details.
 // Stacked codes yield one record each, and the parent holds the details.
-func (ev *Evaluation) proposal() (*shard.Order, error) {
-	q := &ev.body
-	*q = shard.Order{Project: ev.Project.Ordinal, Customer: ev.Customer.ID, NewCustomer: ev.Customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
-	q.MultiCapture = ev.session.multiCapture
-	if ev.session.reserves() {
-		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.sessionTTL(), uint32(ev.session.maxOpen), ev.session.paying
+func (b *commandBuilder) proposal() (*shard.Order, error) {
+	b.storedLines = nil
+
+	q := &b.body
+	*q = shard.Order{Project: b.Project.Ordinal, Customer: b.Customer.ID, NewCustomer: b.Customer.Create, Session: b.session.name, Parts: q.Parts[:0]}
+	q.MultiCapture = b.session.multiCapture
+	if b.session.reserves() {
+		q.ReserveUntil, q.SessionsMax, q.Paying = b.Now+b.sessionTTL(), uint32(b.session.maxOpen), b.session.paying
 	}
-	ev.attachQuote(q)
-	result, err := ev.ownResult()
-	if err != nil {
-		return nil, err
+	b.attachQuote(q)
+	result, outcome := b.cart.OwnResult()
+	if outcome != coupon.OK {
+		return nil, core.Declined(b.Call, outcome, "")
 	}
+
 	if result.HasOrder {
-		q.Amount, q.Currency = result.InitialAmount, ev.Cart.Currency.Numeric()
+		q.Amount, q.Currency = result.InitialAmount, b.cart.Currency.Numeric()
 	}
-	if !ev.isStacked() {
-		p := ev.chosen[0]
+	if !b.isStacked() {
+		p := b.result.Applied[0]
 		q.Amount = result.Amount
-		if !p.Look.View.IsGift || p.paysWithPoints() {
-			p.use.Lines = ev.lineShares(result)
+		if !p.Look.View.IsGift || p.PaysWithPoints() {
+			p.Use.Lines = b.lineShares(result)
 		}
-		p.use.Details = ev.withImportMark(domain.WithFormer(ev.Call, ev.withPriorDeduction(p.withReward(ev.withTier(ev.withDiscount(ev.encodeDetails(result), p, result), p)))))
-		p.use.Details = ev.withAdded(p, result)
-		if ev.Cart.Order.ByUnit {
-			p.markReportedPromotion(ev.lastStep())
-			ev.buf.details = ev.withAllocation(p.use.Details, ev.lastStep())
-			p.use.Details = ev.buf.details
+		p.Use.Details = b.withImportMark(domain.WithFormer(b.Call, b.withPriorDeduction(withReward(p, b.withTier(b.withDiscount(b.encodeDetails(result), p, result), p)))))
+		p.Use.Details = b.withAdded(p, result)
+		if b.cart.Order.ByUnit {
+			p.MarkReportedPromotion(b.cart.LastStep())
+			b.scratch.details = b.withAllocation(p.Use.Details, b.cart.LastStep())
+			p.Use.Details = b.scratch.details
 		}
-		p.use.Details = ev.withTerms(p.use.Details)
-	} else if err := ev.recordSteps(q); err != nil {
+		p.Use.Details = b.withTerms(p.Use.Details)
+	} else if err := b.recordSteps(q); err != nil {
 		return nil, err
 	}
-	for _, p := range ev.chosen {
-		if p.needsCommit() {
-			q.Parts = append(q.Parts, p.proposed())
+	for _, p := range b.result.Applied {
+		if p.NeedsCommit() {
+			q.Parts = append(q.Parts, proposed(p))
 		}
 	}
 	return q, nil
@@ -145,26 +158,49 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 // typicalChildDetailsBytes fits the details of a stacked code, apart from its step.
 const typicalChildDetailsBytes = 96
 
-func (ev *Evaluation) recordSteps(q *shard.Order) error {
+func (b *commandBuilder) recordSteps(q *shard.Order) error {
 	// Store the undiscounted lines; the steps hold the discounts.
-	if decline := promo.Replay(ev.Cart.OrNil(), nil, &ev.Cart.Undiscounted); decline != coupon.OK {
-		return core.Declined(ev.Call, decline, "")
+	if decline := promo.Replay(b.cart.OrNil(), nil, &b.cart.Undiscounted); decline != coupon.OK {
+		return core.Declined(b.Call, decline, "")
 	}
-	q.Details = ev.withChange(ev.withResponseOrder(ev.withPriorDeduction(ev.appendOmitted(ev.encodeDetails(&ev.Cart.Undiscounted)))))
-	q.Details = ev.withTerms(ev.withSelection(q.Details))
-	steps := ev.ownSteps()
-	for i, p := range ev.chosen {
-		if p.isUnreserved() {
+	q.Details = b.withChange(b.withResponseOrder(b.withPriorDeduction(b.appendOmitted(b.encodeDetails(&b.cart.Undiscounted)))))
+	q.Details = b.withTerms(b.withSelection(q.Details))
+	steps := b.cart.OwnSteps()
+	for i, p := range b.result.Applied {
+		if p.IsUnreserved() {
 			continue
 		}
-		p.markReportedPromotion(&steps[i])
-		ev.buf.step = promo.AppendStep(ev.buf.step[:0], &steps[i])
-		p.use.Details = make([]byte, 0, len(ev.buf.step)+typicalChildDetailsBytes)
-		if ev.req.Order != nil { // for lookup by order
-			p.use.Details = ev.withOrderName(shard.AppendDetail(p.use.Details, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
+		p.MarkReportedPromotion(&steps[i])
+		b.scratch.step = promo.AppendStep(b.scratch.step[:0], &steps[i])
+		p.Use.Details = make([]byte, 0, len(b.scratch.step)+typicalChildDetailsBytes)
+		if b.req.Order != nil { // for lookup by order
+			p.Use.Details = b.withOrderName(shard.AppendDetail(p.Use.Details, shard.TagOrderSource, []byte(b.req.Order.SourceID)))
 		}
-		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, ev.buf.step), p)))
-		p.use.Details = ev.withAllocation(p.use.Details, &steps[i])
+		p.Use.Details = withHeldImportMark(p, withReward(p, b.withTier(shard.AppendLong(p.Use.Details, shard.TagStep, b.scratch.step), p)))
+		p.Use.Details = b.withAllocation(p.Use.Details, &steps[i])
 	}
 	return nil
+}
+
+// commandBuilder encodes a checkout's result. Instances are pooled apart from the checkout, so that the
+// next request reuses the memory while this one waits for its commit.
+type commandBuilder struct {
+	*checkout
+	cart *pricing.Cart
+
+	body    shard.Order
+	scratch struct {
+		details, items, allocation, step, quote []byte
+		lines                                   []int64
+	}
+}
+
+func (b *commandBuilder) release() {
+	pool := &b.Service.builders
+	b.checkout, b.cart = nil, nil
+
+	if cap(b.scratch.items)+cap(b.scratch.details)+cap(b.scratch.quote) <= pricing.PooledBytesMax {
+		pool.Put(b)
+	}
+
 }

@@ -1,12 +1,14 @@
 package redemption
 
 import (
+	"encoding/binary"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -15,7 +17,7 @@ import (
 
 // checkStoredSize rejects a request that is too large to store. Validations run it too, so that a valid
 // request can be redeemed. Records reserve extra space for per-line discounts.
-func (in *Input) checkStoredSize() error {
+func (in *requestState) checkStoredSize() error {
 	n := len(in.req.TrackingID) + len(in.req.Metadata) + in.orderBytes
 	if n > coupon.KeptBytesMax {
 		return core.Field(in.Call, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order, its items and all metadata take %d KiB; the limit is %d",
@@ -33,9 +35,9 @@ func (ld *loader) encodeOrder() {
 }
 
 // encodeDetails encodes the details of an evaluated request in ascending tag order.
-func (ev *Evaluation) encodeDetails(result *promo.Result) []byte {
-	o, req := ev.Order, ev.req
-	t := ev.buf.details[:0]
+func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
+	o, req := b.cart.Completed, b.req
+	t := b.scratch.details[:0]
 	if o != nil {
 		t = shard.AppendDetail(t, shard.TagOrderSource, []byte(o.SourceID))
 	}
@@ -45,12 +47,12 @@ func (ev *Evaluation) encodeDetails(result *promo.Result) []byte {
 	}
 	t = shard.AppendLong(t, shard.TagMetadata, req.Metadata)
 	if o != nil {
-		if ev.sendsLines() {
-			ev.storedLines = render.LinesToStore(o.Items, result)
+		if b.sendsLines() {
+			b.storedLines = render.LinesToStore(o.Items, result)
 		}
-		if len(ev.storedLines) > 0 {
-			ev.buf.items = wire.AppendItems(ev.buf.items[:0], ev.storedLines)
-			t = shard.AppendLong(t, shard.TagItems, ev.buf.items)
+		if len(b.storedLines) > 0 {
+			b.scratch.items = wire.AppendItems(b.scratch.items[:0], b.storedLines)
+			t = shard.AppendLong(t, shard.TagItems, b.scratch.items)
 		}
 		t = shard.AppendDetail(t, shard.TagOrderID, []byte(o.ID))
 		status := o.Status
@@ -58,74 +60,81 @@ func (ev *Evaluation) encodeDetails(result *promo.Result) []byte {
 			status = orderstate.OrderCreated
 		}
 		t = shard.AppendDetail(t, shard.TagOrderStatus, []byte(status))
-		if len(ev.Parts) > 0 && ev.Parts[0].Look.View.InPoints() {
-			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(ev.Cart.Currency.String()))
+		if len(b.result.Verdicts) > 0 && b.result.Verdicts[0].Look.View.InPoints() {
+			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(b.cart.Currency.String()))
 		}
 	}
-	ev.buf.details = t
+	b.scratch.details = t
 	return t
 }
 
 // sendsLines reports whether the command carries the order's lines. A reservation stores none. That of
 // a large order has them anyway, so that it fails if the redemption would not fit in a log entry.
-func (ev *Evaluation) sendsLines() bool {
-	return !ev.session.reserves() || ev.orderBytes > render.BufferBytesMax
+func (b *commandBuilder) sendsLines() bool {
+	return !b.session.reserves() || b.orderBytes > render.BufferBytesMax
 }
 
 // withDiscount stores a single code's discount with its order, so that a return or a change can
 // recompute it. Stacked codes store it in their steps.
-func (ev *Evaluation) withDiscount(details []byte, p *Part, result *promo.Result) []byte {
-	v, d := &p.Look.View, p.Look.View.Discount
-	switch {
-	case p.promotion != nil:
-		d = p.promotion.Discount
-	case len(d) == 0 && p.Campaign != nil:
-		d = p.Campaign.Voucher.Discount
-	}
-	isRepriceable := result.HasOrder && !v.IsGift && !ev.req.Past && !ev.session.reserves()
+func (b *commandBuilder) withDiscount(details []byte, p *pricing.Verdict, result *promo.Result) []byte {
+	v, d := &p.Look.View, encodedDiscountOf(p)
+
+	isRepriceable := result.HasOrder && !v.IsGift && !b.req.Past && !b.session.reserves()
 	isPlainAmount := len(result.Lines) == 0 && !isRepriceable
-	if v.IsGift && !p.paysWithPoints() || isPlainAmount {
+	if v.IsGift && !p.PaysWithPoints() || isPlainAmount {
 		return details
 	}
 	// The step's discount includes the resolved scopes, roles and currency.
-	own := ev.lastStep().Discount
-	isResolved := len(ev.lines) > 0 || p.converted || len(own.Scopes)+len(own.Roles) > 0
-	if isResolved || p.paysWithPoints() || p.quoted != nil {
+	own := b.cart.LastStep().Discount
+	isResolved := b.cart.HasProducts() || p.Converted || len(own.Scopes)+len(own.Roles) > 0
+	if isResolved || p.PaysWithPoints() || p.Quoted != nil {
 		d = promo.AppendDiscount(nil, own)
 	}
-	ev.buf.details = shard.AppendLong(details, shard.TagDiscount, d)
-	return ev.buf.details
+	b.scratch.details = shard.AppendLong(details, shard.TagDiscount, d)
+	return b.scratch.details
+}
+
+// encodedDiscountOf returns the discount as its tier, code or campaign stores it.
+func encodedDiscountOf(p *pricing.Verdict) []byte {
+	switch {
+	case p.Tier != nil:
+		return p.Tier.Discount
+	case len(p.Look.View.Discount) == 0 && p.Campaign != nil:
+		return p.Campaign.Voucher.Discount
+	}
+
+	return p.Look.View.Discount
 }
 
 // lineShares returns each line's share of the order discount, or nil if all are zero.
-func (ev *Evaluation) lineShares(result *promo.Result) []int64 {
-	if !ev.sendsLines() {
+func (b *commandBuilder) lineShares(result *promo.Result) []int64 {
+	if !b.sendsLines() {
 		return nil
 	}
-	shares := ev.buf.lines[:0]
+	shares := b.scratch.lines[:0]
 	some := false
 	for i := range result.Lines {
 		share := result.Lines[i].OrderShare
 		some = some || share != 0
 		shares = append(shares, share)
 	}
-	ev.buf.lines = shares
+	b.scratch.lines = shares
 	if !some {
 		return nil
 	}
 	return shares
 }
 
-func (ev *Evaluation) encryptMetadata(q *shard.Order) {
-	if !ev.hasMetadataStrings() {
+func (b *commandBuilder) encryptMetadata(q *shard.Order) {
+	if !b.hasMetadataStrings() {
 		return
 	}
 	details := &q.Details
-	if !ev.isStacked() {
+	if !b.isStacked() {
 		details = &q.Parts[0].Details
 	}
-	t := ev.Service.domain.Cipher(shard.KindRedeem, q.Project)
-	t.SkipsLines = !domain.LinesHaveStrings(ev.Order)
+	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
+	t.SkipsLines = !domain.LinesHaveStrings(b.cart.Completed)
 	if q.NewCustomer == nil {
 		*details = t.EncryptFor(q.Customer, *details, domain.EncryptedDetailsBytesMax)
 		return
@@ -134,23 +143,90 @@ func (ev *Evaluation) encryptMetadata(q *shard.Order) {
 	*details = t.Encrypt(*details, &q.NewCustomer.DataKey, domain.EncryptedDetailsBytesMax)
 }
 
-func (ev *Evaluation) hasMetadataStrings() bool {
-	return domain.HasStrings(ev.req.Metadata) || domain.OrderHasStrings(ev.Order)
+func (co *checkout) hasMetadataStrings() bool {
+	return domain.HasStrings(co.req.Metadata) || domain.OrderHasStrings(co.result.Cart.Completed)
 }
 
 // withTier stores the tier's name with the redemption, since the tier may be deleted later.
-func (ev *Evaluation) withTier(details []byte, p *Part) []byte {
-	if p.promotion == nil && p.previous != nil { // a deleted tier keeps its name on a changed order
-		if tier := shard.DetailOf(p.previous.rec.Details, shard.TagTier); len(tier) > 0 {
+func (b *commandBuilder) withTier(details []byte, p *pricing.Verdict) []byte {
+	if p.Tier == nil && p.Held != nil { // a deleted tier keeps its name on a changed order
+		if tier := shard.DetailOf(p.Held.Record.Details, shard.TagTier); len(tier) > 0 {
 			return shard.AppendDetail(details, shard.TagTier, tier)
 		}
 	}
-	if p.promotion == nil {
+	if p.Tier == nil {
 		return details
 	}
-	return appendTierName(details, p.promotion.Name)
+	return AppendTierName(details, p.Tier.Name)
 }
 
-func appendTierName(details []byte, name string) []byte {
+func AppendTierName(details []byte, name string) []byte {
 	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, name...))
+}
+
+// withAllocation stores the allocation of a discount that was priced by unit.
+func (b *commandBuilder) withAllocation(details []byte, step *promo.Step) []byte {
+	if !step.ByUnit || step.Discount == nil {
+		return details
+	}
+
+	b.scratch.allocation = promo.AppendAllocation(b.scratch.allocation[:0], step)
+
+	return shard.AppendLong(details, shard.TagAllocation, b.scratch.allocation)
+}
+
+// withSelection marks the parent record of the request that decided the order's promotions.
+func (b *commandBuilder) withSelection(details []byte) []byte {
+	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0
+	reported := b.req.Sold && b.req.Options.AutomaticPromotions && (b.cart.Order.ByUnit || emptied)
+	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()
+
+	if !reported && (!b.automatic.enabled || addsCodes) {
+		return details
+	}
+
+	return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
+}
+
+// withAdded appends that cost to the code's details.
+func (b *commandBuilder) withAdded(p *pricing.Verdict, result *promo.Result) []byte {
+	cost := pricing.AddedItemsCost(b.cart, p, result)
+	if cost == 0 {
+		return p.Use.Details
+	}
+	return shard.AppendDetail(p.Use.Details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
+}
+
+// withTerms appends the terms to the details of the request's record.
+func (b *commandBuilder) withTerms(details []byte) []byte {
+	if len(b.result.SaleTerms) == 0 || b.session.reserves() {
+		return details
+	}
+
+	b.scratch.details = shard.AppendLong(details, shard.TagTerms, b.result.SaleTerms)
+
+	return b.scratch.details
+}
+
+// withPriorDeduction stores the earlier deductions that the request's amount does not already reflect,
+// and its over-limit amounts. Both lower the total without being a step of the request.
+func (b *commandBuilder) withPriorDeduction(details []byte) []byte {
+	taken := b.cart.PriorDeduction()
+	if overLimit := b.result.OverLimit(); len(overLimit) > 0 {
+		details = orderstate.AppendOverLimit(details, overLimit)
+		taken += overLimit.Total()
+	}
+	if taken == 0 {
+		return details
+	}
+	return shard.AppendDetail(details, shard.TagTakenBefore, binary.AppendUvarint(nil, uint64(taken)))
+}
+
+// withHeldImportMark carries the import mark over to a replacement that deducts no more.
+func withHeldImportMark(p *pricing.Verdict, details []byte) []byte {
+	if p.Held == nil || !p.Held.Imported || !p.Use.Keeps {
+		return details
+	}
+	placed, _ := p.Held.Record.PastSince()
+	return shard.AppendPast(details, placed)
 }

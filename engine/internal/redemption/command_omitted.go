@@ -29,16 +29,16 @@ type omittedCode struct {
 }
 
 // appendOmitted appends the omitted codes to details in request order.
-func (ev *Evaluation) appendOmitted(details []byte) []byte {
+func (co *checkout) appendOmitted(details []byte) []byte {
 	var list []omittedCode
-	for i := range ev.named() {
-		p := &ev.Parts[i]
+	for i := range co.named() {
+		p := &co.result.Verdicts[i]
 		switch {
-		case p.skip != "":
-			list = append(list, omittedCode{ID: p.requested.ID, Object: p.nonVoucherObject(), Key: p.skip})
-		case p.check.Refuses:
-			e := ev.renderDecline(p, &p.check)
-			list = append(list, omittedCode{p.requested.ID, p.nonVoucherObject(), e.Key, e.Details, e.Field, e.LimitScope, e.LimitPeriod, e.LimitMeasure, e.ValidationRuleID, e.RuleKey})
+		case p.Skip != "":
+			list = append(list, omittedCode{ID: p.Requested.ID, Object: nonVoucherObject(p), Key: p.Skip})
+		case p.Check.Refuses:
+			e := co.Describer().Decline(p, &p.Check)
+			list = append(list, omittedCode{p.Requested.ID, nonVoucherObject(p), e.Key, e.Details, e.Field, e.LimitScope, e.LimitPeriod, e.LimitMeasure, e.ValidationRuleID, e.RuleKey})
 		}
 	}
 	if list == nil {
@@ -66,14 +66,14 @@ func (svc *Service) decodeOmitted(c *core.Call, rec *shard.Record) (inapplicable
 		l := &list[i]
 		object := cmp.Or(l.Object, wire.ObjectVoucher)
 		if _, refused := wire.Lookup(l.Key); !refused || l.Key == wire.SkipNoEffect {
-			all = append(all, svc.Skipped(c, l.ID, l.Key, object))
+			all = append(all, svc.Declines.Skipped(c, l.ID, l.Key, object))
 			continue
 		}
 		decline := core.Fail(c, l.Key, l.Details)
 		decline.ResourceID, decline.ResourceType, decline.Field = l.ID, object, l.Field
 		decline.LimitScope, decline.LimitPeriod, decline.LimitMeasure = l.Scope, l.Period, l.Measure
 		decline.ValidationRuleID, decline.RuleKey = l.Rule, l.RuleKey
-		decline.ShopperMessage = svc.shopperMessage(c, decline)
+		decline.ShopperMessage = svc.Declines.ShopperMessage(c, decline)
 		all = append(all, wire.RefusedWith(l.ID, decline).Of(object))
 	}
 	inapplicable, untried = wire.LeftOut(all)

@@ -2,12 +2,15 @@ package redemption
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,13 +61,13 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
-	if co.Evaluation.tiesBySource || len(co.Evaluation.overLimit()) > 0 {
+	if co.result.Cart.TiesBySource || len(co.result.OverLimit()) > 0 {
 		return catalog.Format7
 	}
-	if co.Evaluation.Cart.Order.ByUnit {
+	if co.result.Cart.Order.ByUnit {
 		return catalog.Format5
 	}
-	if co.session.multiCapture || co.Evaluation.Order != nil && orderstate.HasTax(co.Evaluation.Order.Items) || co.replaces != nil && co.replaces.isPaidWithPoints() {
+	if co.session.multiCapture || co.result.Cart.Completed != nil && orderstate.HasTax(co.result.Cart.Completed.Items) || co.replaces != nil && co.replaces.IsPaidWithPoints() {
 		return catalog.Format4
 	}
 	return 0
@@ -113,31 +116,31 @@ func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	if co.automatic.enabled {
 		return co.settleCartDecline(reply)
 	}
-	if co.Evaluation == nil {
-		co.setEvaluation(evaluate(&co.Input)) // it was released for the duration of the commit
+	if co.result == nil {
+		co.priceAgain() // it was released for the duration of the commit
 	}
-	ev := co.Evaluation
+	ev := co.result
 	check := shard.Check{Outcome: reply.Outcome, Scope: reply.Scope, Refuses: true}
 	switch {
 	case isRequestOutcome(reply.Outcome):
-		return true, ev.renderCodeDecline(&ev.Parts[0], &check)
+		return true, co.Describer().CodeDecline(&ev.Verdicts[0], &check)
 	case co.partial || !ev.Applies():
 		return false, nil // the next attempt sees the cause, and omits the code or declines
 	case reply.Scope == shard.ScopeSessions:
-		ev.sessionLimit = &check
+		ev.SessionLimit = &check
 		return true, nil
 	}
-	p := ev.proposedAt(reply.Part)
-	if p.isRuleLimit(reply.Take) {
+	p := co.proposedAt(reply.Part)
+	if isRuleLimit(p, reply.Take) {
 		return false, nil // another branch of the rule may still allow the code
 	}
-	if reply.Take > 0 && p.units.counted {
+	if reply.Take > 0 && p.Units.Counted {
 		return false, nil // fewer units may remain
 	}
-	if p.offersAllPoints() {
+	if offersAllPoints(p) {
 		return false, nil // fewer points may remain
 	}
-	p.check, p.failedLimit = check, reply.Take
+	p.Check, p.FailedLimit = check, reply.Take
 	return true, nil
 }
 
@@ -159,4 +162,16 @@ func (co *checkout) settleCartDecline(reply *shard.Reply) (done bool, err error)
 	co.automatic.wasDeclined = true
 
 	return false, nil
+}
+
+// shareOrder makes the order count until its last counting code is rolled back, if every node
+// supports that.
+func (co *checkout) shareOrder(ctx context.Context) (err error) {
+	co.sharesOrder = false
+	if slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool {
+		return slices.ContainsFunc(p.Usages, func(t shard.Take) bool { return t.Again })
+	}) {
+		co.sharesOrder, err = co.Service.OrdersEnabled(ctx)
+	}
+	return domain.WireError(co.Call, err)
 }

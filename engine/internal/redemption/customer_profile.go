@@ -21,7 +21,7 @@ type segmentAnswer struct {
 }
 
 // customerProfile decrypts the customer's profile on first use. It returns nil without a customer.
-func (in *Input) customerProfile() *domain.Profile {
+func (in *requestState) customerProfile() *domain.Profile {
 	k := in.profile
 	if k == nil {
 		k = new(profileCache)
@@ -34,7 +34,7 @@ func (in *Input) customerProfile() *domain.Profile {
 	return &k.profile
 }
 
-func (in *Input) loadProfile(p *domain.Profile) bool {
+func (in *requestState) loadProfile(p *domain.Profile) bool {
 	*p = domain.Profile{Now: in.Now}
 	requested := in.Service.customers.NormalizeCustomerIDs(in.req.Customer)
 	if in.Customer.Source.IsZero() || requested == nil {

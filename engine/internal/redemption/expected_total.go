@@ -3,6 +3,7 @@ package redemption
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
@@ -20,12 +21,13 @@ func (r *Redemption) checkExpectedTotal(ctx context.Context) error {
 		return core.Field(r.Call, wire.KeyInvalidPayload, "expected_total", "needs an order, and is not allowed with sold")
 	}
 
-	own, err := r.Evaluation.ownResult()
-	if err != nil {
-		return err
+	own, outcome := r.result.Cart.OwnResult()
+	if outcome != coupon.OK {
+		return core.Declined(r.Call, outcome, "")
 	}
 
-	total := max(own.TotalAmount-r.Evaluation.priorDeduction(), 0)
+	total := max(own.TotalAmount-r.result.Cart.PriorDeduction(), 0)
+
 	if total == expected {
 		return nil
 	}
@@ -38,7 +40,7 @@ func (r *Redemption) checkExpectedTotal(ctx context.Context) error {
 		return errReload
 	}
 
-	currency := r.Evaluation.Cart.Currency
+	currency := r.result.Cart.Currency
 
 	return core.FieldWith(r.Call, wire.KeyOutdatedCopy, "expected_total", messages.UnexpectedTotal, currency.Decimal(total), currency.Decimal(expected))
 }

@@ -7,10 +7,12 @@ import (
 )
 
 func (r *Redemption) InCollection(collection string, line int) (in, known bool) {
-	return r.Evaluation.inCollection(collection, line)
+	return r.result.Cart.InCollection(collection, line)
 }
-func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSegment(segment) }
-func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.Evaluation.productOf(line) }
+func (r *Redemption) InSegment(segment string) (in, known bool) { return r.inSegment(segment) }
+func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) {
+	return r.result.Cart.ProductOf(line)
+}
 
 // ReloadsAfter reports whether a write between loading and confirming makes the loaded state stale.
 func (r *Redemption) ReloadsAfter(ctx context.Context, write func()) (bool, error) {

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -41,7 +42,7 @@ func (ld *loader) orderFingerprintAt(amount int64, currency string) uint64 {
 	for i := range ld.req.Redeemables {
 		q := &ld.req.Redeemables[i]
 		if len(ld.req.Redeemables) > 1 || ld.automatic.enabled { // a single code is already the lookup key
-			f.AddString(foldedCode(ld.Project, q.ID))
+			f.AddString(pricing.FoldedCode(ld.Project, q.ID))
 		}
 		f.AddInt(q.Gift.Credits.Or(0))
 		f.AddInt(q.Reward.Points.Or(0))
@@ -57,15 +58,6 @@ func (ld *loader) orderFingerprintAt(amount int64, currency string) uint64 {
 	sum := f.Sum()
 	ld.buf.fingerprint = f.Buffer()
 	return sum
-}
-
-// foldedCode normalizes a code by the project's rules.
-func foldedCode(p *catalog.Project, text string) string {
-	folded, err := domain.RulesOf(p).AppendFolded(nil, []byte(text))
-	if err != nil {
-		return text
-	}
-	return string(folded)
 }
 
 // sameCustomer reports whether the request names rec's customer by any identifier. A customer

@@ -45,7 +45,7 @@ func (ld *loader) loadPointsReceipt(ctx context.Context) error {
 
 // isSameReward compares rewards, whose price may have changed, or else points.
 func (ld *loader) isSameReward(p *loadedCode, red *shard.Record) bool {
-	requested := &p.requested.Reward
+	requested := &p.Requested.Reward
 	if !shard.HasField(red.Details, shard.TagReward) {
 		return requested.ID == "" && requested.Points.Or(0) == red.Gift
 	}

@@ -28,7 +28,7 @@ func (a *anchor) keyRef(key coupon.Hash) shard.KeyRef {
 
 func (ld *loader) resolveAnchor() {
 	if ld.replaces != nil {
-		ld.anchor = ld.replaces.anchor
+		ld.anchor = ld.replaces.Key.anchor
 		return
 	}
 	if ld.automatic.enabled {

@@ -30,7 +30,7 @@ func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, er
 	switch {
 	case co.automatic.replays: // findRepeated has compared them
 	case co.priorOrder.replayed && co.sameCustomer(rec): // the claim covers the rest
-	case co.paid.repeated && co.Evaluation.comparableAmount(rec) != rec.Order && !lacksOrderAmount(rec):
+	case co.paid.repeated && co.result.Cart.ComparableAmount(rec) != rec.Order && !lacksOrderAmount(rec):
 		return reply, true, co.errKeyConflict(rec, "The card already paid for this order when its total was different. Roll back that redemption, then redeem again")
 	case !co.paid.repeated && !co.sameRequest(rec):
 		return reply, true, co.errKeyConflict(rec, "")

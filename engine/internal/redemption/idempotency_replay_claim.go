@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,7 +29,7 @@ func (ld *loader) claimsReplays() bool {
 func (ld *loader) claimRef() shard.KeyRef {
 	var first string
 	if len(ld.req.Redeemables) > 0 {
-		first = foldedCode(ld.Project, ld.req.Redeemables[0].ID)
+		first = pricing.FoldedCode(ld.Project, ld.req.Redeemables[0].ID)
 	}
 
 	name := fmt.Sprintf("\x00replay\x00%d\x00%s\x00%s", ld.id.Fingerprint, first, ld.Call.Key)

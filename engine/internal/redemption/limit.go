@@ -2,27 +2,24 @@ package redemption
 
 import (
 	"context"
-	"fmt"
-	"strconv"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // loadLimits loads the limits that apply to a code, and their usage.
 func (ld *loader) loadLimits(p *loadedCode) {
-	p.limits, p.usages, p.counters, p.reserved, p.missingIdentifier = p.limits[:0], p.usages[:0], p.counters[:0], p.reserved[:0], ""
-	if p.wrongStore = p.exists && ld.isWrongStore(p); !p.exists {
+	p.Limits, p.Usages, p.Counters, p.Reserved, p.MissingIdentifier = p.Limits[:0], p.Usages[:0], p.Counters[:0], p.Reserved[:0], ""
+	if p.WrongStore = p.Exists && ld.isWrongStore(p); !p.Exists {
 		return
 	}
-	isUnreserved := p.automatic && ld.session.reserves() && !ld.reservesPromotions()
+	isUnreserved := p.IsAutomatic() && ld.session.reserves() && !ld.reservesPromotions()
 	own := p.limitsOf(ld.readOnly || isUnreserved)
 	if len(own)+len(p.Rules) == 0 && !p.Look.View.Referral {
 		return
@@ -33,11 +30,11 @@ func (ld *loader) loadLimits(p *loadedCode) {
 	if p.Look.View.Referral {
 		ld.addReferralLimits(p)
 	}
-	if len(p.usages) == 0 {
+	if len(p.Usages) == 0 {
 		return
 	}
-	p.counters = ld.loadCounters(p.counters, p.Look.View.Campaign, p.usages[:ld.decisiveLimits(p)])
-	p.counters = append(p.counters, make([]shard.MeterView, len(p.usages)-len(p.counters))...)
+	p.Counters = ld.loadCounters(p.Counters, p.Look.View.Campaign, p.Usages[:ld.decisiveLimits(p)])
+	p.Counters = append(p.Counters, make([]shard.MeterView, len(p.Usages)-len(p.Counters))...)
 	ld.loadReservedCounters(p)
 	ld.loadReservedUnits(p)
 	ld.resolveDurations(p, zone)
@@ -61,7 +58,7 @@ func (ld *loader) addOwnLimits(p *loadedCode, own []catalog.Limit, zone *time.Lo
 		if l.Scope == wire.ScopePerIdentifier {
 			typed := ld.req.Identifiers[l.Identifier]
 			if typed == "" {
-				p.missingIdentifier = l.Identifier
+				p.MissingIdentifier = l.Identifier
 				continue
 			}
 			subject = normalizeIdentifier(ld.Project, typed)
@@ -72,9 +69,9 @@ func (ld *loader) addOwnLimits(p *loadedCode, own []catalog.Limit, zone *time.Lo
 }
 
 func (ld *loader) addLimit(p *loadedCode, l *offerterms.Limit, subject string) {
-	p.limits = append(p.limits, l)
-	p.usages = append(p.usages, ld.Service.domain.UsageFor(l, &p.Look.View, subject))
-	ld.loadReservedPeriod(p, len(p.limits)-1, subject)
+	p.Limits = append(p.Limits, l)
+	p.Usages = append(p.Usages, ld.Service.domain.UsageFor(l, &p.Look.View, subject))
+	ld.loadReservedPeriod(p, len(p.Limits)-1, subject)
 }
 
 // loadCounters reads the counters, adding the usage of guests about to be merged.
@@ -113,67 +110,14 @@ func (svc *Service) AdvancePeriods(ctx context.Context, call *core.Call, g *core
 	}
 }
 
-// renderDecline converts a failed check to an error that names the code and limit.
-func (ev *Evaluation) renderDecline(p *Part, c *shard.Check) *wire.Error {
-	e := ev.renderCodeDecline(p, c)
-	switch {
-	case c == ev.sessionLimit:
-		e.LimitScope = wire.ScopeSessionsPerCustomer
-		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " open reservations"
-	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && ev.forbidsCardPayment():
-		e.Details = orderstate.NoCardForCards
-	case c.Outcome == coupon.RedemptionRules && p.wrongStore:
-		e.Field, e.Details = "branch", ev.validStoresMessage(p.Campaign)
-	case c.Outcome == coupon.RedemptionRules && p.missingIdentifier != "":
-		e.Field, e.LimitScope = "identifiers."+p.missingIdentifier, wire.ScopePerIdentifier
-		e.Details = fmt.Sprintf("The campaign has a limit per %s, but the request does not specify one", p.missingIdentifier)
-	case c.Outcome == coupon.QuantityExceeded && ev.exceedsReferrals(p):
-		e.LimitScope, e.Details = "", secondReferral
-	case p.failedLimit > 0:
-		l := p.limits[p.failedLimit-1]
-		e.LimitScope, e.LimitPeriod = l.Scope, l.Period
-		if l.Measure != wire.MeasureRedemptions {
-			e.LimitMeasure = l.Measure
-		}
-		switch {
-		case c.Outcome == coupon.MissingCustomer:
-			e.Details = "The campaign has a per-customer limit. Send customer with an id, source_id, email or phone"
-		case l.Measure == wire.MeasureMonths: // the details have the expiration
-		case c.Wanted != 0:
-			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + describeUsage(l)
+// IsUsedUp reports whether a limit cannot cover another use. Budgets rarely reach zero, since an
+// oversized discount is declined in full. Reservations do not count.
+func IsUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
+	if measure == wire.MeasureDiscountAmount {
+		// a promotion's discounts are in its tiers
+		if d, _, err := promo.DecodeDiscount(m.Voucher.Discount); err == nil {
+			return maximum-used < d.MinCost()
 		}
 	}
-	e.Lacks = ev.UnmetRequirements(p, c.Outcome)
-	e.ShopperMessage = ev.shopperMessage(p, c, e)
-	return e
-}
-
-// describeUsage identifies a limit in a decline message.
-func describeUsage(l *offerterms.Limit) (text string) {
-	switch text = " used"; l.Measure {
-	case wire.MeasureRedemptions:
-		text = " redemptions used"
-	case wire.MeasureUnits:
-		text = " units used"
-	case wire.MeasureCustomers:
-		return " customers already use this offer"
-	}
-	switch l.Scope {
-	case wire.ScopePerCampaign:
-		text += " by the whole campaign"
-	case wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign:
-		text += " by this customer"
-	case wire.ScopePerBranch:
-		text += " by this store"
-	case wire.ScopePerIdentifier:
-		text += " for this " + l.Identifier
-	}
-	switch l.Period {
-	case "":
-	case wire.PeriodDay:
-		text += " today"
-	default:
-		text += " this " + l.Period
-	}
-	return text
+	return used >= maximum
 }

@@ -9,11 +9,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 )
-
-// enrolls reports whether only a customer's first redemption changes a counter of m.
-func enrolls(m shard.Measure) bool { return m == shard.MeasureCustomers || m == shard.MeasureDuration }
 
 // endlessTerm is about 292 years.
 const endlessTerm = time.Duration(math.MaxInt64)
@@ -21,19 +19,19 @@ const endlessTerm = time.Duration(math.MaxInt64)
 // resolveDurations sets the term of each limit in calendar months, which depends on the date of the
 // customer's first use.
 func (ld *loader) resolveDurations(p *loadedCode, zone *time.Location) {
-	for i, limit := range p.limits {
-		if p.usages[i].Measure != shard.MeasureDuration {
+	for i, limit := range p.Limits {
+		if p.Usages[i].Measure != shard.MeasureDuration {
 			continue
 		}
 
 		if ld.reconciled() != nil {
 			limit.Term = endlessTerm // it was valid when it was first accepted
 		} else {
-			first := cmp.Or(p.counters[i].Used, ld.Now)
+			first := cmp.Or(p.Counters[i].Used, ld.Now)
 			limit.Term = time.Duration(MonthsAfter(first, limit.Most, zone)-first) * time.Millisecond
 		}
 
-		p.usages[i].Limit = limit.Ceiling()
+		p.Usages[i].Limit = limit.Ceiling()
 	}
 }
 
@@ -46,21 +44,11 @@ func MonthsAfter(at, n int64, zone *time.Location) int64 {
 	return time.Date(year, month, min(day, last), 0, 0, 0, 0, zone).UnixMilli()
 }
 
-// durationEnded reports whether the customer's months are over.
-func (p *Part) durationEnded() bool {
-	for i, t := range p.usages {
-		if first := p.counters[i].Used; t.Measure == shard.MeasureDuration && first != 0 && p.facts.Now >= first+t.Limit {
-			return true
-		}
-	}
-	return false
-}
-
 // loadSubscription distinguishes sign-ups from renewals. It follows loadRules and loadLimits.
 func (ld *loader) loadSubscription(p *loadedCode) {
 	switch {
 	case p.Campaign == nil:
-	case p.isRenewal():
+	case p.IsRenewal():
 		ld.endSpeculation() // a rollback may have ended the subscription
 		ld.waiveSignUpTerms(p)
 	case p.Campaign.JoinBy != 0:
@@ -68,29 +56,16 @@ func (ld *loader) loadSubscription(p *loadedCode) {
 	}
 }
 
-func isDurationLimit(t shard.Take) bool { return t.Measure == shard.MeasureDuration }
-
-// isRenewal reports whether the customer's months have begun.
-func (p *loadedCode) isRenewal() bool {
-	for i := range p.usages {
-		if isDurationLimit(p.usages[i]) && p.counters[i].Used != 0 {
-			return true
-		}
-	}
-
-	return false
-}
-
 // applyJoinBy makes the offer expire at the sign-up deadline.
 func (ld *loader) applyJoinBy(p *loadedCode) {
 	// The limit declines an unidentified customer, who may be a subscriber, as missing.
-	unidentified := p.facts.Customer == (coupon.ID{}) && slices.ContainsFunc(p.usages, isDurationLimit)
+	unidentified := p.Facts.Customer == (coupon.ID{}) && slices.ContainsFunc(p.Usages, pricing.IsDurationLimit)
 	if unidentified || ld.reconciled() != nil {
 		return
 	}
 
-	p.facts.CampaignUntil = min(p.facts.CampaignUntil, p.Campaign.JoinBy)
-	p.until = min(p.until, p.Campaign.JoinBy)
+	p.Facts.CampaignUntil = min(p.Facts.CampaignUntil, p.Campaign.JoinBy)
+	p.Until = min(p.Until, p.Campaign.JoinBy)
 }
 
 // waiveSignUpTerms exempts a renewal from the deadline and the conditions for joining.
@@ -112,7 +87,7 @@ func (ld *loader) waiveSignUpTerms(p *loadedCode) {
 }
 
 // isSignUpSegment reports whether a segment depends only on order history, account age and birthday.
-func (in *Input) isSignUpSegment(segment string) bool {
+func (in *requestState) isSignUpSegment(segment string) bool {
 	d, ok := in.View.DocumentByRef(in.Project.Ordinal, catalog.DocumentSegment, segment)
 	if !ok {
 		return false

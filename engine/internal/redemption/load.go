@@ -15,7 +15,7 @@ import (
 
 // loader reads the state that a request depends on into an input.
 type loader struct {
-	Input
+	requestState
 	buf      *loadBuffers
 	call     core.Call
 	readOnly bool // nothing will be committed
@@ -42,7 +42,7 @@ func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
 	if ld.buf == nil {
 		ld.buf = newLoadBuffers()
 	}
-	ld.call = *c
+	ld.call, ld.workspace.Pool = *c, &e.pricing
 	ld.Service, ld.Call, ld.req = e, &ld.call, req
 	ld.assume.Simulation = req.Dry || req.Now != 0
 }
@@ -203,7 +203,7 @@ func (ld *loader) loadConsistent() (consistent bool) {
 
 // isAtomicRead reports whether only one code's counters were read, which is atomic.
 func (ld *loader) isAtomicRead() bool {
-	return len(ld.Codes) == 1 && len(ld.Codes[0].usages) == 0 && ld.session.name.IsZero()
+	return len(ld.Codes) == 1 && len(ld.Codes[0].Usages) == 0 && ld.session.name.IsZero()
 }
 
 func (ld *loader) loadCodes() {
@@ -240,11 +240,20 @@ func (ld *loader) lookUpCode(p *loadedCode, clock int64) {
 
 // loadOffer reads the terms and counters of a code that has been looked up.
 func (ld *loader) loadOffer(p *loadedCode) {
-	p.exists = p.loadFacts(ld)
+	if ld.req.Sold {
+		p.Report = newReport(p.Requested, len(ld.req.Order.Items))
+	}
+
+	p.Exists = p.loadFacts(ld)
+
 	ld.loadRules(p)
+
 	ld.loadDiscount(p)
+
 	ld.loadLimits(p)
+
 	ld.loadSubscription(p)
+
 }
 
 // alignLogs returns errReload once the catalog has caught up with the codes, or their fences with the

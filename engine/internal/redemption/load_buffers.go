@@ -5,19 +5,12 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// pooledCodesMax bounds the per-code state that is kept between requests. It covers the promotions
-// that a large cart matches.
-const pooledCodesMax = 256
-
-// pooledBytesMax bounds the encoded data that is kept between requests. It covers a cart of 100 lines
-// with the catalog's names and metadata.
-const pooledBytesMax = 96 << 10
 
 // fromPool returns a pooled value, or a new one.
 func fromPool[T any](pool *sync.Pool) *T {
@@ -43,15 +36,17 @@ type loadBuffers struct {
 // loadState is the part of loadBuffers that is used both before and after the commit.
 type loadState struct {
 	codes       []loadedCode
-	folded      []byte // the normalized text of the first code
-	order       []byte // the request's order as JSON
-	fingerprint []byte // the input of the fingerprint
-	sourceID    []byte // the order's source ID
-	command     []byte // owned by the log until the commit ends
+	offers      []*pricing.Offer // into codes
+	folded      []byte           // the normalized text of the first code
+	order       []byte           // the request's order as JSON
+	fingerprint []byte           // the input of the fingerprint
+	sourceID    []byte           // the order's source ID
+	command     []byte           // owned by the log until the commit ends
 
-	customer  shard.Customer // created by the command
-	firstCode [1]loadedCode
-	firstLook shard.Look
+	customer   shard.Customer // created by the command
+	firstCode  [1]loadedCode
+	firstOffer [1]*pricing.Offer
+	firstLook  shard.Look
 }
 
 // initialBytes backs the slices of loadState until they outgrow it.
@@ -70,7 +65,7 @@ func newLoadBuffers() *loadBuffers {
 	b.order, b.command = in.order[:0], in.command[:0]
 	b.customer.Profile, b.customer.Names = in.profile[:0], in.names[:0]
 	b.firstCode[0].Look = &b.firstLook
-	b.codes = b.firstCode[:0]
+	b.codes, b.offers = b.firstCode[:0], b.firstOffer[:0]
 	return b
 }
 
@@ -80,8 +75,8 @@ func (b *loadBuffers) reset() {
 	b.requested.Reset()
 	b.limits.Reset()
 	clear(b.customer.DataKey[:])
-	if cap(b.codes) > 2*pooledCodesMax { // growth at most doubles it
-		b.codes = nil
+	if cap(b.codes) > 2*pricing.PooledCodesMax { // growth at most doubles it
+		b.codes, b.offers = nil, nil
 	}
 	for _, buf := range [...]*[]byte{&b.folded, &b.order, &b.fingerprint, &b.command, &b.sourceID} {
 		if cap(*buf) > render.BufferBytesMax {
@@ -96,7 +91,7 @@ func (b *loadBuffers) newCodes(n int) []loadedCode { return b.resizeCodes(0, n) 
 // resizeCodes is newCodes, except that the first keep redeemables are unchanged.
 func (b *loadBuffers) resizeCodes(keep, n int) []loadedCode {
 	for i := keep; i < len(b.codes); i++ {
-		b.codes[i] = loadedCode{redeemableBuffers: b.codes[i].redeemableBuffers}
+		b.codes[i] = loadedCode{Offer: pricing.Offer{OfferBuffers: b.codes[i].OfferBuffers}}
 	}
 	b.codes = slices.Grow(b.codes[:keep], n-keep)[:n]
 	for i := range b.codes {

@@ -10,7 +10,7 @@ import (
 
 // A cancelled order redeems nothing, whether the request or the stored order has that status.
 
-func (in *Input) isCancelled() bool { return in.cancelled || requestIsCancelled(in.req) }
+func (in *requestState) isCancelled() bool { return in.cancelled || requestIsCancelled(in.req) }
 
 // isObsoleteReceipt reports whether rec must not be replayed: the order is cancelled, and a new key means a
 // new redemption.
@@ -58,17 +58,4 @@ func (ld *loader) loadCancellation(ctx context.Context) error {
 		return nil
 	}
 	return nil
-}
-
-// cancelledOrderDetails returns the field and message of the decline for a cancelled order.
-func (in *Input) cancelledOrderDetails() (field, details string) {
-	switch {
-	case requestIsCancelled(in.req):
-		return "order.status", "The order is cancelled"
-	case in.req.Order.SourceID != "":
-		field = "order.source_id"
-	default:
-		field = "order.id"
-	}
-	return field, "The order was cancelled. If it has since been paid, update its status first"
 }

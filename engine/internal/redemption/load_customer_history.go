@@ -36,7 +36,7 @@ type historySource struct {
 
 // Past returns the customer's order history, and whether it is loaded. If it is not, or loading fails,
 // checkHistory rejects the result of the evaluation.
-func (in *Input) Past() (promo.Past, bool) {
+func (in *requestState) Past() (promo.Past, bool) {
 	if history := &in.orderHistory; history.rough {
 		history.rough, history.loaded = false, false
 	}
@@ -45,7 +45,7 @@ func (in *Input) Past() (promo.Past, bool) {
 }
 
 // roughPast is Past for a rule that asks only whether the customer has an earlier order.
-func (in *Input) roughPast() promo.Past {
+func (in *requestState) roughPast() promo.Past {
 	history := &in.orderHistory
 
 	// Without a source, a later rule could not ask for more.
@@ -58,7 +58,7 @@ func (in *Input) roughPast() promo.Past {
 	return past
 }
 
-func (in *Input) neededPast() (promo.Past, bool) {
+func (in *requestState) neededPast() (promo.Past, bool) {
 	history := &in.orderHistory
 	history.needed = true
 

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,12 +36,12 @@ type storedOrderState struct {
 }
 
 // orderCurrencyCode returns the order's currency, or "" for the project's.
-func (in *Input) orderCurrencyCode() string {
+func (in *requestState) orderCurrencyCode() string {
 	return cmp.Or(in.req.Order.Currency, in.priorOrder.currency)
 }
 
 // effectiveOrder returns the request's order, completed from stored state.
-func (in *Input) effectiveOrder() *wire.Order {
+func (in *requestState) effectiveOrder() *wire.Order {
 	o := cmp.Or(in.paid.intended, in.priorOrder.withLines, in.req.Order)
 	if o == nil || o.Currency == in.orderCurrencyCode() {
 		return o
@@ -172,17 +173,17 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	}
 
 	// The free units of earlier requests were not bought, even if the shop sends them back.
-	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return hasAddedUnits(&it) })
+	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return pricing.HasAddedUnits(&it) })
 	if isEcho && b.HasFreeUnits() && !ld.req.Sold {
 		ld.paid.intended = ledger.AsOrdered(ld.effectiveOrder())
 	}
 
-	ev := NewEvaluation(&ld.Input) // completes the lines from the catalog
+	ev := ld.unpriced() // completes the lines from the catalog
 	defer ev.Release()
-	meant, isLess := b.Intended(ev.Order)
+	meant, isLess := b.Intended(ev.Cart.Completed)
 	if isLess && !ld.quote { // a quote may be for a different order
 		// A v1.1.0 project may send part of the balance due.
-		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || ledger.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
+		ld.paid.IsLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Cart.Completed.Items) > 0 || ledger.OrderAmount(ev.Cart.Completed) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
 	}
 	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
 		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store
@@ -194,7 +195,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 // quotes for the order's own codes, and v1.1.0 discounts.
 func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
 	for i := range ld.Codes {
-		if d := ld.Codes[i].discount; d != nil && !d.OfGoods {
+		if d := ld.Codes[i].Discount; d != nil && !d.OfGoods {
 			return false
 		}
 	}

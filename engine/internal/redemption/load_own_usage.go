@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,7 +27,7 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 	if co.Group == nil || o == nil || wire.Unnamed(o.SourceID) || IsAnonymous(co.Call) {
 		return false, nil
 	}
-	if co.readOnly && !slices.ContainsFunc(co.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses || p.units.partial || p.paymentRank() != 0 }) {
+	if co.readOnly && !slices.ContainsFunc(co.result.Sequence, func(p *pricing.Verdict) bool { return p.Check.Refuses || p.Units.Partial || p.PaymentRank() != 0 }) {
 		return false, nil
 	}
 	redeemed, err := co.loadOrderRedemptions(ctx)
@@ -57,43 +58,32 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 func (ld *loader) excludeRedemption(p *loadedCode, red *shard.Record, back, units int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
 	ld.excludeFromLimits(p, red, back, units, false)
-	p.own = ownUse{true, p.own.credits + max(red.Gift-red.CreditsFor(back), 0)}
-}
-
-// ownUse is an order's existing usage of a code.
-type ownUse struct {
-	active  bool
-	credits int64
-}
-
-// needsCommit is false if the order's existing usage covers the request, so nothing is reserved.
-func (p *Part) needsCommit() bool {
-	return !p.isUnreserved() && (!p.own.active || p.use.Gift > p.own.credits)
+	p.Own = pricing.OwnUse{true, p.Own.Credits + max(red.Gift-red.CreditsFor(back), 0)}
 }
 
 // proposed returns the code's part of the command. For a card that has paid, that is only the
 // increase.
-func (p *Part) proposed() shard.Part {
-	use := p.use
-	if p.isRestored {
+func proposed(p *pricing.Verdict) shard.Part {
+	use := p.Use
+	if p.IsRestored {
 		use.Details = shard.AppendDetail(use.Details, shard.TagRestored, []byte{1})
 	}
-	if p.units.counted {
+	if p.Units.Counted {
 		use.Details = shard.AppendUnits(use.Details, use.Units)
 	}
-	if more := use.Gift - p.own.credits; p.own.active {
+	if more := use.Gift - p.Own.Credits; p.Own.Active {
 		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
 	}
 	return use
 }
 
 // proposedAt returns the code at an index of the command.
-func (ev *Evaluation) proposedAt(place uint8) *Part {
-	return slices.DeleteFunc(slices.Clone(ev.chosen), func(p *Part) bool { return !p.needsCommit() })[place]
+func (co *checkout) proposedAt(place uint8) *pricing.Verdict {
+	return slices.DeleteFunc(slices.Clone(co.result.Applied), func(p *pricing.Verdict) bool { return !p.NeedsCommit() })[place]
 }
 
 // canSeeOrder reports whether the caller may read the stored order.
-func (in *Input) canSeeOrder(o *orderstate.ShopOrder) bool {
+func (in *requestState) canSeeOrder(o *orderstate.ShopOrder) bool {
 	page := core.AsShopper(in.Call)
 	if page == nil {
 		return true
@@ -118,7 +108,7 @@ func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int
 // excludeFromLimits subtracts red from the limits of p, which may be a different code. counted means that
 // the order amount was already subtracted for a sibling.
 func (ld *loader) excludeFromLimits(p *loadedCode, red *shard.Record, back, units int64, counted bool) {
-	customer := p.facts.Customer
+	customer := p.Facts.Customer
 	if ld.Group.State.Lead(red.Customer) == customer {
 		customer = red.Customer // a merge leaves usage under the old ID
 	}
@@ -126,9 +116,9 @@ func (ld *loader) excludeFromLimits(p *loadedCode, red *shard.Record, back, unit
 		if m == shard.MeasureUnits {
 			n = units
 		}
-		for i := range p.usages {
-			if p.usages[i].MeterKey(p.Look.View.Campaign, customer) == meter && !(counted && m == shard.MeasureOrder) {
-				p.counters[i].Used -= n
+		for i := range p.Usages {
+			if p.Usages[i].MeterKey(p.Look.View.Campaign, customer) == meter && !(counted && m == shard.MeasureOrder) {
+				p.Counters[i].Used -= n
 			}
 		}
 	})
@@ -141,7 +131,7 @@ func (co *checkout) quoteInput(ctx context.Context) (Action, error) {
 	}
 	own, err := co.excludeOwnUsage(ctx)
 	if own && err == nil {
-		co.setEvaluation(evaluate(&co.Input))
+		co.priceAgain()
 		err = cmp.Or(co.recordTerms(ctx), co.checkHistory())
 	}
 	if err != nil {

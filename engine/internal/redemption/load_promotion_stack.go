@@ -55,14 +55,6 @@ func (ld *loader) stackAnchor() anchor {
 }
 
 // isStacked reports whether the response has a parent redemption.
-func (in *Input) isStacked() bool {
+func (in *requestState) isStacked() bool {
 	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil || in.automatic.enabled
-}
-
-// fieldPath returns the request field of the i-th code.
-func (in *Input) fieldPath(i int) string {
-	if !in.stackID.IsZero() {
-		return "redeemables"
-	}
-	return fmt.Sprintf("redeemables[%d]", i)
 }

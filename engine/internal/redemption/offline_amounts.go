@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -75,4 +76,9 @@ func reportedShares(given *wire.Given, n int) []int64 {
 	}
 
 	return shares
+}
+
+// newReport returns what a shop has granted for an entry, on an order with a number of lines.
+func newReport(entry *wire.Redeemable, lines int) *pricing.Report {
+	return &pricing.Report{Amount: reportedAmount(entry), Shares: reportedShares(entry.Given, lines)}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -146,7 +147,7 @@ func (s *offlineSale) overLimit(p *catalog.Project, redeemable *wire.Redeemable,
 	}
 	if red == nil {
 		for _, left := range slices.Concat(out.Inapplicable, out.Skipped) {
-			if foldedCode(p, left.ID) != foldedCode(p, redeemable.ID) {
+			if pricing.FoldedCode(p, left.ID) != pricing.FoldedCode(p, redeemable.ID) {
 				continue
 			}
 			entry.Key, entry.Message = left.Result.Details.Key, left.Result.Details.Message
@@ -174,7 +175,7 @@ func (s *offlineSale) overLimit(p *catalog.Project, redeemable *wire.Redeemable,
 
 // overLimitKey returns the document key for an order and code.
 func (svc *Service) overLimitKey(p *catalog.Project, number string, redeemable *wire.Redeemable) string {
-	h := svc.core.KeyHash(p.Ordinal, core.OpBeyondLimit, fmt.Sprintf("%q %q", number, foldedCode(p, redeemable.ID)))
+	h := svc.core.KeyHash(p.Ordinal, core.OpBeyondLimit, fmt.Sprintf("%q %q", number, pricing.FoldedCode(p, redeemable.ID)))
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 

@@ -15,7 +15,7 @@ import (
 // its own. It repeats the stored order with them, or creates it. After an error, a retry of the sale
 // completes it.
 func (r *Redemption) writeOverLimit(ctx context.Context) error {
-	if len(r.Evaluation.overLimit()) == 0 {
+	if len(r.result.OverLimit()) == 0 {
 		return nil
 	}
 
@@ -35,7 +35,7 @@ func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) 
 	}
 
 	write := &orderstate.OrderWrite{
-		Ref: sourceID, Req: new(wire.OrderPut), OverLimit: r.Evaluation.overLimit(), ReportedItems: r.Evaluation.Order.Items,
+		Ref: sourceID, Req: new(wire.OrderPut), OverLimit: r.result.OverLimit(), ReportedItems: r.result.Cart.Completed.Items,
 	}
 	if len(write.OverLimit) == 0 {
 		return nil, nil

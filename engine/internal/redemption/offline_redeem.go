@@ -1,7 +1,6 @@
 package redemption
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -56,7 +55,7 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 			_ = r.failed(r.declineError(&reply, nil)) // counted, but not returned to the caller
 		}
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
-		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &shard.Record{Details: r.Evaluation.appendOmitted(nil)})
+		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &shard.Record{Details: r.appendOmitted(nil)})
 	}
 	if err != nil {
 		return false, err
@@ -82,7 +81,7 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	}
 	reply, err = r.run(ctx, r)
 	if err == nil && reply.Outcome != coupon.OK {
-		if check, _ := r.Evaluation.offlineSaleDecline(); check == nil {
+		if check, _ := r.result.OfflineSaleDecline(); check == nil {
 			return reply, nil
 		}
 	}
@@ -185,65 +184,11 @@ func reportedAmount(redeemable *wire.Redeemable) int64 {
 	if credits, ok := redeemable.Gift.Credits.Get(); ok {
 		return credits
 	}
+
+	if redeemable.Given == nil {
+		return 0
+	}
+
 	return redeemable.Given.Amount
-}
 
-// excessAmountDetails describes a reported amount that exceeds the order.
-func (ev *Evaluation) excessAmountDetails(p *Part) (field, details string) {
-	return ev.fieldPath(p.index) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
-}
-
-// offlineCredits returns the reported payment, capped at the balance. An empty card is declined.
-//
-// A change does not charge an earlier excess, which the merchant may have collected. If a card paid 10.00
-// of 40.00, it pays 10.00 of any amount between the two, and 15.00 of 45.00.
-func (ev *Evaluation) offlineCredits(p *Part) int64 {
-	given := reportedAmount(p.requested)
-	if p.previous != nil && given > p.previous.remaining {
-		given = max(given-ev.heldOverLimit(p), p.previous.remaining)
-	}
-
-	return min(given, cmp.Or(p.Look.View.Balance, given))
-}
-
-// offlineSaleDecline returns the check and code that decline the whole sale, or nil. That is a cancelled or
-// invalid order, or another session's reservation, which will end soon.
-func (ev *Evaluation) offlineSaleDecline() (*shard.Check, *Part) {
-	switch {
-	case ev.priced != coupon.OK:
-		return &shard.Check{Outcome: ev.priced, Refuses: true}, ev.sorted[0]
-	case ev.isCancelled() || ev.paid.isLess:
-		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, ev.sorted[0]
-	}
-	for _, stops := range [...]coupon.Outcome{coupon.InvalidAmount, coupon.LockedBySession} {
-		for _, p := range ev.sorted {
-			if p.check.Refuses && p.check.Outcome == stops {
-				return &p.check, p
-			}
-		}
-	}
-	return nil, nil
-}
-
-// repeatOverLimitDeclines declines codes that already have an over-limit entry for this order, even if they are
-// available again, since the merchant may have resolved it. It also declines loyalty cards, for
-// which the sale states no points.
-func (ev *Evaluation) repeatOverLimitDeclines() {
-	if !ev.req.Sold {
-		return
-	}
-	for i := range ev.Parts {
-		p := &ev.Parts[i]
-		reason, known := coupon.RedemptionRules, p.exists && p.Look.View.InPoints()
-		if d, ok := ev.Service.findOverLimit(ev.View, ev.Project, ev.req.Order.SourceID, p.requested); ok && p.previous == nil {
-			entry, _ := decodeOverLimit(d) // an unreadable entry still counts
-			if outcome, refused := coupon.RefusalOf(entry.Key); refused {
-				reason = outcome
-			}
-			known = known || !entry.InPart
-		}
-		if known {
-			p.check, p.failedLimit, p.skip = shard.Check{Outcome: reason, Refuses: true}, 0, ""
-		}
-	}
 }

@@ -26,17 +26,17 @@ type TriedPIN struct {
 func (ld *loader) checkPINs(ctx context.Context) (changed bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		if p.Look.View.PIN.IsZero() || !p.exists || !ld.needsPIN(p) {
+		if p.Look.View.PIN.IsZero() || !p.Exists || !ld.needsPIN(p) {
 			continue
 		}
 		if err := ld.requireBarrier(); err != nil {
 			return false, err
 		}
 		outcome, known := ld.localPINResult(p)
-		if p.facts.PIN = outcome; known {
+		if p.Facts.PIN = outcome; known {
 			continue
 		}
-		if err := ld.Service.TryPIN(ctx, ld.Call, &p.Look.View, p.requested.PIN, &p.pin); err != nil {
+		if err := ld.Service.TryPIN(ctx, ld.Call, &p.Look.View, p.Requested.PIN, &p.pin); err != nil {
 			return false, err
 		}
 		changed = true
@@ -54,7 +54,7 @@ func (ld *loader) needsPIN(p *loadedCode) bool {
 		return false
 	case prompt == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
-		return !p.requested.Scanned && !ld.req.Sold || core.AsShopper(ld.Call) != nil
+		return !p.Requested.Scanned && !ld.req.Sold || core.AsShopper(ld.Call) != nil
 	}
 	return prompt == wire.AskPINAlways
 }
@@ -63,7 +63,7 @@ func (ld *loader) needsPIN(p *loadedCode) bool {
 func (ld *loader) localPINResult(p *loadedCode) (outcome coupon.Outcome, known bool) {
 	v := &p.Look.View
 	switch {
-	case strings.TrimSpace(p.requested.PIN) == "":
+	case strings.TrimSpace(p.Requested.PIN) == "":
 		return coupon.PINRequired, true
 	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // otherwise the PIN has changed
 		return p.pin.Outcome, true
@@ -93,15 +93,6 @@ func (svc *Service) TryPIN(ctx context.Context, c *core.Call, v *shard.CodeView,
 	return nil
 }
 
-// waivePINIfReserved lets a server redeem up to its session's reservation without the PIN, so that shops
-// need not store it.
-func (ev *Evaluation) waivePINIfReserved(p *Part) {
-	v := &p.Look.View
-	if !ev.quote && core.AsShopper(ev.Call) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
-		p.facts.PIN = coupon.OK
-	}
-}
-
 // GuessKey identifies a guess by code and PIN, whether or not the code exists. Otherwise the rate
 // limit would reveal which cards do.
 func (svc *Service) GuessKey(code *domain.CodeRef, pin string) uint64 {
@@ -109,14 +100,4 @@ func (svc *Service) GuessKey(code *domain.CodeRef, pin string) uint64 {
 		return code.Query.Hash.Lo
 	}
 	return code.Query.Hash.Lo ^ svc.core.Secret.TypedPIN(domain.NormalizeTyped(pin), 0).Hash
-}
-
-func (ev *Evaluation) pinDetails(p *Part, decline coupon.Outcome) string {
-	switch v := &p.Look.View; {
-	case decline == coupon.PINRequired:
-		return "Send it as pin with the code"
-	case ev.Service.domain.IsPINLocked(v):
-		return "The card is locked until " + coupon.FormatInstant(v.PINWait)
-	}
-	return ""
 }

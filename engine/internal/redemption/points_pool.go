@@ -17,7 +17,7 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		v := &p.Look.View
-		if p.pooled = nil; !v.InPoints() || !p.exists || p.previous != nil {
+		if p.pooled = nil; !v.InPoints() || !p.Exists || p.Held != nil {
 			continue
 		}
 		if err := ld.requireBarrier(); err != nil {
@@ -26,7 +26,7 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		if err := ld.priceByTier(ctx, p); err != nil {
 			return err
 		}
-		missing := p.points() - (v.Balance - v.ReservedBalance)
+		missing := p.Points() - (v.Balance - v.ReservedBalance)
 		if missing <= 0 {
 			continue
 		}
@@ -42,21 +42,28 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 				return err
 			}
 		}
-		p.pooled = &domain.PooledPoints{From: from, Free: p.points() - v.OwnReservedBalance}
+		p.pooled = &domain.PooledPoints{From: from, Free: p.Points() - v.OwnReservedBalance}
 		v.Balance += missing
+
+		if p.Reward != nil {
+			p.Reward.ByBalance = false // the transfer will change the card's version
+		}
+
 	}
+
 	return nil
+
 }
 
 // transferPooledPoints moves the points that the chosen codes need. If they are spent concurrently, the
 // shard declines the redemption.
 func (co *checkout) transferPooledPoints(ctx context.Context) error {
-	for _, p := range co.Evaluation.chosen {
-		if p.pooled != nil {
+	for _, p := range co.result.Applied {
+		if pooled := co.Codes[p.Index].pooled; pooled != nil {
 			if err := co.requireBarrier(); err != nil {
 				return err
 			}
-			if err := co.Service.domain.Transfer(ctx, co.Call, &p.Look.View, p.pooled); err != nil {
+			if err := co.Service.domain.Transfer(ctx, co.Call, &p.Look.View, pooled); err != nil {
 				return err
 			}
 		}

@@ -22,7 +22,7 @@ func (s storefront) cartRequest(fields ...string) *wire.ValidateRequest {
 func (s storefront) page(fields ...string) []wire.Price {
 	s.Helper()
 
-	out, err := s.Redemption.Prices(s.Context(), s.Call, s.cartRequest(fields...))
+	out, err := s.Qualification.Prices(s.Context(), s.Call, s.cartRequest(fields...))
 	s.OK(err)
 
 	return out.Data
@@ -60,7 +60,7 @@ func TestPrices(t *testing.T) {
 		`"order":{"items":[{"source_id":"unpriced"}]}`:             wire.KeyMissingAmount,
 		orderOf("o", strings.Repeat("1*cap@1 ", wire.PricesMax+1)): wire.KeyInvalidPayload,
 	} {
-		_, err := s.Redemption.Prices(s.Context(), s.Call, s.cartRequest(body))
+		_, err := s.Qualification.Prices(s.Context(), s.Call, s.cartRequest(body))
 		s.Wants(err, key)
 	}
 }

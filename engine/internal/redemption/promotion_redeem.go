@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,11 +20,11 @@ func (p *loadedCode) limitsOf(uncommitted bool) []catalog.Limit {
 	switch {
 	case p.Campaign == nil:
 		return nil
-	case p.promotion == nil:
+	case p.Tier == nil:
 		return p.Campaign.Limits
 	}
 
-	skipsCounters := uncommitted && len(p.promotion.Limits) == 0
+	skipsCounters := uncommitted && len(p.Tier.Limits) == 0
 
 	switch {
 	case p.indexed != nil && skipsCounters:
@@ -34,37 +35,29 @@ func (p *loadedCode) limitsOf(uncommitted bool) []catalog.Limit {
 		return p.Campaign.Limits
 	}
 
-	return p.promotion.CountedIn(p.Campaign)
+	return p.Tier.CountedIn(p.Campaign)
 }
 
 // decisiveLimits returns how many of a code's leading limits can affect the evaluation. The others only
 // count, so their usage is not read. If one overflows, the shard declines and the next attempt reads it.
 func (ld *loader) decisiveLimits(p *loadedCode) int {
-	n := len(p.usages)
+	n := len(p.Usages)
 
-	hasLimits := func(rule PartRule) bool { return len(rule.LimitIndexes) > 0 }
-	if !p.automatic || ld.readOnly || ld.automatic.wasDeclined || slices.ContainsFunc(p.Rules, hasLimits) {
+	hasLimits := func(rule pricing.Rule) bool { return len(rule.LimitIndexes) > 0 }
+	if !p.IsAutomatic() || ld.readOnly || ld.automatic.wasDeclined || slices.ContainsFunc(p.Rules, hasLimits) {
 		return n
 	}
 
-	for n > 0 && p.usages[n-1].Limit == countOnly && p.usages[n-1].Measure <= shard.MeasureDiscount {
+	for n > 0 && p.Usages[n-1].Limit == pricing.CountOnly && p.Usages[n-1].Measure <= shard.MeasureDiscount {
 		n--
 	}
 
 	return n
 }
 
-func (p *loadedCode) isTier() bool {
-	return p.requested != nil && p.requested.Object == wire.ObjectPromotionTier
-}
-
-func (p *loadedCode) object() string {
-	return cmp.Or(p.requested.Object, wire.ObjectVoucher)
-}
-
 // nonVoucherObject is like object, but returns "" for a voucher.
-func (p *loadedCode) nonVoucherObject() string {
-	if object := p.object(); object != wire.ObjectVoucher {
+func nonVoucherObject(p *pricing.Verdict) string {
+	if object := p.Object(); object != wire.ObjectVoucher {
 		return object
 	}
 	return ""
@@ -77,17 +70,17 @@ func (p *loadedCode) loadTier(ld *loader) bool {
 	if !ok || p.Campaign == nil || d.Campaign != p.Campaign.Ordinal {
 		return false
 	}
-	p.tier, p.promotion = d, t
-	f := &p.facts
+	p.TierDocument, p.Tier = d, t
+	f := &p.Facts
 	f.CampaignOff = f.CampaignOff || t.Off
 	if t.Start != 0 {
-		f.CampaignFrom, p.from = max(f.CampaignFrom, t.Start), max(p.from, t.Start)
+		f.CampaignFrom, p.From = max(f.CampaignFrom, t.Start), max(p.From, t.Start)
 	}
 	if t.End != 0 {
-		f.CampaignUntil, p.until = min(f.CampaignUntil, t.End), min(p.until, t.End)
+		f.CampaignUntil, p.Until = min(f.CampaignUntil, t.End), min(p.Until, t.End)
 	}
 	if t.CompiledSchedule != nil {
-		p.addWindow(ld, window{t.CompiledSchedule, cmp.Or(t.Start, d.Created)})
+		p.addWindow(ld, pricing.Window{t.CompiledSchedule, cmp.Or(t.Start, d.Created)})
 	}
 	return true
 }
@@ -113,10 +106,10 @@ func (svc *Service) refOf(p *catalog.Project, requested *wire.Redeemable, folded
 func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		if !p.isTier() || !p.Ref.Known || p.Look.View.Found {
+		if !p.IsTier() || !p.Ref.Known || p.Look.View.Found {
 			continue
 		}
-		d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+		d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.Requested.ID)
 		if !ok {
 			continue
 		}
@@ -134,11 +127,11 @@ func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error)
 // assumeUnusedTier replaces the missing code of a tier in a stale read, which cannot create it. Leaving
 // the tier out would show only part of a plan.
 func (ld *loader) assumeUnusedTier(p *loadedCode) {
-	if !p.isTier() || !p.Ref.Known {
+	if !p.IsTier() || !p.Ref.Known {
 		return
 	}
 
-	if d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID); ok {
+	if d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.Requested.ID); ok {
 		p.Look.View = shard.CodeView{
 			Found: true, Code: []byte(d.ID), Project: d.Project, Campaign: d.Campaign, Ordinal: shard.NoCode,
 			Limit: shard.Unlimited, From: shard.AlwaysFrom, Until: shard.AlwaysUntil,

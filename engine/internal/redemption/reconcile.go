@@ -11,7 +11,9 @@ import (
 )
 
 // reconciled returns the reconciliation entry, or nil for a live request.
-func (in *Input) reconciled() *core.Reconciled { return core.CallerState(&in.Call.Caller).Reconciled }
+func (in *requestState) reconciled() *core.Reconciled {
+	return core.CallerState(&in.Call.Caller).Reconciled
+}
 
 // markReconciled lets the shop's original request replay this redemption. See
 // coupon.ListedFingerprintVersion.
@@ -23,7 +25,7 @@ func (ld *loader) markReconciled(h *shard.Header) {
 
 // ignoreExpiry lifts the expiration and schedule for a redemption that has already happened.
 func (p *loadedCode) ignoreExpiry() {
-	p.Look.View.Until, p.facts.CampaignUntil, p.until, p.closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
+	p.Look.View.Until, p.Facts.CampaignUntil, p.Until, p.Closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
 }
 
 // lacksOrderAmount reports whether rec was reconciled without an order amount.

@@ -123,7 +123,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.evaluateInput(ctx); err != nil {
 		return 0, err
 	}
-	r.receipt = r.Evaluation.duplicatePayment()
+	r.receipt = r.result.DuplicatePayment()
 	if r.hasReceipt() {
 		return r.concludeDuplicate()
 	}
@@ -169,7 +169,7 @@ func (r *Redemption) Decide(ctx context.Context) (reply shard.Reply, done bool, 
 // Prepare encodes the command and releases the evaluation. The next request then reuses that
 // memory while it is still in the CPU cache.
 func (r *Redemption) Prepare(ctx context.Context) ([]byte, error) {
-	defer r.setEvaluation(nil)
+	defer r.setResult(nil)
 	return r.prepare(ctx, r)
 }
 

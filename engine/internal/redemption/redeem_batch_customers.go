@@ -21,7 +21,7 @@ func (b *batch) createCustomers(ctx context.Context) {
 		var of []*customers.CustomerRef
 		for i := range b.items {
 			it := &b.items[i]
-			if !it.ready || it.r.Evaluation == nil || !it.r.Customer.NeedsOwnCommand(it.r.Group, it.r.Evaluation.hasMetadataStrings()) || it.r.Customer.Group != g || seen[it.r.Customer.Source] {
+			if !it.ready || it.r.result == nil || !it.r.Customer.NeedsOwnCommand(it.r.Group, it.r.hasMetadataStrings()) || it.r.Customer.Group != g || seen[it.r.Customer.Source] {
 				continue
 			}
 			seen[it.r.Customer.Source] = true

@@ -44,12 +44,12 @@ func (co *checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 	if err := co.Service.core.CheckWrite(co.Call, max(shard.Since(cmd), co.format())); err != nil {
 		return err
 	}
-	q := &co.Evaluation.body
+	q := &co.builder.body
 	whole := shard.Record{Kind: shard.KindOrder, Stamp: co.Now, Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer,
 		Actor: co.Service.core.ShardActor(co.Call), Currency: q.Currency, Order: q.Amount, Details: q.Details}
 	var children []shard.Record
 	for i := range q.Parts {
-		children = append(children, simulatedRecord(&whole, &q.Parts[i], &co.Evaluation.chosen[i].Look.View))
+		children = append(children, simulatedRecord(&whole, &q.Parts[i], &co.result.Applied[i].Look.View))
 	}
 	rec := &whole
 	if !co.isStacked() {

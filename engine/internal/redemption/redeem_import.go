@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
@@ -44,114 +45,104 @@ func (r *Redemption) attemptImport(ctx context.Context) error {
 	if err := r.checkLoaded(ctx); err != nil {
 		return err
 	}
-	r.setEvaluation(NewEvaluation(&r.Input))
-	return r.Evaluation.evaluateImported(&r.Evaluation.Parts[0])
+	r.setResult(r.unpriced())
+	return r.evaluateImported(&r.result.Verdicts[0])
 }
 
-func (ev *Evaluation) evaluateImported(p *Part) error {
-	v, o := &p.Look.View, ev.priorOrder.order
+func (r *Redemption) evaluateImported(p *pricing.Verdict) error {
+	v, o := &p.Look.View, r.priorOrder.order
 	if !v.Found {
-		e := core.Missing(ev.Call, "voucher", p.requested.ID)
+		e := core.Missing(r.Call, "voucher", p.Requested.ID)
 		e.Details = "A past redemption requires an existing code. Import the code first, even if it is used or expired. To record only the order, use POST /v1/orders with past"
 		return e
 	}
 	if o != nil && o.ID != (coupon.ID{}) && !o.IsPast() {
-		return core.Field(ev.Call, wire.KeyInvalidOrder, "past", "The order already exists and is not marked as past")
+		return core.Field(r.Call, wire.KeyInvalidOrder, "past", "The order already exists and is not marked as past")
 	}
-	ev.Cart.Order.Expected = ev.priorOrder.fixedCurrency
-	if decline := ev.Price(); decline != coupon.OK {
-		return core.Declined(ev.Call, decline, "")
+	r.result.Cart.Order.Expected = r.priorOrder.fixedCurrency
+	if decline := r.result.Cart.Start(); decline != coupon.OK {
+		return core.Declined(r.Call, decline, "")
 	}
-	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: ev.importedUsage(p)}
-	p.from, p.until, p.converted = shard.AlwaysFrom, shard.AlwaysUntil, true
-	ev.sorted, ev.chosen = append(ev.sorted, p), append(ev.chosen, p)
+	p.Use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: r.importedUsage(p)}
+	p.From, p.Until, p.Converted = shard.AlwaysFrom, shard.AlwaysUntil, true
+	r.result.Sequence, r.result.Applied = append(r.result.Sequence, p), append(r.result.Applied, p)
 	if v.IsGift {
-		return ev.applyImportedPayment(p)
+		return r.applyImportedPayment(p)
 	}
-	return ev.applyImportedDiscount(p)
+	return r.applyImportedDiscount(p)
 }
 
 // applyImportedDiscount applies the discount that the request states.
-func (ev *Evaluation) applyImportedDiscount(p *Part) error {
-	if !ev.Cart.HasOrder {
+func (r *Redemption) applyImportedDiscount(p *pricing.Verdict) error {
+	if !r.result.Cart.HasOrder {
 		return nil
 	}
-	off := ev.Order.DiscountAmount.Or(0)
-	if off > ev.Stack.Result().Amount {
-		return core.Field(ev.Call, wire.KeyInvalidPayload, "order.discount_amount", "exceeds the order total")
+	off := r.result.Cart.Completed.DiscountAmount.Or(0)
+	if off > r.result.Cart.Stack.Result().Amount {
+		return core.Field(r.Call, wire.KeyInvalidPayload, "order.discount_amount", "exceeds the order total")
 	}
-	d := ev.importedDiscount(off)
+	d := r.result.Cart.ImportedDiscount(off)
 	if off == 0 {
-		ev.Stack.Nothing(d)
+		r.result.Cart.Stack.Nothing(d)
 		return nil
 	}
-	if decline := ev.Stack.Discount(d); decline != coupon.OK {
-		return core.Declined(ev.Call, decline, "")
+	if decline := r.result.Cart.Stack.Discount(d); decline != coupon.OK {
+		return core.Declined(r.Call, decline, "")
 	}
-	p.use.Discount, p.use.Applied = ev.lastStep().Order, ev.lastStep().Taken()
+	p.Use.Discount, p.Use.Applied = r.result.Cart.LastStep().Order, r.result.Cart.LastStep().Taken()
 	return nil
 }
 
-// importedDiscount returns a fixed amount that substitutes for unknown terms. It is at least 1, because
-// zero cannot be decoded.
-func (ev *Evaluation) importedDiscount(off int64) *promo.Discount {
-	var goods promo.Goods
-	ev.Stack.Goods(&goods, nil)
-	// otherwise it covered shipping too
-	ofGoods := domain.EvaluationOf(ev.Project) >= wire.EvaluationOfGoods && off <= goods.Left
-	return &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
-}
-
 // applyImportedPayment records an imported card payment, which requires the balances permission.
-func (ev *Evaluation) applyImportedPayment(p *Part) error {
-	v, field, paid := &p.Look.View, "gift.credits", p.requested.Gift.Credits.Or(0)
+func (r *Redemption) applyImportedPayment(p *pricing.Verdict) error {
+	v, field, paid := &p.Look.View, "gift.credits", p.Requested.Gift.Credits.Or(0)
 	if v.InPoints() {
-		field, paid = "reward.points", p.requested.Reward.Points.Or(0)
+		field, paid = "reward.points", p.Requested.Reward.Points.Or(0)
 	}
 	field = "redeemables[0]." + field
-	in := p.requested.Gift.Currency
+	in := p.Requested.Gift.Currency
 	switch {
-	case !domain.CanGrantValue(ev.Call):
-		return core.Field(ev.Call, wire.KeyForbidden, field, ev.Call.Caller.Staff.Named()+" cannot record past card payments, because a rollback would credit the card: this requires the scope "+staff.Balances.String())
-	case ev.req.Order == nil || wire.Unnamed(ev.req.Order.SourceID):
-		return core.Field(ev.Call, wire.KeyInvalidPayload, "order.source_id", "must identify the order that the card paid for, so that it is recorded and refunded only once")
+	case !domain.CanGrantValue(r.Call):
+		return core.Field(r.Call, wire.KeyForbidden, field, r.Call.Caller.Staff.Named()+" cannot record past card payments, because a rollback would credit the card: this requires the scope "+staff.Balances.String())
+	case r.req.Order == nil || wire.Unnamed(r.req.Order.SourceID):
+		return core.Field(r.Call, wire.KeyInvalidPayload, "order.source_id", "must identify the order that the card paid for, so that it is recorded and refunded only once")
 	case paid <= 0:
-		return core.Field(ev.Call, wire.KeyInvalidPayload, field, "must specify the amount charged to the card")
-	case in != "" && in != coupon.Currency(v.Currency).String(), ev.Cart.HasOrder && !v.InPoints() && ev.Cart.Currency.Numeric() != v.Currency:
-		return core.Declined(ev.Call, coupon.CurrencyMismatch, "The card is in "+coupon.Currency(v.Currency).String())
-	case ev.Cart.HasOrder && !v.InPoints() && paid > ev.Stack.Result().Amount:
-		return core.Field(ev.Call, wire.KeyInvalidPayload, field, "exceeds the order total")
+		return core.Field(r.Call, wire.KeyInvalidPayload, field, "must specify the amount charged to the card")
+	case in != "" && in != coupon.Currency(v.Currency).String(), r.result.Cart.HasOrder && !v.InPoints() && r.result.Cart.Currency.Numeric() != v.Currency:
+		return core.Declined(r.Call, coupon.CurrencyMismatch, "The card is in "+coupon.Currency(v.Currency).String())
+	case r.result.Cart.HasOrder && !v.InPoints() && paid > r.result.Cart.Stack.Result().Amount:
+		return core.Field(r.Call, wire.KeyInvalidPayload, field, "exceeds the order total")
 	}
-	p.use.Gift, p.use.GiftMax, p.use.GiftAsked = paid, paid, paid
-	p.reward = nil // already delivered
+	p.Use.Gift, p.Use.GiftMax, p.Use.GiftAsked = paid, paid, paid
+	p.Reward = nil // already delivered
 	return nil
 }
 
 // importedUsage selects the per-person usage limits that count the import: lifetime ones, and those
 // whose period is still open.
-func (ev *Evaluation) importedUsage(p *Part) []shard.Take {
-	limits, takes := p.limits[:0], p.usages[:0]
-	for i, l := range p.limits {
-		t := p.usages[i]
-		ofPerson := (t.ByCustomer || enrolls(t.Measure)) && ev.Customer.EffectiveID() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != promo.IdentifierAccessKey
-		counts := l.Period == "" || ev.req.CreatedAt != 0 && l.Within.Until > ev.Now
-		if ofPerson && counts && (t.Measure == shard.MeasureUses || enrolls(t.Measure)) {
+func (r *Redemption) importedUsage(p *pricing.Verdict) []shard.Take {
+	limits, takes := p.Limits[:0], p.Usages[:0]
+	for i, l := range p.Limits {
+		t := p.Usages[i]
+		ofPerson := (t.ByCustomer || pricing.Enrolls(t.Measure)) && r.Customer.EffectiveID() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != promo.IdentifierAccessKey
+		counts := l.Period == "" || r.req.CreatedAt != 0 && l.Within.Until > r.Now
+		if ofPerson && counts && (t.Measure == shard.MeasureUses || pricing.Enrolls(t.Measure)) {
 			limits, takes = append(limits, l), append(takes, t)
 		}
 	}
-	p.limits, p.usages = limits, takes
+	p.Limits, p.Usages = limits, takes
 	return takes
 }
 
 // countsAt returns the time that selects the periods of limits.
-func (in *Input) countsAt() int64 {
+func (in *requestState) countsAt() int64 {
 	if in.req.Past && in.req.CreatedAt != 0 {
 		return int64(in.req.CreatedAt)
 	}
 	return in.Now
 }
 
-func (in *Input) withImportMark(details []byte) []byte {
+func (in *requestState) withImportMark(details []byte) []byte {
 	if !in.req.Past {
 		return details
 	}

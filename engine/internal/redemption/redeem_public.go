@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,10 +97,10 @@ func mayHold(c *core.Call, holder coupon.ID) bool {
 	return !IsAnonymous(c) || core.AsShopper(c).Named == holder
 }
 
-func (in *Input) mayRevealDecline(p *Part) bool {
+func (in *requestState) mayRevealDecline(p *pricing.Verdict) bool {
 	v := &p.Look.View
 	switch {
-	case core.AsShopper(in.Call) == nil, p.isTier(): // promotions are not secret
+	case core.AsShopper(in.Call) == nil, p.IsTier(): // promotions are not secret
 		return true
 	case !v.Found || v.Deleted:
 		return false
@@ -111,21 +112,15 @@ func (in *Input) mayRevealDecline(p *Part) bool {
 
 // redactDecline returns the decline that the caller may see. A redacted decline counts as a wrong guess, as
 // does a public key's wrong PIN.
-func (in *Input) redactDecline(p *Part, reason *wire.Error) *wire.Error {
+func (in *requestState) redactDecline(p *pricing.Verdict, reason *wire.Error) *wire.Error {
 	reveal := in.mayRevealDecline(p)
 	if !reveal || reason.Key == wire.KeyWrongPIN && core.AsShopper(in.Call) != nil {
-		in.Service.domain.Hooks.Guesses.WrongGuess(in.Call, in.Service.GuessKey(&p.Ref, p.requested.PIN))
+		in.Service.domain.Hooks.Guesses.WrongGuess(in.Call, in.Service.GuessKey(&in.Codes[p.Index].Ref, p.Requested.PIN))
 	}
 	if reveal {
 		return reason
 	}
-	details := ""
-	if in.Service.typos.isMistyped(in.View, in.Project, p.requested.ID) {
-		details = typoMessage
-	}
-	hidden := core.Fail(in.Call, wire.KeyNotApplicable, details)
-	hidden.ShopperMessage = in.Service.shopperMessage(in.Call, hidden)
-	return hidden
+	return in.Service.Declines.Concealed(in.Call, in.View, in.Project, p.Requested.ID)
 }
 
 // redactError applies input.told to a redemption's final error.
@@ -138,7 +133,7 @@ func (co *checkout) redactError(err error) error {
 		return err
 	}
 
-	code := co.blamedPart()
+	code := co.blamedOffer()
 	if code == nil {
 		return err // the request names no code whose existence the error could reveal
 	}

@@ -15,7 +15,7 @@ import (
 // access to customers gets a placeholder for any that it did not send.
 
 // orderToRedact returns the stored order if the caller may not read its metadata, and otherwise nil.
-func (in *Input) orderToRedact() *orderstate.ShopOrder {
+func (in *requestState) orderToRedact() *orderstate.ShopOrder {
 	order := cmp.Or(in.priorOrder.order, in.paid.order)
 	if order == nil || !in.Call.Caller.EchoesOnly() {
 		return nil
@@ -30,7 +30,7 @@ func (in *Input) orderToRedact() *orderstate.ShopOrder {
 }
 
 // redactLines returns lines as the caller may see them. It does not modify lines.
-func (in *Input) redactLines(lines []wire.OrderItem) []wire.OrderItem {
+func (in *requestState) redactLines(lines []wire.OrderItem) []wire.OrderItem {
 	stored := in.orderToRedact()
 	if stored == nil {
 		return lines
@@ -45,7 +45,7 @@ func (in *Input) redactLines(lines []wire.OrderItem) []wire.OrderItem {
 }
 
 // redactResponseLines redacts the lines of every order in a response.
-func (in *Input) redactResponseLines(out *wire.RedeemResponse) {
+func (in *requestState) redactResponseLines(out *wire.RedeemResponse) {
 	in.redactOrderLines(out.Order)
 
 	for i := range out.Redemptions {
@@ -58,7 +58,7 @@ func (in *Input) redactResponseLines(out *wire.RedeemResponse) {
 }
 
 // redactOrderLines redacts a rendered order, which may be nil.
-func (in *Input) redactOrderLines(order *wire.OrderCalculated) {
+func (in *requestState) redactOrderLines(order *wire.OrderCalculated) {
 	stored := in.orderToRedact()
 	if stored == nil || order == nil {
 		return
@@ -69,7 +69,7 @@ func (in *Input) redactOrderLines(order *wire.OrderCalculated) {
 	}
 }
 
-func (in *Input) redactLine(stored *orderstate.ShopOrder, line *wire.OrderItem) {
+func (in *requestState) redactLine(stored *orderstate.ShopOrder, line *wire.OrderItem) {
 	if len(line.Metadata) <= len("{}") || domain.IsPlaceholder(line.Metadata) {
 		return
 	}

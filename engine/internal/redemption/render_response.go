@@ -35,13 +35,13 @@ func (r *Redemption) borrowedResponse(b *render.Buffer, reply *shard.Reply, out 
 	return r.respond(b, reply, out)
 }
 
-func (in *Input) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTier {
+func (in *requestState) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTier {
 	for i := range in.Codes {
-		if code := &in.Codes[i]; code.tier != nil {
+		if code := &in.Codes[i]; code.TierDocument != nil {
 			place := &code.Look.View
 			tiers = append(tiers, render.LoadedTier{
-				Slot: place.Slot, Ordinal: place.Ordinal, Document: code.tier, Campaign: code.Campaign,
-				Decoded: code.promotion, LacksTerms: code.terms == nil,
+				Slot: place.Slot, Ordinal: place.Ordinal, Document: code.TierDocument, Campaign: code.Campaign,
+				Decoded: code.Tier, LacksTerms: code.Terms == nil,
 			})
 		}
 	}
@@ -51,14 +51,14 @@ func (in *Input) appendLoadedTiers(tiers []render.LoadedTier) []render.LoadedTie
 
 // stepsForResponse copies the steps of a stacked redemption, so that its response need not decode
 // them again. It returns nil if a step adds free units, whose record has only some of their fields.
-func (ev *Evaluation) stepsForResponse() []promo.Step {
-	if !ev.isStacked() || ev.quote {
+func (co *checkout) stepsForResponse() []promo.Step {
+	if !co.isStacked() || co.quote {
 		return nil
 	}
 
 	addsUnits := func(u promo.StepUnits) bool { return u.Added > 0 || u.New != promo.Item{} }
-	steps := slices.Clone(ev.ownSteps())
-	amounts := make([]int64, 0, len(steps)*len(ev.Cart.Order.Items))
+	steps := slices.Clone(co.result.Cart.OwnSteps())
+	amounts := make([]int64, 0, len(steps)*len(co.result.Cart.Order.Items))
 
 	for i := range steps {
 		step := &steps[i]

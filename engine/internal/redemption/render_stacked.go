@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -12,16 +13,16 @@ import (
 
 // withResponseOrder stores the response order of the redemptions if it differs from the order of
 // application.
-func (ev *Evaluation) withResponseOrder(details []byte) []byte {
-	positions := make([]byte, len(ev.chosen))
+func (b *commandBuilder) withResponseOrder(details []byte) []byte {
+	positions := make([]byte, len(b.result.Applied))
 	for i := range positions {
 		positions[i] = byte(i)
 	}
-	if positions = inResponseOrder(positions, ev.chosen); slices.IsSorted(positions) {
+	if positions = pricing.InResponseOrder(positions, b.result.Applied); slices.IsSorted(positions) {
 		return details
 	}
-	ev.buf.details = shard.AppendDetail(details, shard.TagPlaces, positions)
-	return ev.buf.details
+	b.scratch.details = shard.AppendDetail(details, shard.TagPlaces, positions)
+	return b.scratch.details
 }
 
 // respondStacked renders a stacked redemption from its records.

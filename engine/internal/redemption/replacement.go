@@ -1,273 +1,180 @@
 package redemption
 
 import (
-	"cmp"
-	"slices"
+	"context"
+	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Replacement holds the redemptions that an order change replaces. Package orderchange composes the new
-// order, and has it priced and committed here.
+// Replacement is a checkout that takes the place of an order's redemptions. Package orderchange composes
+// it.
 type Replacement struct {
-	Request  *wire.OrderChange
-	Project  *catalog.Project
-	Order    *orderstate.ShopOrder
-	Group    *core.ShardGroup
-	Requests []*orderstate.OrderRequest // all on the order, oldest first
-	Terms    *saleterms.Terms
+	pricing.Change
 
-	// Held is the order before the change. The caller sets it before Price.
-	Held *Held
+	Order *orderstate.ShopOrder
+	Group *core.ShardGroup
+	Key   ChangeKey
 
-	// Earlier has the order before each of its latest changes, newest first, if it is repriced as sold.
-	Earlier []*Held
+	TierIDs      []string // of the order's automatic promotions and their alternatives
+	WasAutomatic bool     // the order had automatic promotions or an empty selection
+	IsDry        bool
 
-	service *Service
-	call    *core.Call
-	id      core.Identity
-	anchor  anchor
-	record  ChangeRecord
+	// Settle completes a result that is repriced as sold.
+	Settle func(context.Context, *pricing.Result) error
 
-	ignoresLimits bool // see evaluateOnTerms
-
-	previous     []activeRedemption
-	alternatives []activeRedemption
-	empty        []*orderstate.OrderRequest // the active empty selections
-	cardsPaid    int64
-	wasAutomatic bool // the order had automatic promotions or an empty selection
+	record ChangeRecord
 }
 
-// LoadReplacement reads the active redemptions of an order.
-func (svc *Service) LoadReplacement(c *core.Call, p *catalog.Project, order *orderstate.ShopOrder, req *wire.OrderChange) (*Replacement, error) {
-	rep := &Replacement{Request: req, Project: p, Order: order, service: svc, call: c}
+// ChangeKey is an idempotency key that is anchored to an order instead of its codes.
+type ChangeKey struct {
+	id     core.Identity
+	anchor anchor
+}
 
-	if err := rep.loadActive(c); err != nil {
-		return rep, err
+// NewChangeKey anchors a key to the name of an order, on the shard of its redemptions.
+func (svc *Service) NewChangeKey(p *catalog.Project, g *core.ShardGroup, order []byte, id core.Identity) (ChangeKey, error) {
+	a := svc.anchorIn(g, svc.core.Secret.Hash(p.ID, coupon.DomainOrder, order), id.Key)
+
+	return ChangeKey{id: id, anchor: a}, a.err
+}
+
+// Receipt returns where the shard stores the change's receipt.
+func (k *ChangeKey) Receipt() shard.KeyRef { return k.anchor.keyRef(k.id.Key) }
+
+// changeCheckout redeems the codes of a changed order in place of its current redemptions.
+type changeCheckout struct{ *checkout }
+
+// Repricing is a changed order with its new price.
+type Repricing struct{ checkout changeCheckout }
+
+// Reprice prices a changed order. A decline is an error. The caller must release the result.
+func (svc *Service) Reprice(ctx context.Context, c *core.Call, req *wire.RedeemRequest, rep *Replacement) (*Repricing, error) {
+	ch := changeCheckout{svc.newCheckout(c, req)}
+	ch.replaces, ch.id, ch.readOnly = rep, rep.Key.id, rep.IsDry
+	ch.Confirmed, ch.priorOrder.cached = true, true // by the caller
+
+	err := ch.begin()
+	if err == nil {
+		err = ch.evaluateOrder(ctx)
 	}
 
-	terms, err := svc.readTerms(p.Ordinal, rep.Requests)
 	if err != nil {
-		return rep, domain.HistoryError(c, err)
+		ch.Release()
+		return nil, err
 	}
 
-	rep.Terms = terms
-	for i := range rep.previous {
-		rep.previous[i].terms = terms.Of(&rep.previous[i].rec)
-	}
+	return &Repricing{ch}, nil
 
-	rep.adoptPromotions(svc.core.Catalog.View())
-	rep.loadAlternatives()
-
-	return rep, nil
 }
 
-// SetIdentity anchors the idempotency key to the order instead of its codes.
-func (rep *Replacement) SetIdentity(id core.Identity) error {
-	name := rep.service.core.Secret.Hash(rep.Project.ID, coupon.DomainOrder, rep.Order.Name)
-	rep.id, rep.anchor = id, rep.service.anchorIn(rep.Group, name, id.Key)
+// Result is valid until r is released.
+func (r *Repricing) Result() *pricing.Result { return r.checkout.result }
 
-	return domain.WireError(rep.call, rep.anchor.err)
-}
+// Release invalidates r.
+func (r *Repricing) Release() { r.checkout.Release() }
 
-// ReceiptKey returns where the shard stores the change's receipt.
-func (rep *Replacement) ReceiptKey() shard.KeyRef { return rep.anchor.keyRef(rep.id.Key) }
-
-// CheckReplaceable rejects a change that has nothing to replace, or cannot replace all of it.
-func (rep *Replacement) CheckReplaceable() error {
-	if len(rep.previous)+len(rep.empty) == 0 {
-		return core.Declined(rep.call, coupon.OrderRules, noActiveRedemptions)
+func (ch changeCheckout) begin() error {
+	ch.UseView(ch.Service.core.Catalog.View())
+	if err := ch.checkOfflineSale(); err != nil {
+		return err
 	}
-
-	if rep.Request.Sold && rep.isPaidWithPoints() {
-		return core.Field(rep.call, wire.KeyNotSupported, "sold", "is not supported for an order paid with points: send the change without it")
+	if err := ch.enableAutomatic(); err != nil {
+		return err
 	}
-
+	if err := ch.resolveCodes(); err != nil {
+		return err
+	}
+	if ch.Group != nil && ch.Group != ch.replaces.Group {
+		return core.Field(ch.Call, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
+	}
+	ch.Group = ch.replaces.Group
+	if err := ch.resolveCustomer(); err != nil {
+		return err
+	}
+	ch.encodeOrder()
+	ch.prepareQueries()
 	return nil
 }
 
-// Originals returns the redemptions with which the rollback windows of the order began.
-func (rep *Replacement) Originals() (ids []coupon.ID) {
-	for i := range rep.previous {
-		ids = append(ids, rep.previous[i].first)
+// evaluateOrder prices the changed order. A decline is returned as an error.
+func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
+	if ch.replaces.IgnoresLimits {
+		reply, _, err := ch.decide(ctx, termsCheckout{ch})
+		return ch.declineError(&reply, err)
 	}
 
-	for _, s := range rep.empty {
-		ids = append(ids, s.Origin(rep.Requests).Parent.ID)
+	if err := errors.Join(ch.checkSchemas(), ch.checkStoredSize()); err != nil {
+		return err
 	}
-
-	return ids
+	if len(ch.Codes) == 0 && !ch.automatic.enabled {
+		ch.Now = max(ch.Service.core.Clock.UnixMilli(), ch.Group.State.Now())
+		ch.setResult(ch.unpriced())
+		if outcome := ch.result.Cart.Start(); outcome != coupon.OK {
+			return core.Declined(ch.Call, outcome, "")
+		}
+		return nil
+	}
+	reply, _, err := ch.decide(ctx, ch)
+	return ch.declineError(&reply, err)
 }
 
-type activeRedemption struct {
-	rec         shard.Record
-	first       coupon.ID        // the code's original redemption on this order
-	since       int64            // time of first
-	terms       *saleterms.Offer // nil unless they were recorded
-	discount    *promo.Discount  // original terms; nil for cards or if not stored
-	remaining   int64            // credits or discount not rolled back
-	points      int64            // still spent for remaining, in a payment with points
-	units       int64            // see HeldUnits
-	lines       []lineDiscount
-	countsOrder bool // a limit counts the order amount, so budgets are checked again
-	capped      bool // the original terms are unknown, so the amount cannot grow
-	atLimit     bool // the change would have raised the amount, but a check declined that
-	imported    bool // so are all of the order's redemptions of this code
-	automatic   bool // see adoptPromotion
-
-	peak          peak
-	isAlternative bool // the order has no such redemption; rec only identifies the tier
-	wasLimited    bool // a unit limit kept the discount off some units
+// Attempt loads and evaluates the codes once, without the order's current usage.
+func (ch changeCheckout) Attempt(ctx context.Context) (Action, error) {
+	if err := ch.load(ctx); err != nil {
+		return 0, err
+	}
+	if err := ch.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	if err := reloadIf(ch.checkPINs(ctx)); err != nil {
+		return 0, err
+	}
+	ch.excludeReplacedUsage()
+	if err := ch.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	return ch.conclude(ctx)
 }
 
-type lineDiscount struct {
-	of  *promo.Item
-	at  int
-	off int64
+// enableAutomatic prices the change with automatic promotions if it asks for them, or if the order was
+// priced that way. An offline change names its promotions instead.
+func (ch changeCheckout) enableAutomatic() error {
+	options := &ch.req.Options
+	isRequested := options.AutomaticPromotions
+
+	options.AutomaticPromotions = isRequested || ch.replaces.WasAutomatic
+	if !options.AutomaticPromotions || ch.req.Sold {
+		return nil
+	}
+
+	ch.automatic = automaticMode{enabled: true, selects: isRequested}
+
+	return ch.checkAutomaticAvailable()
+
 }
 
-func lineDiscounts(s *render.StoredOrder, step int) (lines []lineDiscount) {
-	for i, off := range s.Steps[step].Lines {
-		if i < len(s.Order.Items) && off > 0 {
-			lines = append(lines, lineDiscount{&s.Order.Items[i], i, off})
-		}
-	}
-	return lines
-}
+// termsCheckout is a change that is only evaluated. Its result depends on no current state.
+type termsCheckout struct{ changeCheckout }
 
-func (w *activeRedemption) isCard() bool { return w.rec.Flags&shard.RecordIsGift != 0 }
-
-func (w *activeRedemption) inPoints() bool { return w.rec.Currency == coupon.Points.Numeric() }
-
-// boughtReward reports whether points were spent on something other than the order. A payment that
-// a change reduced to zero still has its discount.
-func (w *activeRedemption) boughtReward() bool {
-	return w.inPoints() && !w.rec.PaysWithPoints() && w.discount == nil
-}
-
-func (rep *Replacement) isPaidWithPoints() bool {
-	return slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.inPoints() })
-}
-
-// loadActive loads the order's active redemptions, except rewards, whose points stay spent.
-func (rep *Replacement) loadActive(c *core.Call) error {
-	for i := range rep.Order.Redemptions {
-		on := &rep.Order.Redemptions[i]
-		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, rep.Project.Ordinal)
-		if err != nil || s == nil {
-			return domain.HistoryError(c, err)
-		}
-		sold, err := orderstate.ReadOrderRequest(on.Group, s)
-		if err != nil {
-			return domain.HistoryError(c, err)
-		}
-		rep.Requests = append(rep.Requests, sold)
-		if sold.IsActiveEmptySelection() {
-			rep.empty = append(rep.empty, sold)
-		}
-		if len(rep.previous) == 0 {
-			rep.Group = on.Group
-		}
-		if err := rep.addActive(on.Group, sold); err != nil {
-			return err
-		}
-	}
-	if rep.Group == nil {
-		return core.Declined(c, coupon.OrderRules, noActiveRedemptions)
-	}
-	return nil
-}
-
-// addActive adds the active redemptions of one request.
-func (rep *Replacement) addActive(g *core.ShardGroup, sold *orderstate.OrderRequest) (err error) {
-	s, c := sold.StoredOrder, rep.call
-
-	for k := range s.Children {
-		one := activeRedemption{rec: s.Children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
-		if sold.RolledBackAt[k] != (ledger.Moment{}) || one.boughtReward() {
-			continue
-		}
-		if rep.Group != g {
-			return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
-		}
-		one.countsOrder, one.imported = one.rec.CountsOrder(), one.rec.IsPast()
-		one.remaining = sold.Remaining[k]
-		if one.units, err = HeldUnits(g, &one.rec); err != nil {
-			return domain.HistoryError(c, err)
-		}
-		if one.first, one.since, err = orderstate.OriginalRedemption(g, &one.rec); err != nil {
-			return domain.HistoryError(c, err)
-		}
-		if one.inPoints() {
-			one.points, one.discount = one.rec.Gift-one.rec.CreditsFor(one.rec.Applied-one.remaining), nil
-		} else if one.isCard() {
-			rep.cardsPaid += one.remaining
-		}
-		one.wasLimited = s.Steps[k].WithholdsUnits()
-		rep.previous = append(rep.previous, one)
+// Attempt loads and evaluates the codes once.
+func (ch termsCheckout) Attempt(ctx context.Context) (Action, error) {
+	if err := ch.load(ctx); err != nil {
+		return 0, err
 	}
 
-	return nil
-}
+	ch.excludeReplacedUsage()
+	ch.priceAgain()
 
-const noActiveRedemptions = "The order has no active redemptions: redeem a code with POST /v1/redemptions, or update its items with PUT /v1/orders/{id}"
+	if outcome := ch.result.Cart.Outcome; outcome != coupon.OK {
+		return 0, core.Declined(ch.Call, outcome, "")
+	}
 
-// customer returns the order's customer, or zero if they were erased.
-func (rep *Replacement) customer(e *Service) (who coupon.ID) {
-	for i := range rep.previous {
-		if who == (coupon.ID{}) {
-			who = rep.previous[i].rec.Customer
-		}
-	}
-	for _, s := range rep.empty {
-		who = cmp.Or(who, s.Parent.Customer)
-	}
-	if who == (coupon.ID{}) {
-		return who
-	}
-	if who = e.domain.CanonicalCustomerID(who); who != (coupon.ID{}) {
-		if _, exists := e.core.ShardOf(who.Slot).State.CustomerProject(who); !exists {
-			return coupon.ID{}
-		}
-	}
-	return who
-}
-
-// Redeemables returns the order's codes after the change.
-func (rep *Replacement) Redeemables() (all []wire.Redeemable) {
-	e := rep.service
-
-	if rep.Request.Redeemables.Set {
-		return rep.Request.Redeemables.Value
-	}
-	for i := range rep.previous {
-		rec := &rep.previous[i].rec
-		if slices.ContainsFunc(rep.previous[:i], func(w activeRedemption) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
-			continue // redeemed by several requests
-		}
-		if rep.previous[i].automatic && !rep.Request.Sold {
-			continue // see loadCandidates
-		}
-		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}
-		if offerterms.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
-			one = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: e.domain.TierID(rep.Group, rec)}
-		}
-		all = append(all, one)
-	}
-	return all
-}
-
-func (w *activeRedemption) isOf(slot uint16, ordinal uint32) bool {
-	return w.rec.ID.Slot == slot && w.rec.Ordinal == ordinal
+	return actionReport, nil
 }

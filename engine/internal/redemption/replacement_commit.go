@@ -5,8 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,12 +12,10 @@ import (
 
 // ChangeRecord is what the command of an order change has besides its redemptions.
 type ChangeRecord struct {
-	Details  []byte      // further fields of the parent record
-	Sale     *shard.Sale // the order's own record, or nil
-	SaleSlot uint16
+	Body    *shard.Replace // without its Order
+	Details []byte         // further fields of the parent record
 
 	Seen  uint64 // the journal position before the order was read
-	Until int64  // the end of the rollback window
 	Guard uint16 // see orderstate.Service.OrderGuard
 }
 
@@ -63,73 +59,52 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	if x.Order.HasSourceID() {
 		h.Flags |= shard.FlagOrder // indexes the result by order
 	}
-	body, err := x.command(ch.Call, q)
-	if err != nil {
-		return nil, err
-	}
+	body := x.record.Body
+	body.Order = *q
+
 	return ch.setCommand(shard.AppendReplace(shard.AppendHeader(ch.buf.command[:0], &h), body))
 }
 
-func (rep *Replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
-	out := &shard.Replace{Order: *q, BackUntil: rep.record.Until, Sale: rep.record.Sale, SaleSlot: rep.record.SaleSlot}
-	for i := range rep.previous {
-		rollback := shard.Rollback{Redemption: rep.previous[i].rec.ID, Project: rep.Project.Ordinal, Amount: shard.RollbackAll,
-			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if err := orderstate.AttachArchived(rep.Group, &rollback); err != nil {
-			return nil, domain.HistoryError(c, err)
-		}
-		out.Was = append(out.Was, rollback)
-	}
-	for _, s := range rep.empty {
-		named, err := orderstate.NameEmptySelection(rep.Group, s.Parent)
-		if err != nil {
-			return nil, domain.HistoryError(c, err)
-		}
-		out.Empty = append(out.Empty, named)
-	}
-	return out, nil
-}
-
 // withChange appends the fields of an order change to the parent's details.
-func (ev *Evaluation) withChange(details []byte) []byte {
-	if ev.replaces == nil {
+func (b *commandBuilder) withChange(details []byte) []byte {
+	if b.replaces == nil {
 		return details
 	}
 
-	ev.buf.details = ev.withOrderName(append(details, ev.replaces.record.Details...))
+	b.scratch.details = b.withOrderName(append(details, b.replaces.record.Details...))
 
-	return ev.buf.details
+	return b.scratch.details
 }
 
 // withOrderName identifies a changed order that has no source ID.
-func (in *Input) withOrderName(details []byte) []byte {
+func (in *requestState) withOrderName(details []byte) []byte {
 	if in.replaces == nil || in.replaces.Order.HasSourceID() {
 		return details
 	}
 	return shard.AppendDetail(details, shard.TagOrderName, in.replaces.Order.Name)
 }
 
-// RenderRedemptions renders the order and the redemptions of a committed change.
-func (rep *Replacement) RenderRedemptions(change *shard.Record, replayed bool, out *wire.RedeemResponse) error {
-	stored, err := render.ReadStoredOrder(nil, rep.Group, change)
+// RenderChange renders the order and the redemptions of a committed change.
+func (svc *Service) RenderChange(c *core.Call, g *core.ShardGroup, change *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+	stored, err := render.ReadStoredOrder(nil, g, change)
 	if err == nil {
-		err = rep.service.renderStackedRedemption(nil, out, rep.call, rep.Group, stored, replayed)
+		err = svc.renderStackedRedemption(nil, out, c, g, stored, replayed)
 	}
 
 	if err != nil {
-		return core.AsWire(rep.call, err)
+		return core.AsWire(c, err)
 	}
 
 	restoreOriginalResponse(out)
-	out.Inapplicable, out.Skipped, err = rep.service.decodeOmitted(rep.call, change)
+	out.Inapplicable, out.Skipped, err = svc.decodeOmitted(c, change)
 
 	return err
 }
 
 // RecordOverLimit records what a committed offline change has granted beyond the limits of its codes.
-func (rep *Replacement) RecordOverLimit(ctx context.Context, out *wire.RedeemResponse) error {
-	sale := &offlineSale{sourceID: string(rep.Order.Name), redeemables: rep.Request.Redeemables.Value, isChange: true}
-	_, err := rep.service.recordOverLimit(ctx, rep.call, sale, out)
+func (svc *Service) RecordOverLimit(ctx context.Context, c *core.Call, order []byte, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	sale := &offlineSale{sourceID: string(order), redeemables: req.Redeemables.Value, isChange: true}
+	_, err := svc.recordOverLimit(ctx, c, sale, out)
 
 	return err
 }

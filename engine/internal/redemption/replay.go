@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -21,6 +23,7 @@ type Replayer struct {
 	co      checkout
 	request wire.RedeemRequest
 	results []ReplayResult
+	body    shard.Order
 
 	index func() *offerindex.Index // of the fixed catalog version
 }
@@ -57,7 +60,7 @@ func (svc *Service) NewReplayer(v catalog.View, project uint32, state *shard.Sha
 	}
 	// A service of its own keeps replays out of the server's metrics.
 	private := &Service{core: svc.core, node: svc.node, domain: svc.domain, render: svc.render, lists: svc.lists,
-		customers: svc.customers, orderState: svc.orderState, Metrics: newMetrics(nil)}
+		customers: svc.customers, orderState: svc.orderState, Declines: svc.Declines, Metrics: newMetrics(nil)}
 	call := core.SystemCall(project)
 	r := new(Replayer)
 	r.index = sync.OnceValue(func() *offerindex.Index { return svc.offers.At(v, project) })
@@ -103,11 +106,11 @@ func (r *Replayer) MatchingTiers() (ids []string) {
 // It returns a result per code, valid until the next call.
 func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 	co := &r.co
-	co.setEvaluation(nil)
+	co.setResult(nil)
 	co.Codes = co.buf.newCodes(len(codes))
 	for i, code := range codes {
 		p := &co.Codes[i]
-		p.index, p.requested = i, &code.Redeemable
+		p.Index, p.Requested = i, &code.Redeemable
 		p.Ref.Known, p.Ref.Group = true, co.Group
 		p.Ref.Query = shard.Query{Project: co.Project.Ordinal, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}
 	}
@@ -115,35 +118,35 @@ func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 	co.loadCodes()
 	co.assume.AnyChannel = false
 	for i := range co.Codes {
-		co.Codes[i].assumeRunning(&co.Input)
-		co.Codes[i].automatic = co.automatic.enabled && co.Codes[i].isAutomaticTier()
+		co.Codes[i].assumeRunning(&co.requestState)
+		co.Codes[i].IsPromotion = co.automatic.enabled && co.Codes[i].IsAutomaticTier()
 	}
-	co.setEvaluation(evaluate(&co.Input))
+	co.priceAgain()
 
 	r.results = r.results[:0]
-	for i := range co.Evaluation.Parts {
-		p := &co.Evaluation.Parts[i]
-		outbid := p.selection != nil && p.selection.lost == wire.LostOutbid
-		r.results = append(r.results, ReplayResult{Outbid: outbid, ReplayDecline: p.replayDecline()})
+	for i := range co.result.Verdicts {
+		p := &co.result.Verdicts[i]
+		outbid := p.Selection != nil && p.Selection.Lost == wire.LostOutbid
+		r.results = append(r.results, ReplayResult{Outbid: outbid, ReplayDecline: replayDecline(p)})
 	}
-	for _, p := range co.Evaluation.chosen {
-		r.results[p.index] = ReplayResult{Applied: true, Discount: p.use.Applied}
+	for _, p := range co.result.Applied {
+		r.results[p.Index] = ReplayResult{Applied: true, Discount: p.Use.Applied}
 	}
 	return r.results
 }
 
 // assumeRunning lifts the code's status, dates, stores and owner. Its schedules still apply.
-func (p *loadedCode) assumeRunning(in *Input) {
-	p.facts.CampaignOff, p.facts.CampaignFrom, p.facts.CampaignUntil = false, shard.AlwaysFrom, shard.AlwaysUntil
-	p.Look.View.Holder, p.wrongStore = coupon.ID{}, false
-	if !p.closed || len(p.windows) == 0 {
+func (p *loadedCode) assumeRunning(in *requestState) {
+	p.Facts.CampaignOff, p.Facts.CampaignFrom, p.Facts.CampaignUntil = false, shard.AlwaysFrom, shard.AlwaysUntil
+	p.Look.View.Holder, p.WrongStore = coupon.ID{}, false
+	if !p.Closed || len(p.Windows) == 0 {
 		return
 	}
-	p.closed = false
+	p.Closed = false
 	zone := in.zoneOf(p.Campaign)
-	for _, w := range p.windows {
-		open, _ := w.At(in.Now, originBefore(w.Every, w.start, in.Now, zone), zone)
-		p.closed = p.closed || !open
+	for _, w := range p.Windows {
+		open, _ := w.At(in.Now, originBefore(w.Every, w.Origin, in.Now, zone), zone)
+		p.Closed = p.Closed || !open
 	}
 }
 
@@ -159,19 +162,19 @@ func originBefore(every promo.Span, origin, at int64, zone *time.Location) int64
 	return origin
 }
 
-func (p *Part) replayDecline() ReplayDecline {
-	if !p.check.Refuses {
+func replayDecline(p *pricing.Verdict) ReplayDecline {
+	if !p.Check.Refuses {
 		return ReplayDecline{}
 	}
-	d := ReplayDecline{Outcome: p.check.Outcome, LimitScope: limitScope(&p.check)}
-	if p.failedLimit > 0 {
-		l := p.limits[p.failedLimit-1]
+	d := ReplayDecline{Outcome: p.Check.Outcome, LimitScope: declines.LimitScope(&p.Check)}
+	if p.FailedLimit > 0 {
+		l := p.Limits[p.FailedLimit-1]
 		d.LimitScope, d.LimitPeriod = l.Scope, l.Period
 	}
 	// A missing customer or an exhausted limit can take precedence over an unmet rule. Reporting both
 	// separates the orders that would not have qualified anyway.
-	if d.Outcome == p.violation.outcome || d.Outcome == coupon.MissingCustomer || d.LimitScope != "" {
-		d.Rule, d.RuleKey = p.violation.rule, p.violation.key
+	if d.Outcome == p.Violation.Outcome || d.Outcome == coupon.MissingCustomer || d.LimitScope != "" {
+		d.Rule, d.RuleKey = p.Violation.Rule, p.Violation.Key
 	}
 	return d
 }
@@ -179,13 +182,13 @@ func (p *Part) replayDecline() ReplayDecline {
 // Proposal returns the command body for the last evaluation, in which a code must have applied. It
 // omits the lines and details that only readers of the record need.
 func (r *Replayer) Proposal() *shard.Order {
-	ev := r.co.Evaluation
-	q := &ev.body
-	*q = shard.Order{Project: ev.Project.Ordinal, Currency: ev.Cart.Currency.Numeric(), Customer: ev.Customer.ID,
-		Anchor: ev.chosen[0].use.Ordinal, Parts: q.Parts[:0]}
-	for _, p := range ev.chosen {
-		q.Amount = max(q.Amount, p.use.Order)
-		q.Parts = append(q.Parts, p.proposed())
+	ev := r.co.result
+	q := &r.body
+	*q = shard.Order{Project: r.co.Project.Ordinal, Currency: ev.Cart.Currency.Numeric(), Customer: r.co.Customer.ID,
+		Anchor: ev.Applied[0].Use.Ordinal, Parts: q.Parts[:0]}
+	for _, p := range ev.Applied {
+		q.Amount = max(q.Amount, p.Use.Order)
+		q.Parts = append(q.Parts, proposed(p))
 	}
 	return q
 }

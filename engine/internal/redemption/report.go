@@ -1,83 +1,32 @@
 package redemption
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A report is a request with "sold". It states amounts, but limits, refunds and results also need the
-// units and terms behind them. Those come from the first of these that has the reported amounts:
-//
-//  1. The quote of the request's session.
-//  2. A checkout of the reported order now.
-//  3. Each discount on its own; see report_infer.go.
-//
-// None of them changes an amount (docs/adr/0045).
-
-// evaluateReport is priceOffers for a reported sale.
-func (co *checkout) evaluateReport(ctx context.Context) error {
-	ev, err := evaluateAsQuoted(&co.Input, co.fixedPrice)
-	if err == nil && ev == nil {
-		ev, err = co.evaluateAsSelected(ctx)
+// priceReport is price for a reported sale.
+func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err error) {
+	in.Requote = func() (quote *pricing.Quote) {
+		quote, err = co.quoteReport(ctx)
+		return quote
 	}
 
-	if err != nil {
-		return domain.WireError(co.Call, err)
-	}
+	co.setResult(pricing.Price(in, &co.workspace))
 
-	if ev == nil {
-		ev = evaluateNamed(&co.Input)
-	}
+	return domain.WireError(co.Call, err)
 
-	co.setEvaluation(ev)
-
-	return nil
 }
 
-// evaluateAsQuoted applies the steps of a quote to a report. It returns nil unless the two match. quote
-// may be nil.
-func evaluateAsQuoted(in *Input, quote *priceQuote) (*Evaluation, error) {
-	if quote == nil || len(quote.cart) == 0 || in.storedArithmetic().byLine {
-		return nil, nil
-	}
-
-	ev := prepareEvaluation(in, nil)
-	ev.Cart.Order.ByUnit = true
-	ev.chooseTies()
-
-	match, err := matchReport(ev, quote)
-	if match == nil {
-		ev.Release()
-		return nil, err
-	}
-
-	ev.quotedTerms = match.terms
-	ev.sortParts()
-
-	for _, offer := range match.offers {
-		offer.part.quoted, offer.part.discount = &offer.code, offer.code.step.Discount
-
-		// Only the customer's own reservation has met the rules, and holds their limits.
-		if quote == in.fixedPrice && match.isSameCustomer {
-			offer.part.Rules = ev.historyRules(offer.part)
-		}
-	}
-
-	slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(match.rank(a), match.rank(b)) })
-	ev.applySorted()
-
-	return ev, nil
-}
-
-// evaluateAsSelected is evaluateAsQuoted for a new quote of the reported order. A report without an
+// quoteReport returns a new quote of the reported order, or nil. A report without an
 // automatic promotion gets none, because the shop may not use those.
-func (co *checkout) evaluateAsSelected(ctx context.Context) (*Evaluation, error) {
-	hasPromotion := slices.ContainsFunc(co.Codes, func(code loadedCode) bool { return code.reported })
+func (co *checkout) quoteReport(ctx context.Context) (*pricing.Quote, error) {
+	hasPromotion := slices.ContainsFunc(co.Codes, func(code loadedCode) bool { return code.IsPromotion })
 	if !hasPromotion || co.checkAutomaticAvailable() != nil {
 		return nil, nil
 	}
@@ -87,27 +36,23 @@ func (co *checkout) evaluateAsSelected(ctx context.Context) (*Evaluation, error)
 	trial := trialCheckout{co.Service.newCheckout(co.Call, co.reportAsCheckout())}
 	defer trial.Release()
 
-	quote, err := trial.price(ctx)
+	quote, err := trial.quoteOrder(ctx)
 	if core.IsClientError(err) {
 		return nil, nil // no checkout could have this order, but it has been sold
 	}
 
-	if err != nil {
-		return nil, err
-	}
-
-	return evaluateAsQuoted(&co.Input, quote)
+	return quote, err
 }
 
 // reportAsCheckout returns the request that would price the reported order with its codes.
-func (in *Input) reportAsCheckout() *wire.RedeemRequest {
+func (in *requestState) reportAsCheckout() *wire.RedeemRequest {
 	req := *in.req
 	req.Sold, req.Redeemables = false, nil
 	req.Options.AutomaticPromotions = true
 
 	for i := range in.Codes {
-		if code := &in.Codes[i]; !code.reported && code.paymentRank() == 0 {
-			req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: code.requested.Object, ID: code.requested.ID})
+		if code := &in.Codes[i]; !code.IsPromotion && code.PaymentRank() == 0 {
+			req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: code.Requested.Object, ID: code.Requested.ID})
 		}
 	}
 
@@ -117,8 +62,8 @@ func (in *Input) reportAsCheckout() *wire.RedeemRequest {
 // trialCheckout evaluates a redemption with its terms, and never commits it.
 type trialCheckout struct{ *checkout }
 
-// price returns the result as a quote, or nil for a decline. The caller must have passed the barrier.
-func (t trialCheckout) price(ctx context.Context) (*priceQuote, error) {
+// quoteOrder  returns the result as a quote, or nil for a decline. The caller must have passed the barrier.
+func (t trialCheckout) quoteOrder(ctx context.Context) (*pricing.Quote, error) {
 	t.Confirmed = true
 
 	if err := t.resolve(core.RoleUser); err != nil {
@@ -132,14 +77,11 @@ func (t trialCheckout) price(ctx context.Context) (*priceQuote, error) {
 	t.encodeOrder()
 	t.prepareQueries()
 
-	if _, _, err := t.decide(ctx, t); err != nil || !t.Evaluation.Applies() {
+	if _, _, err := t.decide(ctx, t); err != nil || !t.result.Applies() {
 		return nil, err
 	}
 
-	quote := t.Evaluation.newQuote()
-	quote.cart = t.Evaluation.encodeQuotedCart()
-
-	return decodeQuote(quote.append(nil)) // a copy that outlives the evaluation
+	return pricing.DecodeForReport(t.result.AppendQuote(nil, true)) // a copy that outlives the evaluation
 }
 
 // Attempt loads and evaluates the request once.

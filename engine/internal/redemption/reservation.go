@@ -11,6 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -65,23 +66,23 @@ func (ld *loader) reserve() {
 
 // sessionTTL returns the session's duration in milliseconds: as requested, capped by each campaign's
 // maximum and each code's expiration.
-func (ev *Evaluation) sessionTTL() int64 {
-	millis := ev.sessionTTLMax()
-	for _, p := range ev.chosen {
-		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - ev.Now; left > 0 && !p.isUnreserved() {
+func (co *checkout) sessionTTL() int64 {
+	millis := co.sessionTTLMax()
+	for _, p := range co.result.Applied {
+		if left := min(p.Look.View.Until, p.Facts.CampaignUntil) - co.Now; left > 0 && !p.IsUnreserved() {
 			millis = min(millis, left)
 		}
 	}
 	return millis
 }
 
-// sessionTTLMax is Evaluation.sessionTTL without the expiration cap.
-func (ev *Evaluation) sessionTTLMax() int64 {
-	if ev.session.multiCapture {
-		return cmp.Or(ev.session.requested.Millis(), multiCaptureTTLDefault.Milliseconds())
+// sessionTTLMax is sessionTTL without the expiration cap.
+func (co *checkout) sessionTTLMax() int64 {
+	if co.session.multiCapture {
+		return cmp.Or(co.session.requested.Millis(), multiCaptureTTLDefault.Milliseconds())
 	}
 	maximum := int64(coupon.SessionSecondsDefault)
-	for i, p := range slices.DeleteFunc(slices.Clone(ev.chosen), (*Part).isUnreserved) {
+	for i, p := range slices.DeleteFunc(slices.Clone(co.result.Applied), (*pricing.Verdict).IsUnreserved) {
 		own := int64(coupon.SessionSecondsDefault)
 		if c := p.Campaign; c != nil {
 			own = cmp.Or(c.SessionSeconds, own)
@@ -90,7 +91,7 @@ func (ev *Evaluation) sessionTTLMax() int64 {
 			maximum = own
 		}
 	}
-	if requested := ev.session.requested.Millis(); requested > 0 {
+	if requested := co.session.requested.Millis(); requested > 0 {
 		return min(requested, maximum*1000)
 	}
 	return maximum * 1000

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -50,13 +51,13 @@ func (co *checkout) checkCapturable() error {
 	case s.requested.Millis() > multiCaptureTTLMax.Milliseconds():
 		return core.Field(co.Call, wire.KeyInvalidPayload, "session.ttl", "must not exceed 30 days")
 	}
-	for _, p := range co.Evaluation.chosen {
-		v, field := &p.Look.View, fmt.Sprintf("redeemables[%d]", p.index)
+	for _, p := range co.result.Applied {
+		v, field := &p.Look.View, fmt.Sprintf("redeemables[%d]", p.Index)
 		if !v.IsGift || v.InPoints() {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "is not a gift card: redeem it before the multi-capture reservation")
 		}
 		// The number and dates of the captures are unknown, so their usage cannot be reserved.
-		if v.Limit != shard.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.limits, func(l *offerterms.Limit) bool { return l.Most != countOnly }) {
+		if v.Limit != shard.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.Limits, func(l *offerterms.Limit) bool { return l.Most != pricing.CountOnly }) {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "has a usage limit or budget that could decline a later capture: omit multi_capture")
 		}
 	}

@@ -64,3 +64,18 @@ func (svc *Service) findReservedCode(ctx context.Context, c *core.Call, ref stri
 func (svc *Service) ReleaseCard(ctx context.Context, c *core.Call, v *shard.CodeView) error {
 	return svc.ReleaseReserved(ctx, c, svc.core.ShardOf(v.Slot), 0, v.Slot, v.Ordinal)
 }
+
+// ReservedUntil returns when a code's last reservation expires, or 0.
+func (svc *Service) ReservedUntil(code *shard.CodeView) (until int64) {
+	if code.Reserved == 0 && code.ReservedBalance == 0 {
+		return 0
+	}
+	state := svc.core.ShardOf(code.Slot).State
+	var reservation shard.ReservationView
+	for _, held := range state.ReservedCodes(nil, 0, code.Slot, code.Ordinal) {
+		if state.Reservation(held.Session, &reservation) {
+			until = max(until, reservation.Until)
+		}
+	}
+	return until
+}

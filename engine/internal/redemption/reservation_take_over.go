@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,8 +23,8 @@ func (co *checkout) takeOver(ctx context.Context) error {
 		return nil
 	}
 	for i := range co.named() {
-		p := &co.Evaluation.Parts[i]
-		if slices.Contains(co.session.tookOver, i) || !co.Evaluation.isBlockedByReservation(p) {
+		p := &co.result.Verdicts[i]
+		if slices.Contains(co.session.tookOver, i) || !co.isBlockedByReservation(p) {
 			continue
 		}
 		if err := co.requireBarrier(); err != nil {
@@ -31,7 +32,7 @@ func (co *checkout) takeOver(ctx context.Context) error {
 		}
 		v := &p.Look.View
 		q := shard.TakeOver{Project: v.Project, Ordinal: v.Ordinal, Session: co.session.name, Customer: co.Customer.ID}
-		if p.check.Refuses && p.failedLimit > 0 || p.units.blocked { // a campaign limit, shared with its other codes
+		if p.Check.Refuses && p.FailedLimit > 0 || p.Units.Blocked { // a campaign limit, shared with its other codes
 			q.Campaign = v.Campaign
 		}
 		if !co.Group.State.CanTakeOver(v.Slot, &q) {
@@ -50,11 +51,11 @@ func (co *checkout) takeOver(ctx context.Context) error {
 }
 
 // isBlockedByReservation reports whether reservations block a code or leave it too little for the order.
-func (ev *Evaluation) isBlockedByReservation(p *Part) bool {
-	if p.check.Refuses {
-		return p.check.Outcome == coupon.LockedBySession
+func (co *checkout) isBlockedByReservation(p *pricing.Verdict) bool {
+	if p.Check.Refuses {
+		return p.Check.Outcome == coupon.LockedBySession
 	}
-	return p.skip == "" && (p.units.blocked || ev.quote && p.Look.View.ReservedBalance > 0 && p.use.Gift < p.use.GiftMax)
+	return p.Skip == "" && (p.Units.Blocked || co.quote && p.Look.View.ReservedBalance > 0 && p.Use.Gift < p.Use.GiftMax)
 }
 
 // markPaying marks the reservation as being paid. No takeovers happen until every node supports
@@ -67,12 +68,12 @@ func (co *checkout) markPaying(ctx context.Context) (err error) {
 }
 
 func (co *checkout) mayTakeOver() bool {
-	commitsSession := !co.session.name.IsZero() && !co.readOnly && co.Evaluation.sessionLimit == nil
+	commitsSession := !co.session.name.IsZero() && !co.readOnly && co.result.SessionLimit == nil
 	if !commitsSession || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
 		return false
 	}
 
-	check, _ := co.Evaluation.Declined()
+	check, _ := co.result.Declined()
 	isDeclinedRegardless := check != nil && check.Outcome != coupon.LockedBySession && !co.partial
 
 	return !isDeclinedRegardless

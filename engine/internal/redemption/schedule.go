@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,23 +28,17 @@ func (s *scheduleCache) of(c *catalog.Campaign) (*promo.Schedule, bool) {
 	})
 }
 
-// window is a schedule whose intervals count from start.
-type window struct {
-	*promo.Schedule
-	start int64
-}
-
 // addWindow adds a window and narrows the interval in which the open state is valid.
-func (p *loadedCode) addWindow(ld *loader, w window) {
-	p.windows = append(p.windows, w)
-	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.Campaign))
-	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
+func (p *loadedCode) addWindow(ld *loader, w pricing.Window) {
+	p.Windows = append(p.Windows, w)
+	open, same := w.At(ld.Now, w.Origin, ld.zoneOf(p.Campaign))
+	p.Closed, p.From, p.Until = p.Closed || !open, max(p.From, same.From), min(p.Until, same.Until)
 }
 
 // loadTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
 func (p *loadedCode) loadTerms(ld *loader) {
 	terms, readable := p.storedTerms(ld)
-	p.terms, p.closed = terms, p.closed || !readable
+	p.Terms, p.Closed = terms, p.Closed || !readable
 	if terms == nil || terms.CompiledSchedule == nil {
 		return
 	}
@@ -52,7 +46,7 @@ func (p *loadedCode) loadTerms(ld *loader) {
 	if p.Look.View.Mask&shard.SpecFrom != 0 {
 		start = p.Look.View.From
 	}
-	p.addWindow(ld, window{terms.CompiledSchedule, start})
+	p.addWindow(ld, pricing.Window{terms.CompiledSchedule, start})
 }
 
 // storedTerms returns the code's own terms, or nil.
@@ -76,47 +70,10 @@ func (p *loadedCode) loadSchedule(ld *loader) {
 		return
 	}
 	schedule, ok := ld.Service.schedules.of(p.Campaign)
-	if p.closed = !ok; ok {
-		p.addWindow(ld, window{schedule, scheduleStart(p.Campaign)})
+	if p.Closed = !ok; ok {
+		p.addWindow(ld, pricing.Window{schedule, scheduleStart(p.Campaign)})
 	}
 }
 
 // scheduleStart returns the origin of a campaign's intervals.
 func scheduleStart(c *catalog.Campaign) int64 { return cmp.Or(c.Start, c.Created) }
-
-// nextOpenDetails describes when the code is next active.
-func (ev *Evaluation) nextOpenDetails(p *Part) string {
-	if len(p.windows) == 0 {
-		return "" // the schedule is unreadable
-	}
-	switch at, never := ev.nextOpen(p, ev.Now); {
-	case never:
-		return "It will not be active again before it expires"
-	case at != 0:
-		return "It is active again at " + coupon.FormatInstant(at)
-	}
-	return ""
-}
-
-// nextOpen returns the first time at or after from when all windows are open, or 0.
-func (ev *Evaluation) nextOpen(p *Part, from int64) (at int64, never bool) {
-	at, zone := from, ev.zoneOf(p.Campaign)
-	for range opensStepsMax {
-		next := at
-		for _, w := range p.windows {
-			later, ok := w.Opens(next, w.start, zone)
-			if !ok || later >= min(p.facts.CampaignUntil, p.Look.View.Until) {
-				return 0, true
-			}
-			next = later
-		}
-		if next == at {
-			return at, false
-		}
-		at = next
-	}
-	return 0, false
-}
-
-// opensStepsMax bounds that search.
-const opensStepsMax = 100

@@ -5,7 +5,7 @@ import (
 )
 
 // checkSchemas validates a request's metadata against the project's schemas.
-func (in *Input) checkSchemas() error {
+func (in *requestState) checkSchemas() error {
 	if !in.View.HasDocuments() {
 		return nil
 	}

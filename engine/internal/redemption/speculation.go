@@ -25,14 +25,14 @@ type restartable interface {
 	begin(context.Context) error
 }
 
-func (in *Input) isSpeculating() bool { return in.speculation.request != nil }
+func (in *requestState) isSpeculating() bool { return in.speculation.request != nil }
 
 // endSpeculation must precede a read of state that the shard does not verify.
-func (in *Input) endSpeculation() { in.speculation.ended = in.isSpeculating() }
+func (in *requestState) endSpeculation() { in.speculation.ended = in.isSpeculating() }
 
 // requireBarrier is endSpeculation for code that writes or waits. It returns errReload to a request that
 // was speculating.
-func (in *Input) requireBarrier() error {
+func (in *requestState) requireBarrier() error {
 	in.endSpeculation()
 
 	return reloadIf(in.speculation.ended, nil)
@@ -128,7 +128,7 @@ func (co *checkout) restart(ctx context.Context) error {
 }
 
 // checkSpeculation returns the error of a step, or errReload if the step must be repeated after the barrier.
-func (in *Input) checkSpeculation(err error) error {
+func (in *requestState) checkSpeculation(err error) error {
 	mayBeStale := in.speculation.ended || in.isSpeculating() && core.IsClientError(err)
 	if mayBeStale {
 		return in.requireBarrier()

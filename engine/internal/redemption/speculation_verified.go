@@ -47,20 +47,20 @@ func (ld *loader) verified() verifiedState { return ld.Group.State }
 
 // isVerifiedByCommit reports whether the shard's checks cover the whole result. The shard verifies that a
 // command takes no more than is available, but not that it was right to take less.
-func (ev *Evaluation) isVerifiedByCommit() bool {
-	for _, p := range ev.sorted {
+func (co *checkout) isVerifiedByCommit() bool {
+	for _, p := range co.result.Sequence {
 		isCard := p.Look.View.IsGift
 
 		// Like any result that bypasses the log, a decline or a balance must come from a single state.
-		showsState := p.check.Refuses || p.units.partial || ev.quote && isCard
-		isWholeDiscount := p.skip == "" && !isCard
+		showsState := p.Check.Refuses || p.Units.Partial || co.quote && isCard
+		isWholeDiscount := p.Skip == "" && !isCard
 
-		if showsState || ev.isSpeculating() && !isWholeDiscount {
+		if showsState || co.isSpeculating() && !isWholeDiscount {
 			return false
 		}
 	}
 
-	return !ev.automatic.enabled
+	return !co.automatic.enabled
 }
 
 // namesVerifiableCodes reports whether the shard can verify which codes the request applies, and in which

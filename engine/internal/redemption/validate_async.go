@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/refusals"
@@ -74,14 +75,14 @@ func (r *asyncReservation) submit() error {
 func (r *asyncReservation) renderEarly() error {
 	val := r.val
 
-	hasDecline := slices.ContainsFunc(val.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses })
+	hasDecline := slices.ContainsFunc(val.result.Sequence, func(p *pricing.Verdict) bool { return p.Check.Refuses })
 	if !val.automatic.enabled || hasDecline || val.session.multiCapture {
 		return nil
 	}
 
-	r.rendered, r.ttl = fromPool[render.Buffer](&val.Service.render.Buffers), val.Evaluation.sessionTTL()
+	r.rendered, r.ttl = fromPool[render.Buffer](&val.Service.render.Buffers), val.sessionTTL()
 	err := val.render(r.rendered, r.out)
-	val.setEvaluation(nil)
+	val.setResult(nil)
 
 	return err
 }
@@ -125,7 +126,7 @@ func (r *asyncReservation) settle(reply shard.Reply) {
 
 func (r *asyncReservation) deliver(reply shard.Reply, err error) {
 	val := r.val
-	if isFirstResult := val.Evaluation == nil; err == nil && isFirstResult {
+	if isFirstResult := val.result == nil; err == nil && isFirstResult {
 		r.deliverRendered(&reply)
 		return
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,7 +108,7 @@ func (svc *Service) guessesOf(p *catalog.Project, campaign *catalog.Campaign, co
 // sampleOrders returns recent orders of varied amounts, smallest first. If none has lines, it
 // builds carts from products. The last resort is round amounts.
 func (svc *Service) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
-	list, err := svc.Redemptions(ctx, c, lists.RedemptionQuery{Page: lists.Page{Limit: redemption.PreflightSamples}})
+	list, err := svc.Redemptions(ctx, c, lists.RedemptionQuery{Page: lists.Page{Limit: qualification.PreflightSamples}})
 	if err != nil {
 		return nil, err
 	}
@@ -181,22 +182,22 @@ func (svc *Service) sampleRequest(campaign *catalog.Campaign, order *wire.Order)
 // tryCart prices an order with the campaign as checkout would, and finds overlapping offers. It returns
 // nil if the campaign has no discount.
 func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
-	assume := redemption.Assumptions{AnyCustomer: true, NewCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first}
+	assume := pricing.Assumptions{AnyCustomer: true, NewCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first}
 
-	q, err := svc.redemption.NewQualifier(ctx, c, svc.sampleRequest(campaign, order), assume)
+	q, err := svc.qualification.NewQualifier(ctx, c, svc.sampleRequest(campaign, order), assume)
 	if err != nil {
 		return nil, err
 	}
 	defer q.Release()
 
-	own := slices.DeleteFunc(svc.redemption.AppendOffers(nil, q.View, q.Project, campaign), func(o redemption.Offer) bool { return o.Stack != nil })
+	own := slices.DeleteFunc(svc.qualification.AppendOffers(nil, q.View, q.Project, campaign), func(o qualification.Offer) bool { return o.Stack != nil })
 	if len(own) == 0 {
 		return nil, nil
 	}
 
 	var (
 		best  *wire.PreflightCart
-		offer *redemption.Offer
+		offer *qualification.Offer
 	)
 
 	for i := range own {
@@ -216,8 +217,8 @@ func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog
 }
 
 // renderCart returns the result of evaluating one offer, without overlaps.
-func renderCart(ev *redemption.Evaluation) *wire.PreflightCart {
-	result := ev.Stack.Result()
+func renderCart(ev *qualification.Evaluation) *wire.PreflightCart {
+	result := ev.Cart.Stack.Result()
 	cart := &wire.PreflightCart{Amount: result.InitialAmount, Lines: ev.RenderPreflightLines(), Meets: []wire.PreflightMeeting{}}
 
 	switch {

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -61,10 +61,10 @@ func (svc *Service) promotionsOf(v catalog.View, p *catalog.Project, lines []wir
 	now := svc.core.Clock.UnixMilli()
 
 	// The index drops an ended tier only with the catalog's next write.
-	matches := slices.DeleteFunc(svc.redemption.TiersFor(v, p, lines, now), func(m redemption.TierMatch) bool {
+	matches := slices.DeleteFunc(svc.qualification.TiersFor(v, p, lines, now), func(m qualification.TierMatch) bool {
 		return endOf(m) != 0 && endOf(m) <= max(now, startOf(m))
 	})
-	slices.SortStableFunc(matches, func(a, b redemption.TierMatch) int { return cmp.Compare(startOf(a), startOf(b)) })
+	slices.SortStableFunc(matches, func(a, b qualification.TierMatch) int { return cmp.Compare(startOf(a), startOf(b)) })
 
 	from, until := pageBounds(page.Number, lists.SizeOf(page), len(matches))
 	out := &wire.List[wire.ProductPromotion]{DataRef: wire.ListData, Total: int64(len(matches)), HasMore: until < len(matches)}
@@ -76,14 +76,14 @@ func (svc *Service) promotionsOf(v catalog.View, p *catalog.Project, lines []wir
 	return out
 }
 
-func startOf(m redemption.TierMatch) int64 { return max(m.Campaign.Start, m.Tier.Start) }
+func startOf(m qualification.TierMatch) int64 { return max(m.Campaign.Start, m.Tier.Start) }
 
 // endOf returns 0 if neither the campaign nor the tier ends.
-func endOf(m redemption.TierMatch) int64 {
+func endOf(m qualification.TierMatch) int64 {
 	return min(cmp.Or(m.Campaign.End, m.Tier.End), cmp.Or(m.Tier.End, m.Campaign.End))
 }
 
-func (svc *Service) renderTierMatch(v catalog.View, m redemption.TierMatch, lines []wire.OrderItem, now int64) wire.ProductPromotion {
+func (svc *Service) renderTierMatch(v catalog.View, m qualification.TierMatch, lines []wire.OrderItem, now int64) wire.ProductPromotion {
 	roles := [...]string{promo.AsRequired: wire.ProductRequired, promo.AsDiscounted: wire.ProductDiscounted, promo.AsGift: wire.ProductGift}
 
 	out := wire.ProductPromotion{

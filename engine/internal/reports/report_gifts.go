@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,7 +28,7 @@ func (s *giftSums) isMultiCurrency() bool { return s.own != nil }
 // campaignGifts totals card payments between edges, like Views.Spans. Single-currency campaigns use
 // their counters instead.
 func (svc *Service) campaignGifts(c *core.Call, campaign *catalog.Campaign, edges []int64) (out giftSums, err error) {
-	out.currency = redemption.CardCurrency(domain.ProjectOf(c, svc.core.Catalog.View()), campaign)
+	out.currency = pricing.CardCurrency(domain.ProjectOf(c, svc.core.Catalog.View()), campaign)
 	q := views.LiabilityQuery{Project: campaign.Project, Campaign: campaign.Ordinal, From: edges[0], Until: edges[len(edges)-1]}
 	all, _, err := svc.domain.Views.Liability(q)
 	if err != nil {

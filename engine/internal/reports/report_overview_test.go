@@ -154,7 +154,7 @@ func TestABudgetIsUsedUpWhenNoUseFits(t *testing.T) {
 		if a.UsedUp != want || want && a.EmptyAt != 0 || strings.HasSuffix(rows, wire.AttentionUsedUp) != (want && a.Period == "") {
 			t.Errorf("%s: %+v", rows, a)
 		}
-		prospect, err := w.Redemption.Prospect(t.Context(), w.Call, "help", "")
+		prospect, err := w.Qualification.Prospect(t.Context(), w.Call, "help", "")
 		if w.OK(err); prospect.Valid == want {
 			t.Errorf("%s of %s: the prospect is %+v", limit, discount, prospect)
 		}

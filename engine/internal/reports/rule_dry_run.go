@@ -7,9 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -116,7 +117,7 @@ func asRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 
 // TryRule evaluates a rule for one order, without a code.
 func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *promo.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
-	r, err := svc.redemption.NewQualifier(ctx, &c, &s.Req, redemption.Assumptions{})
+	r, err := svc.redemption.NewProbe(ctx, &c, &s.Req, pricing.Assumptions{})
 	if err != nil {
 		return nil, err
 	}
@@ -125,18 +126,17 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 		r.Group = svc.core.Shards[0]
 	}
 	r.Now = cmp.Or(r.SimulatedTime(), svc.core.Clock.UnixMilli())
-	ev := redemption.NewEvaluation(&r.Input)
-	defer ev.Release()
-	ev.AttachProducts()
-	ev.Price()
-	p, partRule := new(redemption.Part), redemption.PartRule{ValidationRule: rule, Rules: rules}
-	p.Look, p.Rules = new(shard.Look), []redemption.PartRule{partRule}
-	ev.CaptureOrder(p)
+	ev := r.Unpriced()
+	ev.Cart.AttachProducts()
+	ev.Cart.Start()
+	p, partRule := new(pricing.Verdict), pricing.Rule{ValidationRule: rule, Rules: rules}
+	p.Look, p.Rules = new(shard.Look), []pricing.Rule{partRule}
+	ev.Cart.CaptureOrder(p)
 	for range rules.Limits() {
 		partRule.LimitIndexes = append(partRule.LimitIndexes, -1)
 	}
 	newRequest := func() promo.RuleRequest {
-		q := ev.RuleRequest(p, &partRule)
+		q := ev.Rules().RuleRequest(p, &partRule)
 		q.Event, q.HideMetadata = s.Event, s.redemption != "" && q.HideCustomer
 		for i := range q.Room {
 			q.Room[i].Free = !q.Room[i].Nobody
@@ -155,7 +155,7 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 		out.Key = decline.Key()
 	}
 	rules.Explain(&q, func(check promo.RuleCheck) {
-		out.Checks = append(out.Checks, redemption.RenderRuleCheck(check, decline))
+		out.Checks = append(out.Checks, declines.RenderRuleCheck(check, decline))
 	})
 	return out, nil
 }

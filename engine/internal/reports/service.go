@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -16,17 +17,18 @@ import (
 
 // Service serves reports, search and the audit log.
 type Service struct {
-	core       *core.Core
-	node       *node.Node
-	domain     *domain.Service
-	render     *render.Service
-	lists      *lists.Service
-	customers  *customers.Service
-	orderState *orderstate.Service
-	redemption *redemption.Service
-	orders     *orders.Service
-	vouchers   *vouchers.Service
-	campaigns  *campaigns.Service
+	core          *core.Core
+	node          *node.Node
+	domain        *domain.Service
+	render        *render.Service
+	lists         *lists.Service
+	customers     *customers.Service
+	orderState    *orderstate.Service
+	redemption    *redemption.Service
+	qualification *qualification.Service
+	orders        *orders.Service
+	vouchers      *vouchers.Service
+	campaigns     *campaigns.Service
 
 	liveViews liveViews
 	codeSums  codeSums
@@ -34,8 +36,8 @@ type Service struct {
 
 // New returns the service of one engine.
 func New(c *core.Core, n *node.Node, d *domain.Service, r *render.Service, l *lists.Service,
-	cu *customers.Service, st *orderstate.Service, re *redemption.Service, o *orders.Service, v *vouchers.Service,
-	ca *campaigns.Service) *Service {
+	cu *customers.Service, st *orderstate.Service, re *redemption.Service, q *qualification.Service, o *orders.Service,
+	v *vouchers.Service, ca *campaigns.Service) *Service {
 	return &Service{core: c, node: n, domain: d, render: r, lists: l, customers: cu, orderState: st,
-		redemption: re, orders: o, vouchers: v, campaigns: ca}
+		redemption: re, qualification: q, orders: o, vouchers: v, campaigns: ca}
 }

@@ -9,36 +9,35 @@ import (
 
 // Quoted holds the terms of a quote, for a sale that has the quoted lines at other positions.
 type Quoted struct {
-	record    *Record
-	positions []int
+	record *Record
 }
 
-// ReadQuoted decodes the terms of a quote, and returns nil if there are none. positions holds the index
-// in the sale of each quoted line, or -1.
-func ReadQuoted(src []byte, positions []int) (*Quoted, error) {
+// ReadQuoted decodes the terms of a quote, and returns nil if there are none.
+func ReadQuoted(src []byte, lines int) (*Quoted, error) {
 	if len(src) == 0 {
 		return nil, nil
 	}
 
 	// The quoted lines would supply only their identities, which the sale has itself.
-	record, err := decodeRecord(src, make([]wire.OrderItem, len(positions)))
+	record, err := decodeRecord(src, make([]wire.OrderItem, lines))
 	if err != nil {
 		return nil, fmt.Errorf("decode the terms of a quote: %w", err)
 	}
 
-	return &Quoted{record: record, positions: positions}, nil
+	return &Quoted{record: record}, nil
 }
 
 // Record returns the terms of the sale. addLines must add the current facts of all of its lines; those
-// that were quoted then get the facts of that time.
-func (q *Quoted) Record(addLines func(*Record)) *Record {
+// that were quoted then get the facts of that time. positions holds the index in the sale of each quoted
+// line, or -1.
+func (q *Quoted) Record(positions []int, addLines func(*Record)) *Record {
 	r := *q.record
 	r.Lines, r.Collections = nil, slices.Clone(r.Collections)
 
 	addLines(&r)
 
 	for line, quoted := range q.record.Lines {
-		position := q.positions[line]
+		position := positions[line]
 		if position < 0 {
 			continue
 		}

@@ -7,56 +7,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Class holds the properties of a discount that the stacking rules test.
-type Class struct {
-	Category  string
-	Exclusive bool // it combines with no other discount
-	Sale      bool // no count limit includes it
-
-	// SparesSales marks a discount that leaves sale items alone. It excludes no sale, since without the
-	// sale it would apply to those very items.
-	SparesSales bool
-
-	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
-}
-
 // Rules holds the stacking rules, and the state of the order that they apply to.
 type Rules struct {
-	*wire.StackingRules
-
-	// LimitsTotal and LimitsCategories are set if promotions count toward ApplicableLimit and
-	// ApplicablePerCategory.
-	LimitsTotal, LimitsCategories bool
+	Policy
 
 	OnOrder  []Class // the order's discounts that are not among the offers
 	Payments int     // its cards, which count toward ApplicableLimit
 	Lapsed   int     // its promotions that no longer apply, which count toward coupon.PromotionsMax
-}
-
-func (r *Rules) hasExclusiveCategory(c Class) bool {
-	return slices.Contains(r.ExclusiveCategories, c.Category)
-}
-
-// IsExclusive reports whether a discount excludes ordinary ones.
-func (r *Rules) IsExclusive(c Class) bool { return c.Exclusive || r.hasExclusiveCategory(c) }
-
-// IsJoint reports whether a discount combines with the exclusive categories.
-func (r *Rules) IsJoint(c Class) bool {
-	return !c.Exclusive && slices.Contains(r.JointCategories, c.Category)
-}
-
-func (r *Rules) excludes(a, b Class) bool {
-	if a.SparesSales && b.Sale {
-		return false
-	}
-
-	return a.Exclusive || r.hasExclusiveCategory(a) && !r.hasExclusiveCategory(b) && !r.IsJoint(b)
-}
-
-func (r *Rules) conflicts(offer *Offer, other Class) bool {
-	isExcluded := r.excludes(offer.Class, other) || r.excludes(other, offer.Class)
-
-	return isExcluded && !slices.Contains(offer.Follows, other.CodeCampaign)
 }
 
 // typicalFixedMax is the number of fixed discounts that can be listed without an allocation.
@@ -96,7 +53,9 @@ func (s *selector) combinations(lost []string) [][]string {
 	rules, fixed := s.rules, s.appendFixed(make([]Class, 0, typicalFixedMax))
 
 	for _, i := range s.candidates(lost, func(Class) bool { return true }) {
-		if slices.ContainsFunc(fixed, func(other Class) bool { return rules.conflicts(&s.offers[i], other) }) {
+		candidate := Member{Class: s.offers[i].Class, IsPromotion: true, Follows: s.offers[i].Follows}
+
+		if slices.ContainsFunc(fixed, func(other Class) bool { return rules.Conflicts(&candidate, &Member{Class: other}) }) {
 			lost[i] = wire.LostExcluded
 		}
 	}

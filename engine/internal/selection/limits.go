@@ -13,34 +13,18 @@ import (
 // has room for 500 added lines, of which codes can take 300.
 const giftProductsMax = 200
 
-// tally counts the discounts of an order against its limits.
-type tally struct {
-	rules *Rules
-
-	total, exclusive int64
-	byCategory       map[string]int64 // only of the categories that have a limit
-
+// occupancy counts an order's offers against the stacking rules, and against the size of its record.
+type occupancy struct {
+	tally
 	promotions, giftProducts int
 }
 
-func (t *tally) add(c Class) {
-	if c.Sale {
-		return
-	}
-
-	t.total++
-
-	isExclusive := t.rules.hasExclusiveCategory(c)
-	if isExclusive {
-		t.exclusive++
-	}
-
-	if isExclusive || t.rules.LimitsCategories {
-		t.byCategory[c.Category]++
-	}
+// allows reports whether the stacking rules admit another promotion.
+func (t *occupancy) allows(c Class) bool {
+	return t.exceededLimit(&Member{Class: c, IsPromotion: true}) == ""
 }
 
-func (t *tally) addPromotion(offer *Offer) {
+func (t *occupancy) addPromotion(offer *Offer) {
 	t.promotions++
 	t.giftProducts += giftProducts(offer.Discount)
 }
@@ -48,32 +32,16 @@ func (t *tally) addPromotion(offer *Offer) {
 func giftProducts(d *promo.Discount) int { return max(len(d.Units), min(len(d.UnitType), 1)) }
 
 // hasRoomFor reports whether an order can store another promotion.
-func (t *tally) hasRoomFor(offer *Offer) bool {
+func (t *occupancy) hasRoomFor(offer *Offer) bool {
 	return t.promotions < coupon.PromotionsMax && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
 }
 
-// allows reports whether the stacking rules admit another promotion.
-func (t *tally) allows(c Class) bool {
-	rules, same := t.rules, t.byCategory[c.Category]
-
-	switch {
-	case c.Sale:
-		return true
-	case rules.LimitsTotal && t.total >= rules.ApplicableLimit:
-		return false
-	case rules.hasExclusiveCategory(c):
-		return t.exclusive < rules.ApplicableExclusive && same < rules.ApplicableExclusivePerCategory
-	}
-
-	return !rules.LimitsCategories || c.Category == "" || same < rules.ApplicablePerCategory
-}
-
 // tallyFixed counts what the order has without any candidate.
-func (s *selector) tallyFixed() *tally {
-	t := &tally{rules: s.rules, total: int64(s.rules.Payments), promotions: s.rules.Lapsed, byCategory: map[string]int64{}}
+func (s *selector) tallyFixed() *occupancy {
+	t := &occupancy{tally: tally{policy: &s.rules.Policy, total: int64(s.rules.Payments)}, promotions: s.rules.Lapsed}
 
 	for _, class := range s.appendFixed(make([]Class, 0, typicalFixedMax)) {
-		t.add(class)
+		t.add(&Member{Class: class, IsPromotion: true})
 	}
 
 	for i := range s.offers {
@@ -108,7 +76,7 @@ func (s *selector) enforceLimits(result *Result, removed []string) (exceeded boo
 			beyondSize++
 		default:
 			kept[pick.Offer] = true
-			counted.add(offer.Class)
+			counted.add(&Member{Class: offer.Class, IsPromotion: true})
 			counted.addPromotion(offer)
 		}
 	}

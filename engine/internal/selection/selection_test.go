@@ -47,7 +47,7 @@ func selectAmong(items []promo.Item, discounts []*promo.Discount, work *Work) Re
 
 	rules := wire.DefaultStackingRules()
 
-	return Select(newCart(items), offers, &Rules{StackingRules: &rules}, work)
+	return Select(newCart(items), offers, &Rules{Policy: Policy{StackingRules: &rules}}, work)
 }
 
 // perUnit is an independent promotion, with its arithmetic written out.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -146,7 +146,7 @@ func (svc *Service) highestPrice(v catalog.View, p *catalog.Project, named []wir
 // resolveProducts replaces source IDs with catalog IDs, and reports whether all products exist.
 func (svc *Service) resolveProducts(v catalog.View, p *catalog.Project, named []wire.NamedGoods) bool {
 	for i, goods := range named {
-		if goods.Object == redemption.ObjectCollection {
+		if goods.Object == declines.ObjectCollection {
 			continue
 		}
 

@@ -1,0 +1,143 @@
+package orderchange
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// adoptPromotions decides which redemptions are the order's automatic promotions. In a change with the
+// option, so is every tier of an automatic campaign, however it got onto the order. An order that is
+// repriced as sold needs no option for that, unless the request lists its codes.
+func (rep *replaced) adoptPromotions(v catalog.View) {
+	hasOlderArithmetic := slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool {
+		return w.Record.IsDiscount() && !shard.HasField(w.Record.Details, shard.TagAllocation)
+	})
+	canSelect := !hasOlderArithmetic && len(rep.service.core.Shards) == 1
+	adopts := rep.Request.Options.AutomaticPromotions || rep.AsSold && canSelect && !rep.Request.Redeemables.Set
+
+	for i := range rep.Offers {
+		w := &rep.Offers[i]
+		use, isAdopted := w.Discount.Use(), adopts && isOfAutomaticCampaign(w, v, rep.AsSold)
+		w.Automatic = use.Automatic || isAdopted
+
+		if isAdopted && w.Discount != nil {
+			use.Automatic, use.Competes = true, w.Discount.Stage() == promo.StageItems
+			w.Discount = w.Discount.WithUse(use)
+		}
+	}
+}
+
+func isOfAutomaticCampaign(w *pricing.HeldOffer, v catalog.View, asSold bool) bool {
+	if asSold && w.Terms != nil {
+		return w.Terms.Automatic
+	}
+
+	campaign := v.Campaign(w.Record.Campaign) // a deleted one keeps the flag
+
+	return campaign != nil && campaign.Automatic
+}
+
+// automaticTiers returns the IDs of the order's automatic promotions and their alternatives.
+func (rep *replaced) automaticTiers() (ids []string) {
+	for i := range rep.Offers {
+		if held := &rep.Offers[i]; held.Automatic {
+			ids = append(ids, rep.service.domain.TierID(rep.Group, &held.Record))
+		}
+	}
+
+	for i := range rep.Alternatives {
+		ids = append(ids, rep.Alternatives[i].Terms.TierID)
+	}
+
+	return ids
+}
+
+// loadAlternatives sets rep.Alternatives and the entitlement of each offer.
+func (rep *replaced) loadAlternatives() {
+	for _, offer := range rep.Terms.Alternatives {
+		sibling := rep.TierOf(offer.Campaign, offer.Code)
+		if !rep.admitsAlternative(offer, sibling) {
+			continue
+		}
+
+		one := pricing.HeldOffer{Terms: offer, Discount: offer.Discount, Since: offer.At, Units: pricing.Uncounted, Automatic: true, IsAlternative: true}
+		one.Record = shard.Record{ID: coupon.ID{Slot: offer.Code.Slot}, Ordinal: offer.Code.Ordinal, Campaign: offer.Campaign}
+		one.Record.Details = redemption.AppendTierName(nil, offer.Name)
+
+		if sibling != nil {
+			one.Peak.Total = sibling.Remaining
+		}
+
+		rep.Alternatives = append(rep.Alternatives, one)
+	}
+
+	if !rep.AsSold {
+		return
+	}
+
+	for _, offers := range [...][]pricing.HeldOffer{rep.Offers, rep.Alternatives} {
+		for i := range offers {
+			offers[i].Peak = rep.peakOf(&offers[i])
+		}
+	}
+}
+
+func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.HeldOffer) bool {
+	switch {
+	case offer.Discount == nil || !offer.Automatic || rep.Request.Sold:
+		return false
+	case sibling != nil:
+		return sibling.Automatic && (rep.AsSold || rep.Request.Options.AutomaticPromotions)
+	case offer.Class.Sale && slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool { return w.Record.Campaign == offer.Campaign }):
+		return rep.AsSold
+	}
+
+	// A campaign that was rolled back or removed does not return with another tier.
+	wasRemoved := slices.ContainsFunc(rep.Requests, func(request *orderstate.OrderRequest) bool {
+		isOfCampaign := func(rec shard.Record) bool { return rec.Campaign == offer.Campaign }
+
+		return slices.ContainsFunc(request.Children, isOfCampaign) && request.Continues(rep.Requests)
+	})
+
+	return rep.AsSold && !wasRemoved
+}
+
+// peakOf returns the peak of a code or, for an automatic tier, of its campaign.
+func (rep *replaced) peakOf(offer *pricing.HeldOffer) pricing.Peak {
+	var highest, current pricing.Peak
+
+	for _, request := range rep.Requests {
+		if !request.Continues(rep.Requests) {
+			continue
+		}
+
+		if orderstate.IsChange(request.Parent) {
+			current = pricing.Peak{}
+		}
+
+		for i := range request.Children {
+			if !offer.Covers(&request.Children[i]) {
+				continue
+			}
+
+			current.Total += request.Children[i].Applied
+			current.OnLines += request.Children[i].Applied
+
+			for _, free := range request.Steps[i].Units {
+				current.OnLines -= free.Cost
+			}
+		}
+
+		highest = pricing.Peak{Total: max(highest.Total, current.Total), OnLines: max(highest.OnLines, current.OnLines)}
+	}
+
+	return highest
+}

@@ -1,0 +1,154 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Cart is an order with the steps that have been applied to it.
+type Cart struct {
+	orderlines.Cart
+	cartState
+
+	Stack promo.Stack
+
+	lines     []resolvedLine // catalog data of each line; empty if the project has no products
+	purchased promo.Goods    // the purchased part of the order
+	freeUnits []int64        // free units of each line; empty if there are none
+	scratch   *promo.Stack   // for evaluating a single code
+}
+
+// cartState holds the fields of a Cart that are zeroed on release.
+type cartState struct {
+	in *Input
+
+	Completed    *wire.Order    // the input's order, completed from the catalog
+	Outcome      coupon.Outcome // OK if the order has a valid amount
+	TiesBySource bool           // see chooseTies
+
+	// PurchasedOnly is set while collections are matched for an offer on purchased items.
+	PurchasedOnly bool
+
+	resolved *resolvedCart   // nil if the project has no catalog
+	soldCart *saleterms.Cart // in an order change: the lines as the terms of the sale see them
+	change   *cartChange     // see Cart.cartChange
+
+	priorSteps  []PriorStep // of earlier requests, on the current lines
+	stepsBefore int         // leading steps of Stack that belong to earlier requests
+	saleSaving  int64       // of Input.Sales, whose steps count among those
+}
+
+func (c *Cart) load(in *Input, ws *Workspace) {
+	c.in, c.priorSteps = in, in.Earlier.Steps
+	c.resolveLines(ws)
+	c.Fill(in.Project, c.Completed)
+}
+
+func (c *Cart) reset() {
+	clear(c.lines)
+	c.cartState = cartState{}
+}
+
+// prepare reduces the lines to what is bought, and chooses the arithmetic.
+func (c *Cart) prepare() {
+	c.Order.Expected = c.in.FixedCurrency
+	c.normalizeFreeItemLines()
+
+	c.Order.ByUnit = c.in.PricesByUnit()
+	if c.Order.ByUnit {
+		c.alignPriorSteps()
+		c.chooseTies()
+	}
+
+	c.AttachProducts()
+}
+
+// Start computes the order's amounts before any code, and reports why it has none.
+func (c *Cart) Start() coupon.Outcome {
+	c.Outcome = c.Stack.Start(c.OrNil())
+	return c.Outcome
+}
+
+// restart returns the cart to its state before the request's offers, which are about to be applied in a
+// sequence.
+func (c *Cart) restart(sequence []*Verdict) {
+	c.countFreeUnits(sequence, nil)
+	c.Start()
+	c.replayPriorSteps(sequence)
+}
+
+func (c *Cart) LastStep() *promo.Step {
+	steps := c.Stack.Steps()
+	return &steps[len(steps)-1]
+}
+
+func (c *Cart) OwnSteps() []promo.Step { return c.Stack.Steps()[c.stepsBefore:] }
+
+// OwnResult returns the order with only this request's steps, as its record stores it.
+func (c *Cart) OwnResult() (*promo.Result, coupon.Outcome) {
+	if c.stepsBefore == 0 {
+		return c.Stack.Result(), coupon.OK
+	}
+	own := new(promo.Result)
+
+	return own, promo.Replay(c.OrNil(), c.OwnSteps(), own)
+}
+
+// checkPriced returns why the order has no amount in the project's currency, or OK.
+func (c *Cart) checkPriced() coupon.Outcome {
+	switch {
+	case c.in.Assume.AnyOrder:
+		return coupon.OK
+	case !c.HasOrder:
+		return coupon.MissingOrder
+	case c.Outcome == coupon.OK && c.IsForeign():
+		return coupon.CurrencyMismatch
+	}
+	return c.Outcome
+}
+
+// DiscountOf returns the code's discount for this order. Cards and unreadable discounts have none.
+func (c *Cart) DiscountOf(p *Verdict) (*promo.Discount, bool) {
+	if p.Discount == nil {
+		return nil, false
+	}
+	return c.excludingGiftCards(p.Discount), true
+}
+
+func (c *Cart) sellsCards() bool {
+	return slices.ContainsFunc(c.lines, func(k resolvedLine) bool { return k.IsCard() })
+}
+
+func (c *Cart) ForbidsCardPayment() bool {
+	return !c.in.IsReconciled && (c.sellsCards() || c.in.HasStoredCards)
+}
+
+// excludingGiftCards restricts a discount to merchandise if the order sells gift cards, so that they are
+// never sold below face value.
+func (c *Cart) excludingGiftCards(d *promo.Discount) *promo.Discount {
+	if d.OfGoods || !c.sellsCards() {
+		return d
+	}
+	ofGoods := *d
+	ofGoods.OfGoods = true
+	return &ofGoods
+}
+
+// isPurchasedOnly also covers any discount on an order that sells gift cards; see excludingGiftCards.
+func (c *Cart) isPurchasedOnly(p *Verdict) bool {
+	return p.IsPurchasedOnly(c.in.Project) || p.Discount != nil && c.sellsCards()
+}
+
+// IsPurchasedOnly reports whether a code applies to purchased items only. Cards follow the project.
+func (p *Offer) IsPurchasedOnly(project *catalog.Project) bool {
+	if p.Discount != nil {
+		return p.Discount.OfGoods
+	}
+	return p.PaysWithPoints() || project.Evaluation >= wire.EvaluationOfGoods
+}

@@ -1,0 +1,36 @@
+package pricing
+
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Catalog is one immutable version of a project's catalog.
+type Catalog struct {
+	View    catalog.View
+	Project *catalog.Project
+	Decoded Decoded
+}
+
+// Decoded supplies the decoded forms of catalog data, which are cached between requests.
+type Decoded interface {
+	saleterms.Decoded
+
+	// RulesOf returns nil for a rule that is nil or unreadable.
+	RulesOf(rule *catalog.ValidationRule) *promo.Rules
+	HierarchyOf(category *catalog.Document) int64
+
+	// IsLegacy reports whether a project behaves as in v1.1.0.
+	IsLegacy(p *catalog.Project) bool
+
+	// AllowsFormat reports whether every node can read a data format.
+	AllowsFormat(format uint32) bool
+}
+
+// ZoneOf returns the time zone of a campaign, or the project's if that is nil.
+func (c *Catalog) ZoneOf(campaign *catalog.Campaign) *time.Location {
+	return c.Decoded.ZoneOf(c.Project, campaign)
+}

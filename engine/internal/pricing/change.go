@@ -1,0 +1,116 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Change is a redeemed order that a request changes.
+type Change struct {
+	Terms   *saleterms.Terms
+	History []*OrderRequest // all on the order, oldest first
+
+	Offers       []HeldOffer
+	Alternatives []HeldOffer
+
+	// Held is the order before the change. If it is repriced as sold, Earlier has it before each of its
+	// latest changes, newest first.
+	Held    *HeldOrder
+	Earlier []*HeldOrder
+
+	AsSold        bool // the change selects among the terms of the sale
+	ListsCodes    bool // the request names the order's codes anew
+	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
+}
+
+// OrderRequest is an earlier request on a changed order.
+type OrderRequest struct {
+	Items    []promo.Item
+	Children []shard.Record
+	Steps    []promo.Step // parallel to Children
+
+	IsActive, IsChange bool
+}
+
+func (s *OrderRequest) IndexOf(redemption coupon.ID) int {
+	return slices.IndexFunc(s.Children, func(rec shard.Record) bool { return rec.ID == redemption })
+}
+
+// isAsSold returns c.AsSold. c may be nil.
+func (c *Change) isAsSold() bool { return c != nil && c.AsSold }
+
+// TierOf returns the order's redemption of a tier, or of one that it would replace, or nil.
+func (c *Change) TierOf(campaign uint32, tier saleterms.Code) *HeldOffer {
+	for i := range c.Offers {
+		w := &c.Offers[i]
+		if w.Record.Campaign == campaign && (!w.Discount.IsSale() || w.IsOf(tier.Slot, tier.Ordinal)) {
+			return w
+		}
+	}
+
+	return nil
+}
+
+// cartChange describes an order change to screening. It is nil for other requests.
+type cartChange struct {
+	*Change
+
+	items []promo.Item
+	added []int64 // units per line; they are the last of their line
+
+	addsAmount bool // an order without priced lines grows; set only if it is repriced as sold
+}
+
+func (c *Cart) cartChange() *cartChange {
+	if c.in.Change == nil || c.change != nil {
+		return c.change
+	}
+
+	items := c.Order.Items
+	c.change = &cartChange{Change: c.in.Change, items: items}
+
+	if !c.in.Change.isAsSold() {
+		c.change.added = c.in.Change.addedUnits(items)
+
+		return c.change
+	}
+
+	goods := goodsSince(c, c.in.Change.Held)
+	c.change.added = goods.Added()[:len(items)]
+	c.change.addsAmount = goods.After[len(items)].Value > c.in.Change.Held.Order().Amount.Value
+
+	return c.change
+}
+
+func (c *cartChange) addsUnits() bool { return c.addsAmount || owed.Sum(c.added) > 0 }
+
+// isExtendedBy reports whether added goods may account for some of a step.
+func (c *cartChange) isExtendedBy(step *promo.Step) bool {
+	if !step.Discount.Use().Competes || len(step.Units) > 0 {
+		return c.addsUnits()
+	}
+
+	return slices.ContainsFunc(step.Involved(), func(span units.Span) bool {
+		return span.End() > c.items[span.Line].Quantity-c.added[span.Line]
+	})
+}
+
+// allButLast returns the cart's units except the last counts[line] of each line.
+func (c *cartChange) allButLast(counts []int64) units.Set {
+	spans := make([]units.Span, len(c.items))
+	for line := range c.items {
+		spans[line] = units.Span{Line: line, Count: max(c.items[line].Quantity-counts[line], 0)}
+	}
+
+	return units.Union(spans)
+}
+
+func (c *Change) IsPaidWithPoints() bool {
+	return slices.ContainsFunc(c.Offers, func(w HeldOffer) bool { return w.InPoints() })
+}

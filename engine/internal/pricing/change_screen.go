@@ -1,0 +1,182 @@
+package pricing
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// screenRetained offers a promotion of the changed order on its original terms.
+func (s screener) screenRetained(p *Verdict, change *cartChange) {
+	s.cart.CaptureOrder(p)
+	followExchanges(s.cart, p)
+	excludeAddedLines(s.cart, p)
+
+	if p.Discount == nil || !s.checks.meetsOriginalRules(p) {
+		return
+	}
+
+	use := p.Discount.Use()
+	use.Competes = p.stage() == promo.StageItems // its terms alone do not identify a shop's own shipping
+
+	if use.Late {
+		use.Excluded = change.allButLast(change.heldOrAdded(p.Held.Record.ID))
+	}
+
+	if use.Competes && !p.mayGrow() {
+		use.Excluded = units.Union(use.Excluded, change.growthOf(p))
+	}
+
+	p.Selection.offer = selection.Offer{
+		Discount: s.limiter.limitUnits(p, p.Discount.WithUse(use)),
+		Class:    p.class(),
+		Role:     selection.Retained,
+		Campaign: p.Look.View.Campaign,
+		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
+	}
+
+	if change.isAsSold() || p.isAlternative() {
+		change.competeAgain(p)
+	}
+
+	withholdGifts(s.cart, p)
+}
+
+// heldOrAdded returns, per line, the added units and those that took part in a redemption before.
+func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
+	return c.addHeld(slices.Clone(c.added), redemption)
+}
+
+// addHeld adds to counts the units of each line that took part in a redemption.
+func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
+	for _, sale := range c.History {
+		step := sale.IndexOf(redemption)
+		if step < 0 {
+			continue
+		}
+
+		for _, span := range sale.Steps[step].Involved() {
+			for line := len(c.items) - 1; line >= 0 && span.Count > 0; line-- {
+				if c.continues(&c.items[line], &sale.Items[span.Line]) {
+					held := min(span.Count, c.items[line].Quantity-counts[line])
+					counts[line] += held
+					span.Count -= held
+				}
+			}
+		}
+	}
+
+	return counts
+}
+
+// continues reports whether a line of the changed order has the goods of a sold one.
+func (c *cartChange) continues(line, sold *promo.Item) bool {
+	return line.IsSame(sold) || c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
+}
+
+// growthOf returns the units that a promotion leaves to others if it cannot grow: the added ones,
+// unless they replace its own, and those that later promotions got in earlier changes.
+func (c *cartChange) growthOf(p *Verdict) units.Set {
+	isExchange := slices.ContainsFunc(c.removedUnits(p.Held.Lines, c.items), func(r removedUnits) bool { return r.units > 0 })
+	mayRegain := c.isAsSold() && p.Held.Peak.Total > p.Held.Remaining
+	if isExchange || mayRegain || c.isAsSold() && !c.addsUnits() {
+		return nil
+	}
+
+	counts := slices.Clone(c.added)
+
+	for i := range c.Offers {
+		other := &c.Offers[i]
+
+		joinedLater := !p.Held.Discount.Use().Late || other.Since > p.Held.Since
+		if other.Discount.Use().Late && joinedLater && other.Discount.IsSale() == p.isSale() {
+			counts = c.addHeld(counts, other.Record.ID)
+		}
+	}
+
+	spans := make([]units.Span, len(c.items))
+	for line, count := range counts {
+		spans[line] = units.Span{Line: line, First: c.items[line].Quantity - count, Count: count}
+	}
+
+	return units.Union(spans)
+}
+
+// releaseUnfundedUnits takes the added units from the retained promotions that won them, but whose
+// limits then allowed no more discount. It reports whether selection must run again.
+func releaseUnfundedUnits(cart *Cart, picked []*Verdict) (released bool) {
+	for _, p := range picked {
+		if !p.isAtLimit || !p.Selection.use.Competes {
+			continue
+		}
+
+		offer := &p.Selection.offer
+		use := offer.Discount.Use()
+
+		if excluded := units.Union(use.Excluded, p.Selection.unheld, cart.cartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
+			use.Excluded, released = excluded, true
+			offer.Discount = offer.Discount.WithUse(use)
+		}
+	}
+
+	return released
+}
+
+// mayGrow reports whether a retained promotion is still running and has budget left.
+func (p *Verdict) mayGrow() bool { return p.IsRunning() && p.budgetLeft() > p.Held.Remaining }
+
+// followSelection restricts a retained promotion to the units that it won. It returns false if it
+// won none.
+func followSelection(p *Verdict) bool {
+	if p.Selection == nil {
+		return true
+	}
+
+	if p.Selection.Lost != "" {
+		return false
+	}
+
+	p.Discount = p.Discount.WithUse(p.Selection.use)
+
+	return true
+}
+
+// An alternative is a tier that the order could have had at its sale. A change prices it on the terms
+// of that time, like a retained tier that deducts nothing yet.
+
+// competeAgain lets an offer of the sale compete as it did then.
+func (c *cartChange) competeAgain(p *Verdict) {
+	offer, onOrder := &p.Selection.offer, c.TierOf(p.Held.Record.Campaign, p.soldCode())
+	offer.Role, offer.IsHeld = selection.Candidate, onOrder != nil && onOrder.Remaining > 0
+
+	if !p.isAlternative() {
+		return
+	}
+
+	offer.Budget = c.budgetOfAlternative(p)
+
+	// Removing goods earns no gift of another campaign.
+	if onOrder == nil && p.stage() == promo.StageGifts && !c.addsUnits() {
+		offer.Discount = nil
+	}
+}
+
+// budgetOfAlternative returns the most that selection lets an alternative deduct.
+func (c *cartChange) budgetOfAlternative(p *Verdict) int64 {
+	extendsOrder := c.addsUnits() && p.stage() != promo.StageItems
+
+	switch {
+	case !c.isAsSold():
+		return p.budgetLeft()
+	case extendsOrder && p.IsRunning():
+		return max(p.budgetLeft(), p.Held.Peak.Total)
+	case extendsOrder:
+		return p.Held.Peak.Total
+	}
+
+	return cmp.Or(p.Held.Terms.Budget, coupon.AmountMax)
+}

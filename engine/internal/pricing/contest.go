@@ -1,0 +1,43 @@
+package pricing
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
+)
+
+// Contest runs selection on an order, as if every offer were eligible and had no limits.
+type Contest struct{ result *Result }
+
+// NewContest returns false if the order has no amount. The caller must release the contest either way.
+func NewContest(in *Input, ws *Workspace) (c Contest, isPriced bool) {
+	r := Unpriced(in, ws)
+	r.Cart.Order.ByUnit, r.Cart.PurchasedOnly = true, true
+	r.Cart.AttachProducts()
+
+	return Contest{r}, r.Cart.Start() == coupon.OK
+}
+
+// Release invalidates c.
+func (c Contest) Release() { c.result.Release() }
+
+// Involves reports whether an offer could discount or require a line.
+func (c Contest) Involves(offer *Offer, line int) bool {
+	return c.result.Cart.Stack.Bid(offer.Discount).Involves(line)
+}
+
+// Select returns the best combination of promotions, which are listed oldest first.
+func (c Contest) Select(promotions []*Offer) []selection.Pick {
+	r := c.result
+	offers := make([]selection.Offer, len(promotions))
+
+	for i, p := range promotions {
+		offers[i] = selection.Offer{
+			Discount: withSharingRules(&r.Input, &Verdict{Offer: *p}, p.Discount),
+			Class:    p.class(),
+			Campaign: p.Campaign.Ordinal,
+			Budget:   coupon.AmountMax,
+		}
+	}
+
+	return selection.Select(&r.Cart.Stack, offers, &selection.Rules{Policy: *r.Input.Stacking}, &r.memory.work).Picks
+}

@@ -1,0 +1,161 @@
+package pricing
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A code that stays on a changed order retains its original terms:
+//
+//   - Only conditions on the order are checked again. If one fails, the code deducts nothing but
+//     stays used until a change removes it.
+//   - If the code is expired, disabled, deleted or out of budget, its discount cannot grow, except as
+//     in restore. An exchange at the same price is still free.
+//   - A gift card pays no more than before, unless the request names it and supplies any required
+//     PIN.
+
+// heldPricer prices one held offer in its turn.
+type heldPricer struct {
+	change  *Change
+	cart    *Cart
+	limiter *limiter
+	rules   RuleChecker
+
+	all     []Verdict  // its campaign's other tiers are among them
+	applied []*Verdict // before it
+}
+
+// price computes the effect of a held offer, and checks any growth.
+func (h heldPricer) price(p *Verdict) {
+
+	p.Violation, p.IsRestored = RuleViolation{}, false
+	steps := len(h.cart.Stack.Steps())
+	p.Use.Foreign = h.cart.IsForeign()
+	switch {
+	case p.Held.InPoints():
+		p.Facts.Evaluated = reapplyPoints(h.cart, p)
+	case p.Held.IsCard():
+		h.reapplyGiftCard(p)
+	default:
+		h.reapplyDiscount(p)
+	}
+	if o := p.Facts.Evaluated; len(h.cart.Stack.Steps()) == steps && (DependsOnOrder(o) || p.IsReported() && o == coupon.InvalidAmount || h.cart.Outcome != coupon.OK) {
+		p.Check = shard.Check{Outcome: o, Refuses: true} // the order cannot be priced
+		return
+	}
+	if p.isAlternative() && p.granted == nil && p.Selection.offer.Discount == nil {
+		p.Check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
+		return
+	}
+	countOrder(h.cart, p)
+	p.choosePeriods()
+	countOrderOnce(p, h.applied)
+	h.checkRetainedUsage(p, steps)
+	h.limiter.count(p, p.Use.Takes)
+}
+
+func (h heldPricer) reapplyDiscount(p *Verdict) {
+	switch {
+	case p.granted != nil:
+		applyGranted(h.cart, p)
+	case p.Held.Imported:
+		reapplyImportedDiscount(h.cart, p)
+	default:
+		h.discountByTerms(p)
+	}
+	if p.IsReported() {
+		if p.Facts.Evaluated = applyReportedAmount(h.limiter, p); p.Facts.Evaluated != coupon.OK {
+			return
+		}
+	}
+	p.fillStep(h.cart.LastStep())
+}
+
+func (h heldPricer) discountByTerms(p *Verdict) {
+	if !followSelection(p) {
+		h.cart.Stack.Nothing(p.Discount)
+		return
+	}
+	followExchanges(h.cart, p)
+	excludeAddedLines(h.cart, p)
+	d, ok := h.cart.DiscountOf(p)
+	if ok && d.Currency != coupon.NoCurrency {
+		d, ok = d.In(h.cart.Currency, h.cart.Home)
+	}
+	maximum := int64(coupon.AmountMax)
+	var had []int64 // costly to match, and needed only under a cap
+	if p.Held.capped {
+		maximum, had = p.Held.Remaining, previousLineDiscounts(h.cart, p)
+	}
+	if ok && !h.rules.meetsOriginalRules(p) {
+		ok = false
+		h.cart.cartChange().lapse(p, h.all)
+	}
+	if !ok || h.cart.Stack.DiscountAtMost(h.limiter.limitUnits(p, d), maximum, had) != coupon.OK {
+		h.cart.Stack.Nothing(p.Discount)
+		ok = false
+	}
+	p.hasLapsed = !ok || !h.cart.LastStep().StillApplies(p.Held.Remaining)
+}
+
+// reapplyGiftCard repeats a card's payment, or recomputes it if the request names the card.
+func (h heldPricer) reapplyGiftCard(p *Verdict) {
+	if h.change.ListsCodes || h.cart.ForbidsCardPayment() {
+		p.Facts.Evaluated = applyGiftCard(h.cart, p, h.applied)
+		return
+	}
+	h.payAtMost(p, p.Held.Remaining)
+}
+
+func (h heldPricer) payAtMost(p *Verdict, maximum int64) {
+	maximum = min(maximum, dueBesideOverLimit(h.cart, h.applied))
+
+	if p.Facts.Evaluated = h.cart.Stack.Gift(promo.Gift{Balance: maximum, Credits: maximum, HasCredits: true}); p.Facts.Evaluated == coupon.OK {
+		p.Use.Gift = h.cart.LastStep().Taken()
+	}
+	p.Use.GiftMax, p.Use.GiftAsked = p.Use.Gift, 0
+}
+
+// Imported redemptions have amounts but no terms. When their order changes:
+//
+//   - A discount never grows, and shrinks in proportion to the items, as in a return. No rules are
+//     checked.
+//   - A code that deducts no more stays imported and consumes no use or budget. A card is refunded
+//     the difference.
+//   - A card that should pay more is redeemed for the full amount. If that fails, it pays the same
+//     as before.
+
+// reapplyImportedDiscount applies the prorated remainder of an imported discount.
+func reapplyImportedDiscount(cart *Cart, p *Verdict) {
+	held := cart.in.Change.Held
+	itemized := ledger.OrderAmount(&wire.Order{Items: held.Items})
+
+	before, now := held.Amount, cart.Order.Amount
+	if lines := cart.Order.Items; itemized > 0 && len(lines) > 0 {
+		before, now = itemized, 0
+		for i := range lines {
+			now += ledger.CostOf(&lines[i])
+		}
+	}
+	off := p.Held.Remaining
+	if now < before {
+		off, _ = coupon.MulDivHalfUp(off, now, before) // cannot overflow
+	}
+	p.Discount = cart.ImportedDiscount(off)
+	if off == 0 || cart.Stack.Discount(p.Discount) != coupon.OK {
+		cart.Stack.Nothing(p.Discount)
+	}
+}
+
+// ImportedDiscount returns a fixed amount that substitutes for unknown terms. It is at least 1, because
+// zero cannot be decoded.
+func (c *Cart) ImportedDiscount(off int64) *promo.Discount {
+	var goods promo.Goods
+	c.Stack.Goods(&goods, nil)
+	// otherwise it covered shipping too
+	ofGoods := c.in.Project.Evaluation >= wire.EvaluationOfGoods && off <= goods.Left
+	return &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
+}

@@ -1,0 +1,159 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// This file assigns a retained code's discount to the lines of a changed order. A return refunds
+// what was paid for a line, so the discount must follow the items it was granted for.
+
+// followExchanges extends the discount to a variant exchanged at the same price, even if the
+// product has left its collection. Additional items, and items already on the order, are not
+// exchanges.
+func followExchanges(cart *Cart, p *Verdict) {
+	if cart.in.Change.isAsSold() {
+		return // only the exchanged units inherit; see baseline
+	}
+
+	for i := 0; p.Held.Discount != nil && i < len(cart.Order.Items); i++ {
+		it := &cart.Order.Items[i]
+		if slices.ContainsFunc(p.Held.Lines, func(had LineDiscount) bool {
+			return had.Of.SKUID != it.SKUID && isVariantOf(it, had.Of) && had.Of.IsAtPriceOf(it) && UnitsOf(had.Of, cart.Order.Items) < had.Of.Quantity
+		}) && !slices.ContainsFunc(cart.in.Change.History, func(s *OrderRequest) bool { return s.IsActive && UnitsOf(it, s.Items) > 0 }) {
+			p.Discount = p.Discount.AlsoFor(it)
+		}
+	}
+}
+
+func UnitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
+	for i := range lines {
+		if lines[i].IsSame(thing) {
+			units += lines[i].Quantity
+		}
+	}
+	return units
+}
+
+// excludeAddedLines keeps the discount off a line outside its collection that shares a name with a line
+// inside.
+func excludeAddedLines(cart *Cart, p *Verdict) {
+	if p.Held.Discount == nil {
+		return
+	}
+	var today *promo.Discount
+	if p.Exists && p.Declared != nil {
+		today = p.Scoped(p.Declared)
+	}
+	p.Discount = p.Discount.ByLine(cart.Order.Items, today)
+}
+
+// previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
+func previousLineDiscounts(cart *Cart, p *Verdict) []int64 {
+	if !cart.HasOrder {
+		return nil
+	}
+
+	items, discounted := cart.Order.Items, p.Held.Lines
+	goods := pairDiscounted(discounted, items)
+	gone := cart.in.Change.removedUnits(discounted, items)
+
+	// The units that remain of a line have all of its discount, until others replace the rest.
+	shares := make([]owed.Portion, len(discounted))
+	for k, removed := range goods.Removed() {
+		shares[k] = owed.Portion{Amount: discounted[k].Off, Of: goods.Before[k].Count - removed}
+	}
+
+	had := make([]int64, len(items))
+	for _, move := range goods.Moves {
+		had[move.To] += shares[move.From].Take(move.Count)
+		gone[move.From].line = move.To
+	}
+
+	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
+		came := cart.in.Change.addedUnits(items)
+		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&items[i], of) })
+		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return items[i].IsGoods() })
+	}
+
+	return had
+}
+
+// pairDiscounted finds the units of discounted lines among the items of the changed order.
+func pairDiscounted(discounted []LineDiscount, items []promo.Item) owed.Goods {
+	goods := owed.Goods{After: linesOf(items)}
+	for _, line := range discounted {
+		goods.Before = append(goods.Before, owed.Line{Count: max(line.Of.Quantity, 1)})
+	}
+
+	for i := range goods.After {
+		goods.After[i].Count = max(goods.After[i].Count, 1) // an empty line holds an echoed gift
+	}
+
+	sameProduct := func(from, to int) bool { return discounted[from].Of.IsSame(&items[to]) }
+	samePrice := func(from, to int) bool { return sameProduct(from, to) && discounted[from].Of.IsAtPriceOf(&items[to]) }
+
+	goods.Pair(func(from, to int) bool { return discounted[from].At == to && samePrice(from, to) })
+	goods.Pair(samePrice)
+	goods.Pair(sameProduct)
+
+	return goods
+}
+
+func isVariantOf(it, of *promo.Item) bool {
+	return it.ProductID != "" && (of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, of.ProductID))
+}
+
+// removedUnits are units that a change removes from a line, with their discount.
+type removedUnits struct {
+	of         *promo.Item
+	units, off int64
+	line       int // of the remaining units, or -1
+}
+
+// removedUnits returns the removed units of each discounted line.
+func (c *Change) removedUnits(lines []LineDiscount, now []promo.Item) []removedUnits {
+	gone := make([]removedUnits, len(lines))
+	for k, line := range lines {
+		units := c.Held.redeemedUnits(line.Of) - UnitsOf(line.Of, now)
+		for _, other := range gone[:k] {
+			if other.of.IsSame(line.Of) {
+				units -= other.units
+			}
+		}
+		gone[k] = removedUnits{of: line.Of, units: max(min(units, line.Of.Quantity), 0), line: -1}
+		if gone[k].units > 0 {
+			gone[k].off, _ = coupon.MulDivHalfUp(line.Off, gone[k].units, line.Of.Quantity) // cannot overflow
+		}
+	}
+	return gone
+}
+
+func (c *Change) addedUnits(now []promo.Item) []int64 {
+	came := make([]int64, len(now))
+	for i := range now {
+		came[i] = max(min(UnitsOf(&now[i], now[:i+1])-c.Held.redeemedUnits(&now[i]), now[i].Quantity), 0)
+	}
+	return came
+}
+
+// transferDiscount moves the discount of removed units to matching added units, one for one.
+func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
+	for k := range gone {
+		g := &gone[k]
+		for i := range came {
+			units := min(g.units, came[i])
+			if units == 0 || !fits(g.of, i) {
+				continue
+			}
+			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // cannot overflow
+			g.units, g.off, came[i], had[i] = g.units-units, g.off-off, came[i]-units, had[i]+off
+			if g.line >= 0 {
+				had[g.line] -= min(off, had[g.line])
+			}
+		}
+	}
+}

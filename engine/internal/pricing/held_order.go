@@ -1,0 +1,77 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// HeldOrder is an order as its customer holds it, net of returns.
+type HeldOrder struct {
+	ledger.Kept
+	Head   wire.Order // without lines and amount
+	Ledger *ledger.Ledger
+
+	items     []promo.Item      // the kept items, followed by the charged gifts
+	OverLimit ledger.OverLimits // on the kept items
+}
+
+// NewHeldOrder returns what a ledger's order has left.
+func NewHeldOrder(head wire.Order, l *ledger.Ledger) *HeldOrder {
+	h := &HeldOrder{Kept: l.Kept(), Head: head, Ledger: l}
+	h.items = orderlines.AppendItems(nil, h.Order().Items)
+	h.OverLimit = l.KeptOverLimit(&h.Kept)
+
+	return h
+}
+
+// Order returns the order in request form, with each charged gift as a line of its own.
+func (h *HeldOrder) Order() *wire.Order {
+	order, gifts := h.Head, h.ChargedItems()
+	order.Amount = wire.Some(h.Amount + ledger.OrderAmount(&wire.Order{Items: gifts}))
+
+	if len(h.Ledger.Items) > 0 {
+		order.Items = slices.Concat(h.Items, gifts)
+	}
+
+	return &order
+}
+
+func (h *HeldOrder) IsPaid() bool {
+	return h.Head.Status == wire.OrderPaid || h.Head.Status == wire.OrderFulfilled
+}
+
+// redeemedUnits counts the kept units of a product that the order had when it was redeemed.
+func (h *HeldOrder) redeemedUnits(product *promo.Item) (units int64) {
+	for i, line := range h.Lines {
+		if h.items[i].Quantity == 0 || !h.items[i].IsSame(product) {
+			continue
+		}
+
+		for _, origin := range h.Ledger.Lines[line].Origins {
+			units += origin.Units - origin.Returned
+		}
+	}
+
+	return units
+}
+
+// linesOf returns the units of some items. A line with an amount but no quantity counts as one.
+func linesOf(items []promo.Item) []owed.Line {
+	lines := make([]owed.Line, len(items))
+
+	for i := range items {
+		cost := ledger.CostOf(&items[i])
+		lines[i].Count = max(items[i].Quantity, min(cost, 1))
+
+		if items[i].IsGoods() {
+			lines[i].Value = cost
+		}
+	}
+
+	return lines
+}

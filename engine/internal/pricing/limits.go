@@ -1,0 +1,163 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// limiter applies the limits that the offers of a pass share.
+type limiter struct {
+	cart         *Cart
+	pendingUsage map[coupon.Hash]int64 // of each counter, by the offers so far
+}
+
+// pending returns what the preceding offers have taken from one of p's limits.
+func (u *limiter) pending(p *Verdict, take *shard.Take) int64 {
+	if len(u.pendingUsage) == 0 {
+		return 0
+	}
+
+	return u.pendingUsage[take.MeterKey(p.Look.View.Campaign, p.Facts.Customer)]
+}
+
+// count records an offer's usage for those that follow.
+func (u *limiter) count(p *Verdict, takes []shard.Take) {
+	if u.pendingUsage == nil {
+		u.pendingUsage = map[coupon.Hash]int64{}
+	}
+
+	for i := range takes {
+		u.pendingUsage[takes[i].MeterKey(p.Look.View.Campaign, p.Facts.Customer)] += takes[i].Cost(&p.Use)
+	}
+}
+
+// CountOnly is the maximum of a limit that only counts.
+const CountOnly = coupon.AmountMax
+
+// budgetLeft returns the most that the code's limits let it discount.
+func (p *Verdict) budgetLeft() int64 { return p.left(shard.MeasureDiscount) }
+
+// left returns what the code's tightest limit of a measure has room for.
+func (p *Verdict) left(measure shard.Measure) int64 {
+	left := int64(coupon.AmountMax)
+
+	for i, usage := range p.Usages {
+		if usage.Measure == measure && usage.Limit != CountOnly {
+			left = min(left, usage.Limit-p.Counters[i].Used-p.Counters[i].Reserved)
+		}
+	}
+
+	return left
+}
+
+// An order amount budget counts each order once, however many of the campaign's codes it uses,
+// until the last of them is rolled back. It counts the undiscounted amount in the project's
+// currency.
+
+// countsOrder reports whether a limit counts the order amount. The flag excludes counters that only
+// feed a rule.
+func (p *Verdict) countsOrder(enforcedOnly bool) bool {
+	for i := range p.Usages {
+		if p.Usages[i].Measure == shard.MeasureOrder && (!enforcedOnly || p.Limits[i].Most != CountOnly) {
+			return true
+		}
+	}
+	return false
+}
+
+// countOrder sets the order amount that p's limits count.
+func countOrder(cart *Cart, p *Verdict) {
+	if !p.countsOrder(false) || cart.checkPriced() != coupon.OK {
+		return
+	}
+	if cart.in.Purpose == ForProductPage {
+		p.Use.Order = 1 // each line is checked on its own
+		return
+	}
+	result := cart.Stack.Result()
+	if p.Use.Order = result.InitialAmount; !cart.in.IsStacked {
+		p.Use.Order = result.Amount - AddedItemsCost(cart, p, result)
+	}
+}
+
+// AddedItemsCost returns the cost of the free items that a single code added. Its record includes them
+// in the order amount; totals exclude them, except for v1.1.0 discounts.
+func AddedItemsCost(cart *Cart, p *Verdict, result *promo.Result) int64 {
+	if !cart.isPurchasedOnly(p) {
+		return 0
+	}
+	return result.Amount - result.InitialAmount
+}
+
+// AssumeMinCost gives a use without an order a minimum cost, so that it fails an exhausted budget.
+func AssumeMinCost(cart *Cart, p *Verdict, use *shard.Part) {
+	use.Order, use.Units = 1, 1
+	if d, ok := cart.DiscountOf(p); ok {
+		use.Applied = d.MinCost()
+	}
+}
+
+// countOrderOnce skips the order amount or customer if a preceding code already counts it.
+func countOrderOnce(p *Verdict, applied []*Verdict) {
+	for i := range p.Usages {
+		t := &p.Usages[i]
+		t.Again = (t.Measure == shard.MeasureOrder || t.Measure == shard.MeasureCustomers) &&
+			slices.ContainsFunc(applied, func(before *Verdict) bool { return t.IsAmong(before.Usages) })
+	}
+}
+
+// Enrolls reports whether only a customer's first redemption changes a counter of m.
+func Enrolls(m shard.Measure) bool { return m == shard.MeasureCustomers || m == shard.MeasureDuration }
+
+func IsDurationLimit(t shard.Take) bool { return t.Measure == shard.MeasureDuration }
+
+// IsRenewal reports whether the customer's months have begun.
+func (p *Offer) IsRenewal() bool {
+	for i := range p.Usages {
+		if IsDurationLimit(p.Usages[i]) && p.Counters[i].Used != 0 {
+			return true
+		}
+	}
+
+	return false
+}
+
+// durationEnded reports whether the customer's months are over.
+func durationEnded(p *Verdict) bool {
+	for i, t := range p.Usages {
+		if first := p.Counters[i].Used; t.Measure == shard.MeasureDuration && first != 0 && p.Facts.Now >= first+t.Limit {
+			return true
+		}
+	}
+	return false
+}
+
+// PeriodUsage is a limit in one period, with its usage.
+type PeriodUsage struct {
+	Limit   *offerterms.Limit
+	Usage   shard.Take
+	Counter shard.MeterView
+}
+
+// ReservedUsage is a limit that the session reserved in an earlier period.
+type ReservedUsage struct {
+	At        int // index in the code's limits
+	Then, Now PeriodUsage
+	Amount    int64 // amount reserved
+}
+
+// choosePeriods counts the code in the reserved period if the reservation covers its cost.
+func (p *Verdict) choosePeriods() {
+	for i := range p.Reserved {
+		k := &p.Reserved[i]
+		c := &k.Now
+		if k.Then.Usage.Cost(&p.Use) <= k.Amount {
+			c = &k.Then
+		}
+		p.Limits[k.At], p.Usages[k.At], p.Counters[k.At] = c.Limit, c.Usage, c.Counter
+	}
+}

@@ -1,0 +1,135 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// The list of over-limit sales is for review, and evicts old entries. The order's own records therefore
+// store the amounts that returns and changes must not refund.
+
+// OverLimit returns the over-limit amounts that the request's record stores. A report is not rejected for
+// them, so they are reduced to what the redemptions leave of the order.
+func (r *Result) OverLimit() ledger.OverLimits {
+	if !r.Input.isReport() && r.Input.Change == nil {
+		return nil
+	}
+
+	return fitOverLimit(&r.Cart, append(retainedOverLimit(&r.Cart, r.Applied), reportedOverLimit(r)...))
+}
+
+func fitOverLimit(cart *Cart, all ledger.OverLimits) ledger.OverLimits {
+	if len(all) == 0 {
+		return nil
+	}
+
+	room, due := payable(cart), cart.Stack.Result().TotalAmount
+
+	for i := range all {
+		one := &all[i]
+		one.Shares = owed.Fit(min(owed.Sum(one.Shares), due), one.Shares, room, 1)
+
+		for line, share := range one.Shares {
+			room[line] -= share
+			due -= share
+		}
+	}
+
+	return all
+}
+
+// payable returns the cost of each line after its discounts, followed by the unitemized amount.
+func payable(cart *Cart) []int64 {
+	result := cart.Stack.Result()
+	amounts := ledger.Costs(cart.Completed.Items, result.InitialAmount)
+
+	for line := range cart.Completed.Items {
+		amounts[line] = result.Lines[line].TotalAmount()
+
+		for _, step := range cart.Stack.Steps() {
+			if isCard := step.Discount == nil; isCard {
+				amounts[line] += step.Lines[line]
+			}
+		}
+	}
+
+	return amounts
+}
+
+// reportedOverLimit returns what an offline sale has granted and cannot redeem, except for the codes that
+// the order already accounts for.
+func reportedOverLimit(r *Result) (all ledger.OverLimits) {
+	if !r.Input.isReport() || r.Cart.Outcome != coupon.OK {
+		return nil
+	}
+
+	for i := range r.Input.named() {
+		p := &r.Verdicts[i]
+
+		var redeemed promo.Step
+		if step := slices.Index(r.Applied, p); step >= 0 {
+			redeemed = r.Cart.OwnSteps()[step]
+		} else if slices.Contains(r.Input.Earlier.OverLimit.Redeemed, p.Index) {
+			continue
+		}
+
+		amount := p.Report.Amount - redeemed.Taken()
+		if amount <= 0 || !r.Input.Decoded.AllowsFormat(catalog.Format7) {
+			continue
+		}
+
+		if code := p.OverLimitKey; !r.Input.Earlier.OverLimit.Amounts.Has(code) {
+			all = append(all, ledger.OverLimit{Code: code, Shares: owed.Divide(amount, overLimitWeights(&r.Cart, p, &redeemed), 1)})
+		}
+	}
+
+	return all
+}
+
+// overLimitWeights returns the proportions of a code's amount: as reported, by its discount's terms, on
+// the merchandise, or else on the whole order.
+func overLimitWeights(cart *Cart, p *Verdict, redeemed *promo.Step) []int64 {
+	lines := len(cart.Completed.Items)
+
+	if reported := p.Report.Shares; lines > 0 && len(reported) == lines {
+		weights := append(slices.Clone(reported), p.Report.Amount-owed.Sum(reported))
+		for line := range min(lines, len(redeemed.Lines)) {
+			weights[line] = max(weights[line]-redeemed.Lines[line], 0)
+		}
+
+		return weights
+	}
+
+	if p.Requested.Gift.Credits.Set {
+		return payable(cart)
+	}
+
+	own, _ := cart.DiscountOf(p)
+	onMerchandise := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: p.Report.Amount, OfGoods: true}
+
+	for _, discount := range []*promo.Discount{own, onMerchandise} {
+		if weights := sharesAlone(cart, discount); owed.Sum(weights) > 0 {
+			return weights
+		}
+	}
+
+	return payable(cart)
+}
+
+// sharesAlone returns what a discount, which may be nil, takes off each line of the undiscounted order.
+func sharesAlone(cart *Cart, discount *promo.Discount) []int64 {
+	var stack promo.Stack
+
+	stack.Start(&cart.Order)
+
+	if discount == nil || stack.Discount(discount) != coupon.OK {
+		return nil
+	}
+
+	return append(stack.Steps()[0].Lines[:len(cart.Completed.Items)], 0)
+}

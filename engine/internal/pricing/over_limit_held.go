@@ -1,0 +1,129 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/owed"
+)
+
+// An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
+// replacements up to the same price, and otherwise leaves the order with them.
+
+// retainedOverLimit returns the amounts that a change takes over, on its own lines. A reported change
+// lists all of its amounts, so it takes over none.
+func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
+	if cart.in.Change == nil || cart.in.isReport() || len(cart.in.Change.Held.OverLimit) == 0 || cart.Outcome != coupon.OK {
+		return nil
+	}
+
+	held := cart.in.Change.Held
+	exchange := exchangeSince(cart, held)
+	chargedGifts := make([]int64, len(held.items)-len(held.Items))
+
+	for _, one := range held.OverLimit {
+		shares := exchange.carry(slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...))
+		amount := max(owed.Sum(shares)-growthOfCode(applied, one.Code), 0)
+
+		all = append(all, ledger.OverLimit{Code: one.Code, Shares: owed.Divide(amount, shares, 1)})
+	}
+
+	return all
+}
+
+// heldOverLimit returns the amount that a code had before the change.
+func heldOverLimit(cart *Cart, p *Verdict) int64 {
+	for _, one := range cart.in.Change.Held.OverLimit {
+		if one.Code == p.OverLimitKey {
+			return owed.Sum(one.Shares)
+		}
+	}
+
+	return 0
+}
+
+// growthOfCode returns how much more of a discount the change redeems than the order had.
+func growthOfCode(applied []*Verdict, code uint64) int64 {
+	for _, p := range applied {
+		growth := p.Use.Applied
+		if p.Held != nil {
+			growth -= p.Held.Remaining
+		}
+
+		if growth > 0 && p.OverLimitKey == code {
+			return growth
+		}
+	}
+
+	return 0
+}
+
+// dueBesideOverLimit returns the most that the next card may pay in a change that Scrip prices.
+func dueBesideOverLimit(cart *Cart, applied []*Verdict) int64 {
+	if cart.in.Change == nil || cart.in.isReport() || len(cart.in.Change.Held.OverLimit) == 0 {
+		return coupon.AmountMax
+	}
+
+	return max(cart.Stack.Result().TotalAmount-retainedOverLimit(cart, applied).Total(), 0)
+}
+
+// exchange has the goods of a change, with the cost of what it removes and adds.
+type exchange struct {
+	owed.Goods
+
+	keptRest owed.Fraction // of the unitemized amount
+	removed  []int64       // by line before the change
+	added    []int64       // by line after it
+}
+
+func exchangeSince(cart *Cart, held *HeldOrder) exchange {
+	order := held.Order()
+
+	x := exchange{
+		Goods:   goodsSince(cart, held),
+		removed: ledger.Costs(order.Items, order.Amount.Value),
+		added:   ledger.Costs(cart.Completed.Items, cart.Stack.Result().InitialAmount),
+	}
+
+	before, after := len(order.Items), len(cart.Completed.Items)
+
+	for line, count := range x.Removed()[:before] {
+		x.removed[line] = owed.Prorate(x.removed[line], count, x.Before[line].Count)
+	}
+
+	for line, count := range x.Added()[:after] {
+		x.added[line] = owed.Prorate(x.added[line], count, x.After[line].Count)
+	}
+
+	x.keptRest = owed.Fraction{Part: min(x.removed[before], x.added[after]), Whole: x.removed[before]}
+	x.removed[before] -= x.keptRest.Part
+	x.added[after] -= x.keptRest.Part
+
+	return x
+}
+
+// carry moves shares to the new lines. If an item of 60.00 with 30.00 off is exchanged for one of 40.00,
+// that gets 20.00 off.
+func (x exchange) carry(shares []int64) []int64 {
+	carried := x.Carry(shares)
+
+	rest := &carried[len(carried)-1]
+	*rest = owed.Prorate(*rest, x.keptRest.Part, x.keptRest.Whole)
+
+	var removed int64
+
+	for line, cost := range x.removed {
+		if shares[line] > 0 {
+			removed += cost
+		}
+	}
+
+	inherited := owed.Prorate(owed.Sum(shares)-owed.Sum(carried), min(owed.Sum(x.added), removed), removed)
+
+	for line, amount := range owed.Divide(inherited, x.added, 1) {
+		carried[line] += amount
+	}
+
+	return carried
+}

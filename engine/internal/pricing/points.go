@@ -1,0 +1,123 @@
+package pricing
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The shard treats a loyalty card as a gift card in the currency coupon.Points, so points are as
+// exact as money. A request names a number of points or a priced reward. The order amount is
+// unaffected unless the reward has an exchange rate.
+
+type Reward struct {
+	Assignment uint32
+	Campaign   uint32 // issues the reward; 0 for a product
+	Points     int64
+	Coin       *wire.RewardCoin // exchange rate; nil for a fixed price
+	// ByBalance is set if points depends on the balance and must be recomputed when that changes.
+	ByBalance bool
+}
+
+// PointsFit reports whether the request names points exactly if the code is a loyalty card.
+func (p *Offer) PointsFit() bool {
+	return p.Look.View.InPoints() == (p.Points() > 0 || p.PaysWithPoints()) && (p.Reward != nil || p.Requested.Reward.ID == "")
+}
+
+// Points returns the reward's price, or else the requested points.
+func (p *Offer) Points() int64 {
+	if p.Reward != nil && !p.PaysWithPoints() {
+		return p.Reward.Points
+	}
+	return p.Requested.Reward.Points.Or(0)
+}
+
+// applyLoyaltyCard spends the requested points. In the order's arithmetic this is a card payment of zero.
+func applyLoyaltyCard(cart *Cart, p *Verdict) coupon.Outcome {
+	if p.PaysWithPoints() {
+		return payWithPoints(cart, p)
+	}
+	points := p.Points()
+	p.Use.Gift, p.Use.GiftMax, p.Use.GiftAsked = points, points, points
+	return cart.Stack.Gift(promo.Gift{HasCredits: true})
+}
+
+// A COIN reward converts points to a discount, and one record stores both amounts
+// (shard.Record.PaysWithPoints). Returns and order changes refund points at the ratio of the two.
+
+// PaysWithPoints reports whether the reward has an exchange rate, or had one before an order change.
+func (p *Offer) PaysWithPoints() bool {
+	return p.Reward != nil && p.Reward.Coin != nil || p.Held != nil && p.Held.InPoints()
+}
+
+// payWithPoints deducts the value of the requested points, or of all available ones. It spends only
+// as many as the order needs, rounded up.
+func payWithPoints(cart *Cart, p *Verdict) coupon.Outcome {
+	v, coin := &p.Look.View, p.Reward.Coin
+	switch {
+	case !cart.HasOrder:
+		return coupon.MissingOrder
+	case cart.IsForeign():
+		return coupon.CurrencyMismatch
+	}
+	money, points := rateOf(coin, cart.Home)
+	offered := p.Points()
+	if offered == 0 {
+		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
+	}
+	worth, _ := ledger.MulDiv(offered, money, points)
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
+	if decline := cart.Stack.Discount(d); decline != coupon.OK {
+		return decline
+	}
+	step := cart.LastStep()
+	// points are never spent for nothing, whatever the stacking rules
+	if p.Use.GiftAsked = offered; worth == 0 || step.Taken() == 0 {
+		return coupon.NoEffect
+	}
+	needed, fraction := ledger.MulDiv(step.Taken(), points, money)
+	if fraction {
+		needed++
+	}
+	p.fillStep(step)
+	p.Use.Gift = min(needed, offered)
+	p.Use.GiftMax = p.Use.Gift
+	return coupon.OK
+}
+
+// reapplyPoints repeats a payment with points on a changed order. It keeps the original rate and
+// never grows.
+func reapplyPoints(cart *Cart, p *Verdict) coupon.Outcome {
+	if cart.Outcome != coupon.OK {
+		return cart.Outcome
+	}
+	was := p.Held
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(was.Remaining, 1), OfGoods: true}
+	if was.Remaining == 0 || cart.Stack.Discount(d) != coupon.OK {
+		cart.Stack.Nothing(d)
+		return coupon.OK
+	}
+	p.fillStep(cart.LastStep())
+	refunded, _ := ledger.MulDiv(was.Points, was.Remaining-p.Use.Applied, was.Remaining)
+	p.Use.Gift = was.Points - refunded
+	p.Use.GiftMax = p.Use.Gift
+	return coupon.OK
+}
+
+// rateOf returns the exchange rate as minor units per points. ExchangeRatio is in hundredths of a
+// major unit.
+func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int64) {
+	money, points = int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
+	for range currency.Exponent() {
+		money *= 10
+	}
+	return money, points
+}
+
+// PointsValue returns the maximum discount that a number of points buys.
+func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
+	money, points := rateOf(coin, currency)
+	worth, _ := ledger.MulDiv(has, money, points)
+	return worth
+}

@@ -1,0 +1,61 @@
+package pricing
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// A report is a request with "sold". It states amounts, but limits, refunds and results also need the
+// units and terms behind them. Those come from the first of these that has the reported amounts:
+//
+//  1. The quote of the request's session.
+//  2. A checkout of the reported order now.
+//  3. Each discount on its own; see report_infer.go.
+//
+// None of them changes an amount (docs/adr/0045).
+
+// reportQuote applies the steps of a quote to a report. It returns nil unless the two match. quote
+// may be nil.
+func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
+	if quote == nil || quote.outline == nil {
+		return nil
+	}
+
+	r := prepare(in, ws)
+	r.Cart.Order.ByUnit = true
+	r.Cart.chooseTies()
+
+	match := matchReport(r, quote)
+	if match == nil {
+		r.Release()
+		return nil
+	}
+
+	r.report = match
+	r.sortCodes()
+
+	for _, offer := range match.offers {
+		offer.part.Quoted, offer.part.Discount = &offer.code, offer.code.step.Discount
+
+		// Only the customer's own reservation has met the rules, and holds their limits.
+		if quote == in.Quote && match.isSameCustomer {
+			offer.part.Rules = historyRules(&r.Input, offer.part)
+		}
+	}
+
+	slices.SortStableFunc(r.Sequence, func(a, b *Verdict) int { return cmp.Compare(match.rank(a), match.rank(b)) })
+	r.apply()
+
+	return r
+}
+
+// MarkReportedPromotion records a tier of an offline sale as selected, so that returns and changes
+// treat it like one.
+func (p *Verdict) MarkReportedPromotion(step *promo.Step) {
+	isMarked := p.Held == nil && step.Discount.Use().Automatic
+	if p.IsPromotion && p.IsReported() && step.Discount != nil && !isMarked {
+		step.Discount = step.Discount.WithUse(promo.Use{Automatic: true, Competes: p.stage() == promo.StageItems})
+	}
+}

@@ -1,0 +1,159 @@
+package pricing
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order that is repriced as sold is evaluated twice on the terms of its sale: with the goods that the
+// customer holds, and with the new ones. owed.Reprice derives each offer's grant from those and the
+// books. The grants are then applied in place of the offers, so that cards and new codes follow them.
+
+// SettleAsSold replaces the evaluated discounts of the sale's offers with what the customer is owed.
+//
+// onTerms must price another order with the offers of the sale, ignoring their limits. Its result must stay
+// valid until SettleAsSold returns, which fails only if onTerms does.
+func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err error) {
+	priced, accounts := pricedOffers(r), accountsOf(r)
+	basis, change := compareWithBooks(&r.Cart)
+
+	base := baseline{goods: change.Goods}
+
+	if change.Scope == owed.Unchanged {
+		base.booked = r.Input.Change.grantsOf(basis)
+	} else if base, err = priceBaseline(&r.Cart, onTerms, change.Moves); err != nil {
+		return err
+	}
+
+	change.Goods = base.goods
+	booked := sumByAccount(accounts, base.booked, len(change.Before))
+	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
+
+	for _, a := range accounts {
+		after := owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant)
+		change.Offers = append(change.Offers, a.offer(booked[a], byTerms[a], after))
+
+		// In a return, the rest of a redemption stays on the gifts that were charged only in part.
+		a.CanGrow = !r.Input.Change.IgnoresLimits
+		if !a.CanGrow && basis == r.Input.Change.Held {
+			a.Held = min(a.Held, booked[a].Total())
+		}
+
+		// An order without a real change keeps its redemptions, and a return cannot create any.
+		if keepsRedemptions := change.Scope == owed.Unchanged && basis == r.Input.Change.Held; keepsRedemptions || !a.CanGrow {
+			a.picked = nil
+		}
+	}
+
+	grants := owed.Reprice(change)
+
+	applyGrants(r, accounts, grants, priced)
+
+	for narrowUnfunded(accounts, hasTooManyPromotions(r)) {
+		applyGrants(r, accounts, grants, priced)
+	}
+
+	return nil
+}
+
+// baseline is the held order in the sizes that a change exchanges. If the terms treat a new size
+// differently, that counts as settled: the exchanged units keep their price, and no others get it.
+type baseline struct {
+	goods           owed.Goods // from its lines to those of the change
+	booked, byTerms []redemptionGrant
+}
+
+// priceBaseline evaluates the baseline of a change with the given moves.
+func priceBaseline(cart *Cart, onTerms func(*wire.Order) (*Result, error), moves []owed.Move) (baseline, error) {
+	rep := cart.in.Change
+
+	resized, err := onTerms(inNewSizes(cart, moves))
+	if err != nil {
+		return baseline{}, err
+	}
+
+	base := baseline{goods: goodsFrom(cart, resized.Cart.Order.Items, resized.Cart.Completed), booked: rep.grantsOf(rep.Held)}
+
+	resizing := goodsSince(&resized.Cart, rep.Held)
+	for i := range base.booked {
+		base.booked[i].Lines = resizing.Carry(base.booked[i].Lines)
+	}
+
+	priced := pricedOffers(resized)
+
+	for _, p := range resized.Applied {
+		if offer, found := priced[p]; found {
+			base.byTerms = append(base.byTerms, offer.redemptionGrant)
+		}
+	}
+
+	return base, nil
+}
+
+func inNewSizes(cart *Cart, moves []owed.Move) *wire.Order {
+	held := cart.in.Change.Held
+	order := held.Order()
+
+	for _, move := range moves {
+		if move.From == len(held.items) || held.items[move.From].IsSame(&cart.Order.Items[move.To]) {
+			continue
+		}
+
+		resized := cart.in.Order.Items[move.To]
+		resized, _ = ledger.LessUnits(resized, resized.Quantity.Or(1)-move.Count)
+		resized.InitialQuantity, resized.InitialAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
+
+		switch rest, hasRest := ledger.LessUnits(order.Items[move.From], move.Count); {
+		case !hasRest:
+			order.Items[move.From] = resized
+		case len(order.Items) < coupon.OrderItemsMax:
+			order.Items[move.From] = rest
+			order.Items = append(order.Items, resized)
+		}
+	}
+
+	return order
+}
+
+// KeptDiscount is what a redemption gives the goods that remain after a return.
+type KeptDiscount struct {
+	owed.Grant
+	Units     int64 // that a unit limit counts
+	Remaining int64 // of the redemption, before the return
+}
+
+// KeptDiscounts returns what each redemption gives a settled order. The lines of each grant are its items,
+// followed by the unitemized amount.
+func (r *Result) KeptDiscounts() map[coupon.ID]KeptDiscount {
+	discounts := map[coupon.ID]KeptDiscount{}
+	for _, offer := range pricedOffers(r) {
+		r.Input.Change.divideAmongRedemptions(offer, discounts)
+	}
+
+	return discounts
+}
+
+// divideAmongRedemptions books the result of a code, which several requests may have redeemed.
+func (c *Change) divideAmongRedemptions(offer pricedOffer, discounts map[coupon.ID]KeptDiscount) {
+	var (
+		ids      []coupon.ID
+		grants   []owed.Grant
+		accounts []owed.Account
+	)
+
+	for i := range c.Offers {
+		if w := &c.Offers[i]; w.IsOf(offer.rec.ID.Slot, offer.rec.Ordinal) {
+			ids, accounts = append(ids, w.Record.ID), append(accounts, owed.Account{Held: w.Remaining})
+			grants = append(grants, owed.Grant{Lines: make([]int64, len(offer.Lines))})
+		}
+	}
+
+	grants[0].Lines = offer.Lines
+
+	for i, grant := range owed.Fund(grants, accounts, 1) {
+		grant.Gifts = offer.Gifts
+		discounts[ids[i]] = KeptDiscount{Grant: grant, Units: offer.units, Remaining: accounts[i].Held}
+	}
+}

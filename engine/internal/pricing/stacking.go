@@ -1,0 +1,184 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// class returns the properties that the stacking rules test. A changed order has those of its sale.
+func (p *Offer) class() selection.Class {
+	isExclusive := p.Campaign != nil && p.Campaign.Exclusive
+	if p.sold() != nil {
+		isExclusive = p.sold().Class.Exclusive
+	}
+
+	category := p.Category()
+	mayExclude := isExclusive || category != ""
+
+	return selection.Class{
+		Category:     category,
+		Exclusive:    isExclusive && p.PaymentRank() == 0,
+		Sale:         p.isSale(),
+		SparesSales:  mayExclude && p.Discount != nil && p.Discount.ExcludeSaleItems,
+		CodeCampaign: p.codeCampaign(),
+	}
+}
+
+// Member returns the offer as the stacking rules see it.
+func (p *Offer) Member() selection.Member {
+	return selection.Member{
+		Class:       p.class(),
+		ID:          p.Index,
+		IsPayment:   p.PaymentRank() != 0,
+		IsPromotion: p.IsPromotion,
+		Follows:     p.followedCampaigns(),
+	}
+}
+
+// newFilter returns the filter of a pass. The only code of an order is always applied, since every limit
+// allows one.
+func newFilter(r *Result) selection.Filter {
+	in := &r.Input
+	if len(in.Offers) == 1 && (len(in.Earlier.Members) == 0 || !in.Offers[0].Exists) {
+		return selection.Filter{}
+	}
+
+	var exclusive []selection.Member
+
+	for _, p := range r.Sequence {
+		isNew := !p.IsAutomatic() && !in.isOmitted(p) && !in.isOnOrder(p)
+		if isNew && in.Stacking.IsExclusive(p.class()) {
+			exclusive = append(exclusive, p.Member())
+		}
+	}
+
+	filter := orderFilter(r)
+	filter.Favor(exclusive)
+
+	return filter
+}
+
+// orderFilter returns a filter that has counted the codes on the order.
+func orderFilter(r *Result) selection.Filter {
+	onOrder := slices.Clip(r.Input.Earlier.Members)
+
+	for i := range r.Verdicts {
+		if p := &r.Verdicts[i]; p.isRetained() && !r.Input.isOmitted(p) {
+			onOrder = append(onOrder, p.Member())
+		}
+	}
+
+	return r.Input.Stacking.NewFilter(onOrder)
+}
+
+func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
+	rules := &selection.Rules{Policy: *in.Stacking}
+
+	for _, code := range in.Earlier.Members {
+		if !code.IsPayment {
+			rules.OnOrder = append(rules.OnOrder, code.Class)
+		} else {
+			rules.Payments++
+		}
+	}
+
+	for _, p := range named {
+		if p.PaymentRank() != 0 {
+			rules.Payments++
+		}
+	}
+
+	for _, p := range tiers {
+		if !p.isRetained() || p.Selection.offer.Discount != nil {
+			continue
+		}
+
+		rules.Lapsed++
+
+		if !in.Change.isAsSold() { // otherwise the offers that it excluded may take its place
+			rules.OnOrder = append(rules.OnOrder, p.class())
+		}
+	}
+
+	return rules
+}
+
+// codeSet is one choice among the discount codes that the request names.
+type codeSet struct {
+	skips  []string // for each named redeemable
+	offers []selection.Offer
+}
+
+// codeSets returns the choices of codes that are worth pricing with promotions. The first is the best
+// with only the sales. The others leave out the codes that exclude promotions or are excluded by them.
+func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []AppliedSale) []codeSet {
+
+	named := r.Input.named()
+
+	if !r.Input.namesDiscountCode() {
+		return []codeSet{{skips: make([]string, len(named))}}
+	}
+
+	codes := r.Input
+	codes.Offers, codes.Candidates, codes.Sales = named, 0, sales
+
+	sets := []codeSet{codeSetOf(priceCodes(&codes, r.ws))}
+
+	addWithout := func(leaveOut func(selection.Class) bool) {
+		skips := make([]string, len(named))
+		for i := range named {
+			if p := &r.Verdicts[i]; mayGiveWay(p) && leaveOut(p.class()) {
+				skips[i] = wire.SkipExclusion
+			}
+		}
+
+		if slices.Contains(skips, wire.SkipExclusion) {
+			sets = append(sets, codeSetOf(priceWithout(&codes, r.ws, skips)))
+		}
+	}
+
+	hasPromotion := func(is func(selection.Class) bool) bool {
+		return slices.ContainsFunc(tiers, func(p *Verdict) bool { return p.Selection.offer.Discount != nil && is(p.class()) })
+	}
+
+	if hasPromotion(func(selection.Class) bool { return true }) {
+		addWithout(rules.IsExclusive)
+	}
+
+	if hasPromotion(rules.IsExclusive) {
+		addWithout(func(c selection.Class) bool { return !rules.IsJoint(c) })
+		addWithout(func(selection.Class) bool { return true })
+	}
+
+	return sets
+}
+
+// mayGiveWay reports whether promotions may displace a named code.
+func mayGiveWay(p *Verdict) bool { return p.Discount != nil && !p.IsAutomatic() && p.Held == nil }
+
+// codeSetOf returns the discount codes that an evaluation applied, and releases it.
+func codeSetOf(codes *Result) codeSet {
+	defer codes.Release()
+
+	set := codeSet{skips: make([]string, len(codes.Verdicts))}
+
+	for _, p := range codes.Sequence {
+		if p.lostConflict() && p.Skip != wire.SkipAfterRefusal && p.PaymentRank() == 0 {
+			set.skips[p.Index] = p.Skip
+		}
+	}
+
+	if !codes.Applies() {
+		return set
+	}
+
+	for i, p := range codes.Applied {
+		if d := codes.Cart.OwnSteps()[i].Discount; d != nil && p.PaymentRank() == 0 {
+			set.offers = append(set.offers, selection.Offer{Discount: d, Class: p.class(), Role: selection.Code})
+		}
+	}
+
+	return set
+}

@@ -1,0 +1,188 @@
+package qualification
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// assumedPrice is the unit price, in minor units, of a product without one in the catalog.
+const assumedPrice = 10_000
+
+// Contest runs checkout's selection on single products, in a catalog that need not be in the log. It
+// reads no counters, and assumes that every contender is eligible. It is not safe for concurrent use.
+type Contest struct {
+	input      pricing.Input
+	workspace  pricing.Workspace
+	search     offerindex.Search
+	searchedAt int64 // the time of collections in that search
+	index      *offerindex.Index
+
+	all     []*Contender
+	byEntry map[*offerindex.Entry]*Contender
+}
+
+// Contender is a running or scheduled automatic tier that discounts items.
+type Contender struct {
+	Campaign   *catalog.Campaign
+	Discount   *promo.Discount
+	Start, End int64 // 0 is unbounded
+
+	// Quantity is the fewest units of one product to which the discount can apply.
+	Quantity int64
+	// HasAmounts reports whether the discount is more than a percentage.
+	HasAmounts bool
+	// IsConditional reports whether it depends on a rule, the time of day or the store.
+	IsConditional bool
+
+	code *pricing.Offer
+}
+
+// RunsAt reports whether a time is within the contender's dates.
+func (c *Contender) RunsAt(at int64) bool { return c.Start <= at && (c.End == 0 || at < c.End) }
+
+// NewContest returns the contest in planned, which derives from the replicated view applied. currency is
+// the project's.
+func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, currency coupon.Currency) *Contest {
+	project := domain.ProjectOf(c, planned)
+
+	t := &Contest{
+		input:     pricing.Input{Catalog: svc.redemption.CatalogAt(planned, project), Stacking: new(domain.StackingPolicy(project))},
+		workspace: pricing.Workspace{Pool: new(pricing.Pool)},
+		index:     svc.redemption.OfferIndex(applied, project.Ordinal).UpdatedTo(planned),
+		byEntry:   map[*offerindex.Entry]*Contender{},
+	}
+
+	t.input.Now, t.searchedAt = planned.Time(), max(planned.Time(), svc.core.Clock.UnixMilli())
+
+	// The shared index would keep every product that the contest compiles.
+	t.workspace.Products = svc.domain.ProductIndexes.Empty(project.Ordinal).UpdatedTo(planned)
+
+	for _, entry := range t.index.All(contestKinds()) {
+		if entry.Tier == nil || entry.Tier.CompiledDiscount.Stage() != promo.StageItems {
+			continue
+		}
+
+		contender := newContender(entry, svc.redemption.PromotionOf(planned, project, entry))
+
+		if local, applies := contender.code.Discount.In(currency, currency); applies {
+			contender.code.Discount = local
+			t.byEntry[entry], t.all = contender, append(t.all, contender)
+		}
+	}
+
+	return t
+}
+
+func contestKinds() []offerindex.Kind { return []offerindex.Kind{offerindex.AutomaticTier} }
+
+func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
+	m, tier := entry.Campaign, entry.Tier
+
+	return &Contender{
+		Campaign: m,
+		Discount: &tier.CompiledDiscount,
+		Start:    max(m.Start, tier.Start),
+		End:      min(cmp.Or(m.End, tier.End), cmp.Or(tier.End, m.End)),
+		Quantity: leastQuantity(tier.CompiledDiscount.Wire()),
+
+		HasAmounts:    tier.CompiledDiscount.Wire().HasAmounts(),
+		IsConditional: len(tier.Rules)+len(m.Branches)+len(m.Schedule)+len(tier.Schedule) > 0,
+
+		code: offer,
+	}
+}
+
+func leastQuantity(d *wire.Discount) (units int64) {
+	if d.Buy != nil {
+		return d.Buy.Quantity.Value + 1
+	}
+
+	for _, item := range d.Bundle {
+		units += item.Quantity
+	}
+
+	return max(units, 1)
+}
+
+// All returns every contender, from the oldest campaign to the newest.
+func (t *Contest) All() []*Contender { return t.all }
+
+// For returns the contenders for a product or SKU in the order of All, and whether it has a price.
+func (t *Contest) For(item *catalog.Document) (contenders []*Contender, hasPrice bool) {
+	defer t.workspace.Release()
+
+	hasPrice = t.setOrder(item, 1)
+
+	lines := t.workspace.Lines(t.input.Catalog, t.input.Order.Items, t.searchedAt)
+
+	for _, entry := range t.index.Match(&t.search, lines, offerindex.Query{Kinds: contestKinds()}) {
+		if c := t.byEntry[entry]; c != nil {
+			contenders = append(contenders, c)
+		}
+	}
+
+	if len(contenders) == 0 {
+		return nil, hasPrice
+	}
+
+	trial, isPriced := pricing.NewContest(&t.input, &t.workspace)
+	defer trial.Release()
+
+	// The index also returns offers that turn out not to match.
+	return slices.DeleteFunc(contenders, func(c *Contender) bool { return !isPriced || !trial.Involves(c.code, 0) }), hasPrice
+}
+
+// Select returns the contenders that checkout would apply to some units of an item.
+func (t *Contest) Select(item *catalog.Document, quantity int64, contenders []*Contender) (selected []*Contender) {
+	defer t.workspace.Release()
+
+	t.setOrder(item, quantity)
+
+	trial, isPriced := pricing.NewContest(&t.input, &t.workspace)
+	defer trial.Release()
+
+	if !isPriced {
+		return nil
+	}
+
+	offers := make([]*pricing.Offer, len(contenders))
+	for i, c := range contenders {
+		offers[i] = c.code
+	}
+
+	for _, pick := range trial.Select(offers) {
+		selected = append(selected, contenders[pick.Offer])
+	}
+
+	return selected
+}
+
+func (t *Contest) setOrder(item *catalog.Document, quantity int64) (hasPrice bool) {
+	in := &t.input
+	line := wire.OrderItem{SourceID: item.Key, ProductID: item.ID, Quantity: wire.Some(quantity)}
+
+	if item.Kind == catalog.DocumentSKU {
+		line.ProductID, line.SKUID = "", item.ID
+	}
+
+	stored := t.workspace.Products.FindLine(&line)
+
+	price, hasPrice := stored.Price(in.Project, in.Project.Currency)
+	if !hasPrice {
+		price = assumedPrice
+	}
+
+	line.Price = wire.Some(price)
+	in.Order = &wire.Order{Items: []wire.OrderItem{line}}
+
+	return hasPrice
+}

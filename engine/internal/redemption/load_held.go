@@ -1,0 +1,48 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/pricing"
+)
+
+// excludeReplacedUsage marks the retained codes and subtracts the order's usage from the loaded state.
+func (ld *loader) excludeReplacedUsage() {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		p.Held = nil
+		for k := range ld.replaces.Offers {
+			w := &ld.replaces.Offers[k]
+			back := w.Record.Applied + w.Record.Money() - w.Remaining
+			counted := slices.ContainsFunc(ld.replaces.Offers[:k], func(before pricing.HeldOffer) bool {
+				return before.Record.Ref != (coupon.ID{}) && before.Record.Ref == w.Record.Ref && before.Record.Campaign == w.Record.Campaign
+			})
+			ld.excludeFromLimits(p, &w.Record, back, w.Units, counted)
+			if v := &p.Look.View; v.Found && w.IsOf(v.Slot, v.Ordinal) {
+				if ld.excludeFromCode(v, &w.Record, back); w.Imported && w.IsCard() {
+					v.Balance += w.Remaining // only an order change refunds an imported payment
+				}
+				p.Retain(w)
+			}
+		}
+		ld.attachAlternative(p)
+	}
+}
+
+// attachAlternative gives a loaded tier the terms that it had at the sale, if it is an alternative.
+func (ld *loader) attachAlternative(p *loadedCode) {
+	rep, code := ld.replaces, &p.Look.View
+
+	// Until payment, a fresh price follows the campaign as it is now.
+	followsCatalog := !rep.AsSold && !rep.Held.IsPaid() && p.IsRunning()
+	if p.Held != nil || !p.IsAutomatic() || !code.Found || followsCatalog {
+		return
+	}
+
+	for i := range rep.Alternatives {
+		if rep.Alternatives[i].IsOf(code.Slot, code.Ordinal) {
+			p.Retain(&rep.Alternatives[i])
+		}
+	}
+}
