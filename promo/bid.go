@@ -30,6 +30,7 @@ type Bid struct {
 type lineMatch struct {
 	discountable bool
 	qualifies    bool  // counts toward Discount.Buy
+	hasSavings   bool  // see Use.WithSavings
 	fits         uint8 // one bit per bundle item
 }
 
@@ -153,6 +154,10 @@ func (b *Bid) matchLines(memory *Bids) {
 	}
 
 	b.declined = b.checkLines()
+
+	if b.use.savings != nil {
+		b.matchSavings()
+	}
 }
 
 // match tests one line. gifts are the free units of a UNIT discount.
@@ -228,6 +233,10 @@ func (b *Bid) evaluate() (grant, coupon.Outcome) {
 // grant applies the discount to the available units of pool. The grant of an order-level discount
 // has only its required units.
 func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
+	if b.use.savings != nil {
+		return b.grantSavings(pool), coupon.OK
+	}
+
 	isUnconditional := b.discount.coversWholeOrder() && b.discount.Buy.Quantity == 0 && len(b.discount.bundle) == 0
 	if b.declined != coupon.OK || isUnconditional {
 		return grant{}, b.declined
@@ -276,7 +285,11 @@ func (b *Bid) newRuns(n int) units.Runs { return b.stack.runs.grants.Empty(2*n +
 func (b *Bid) Lines() []int { return b.involved }
 
 // Involves reports whether the discount can discount or require the units of a line.
-func (b *Bid) Involves(line int) bool { return b.lines[line].discountable || b.lines[line].qualifies }
+func (b *Bid) Involves(line int) bool {
+	match := b.lines[line]
+
+	return match.discountable || match.qualifies || match.hasSavings
+}
 
 // qualifying returns the units that count toward Discount.Buy.
 func (b *Bid) qualifying(pool units.Runs) units.Runs {

@@ -103,6 +103,10 @@ func (s Saving) Compare(other Saving) int {
 // SavingOn returns what an independent discount saves on a run, which must lie entirely inside or
 // outside Use.Excluded.
 func (b *Bid) SavingOn(run units.Run) Saving {
+	if b.use.savings != nil {
+		return b.savingWithStated(run)
+	}
+
 	taken := b.use.Once && run.Is(units.Discounted)
 	excluded := len(b.use.Excluded) > 0 && len(units.Runs{run}.In(b.use.Excluded)) > 0
 

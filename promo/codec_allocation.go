@@ -15,6 +15,7 @@ import (
 //	with allocationBenefit: campaign, terms u64
 //	with allocationUnits:   count, then span and discount per unit; count, then required spans;
 //	                        count, then withheld spans
+//	for a revised promotion with units, allocationRevised u8
 //
 // An ordinary order-level discount takes one byte. All flags are in use, so a new field goes at the end.
 const (
@@ -27,6 +28,9 @@ const (
 	allocationSale         // needs data format 6
 	allocationTiesBySource // needs data format 7
 )
+
+// allocationRevised needs data format 7.
+const allocationRevised = 1
 
 // AppendAllocation appends what AppendStep leaves out of a step that was priced by unit.
 func AppendAllocation(dst []byte, s *Step) []byte {
@@ -58,7 +62,12 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 		dst = appendNumber(appendSpan(dst, one.Span), one.off)
 	}
 
-	return appendSet(appendSet(dst, a.required), a.withheld)
+	dst = appendSet(appendSet(dst, a.required), a.withheld)
+	if use.Revised {
+		dst = append(dst, allocationRevised)
+	}
+
+	return dst
 }
 
 // IsAutomatic reports whether an encoded allocation belongs to an automatic promotion.
@@ -111,6 +120,11 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 
 	if flags&allocationUnits != 0 {
 		s.allocation = allocation{discounted: r.shares(), required: r.set(), withheld: r.set()}
+
+		use.Revised = use.Competes && r.Len() == 1
+		if use.Revised && r.U8() != allocationRevised {
+			r.Fail("field of an allocation")
+		}
 	}
 
 	if r.Len() > 0 {

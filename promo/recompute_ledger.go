@@ -89,6 +89,9 @@ func (s *Sale) discountForRecompute(step int, retained []Item) *Discount {
 	}
 
 	use.Excluded = units.Union(won)
+	if use.Revised {
+		use = use.WithSavings(s.Steps[step].retainedSavings(retained))
+	}
 
 	return d.WithUse(use)
 }

@@ -25,8 +25,15 @@ type Use struct {
 	// Late marks a promotion that joined the order in a change, for added units only.
 	Late bool
 
+	// Revised marks a per-unit promotion that has given added units more than its own terms would,
+	// because it was edited after the sale. Its allocation then has their savings.
+	Revised bool
+
 	// Excluded units take no part. They are not recorded.
 	Excluded units.Set
+
+	// savings is set by WithSavings, and is not recorded.
+	savings *units.Runs
 
 	// trial skips the preparation of the step for storage; see Stack.Try.
 	trial bool

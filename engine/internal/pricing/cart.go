@@ -39,6 +39,8 @@ type cartState struct {
 	soldCart *saleterms.Cart // in an order change: the lines as the terms of the sale see them
 	change   *cartChange     // see Cart.cartChange
 
+	hasCapture bool // Cart.purchased belongs to this order
+
 	priorSteps  []PriorStep // of earlier requests, on the current lines
 	stepsBefore int         // leading steps of Stack that belong to earlier requests
 	saleSaving  int64       // of Input.Sales, whose steps count among those

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -25,10 +24,6 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 
 	if use.Late {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.Held.Record.ID))
-	}
-
-	if use.Competes && !p.mayGrow() {
-		use.Excluded = units.Union(use.Excluded, change.growthOf(p))
 	}
 
 	p.Selection.offer = selection.Offer{
@@ -76,54 +71,6 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 // continues reports whether a line of the changed order has the goods of a sold one.
 func (c *cartChange) continues(line, sold *promo.Item) bool {
 	return line.IsSame(sold) || c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
-}
-
-// growthOf returns the units that a promotion leaves to others if it cannot grow: the added ones,
-// unless they replace its own, and those that later promotions got in earlier changes.
-func (c *cartChange) growthOf(p *Verdict) units.Set {
-	isExchange := slices.ContainsFunc(c.removedUnits(p.Held.Lines, c.items), func(r removedUnits) bool { return r.units > 0 })
-	mayRegain := c.isAsSold() && p.Held.Peak.Total > p.Held.Remaining
-	if isExchange || mayRegain || c.isAsSold() && !c.addsUnits() {
-		return nil
-	}
-
-	counts := slices.Clone(c.added)
-
-	for i := range c.Offers {
-		other := &c.Offers[i]
-
-		joinedLater := !p.Held.Discount.Use().Late || other.Since > p.Held.Since
-		if other.Discount.Use().Late && joinedLater && other.Discount.IsSale() == p.isSale() {
-			counts = c.addHeld(counts, other.Record.ID)
-		}
-	}
-
-	spans := make([]units.Span, len(c.items))
-	for line, count := range counts {
-		spans[line] = units.Span{Line: line, First: c.items[line].Quantity - count, Count: count}
-	}
-
-	return units.Union(spans)
-}
-
-// releaseUnfundedUnits takes the added units from the retained promotions that won them, but whose
-// limits then allowed no more discount. It reports whether selection must run again.
-func releaseUnfundedUnits(cart *Cart, picked []*Verdict) (released bool) {
-	for _, p := range picked {
-		if !p.isAtLimit || !p.Selection.use.Competes {
-			continue
-		}
-
-		offer := &p.Selection.offer
-		use := offer.Discount.Use()
-
-		if excluded := units.Union(use.Excluded, p.Selection.unheld, cart.cartChange().growthOf(p)); !slices.Equal(excluded, use.Excluded) {
-			use.Excluded, released = excluded, true
-			offer.Discount = offer.Discount.WithUse(use)
-		}
-	}
-
-	return released
 }
 
 // mayGrow reports whether a retained promotion is still running and has budget left.

@@ -70,6 +70,8 @@ func (p *Offer) Retain(w *HeldOffer) {
 		return
 	}
 	was := *w
+	p.current = p.Discount
+
 	if p.Held = &was; was.Discount != nil {
 		p.Discount = was.Discount
 	} else if !was.IsCard() { // up to v1.5.0, an order without lines may lack its discount

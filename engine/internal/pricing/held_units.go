@@ -48,7 +48,7 @@ func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
 		if h.isLate || change.isAsSold() || !h.part.mayGrow() {
 			use := state.offer.Discount.Use()
 			use.Excluded = units.Union(state.unheld, withoutFirst(use.Excluded, old))
-			state.offer.Discount = state.offer.Discount.WithUse(use)
+			state.offer.Discount, state.isConfined = state.offer.Discount.WithUse(use), true
 		}
 	}
 }
@@ -102,6 +102,10 @@ func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []ho
 func heldUnits(cart *Cart, p *Verdict, bid *promo.Bid) []int64 {
 	items, had := cart.Order.Items, previousLineDiscounts(cart, p)
 	counts := make([]int64, len(items))
+
+	if p.Discount.Use().Revised { // its terms do not account for its amounts
+		return cart.cartChange().addHeld(counts, p.Held.Record.ID)
+	}
 
 	var possible, accounted int64
 

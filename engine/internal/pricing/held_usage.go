@@ -179,10 +179,7 @@ func (h heldPricer) applyWithoutGrowth(p *Verdict) {
 		return
 	}
 
-	limit := p.Held.Remaining
-	if !p.Held.Imported {
-		limit = max(limit, p.Held.Peak.Total)
-	}
+	limit := p.Held.ceiling()
 
 	if h.cart.Stack.DiscountAtMost(limitToPreviousUnits(h.cart, p), limit, previousLineDiscounts(h.cart, p)) != coupon.OK {
 		h.cart.Stack.Nothing(p.Discount)

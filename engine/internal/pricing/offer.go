@@ -36,6 +36,7 @@ type Offer struct {
 
 	Declared    *promo.Discount // as stored; nil for a card
 	Discount    *promo.Discount // the same, within the scopes of the rules
+	current     *promo.Discount // what Discount was before Retain replaced it
 	WithBenefit *promo.Discount // the declared one with its promo.Benefit, if that is cached
 
 	Facts             shard.Facts

@@ -81,6 +81,8 @@ func (c *Cart) CaptureOrder(p *Verdict) {
 		d = &promo.Discount{OfGoods: c.isPurchasedOnly(p)}
 	}
 	c.Stack.Purchase(&c.purchased, c.freeUnits, d)
+	c.hasCapture = true
+
 	if d.OfGoods {
 		p.Before = OrderAmounts{c.purchased.Amount, c.purchased.Amount, c.purchased.Left}
 		return
@@ -171,7 +173,9 @@ func (k RuleChecker) orderRequest(p *Verdict) promo.RuleRequest {
 		q.Currency = k.cart.Currency
 	}
 	q.OfGoods = k.cart.isPurchasedOnly(p)
-	if q.OfGoods || len(k.cart.Stack.Steps()) > 0 && p.Skip == "" { // earlier steps may have made units free
+
+	followsSteps := len(k.cart.Stack.Steps()) > 0 && p.Skip == "" // those may have made units free
+	if k.cart.hasCapture && (q.OfGoods || followsSteps) {
 		q.Items = k.cart.purchased.Items
 	}
 	if key := in.View.Key(in.AccessKey); key != nil {

@@ -21,8 +21,10 @@ type TierSelection struct {
 	unreserved    bool  // the request's session does not hold it
 	lacksGifts    bool  // all of its gifts are unavailable
 
-	screened *promo.Discount // before an order change restricted the offer; see admit
-	unheld   units.Set       // the old units of a changed order that it did not discount; see holding
+	screened   *promo.Discount   // before an order change restricted the offer; see admit
+	fallbacks  []*promo.Discount // of a held promotion, for when its limits do not fund the offer; best first
+	unheld     units.Set         // the old units of a changed order that it did not discount; see holding
+	isConfined bool              // the offer excludes those, and no other old units
 }
 
 // screenTiers checks each automatic tier on its own, and returns them oldest first. It also returns the
@@ -114,6 +116,7 @@ func (s screener) screen(tiers []*Verdict) {
 func (s screener) restrictToChange(tiers []*Verdict) {
 	confineToHoldings(s.cart, tiers, s.cart.cartChange())
 	admitNew(s.cart, tiers, s.cart.cartChange())
+	s.offerAddedUnits(tiers)
 }
 
 // screenCandidate runs all checks of a tier as if it discounted one unit by one minor unit.

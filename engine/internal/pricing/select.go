@@ -47,9 +47,9 @@ func (r *Result) applyBest(named, tiers []*Verdict, sets []codeSet, rules *selec
 		}
 
 		hasFailed := slices.ContainsFunc(best.picked, func(p *Verdict) bool { return p.Selection.offer.Discount == nil })
-		hasReleased := releaseUnfundedUnits(&r.Cart, best.picked)
+		hasFallenBack := fallBack(best.picked)
 
-		if isFinal := !hasFailed && !hasReleased; isFinal || !s.memory.work.AllowsRepeat() {
+		if isFinal := !hasFailed && !hasFallenBack; isFinal || !s.memory.work.AllowsRepeat() {
 			break
 		}
 	}

@@ -175,6 +175,11 @@ func codeSetOf(codes *Result) codeSet {
 	}
 
 	for i, p := range codes.Applied {
+		// As sold, the promotions that a lapsed code excluded may take its place.
+		if p.hasLapsed && codes.Input.Change.isAsSold() {
+			continue
+		}
+
 		if d := codes.Cart.OwnSteps()[i].Discount; d != nil && p.PaymentRank() == 0 {
 			set.offers = append(set.offers, selection.Offer{Discount: d, Class: p.class(), Role: selection.Code})
 		}

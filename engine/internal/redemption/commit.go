@@ -61,7 +61,7 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
-	if co.result.Cart.TiesBySource || len(co.result.OverLimit()) > 0 {
+	if co.result.Cart.TiesBySource || co.result.Cart.HasRevisions() || len(co.result.OverLimit()) > 0 {
 		return catalog.Format7
 	}
 	if co.result.Cart.Order.ByUnit {

@@ -18,6 +18,9 @@ type catalogBook struct {
 	ended        map[string]*exchange // the request that ended, paused or deleted each campaign or tier
 	editedLimits map[string]bool      // by campaign
 
+	// These have the campaigns that have ever been so.
+	sales, exclusive map[string]bool
+
 	limits map[string][]campaignLimit // the current ones, by campaign
 }
 
@@ -26,12 +29,15 @@ func newCatalogBook() *catalogBook {
 		tiers:        map[string]string{},
 		ended:        map[string]*exchange{},
 		editedLimits: map[string]bool{},
+		sales:        map[string]bool{},
+		exclusive:    map[string]bool{},
 		limits:       map[string][]campaignLimit{},
 	}
 }
 
 func (c *catalogBook) record(x *exchange) {
 	c.requests = append(c.requests, x)
+	c.recordFlags(x)
 	delete(c.ended, x.resumes)
 
 	if x.ends != "" {
@@ -71,10 +77,14 @@ func (a *Accountant) watchEdit(edit Operation) (check func()) {
 		before *exchange
 	}
 
-	var previews []preview
+	var (
+		probes   []*probe
+		previews []preview
+	)
 
 	for _, book := range a.ordersAffectedBy(edit) {
 		p := a.newProbe(book)
+		probes = append(probes, p)
 
 		if r, found := p.chooseRemoval(); found {
 			for _, x := range []*exchange{p.dryReturn(r, "KEEP"), p.dryReturn(r, "RECOMPUTE"), p.dryChange(r.items)} {
@@ -86,6 +96,10 @@ func (a *Accountant) watchEdit(edit Operation) (check func()) {
 	return func() {
 		for _, p := range previews {
 			p.order.checkSameRefund(edit, p.before, a.try(p.before.Kind, p.before.Request))
+		}
+
+		for _, p := range probes {
+			p.checkExchange()
 		}
 	}
 }

@@ -25,6 +25,7 @@ func (a *Accountant) maybeProbe(book *orderBook, x *exchange) {
 
 	unchanged := p.dryChange(nil)
 	p.checkResend(unchanged)
+	p.checkExchange()
 
 	if a.repricing == AsSold && book.till.isCollected() && book.keptUnits() > 0 {
 		p.checkMovesNothing(unchangedIsFree, unchanged)

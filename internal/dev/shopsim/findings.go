@@ -29,6 +29,7 @@ const (
 	resendIsEmpty     invariant = "resending an order equals an empty change"
 	editsAlterNothing invariant = "catalog edits alter no refund"
 	repeatKeepsGoods  invariant = "repeating a change's lines keeps the goods"
+	addedAtPagePrice  invariant = "an added unit costs at most its page price"
 	overLimitIsUnpaid invariant = "over-limit amounts are never refunded"
 
 	reportIsRedemption invariant = "reporting a quote and redeeming it leave equal books"
@@ -49,6 +50,7 @@ var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
+addedAtPagePrice,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
@@ -60,7 +62,8 @@ type Findings struct {
 
 	checked   map[invariant]int
 	broken    map[invariant]int
-	hasAsSold bool // a shop had that setting
+	hasSales bool // a shop has had sale prices
+hasAsSold bool // a shop had that setting
 }
 
 // NewFindings returns empty findings.
@@ -72,6 +75,7 @@ func NewFindings() *Findings {
 func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
 	f.hasAsSold = f.hasAsSold || other.hasAsSold
+f.hasSales = f.hasSales || other.hasSales
 
 	for _, rule := range invariants() {
 		f.checked[rule] += other.checked[rule]
@@ -84,7 +88,11 @@ func (f *Findings) Unchecked() []string {
 	var unchecked []string
 	for _, rule := range invariants() {
 		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
-		if applies && f.checked[rule] == 0 {
+		if rule == addedAtPagePrice {
+applies = f.hasSales
+}
+
+if applies && f.checked[rule] == 0 {
 			unchecked = append(unchecked, string(rule))
 		}
 	}

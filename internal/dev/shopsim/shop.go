@@ -67,6 +67,8 @@ type shop struct {
 	// Automatic promotions are kept out of the lists from which the main stream picks.
 	automatic      []campaign
 	automaticAudit []Operation
+
+hasExclusiveCategories bool
 }
 
 func newShop(seed uint64) *shop {
@@ -138,7 +140,7 @@ func (s *shop) configureProject() {
 	if s.has(featureStacking) {
 		settings["stacking_rules"] = object{
 			"applicable_redeemables_limit": s.between(2, 5),
-			"exclusive_categories":         sample(s.dice, s.IntN(2), categories),
+			"exclusive_categories": s.pickExclusiveCategories(),
 			"category_hierarchy":           sample(s.dice, len(categories), categories),
 			"redeemables_sorting_rule":     pick(s.dice, "REQUESTED_ORDER", "CATEGORY_HIERARCHY"),
 			"conflict_rule":                pick(s.dice, "BEST_DEAL", "FIRST"),
@@ -158,6 +160,13 @@ func (s *shop) configureProject() {
 	}
 
 	s.setUp(post("/v1/vouchers/"+probeCode, reusable(tenPercent())))
+}
+
+func (s *shop) pickExclusiveCategories() []string {
+picked := sample(s.dice, s.IntN(2), categories)
+s.hasExclusiveCategories = len(picked) > 0
+
+return picked
 }
 
 // addOffer adds a campaign with one shared code or promotion tier.

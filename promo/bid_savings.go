@@ -1,0 +1,121 @@
+package promo
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/internal/units"
+)
+
+// An order has one redemption of each promotion, but a change can give its units different terms. The use
+// then states what some units save, and the discount's own terms apply to the others.
+
+// WithSavings returns u with the saving of some units, in Run.Off. It replaces the savings that u has for
+// those units. The discount must satisfy IsPerUnit.
+func (u Use) WithSavings(savings units.Runs) Use {
+	if len(savings) == 0 {
+		return u
+	}
+
+	if u.savings != nil {
+		savings = slices.Concat(u.savings.NotIn(savings.Set()), savings)
+	}
+
+	u.savings, u.matched = &savings, nil
+
+	return u
+}
+
+// Savings returns the units that a step has discounted, with the saving of each in Run.Off.
+func (s *Step) Savings() units.Runs {
+	runs := make(units.Runs, len(s.allocation.discounted))
+	for i, one := range s.allocation.discounted {
+		runs[i] = units.Run{Span: one.Span, Off: one.off}
+	}
+
+	return runs
+}
+
+// Savings returns the units of pool that the discount would reduce, with the saving of each in Run.Off.
+func (b *Bid) Savings(pool units.Runs) units.Runs {
+	b.stack.runs.grants.Reset()
+	g, _ := b.grant(pool) // a decline has no units
+
+	return g.discounted.Where(func(run *units.Run) bool { return run.Off > 0 })
+}
+
+func (b *Bid) matchSavings() {
+	b.involved = slices.Clone(b.involved)
+
+	for _, run := range *b.use.savings {
+		if !b.Involves(run.Line) {
+			b.involved = append(b.involved, run.Line)
+		}
+
+		b.lines[run.Line].hasSavings = true
+	}
+
+	slices.Sort(b.involved)
+}
+
+// stated returns the units of pool that have a stated saving.
+func (b *Bid) stated(pool units.Runs) (found units.Runs) {
+	for _, saving := range *b.use.savings {
+		for _, run := range pool.In(units.Set{saving.Span}) {
+			run.Off = min(saving.Off, run.Price)
+			found = append(found, run)
+		}
+	}
+
+	return found
+}
+
+// byTerms returns the bid without its stated savings.
+func (b *Bid) byTerms() *Bid {
+	plain := *b
+	plain.use.savings = nil
+
+	return &plain
+}
+
+// grantSavings is grant for a use with stated savings. Under a unit limit, the units with those come
+// last, since they were added later.
+func (b *Bid) grantSavings(pool units.Runs) grant {
+	others, _ := b.byTerms().grant(pool.NotIn(b.use.savings.Set())) // a decline has no units
+	discounted := slices.Concat(others.discounted, b.stated(b.available(pool)))
+
+	if b.discount.limitsUnits {
+		discounted = discounted.First(b.discount.unitsMax)
+	}
+
+	return grant{discounted: discounted}
+}
+
+// savingWithStated is SavingOn for a use with stated savings.
+func (b *Bid) savingWithStated(run units.Run) Saving {
+	available := units.Runs{run}.NotIn(b.use.Excluded)
+	saving := Saving{Amount: b.stated(available).Off()}
+
+	for _, other := range available.NotIn(b.use.savings.Set()) {
+		saving = saving.Plus(b.byTerms().SavingOn(other))
+	}
+
+	return saving
+}
+
+// retainedSavings returns a step's savings on the retained items of its order. As in notOnSale, the last
+// units that it discounted on a line stay.
+func (s *Step) retainedSavings(retained []Item) (savings units.Runs) {
+	for line := range retained {
+		shares := s.allocation.onLine(line)
+
+		for _, one := range shares {
+			shift := max(shares[len(shares)-1].End()-retained[line].Quantity, 0)
+
+			if first, end := max(one.First-shift, 0), one.End()-shift; first < end {
+				savings = append(savings, units.Run{Span: units.Span{Line: line, First: first, Count: end - first}, Off: one.off})
+			}
+		}
+	}
+
+	return savings
+}
