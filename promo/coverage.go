@@ -104,6 +104,11 @@ func (s *Step) coverageOf(ordered []Volume, line int) lineCoverage {
 		}
 	}
 
+	// A change can book more on a line than the units that the step's terms choose there are worth.
+	if whole := orderedAt(ordered, line); len(s.Units) == 0 && covered.discounted > 0 && covered.discounted < whole.Units {
+		covered.discounted = max(covered.discounted, whole.unitsCosting(at(s.Lines, line))-covered.required)
+	}
+
 	return covered
 }
 
@@ -167,7 +172,11 @@ func (s *Sale) Coverage() ([]Volume, bool) {
 		isUnpricedGift := step.Taken() == 0 && len(step.Units) > 0
 
 		if refunded < step.Taken() || isUnpricedGift {
-			all[i] = step.keptCoverage(ordered, step.heldLines(ordered, held, i))
+			lines := step.heldLines(ordered, held, i)
+
+			for _, group := range step.groupsOf(s.Order) {
+				step.addKeptCoverage(&all[i], ordered, lines, group)
+			}
 		}
 	}
 
@@ -217,14 +226,36 @@ func (s *Step) unitsWorth(ordered []Volume, line int, amount int64) int64 {
 	return max(owed.Prorate(min(sold.Units, coupon.AmountMax), min(amount, sold.Amount), sold.Amount), 1)
 }
 
-// keptCoverage takes the discounted units from the ledger, which has no required ones. Those are the
+// groupsOf returns the lines whose units count together toward the step's purchase condition.
+func (s *Step) groupsOf(o *Order) (groups [][]int) {
+	positions := map[groupKey]int{}
+
+	for line := range s.Lines {
+		var key groupKey
+		if d := s.Discount; d != nil && d.Same != 0 && d.Effect.onItems() && line < len(o.Items) {
+			key = d.Same.keyOf(&o.Items[line])
+		}
+
+		if _, exists := positions[key]; !exists {
+			positions[key], groups = len(groups), append(groups, nil)
+		}
+
+		groups[positions[key]] = append(groups[positions[key]], line)
+	}
+
+	return groups
+}
+
+// addKeptCoverage adds the coverage of one group of lines.
+//
+// It takes the discounted units from the ledger, which has no required ones. Those are the
 // other units that the sale covered, up to its ratio: if one of two free teas remains, so do two of the
 // four paid ones.
-func (s *Step) keptCoverage(ordered []Volume, held []heldLine) (total Volume) {
+func (s *Step) addKeptCoverage(total *Volume, ordered []Volume, held []heldLine, group []int) {
 	var sold lineCoverage
 	var stillDiscounted int64
 
-	for line := range held {
+	for _, line := range group {
 		covered := s.coverageOf(ordered, line)
 		sold.discounted += covered.discounted
 		sold.required += covered.required
@@ -236,15 +267,13 @@ func (s *Step) keptCoverage(ordered []Volume, held []heldLine) (total Volume) {
 		required = owed.Prorate(min(required, coupon.AmountMax), stillDiscounted, sold.discounted)
 	}
 
-	for line, kept := range held {
-		covered := s.coverageOf(ordered, line)
+	for _, line := range group {
+		kept, covered := held[line], s.coverageOf(ordered, line)
 		others := min(covered.discounted+covered.required, kept.units) - kept.discounted
 
 		covered = lineCoverage{discounted: kept.discounted, required: min(max(others, 0), required)}
 		required -= covered.required
 
-		s.addVolume(&total, ordered, line, covered)
+		s.addVolume(total, ordered, line, covered)
 	}
-
-	return total
 }

@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -24,15 +25,36 @@ func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 	case d.Currency == coupon.NoCurrency:
 		return d, order == home || !d.HasMoney() || d.freesShipping()
 	case d.Currency == order:
-		return d.withAmounts(d.money()), true
+		return d.converted(d.money(), home), true
 	}
 	for i := range d.Amounts {
 		if d.Amounts[i].Currency == order {
-			return d.withAmounts(d.Amounts[i]), true
+			return d.converted(d.Amounts[i], home), true
 		}
 	}
 	return nil, false
 }
+
+// converted is withAmounts for an order. The prices of gifts are in home, so in another currency a gift is
+// worth the price of its line, or else nothing.
+func (d *Discount) converted(m Money, home coupon.Currency) *Discount {
+	single := d.withAmounts(m)
+	if d.Kind != Unit || m.Currency == home {
+		return single
+	}
+
+	single.Product, single.SKU = d.Product.unpriced(), d.SKU.unpriced()
+	single.Units = slices.Clone(d.Units)
+
+	for i := range single.Units {
+		gift := &single.Units[i]
+		gift.Product, gift.SKU = gift.Product.unpriced(), gift.SKU.unpriced()
+	}
+
+	return single
+}
+
+func (f *Ref) unpriced() Ref { return Ref{ID: f.ID, SourceID: f.SourceID, Name: f.Name} }
 
 // HasMoney reports whether d has an amount or grants a priced item.
 func (d *Discount) HasMoney() bool { return !d.traits().anyCurrency }
@@ -72,8 +94,6 @@ func (d *Discount) validateMoney() error {
 	switch {
 	case d.Currency == coupon.NoCurrency && len(d.Amounts) == 0:
 		return nil
-	case d.Kind == Unit:
-		return foreignField("currency", d.Kind)
 	case !d.HasMoney():
 		return invalid("discount.currency", "is only for discounts with amounts: this one applies in every currency")
 	case d.Currency == coupon.NoCurrency:

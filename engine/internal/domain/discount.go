@@ -45,7 +45,14 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 // requireFormatOf ensures that every node can read the discount. Commands carry discounts as opaque
 // bytes, so their own versions do not cover this.
 func (svc *Service) requireFormatOf(c *core.Call, d *promo.Discount) error {
-	if !d.NeedsFormat6() {
+	var format uint32
+
+	switch {
+	case d.Kind == promo.Unit && d.Currency != coupon.NoCurrency:
+		format = catalog.Format7
+	case d.NeedsFormat6():
+		format = catalog.Format6
+	default:
 		return nil
 	}
 
@@ -53,7 +60,7 @@ func (svc *Service) requireFormatOf(c *core.Call, d *promo.Discount) error {
 	ctx, cancel := context.WithTimeout(context.Background(), coupon.CommandMillisMax*time.Millisecond)
 	defer cancel()
 
-	return svc.core.RequireVersion(ctx, c, catalog.Format6)
+	return svc.core.RequireVersion(ctx, c, format)
 }
 
 // EvaluationOf returns the evaluation version of a project's new discounts.

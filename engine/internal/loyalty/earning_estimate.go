@@ -100,5 +100,7 @@ func (ly *Loyalty) priceGoods(ctx context.Context, c *core.Call, o *earningOrder
 		o.goods.subtotals = append(o.goods.subtotals, o.goods.Items[i].Amount.Value)
 	}
 
-	return nil
+	o.goods.saleSavings, err = ly.currentSaleSavings(ctx, c, cart, o.requestCustomer)
+
+	return err
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,8 +15,9 @@ import (
 type earningGoods struct {
 	wire.Order // without gifts; each item has a quantity and an amount
 
-	subtotals []int64 // of each item, after its discounts
-	total     int64   // after all discounts and cards
+	subtotals   []int64 // of each item, after its discounts
+	saleSavings []int64 // of each item; nil if none is on sale
+	total       int64   // after all discounts and cards
 }
 
 // readGoods sets o's ledger, goods and amount from an order's records.
@@ -26,6 +28,7 @@ func (o *earningOrder) readGoods(records *orderstate.ShopOrder) (err error) {
 
 	o.amount = o.state.Amount
 	o.goods = earningGoods{Order: records.AsPlaced(o.state), total: o.state.Totals().Net()}
+	o.goods.saleSavings = saleSavings(o.state, len(o.goods.Items))
 	o.goods.subtotals, err = records.Subtotals(o.state)
 
 	return err
@@ -40,7 +43,7 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 	goods := &retained.goods
 	goods.Status, goods.Metadata = sold.goods.Status, sold.goods.Metadata
 	goods.Amount, goods.total = wire.Some(retained.amount), max(total-o.state.Totals().Returned, 0)
-	goods.Items, goods.subtotals = nil, nil
+	goods.Items, goods.subtotals, goods.saleSavings = nil, nil, nil
 
 	for i := range o.goods.Items {
 		item, some := ledger.LessUnits(o.goods.Items[i], o.state.Lines[i].Returned)
@@ -51,6 +54,11 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 		item.ExclusiveTaxAmount = wire.Opt[int64]{} // rounded differently, so it could exceed the amount
 		goods.Items = append(goods.Items, item)
 		goods.subtotals = append(goods.subtotals, o.keptSubtotal(i, sold))
+
+		if o.goods.saleSavings != nil {
+			kept := owed.Prorate(o.goods.saleSavings[i], item.Quantity.Value, o.goods.Items[i].Quantity.Value)
+			goods.saleSavings = append(goods.saleSavings, kept)
+		}
 	}
 
 	return &retained

@@ -174,8 +174,7 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.Ea
 			ly.redemption.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		order := o.goods.Order
-		order.Items = slices.Clone(order.Items)
+		order := o.goods.atSalePrices()
 		req := wire.RedeemRequest{Order: &order, Customer: &wire.Customer{ID: ly.domain.CustomerID(o.customer)}, Now: wire.Time(rec.Stamp)}
 		if o.requestCustomer != nil {
 			req.Customer = o.requestCustomer

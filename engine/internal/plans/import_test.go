@@ -299,3 +299,13 @@ func TestPlansNeedFormat6(t *testing.T) {
 	_, err = s.Campaigns.CreateCampaign(t.Context(), s.Call, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"P","campaign_type":"PROMOTION","source_id":"P"}`))
 	s.Wants(err, wire.KeyUnavailable)
 }
+
+func TestPreviewWarnsThatABudgetExcludesOtherCurrencies(t *testing.T) {
+	const file = "id,name,type,value,products,budget\n" +
+		"A,Tea,percent_off,20,TEA,500.00\nB,Mug,unit_price,6.00,MUG,500.00\nC,Mint,percent_off,20,MINT,\n"
+
+	notes := newTeaShop(t).preview(file).Notes
+	if !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "percentage and a budget: 1.") }) {
+		t.Errorf("notes = %q, want one about the first row", notes)
+	}
+}

@@ -18,6 +18,23 @@ type AppliedSale struct {
 	code selection.Member
 }
 
+// SaleSavings returns what in.Sales take off each line, or nil if there are none.
+func (in *Input) SaleSavings() []int64 {
+	if len(in.Sales) == 0 {
+		return nil
+	}
+
+	savings := make([]int64, len(in.Order.Items))
+
+	for i := range in.Sales {
+		for line, amount := range in.Sales[i].step.Lines {
+			savings[line] += amount
+		}
+	}
+
+	return savings
+}
+
 // screenWithSales is screenTiers for a cart that matches a sale.
 func (r *Result) screenWithSales(tiers []*Verdict) (applied []AppliedSale) {
 	s := newScreener(r)

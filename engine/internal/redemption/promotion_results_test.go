@@ -14,6 +14,8 @@ import (
 const threeTeasForTwo = `{"type":"PERCENT","percent_off":100,"bundle":[` +
 	`{"quantity":2,"of":[{"source_id":"tea"}],"full_price":true},{"quantity":1,"of":[{"source_id":"tea"}]}]}`
 
+const threeForTwoOfOne = `{"type":"PERCENT","percent_off":100,"same":"PRODUCT","bundle":[{"quantity":2,"full_price":true},{"quantity":1}]}`
+
 const bagWithShoes = `{"type":"UNIT","unit_off":1,"unit_type":"bag","effect":"ADD_NEW_ITEMS","buy":{"quantity":1,"of":[{"source_id":"shoe"}]}}`
 
 // wantResults compares uses, units, item sales and cost, such as "1 3 1500 500, EUR 1 1 400 40".
@@ -50,6 +52,7 @@ func TestPromotionResultsAfterAReturn(t *testing.T) {
 		"spare unit":       {threeTeasForTwo, "4*tea@500", "tea", recompute, 1500, 500, "1 3 1500 500", "1 3 1500 500"},
 		"averaged bundles": {threeTeasForTwo, "6*tea@600", "tea", keep, 2400, 400, "1 6 3600 1200", "1 5 3000 1000"},
 		"broken bundle":    {threeTeasForTwo, "6*tea@600", "tea", recompute, 2400, 0, "1 6 3600 1200", "1 3 1800 600"},
+		"per product":      {threeForTwoOfOne, "3*pot@10000 3*tea@100", "pot", recompute, 20200, 0, "1 6 30300 10100", "1 3 300 100"},
 		"kept gift":        {bagWithShoes, "1*shoe@9000 1*mug@900", "shoe", keep, 9900, 9000, "1 2 13000 4000", "1 1 4000 4000"},
 		"charged gift":     {bagWithShoes, "1*shoe@9000 1*mug@900", "shoe", recompute, 9900, 5000, "1 2 13000 4000", "0 0 0 0"},
 	} {

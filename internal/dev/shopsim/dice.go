@@ -3,7 +3,10 @@ package shopsim
 import "math/rand/v2"
 
 // dice is the source of all of a workload's randomness.
-type dice struct{ *rand.Rand }
+type dice struct {
+	*rand.Rand
+	seed uint64
+}
 
 // Streams of a seed. Drivers use the numbers in between.
 const (
@@ -18,7 +21,7 @@ const (
 	connectorStream  = 110
 )
 
-func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }
+func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream)), seed} }
 
 func (d dice) chance(percent int) bool { return d.IntN(100) < percent }
 

@@ -32,6 +32,9 @@ func fixedPrice(d dice) object {
 	return withEffect(d, effect, object{"type": wire.DiscountFixed, "fixed_amount": d.between(500, 2500)})
 }
 
+// From firstForeignGiftSeed on, the free items of every third shop apply in both currencies.
+const firstForeignGiftSeed = 2000
+
 func freeItem(d dice) object {
 	var gifts []object
 	for _, p := range sample(d, 2, products) {
@@ -41,6 +44,10 @@ func freeItem(d dice) object {
 
 	discount := pick(d, gifts[0], gifts[1], object{"effect": wire.EffectAddManyItems, "units": gifts})
 	discount["type"] = wire.DiscountUnit
+
+	if d.seed >= firstForeignGiftSeed && d.seed%3 == 0 {
+		discount["currency"], discount["amounts"] = homeCurrency, []object{{"currency": secondCurrency}}
+	}
 
 	return discount
 }

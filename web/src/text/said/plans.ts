@@ -37,6 +37,8 @@ export const plans: Record<string, string> = {
     'Zeilen mit weniger als einem Prozent Rabatt: {1}. Schreiben Sie 20 für zwanzig Prozent, nicht 0,2',
   'Rows that will not run, because they have ended or are paused: {}':
     'Zeilen, die nicht laufen werden, weil sie beendet oder pausiert sind: {1}',
+  'Rows with a percentage and a budget: {}. They do not apply in other currencies':
+    'Zeilen mit Prozentsatz und Budget: {1}. Sie gelten nicht in anderen Währungen',
   'Rows with a new priority: {}. It orders lists only; checkout selects the largest saving':
     'Zeilen mit neuer Priorität: {1}. Sie ordnet nur Listen; an der Kasse gilt die größte Ersparnis',
   'Overlaps were checked for only {} products, so rows that never win are not listed':
