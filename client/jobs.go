@@ -134,6 +134,9 @@ func importCall(campaign string, file io.Reader, hints wire.ImportHints, opts []
 	for _, fix := range hints.Fix {
 		q.query.Add("fix", fix)
 	}
+	if hints.KeepSaleExclusion {
+		q.query.Set("keep_sale_exclusion", "true")
+	}
 	if hints.KeepFreeShipping {
 		q.query.Set("keep_free_shipping", "true")
 	}

@@ -163,6 +163,7 @@ paths:
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
         - $ref: '#/components/parameters/ImportKeepFreeShipping'
+        - $ref: '#/components/parameters/ImportKeepSaleExclusion'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -200,6 +201,7 @@ paths:
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
         - $ref: '#/components/parameters/ImportKeepFreeShipping'
+        - $ref: '#/components/parameters/ImportKeepSaleExclusion'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -1821,6 +1823,7 @@ paths:
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
         - $ref: '#/components/parameters/ImportKeepFreeShipping'
+        - $ref: '#/components/parameters/ImportKeepSaleExclusion'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -1858,6 +1861,7 @@ paths:
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
         - $ref: '#/components/parameters/ImportKeepFreeShipping'
+        - $ref: '#/components/parameters/ImportKeepSaleExclusion'
         - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
@@ -8551,6 +8555,7 @@ components:
     ImportMap: {name: map, in: query, explode: true, schema: {type: array, items: {type: string}}, description: 'Overrides a row of the dry run''s `mapping`, and can be repeated, up to 4,096 bytes in total. Examples: `pct=percent_off`, `Type[fixed]=amount_off`, `@limit=once`. An import saves its mapping for files with the same columns. Not supported for JSON. *Scrip extension.*'}
     ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'Corrects one row, and can be repeated. Specify a code or line, a colon, and `on`, `off`, `skip`, `free_shipping`, `undo` or `column=value`. Examples: `FIVER:minimum_order_amount=20`, `line 7:skip`. *Scrip extension.*'}
     ImportKeepFreeShipping: {name: keep_free_shipping, in: query, schema: {type: boolean}, description: 'Keeps the free shipping of WooCommerce and PrestaShop codes that also have a discount. They join a campaign of their own, which an automatic promotion follows, so it cannot be combined with a target campaign. *Scrip extension.*'}
+    ImportKeepSaleExclusion: {name: keep_sale_exclusion, in: query, schema: {type: boolean}, description: 'Keeps the exclusion of sale items in WooCommerce codes. It covers only the sale prices that Scrip sets.'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'Comma-separated columns. Codes that would lose a condition from one of these columns are skipped. *Scrip extension.*'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate, for requests without side effects. Same as `now` in the body. *Scrip extension.*'}
   schemas:

@@ -37,11 +37,12 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 	req.Drop, req.Skip = splitNames(q.text("drop")), splitNames(q.text("skip"))
 	req.Fix, req.Map = q.texts("fix"), q.texts("map")
 	req.KeepFreeShipping = q.oneOf("keep_free_shipping", "true", "false") == "true"
+	req.KeepSaleExclusion = q.oneOf("keep_sale_exclusion", "true", "false") == "true"
 	if q.err != nil {
 		return q.err
 	}
 	hints := &req.ImportHints
-	req.ByJob = !hints.KeepFreeShipping && hints.From+hints.Amounts+hints.Dates+hints.Answers == "" && len(hints.Drop)+len(hints.Skip)+len(hints.Fix)+len(hints.Map) == 0
+	req.ByJob = !hints.KeepFreeShipping && !hints.KeepSaleExclusion && hints.From+hints.Amounts+hints.Dates+hints.Answers == "" && len(hints.Drop)+len(hints.Skip)+len(hints.Fix)+len(hints.Map) == 0
 	return x.importFile(req)
 }
 

@@ -38,7 +38,8 @@ type translatedRows struct {
 	header []string
 	cells  []string // current row, untranslated
 
-	hasCampaign bool // the request names one for all codes
+	hasCampaign        bool // the request names one for all codes
+	keepsSaleExclusion bool
 }
 
 // translate detects the source system and returns its adapter, or nil for a generic file.
@@ -68,6 +69,9 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 	if reading.KeepFreeShipping {
 		from = from.KeepingFreeShipping(wire.FreeShippingCampaign)
 	}
+	if reading.KeepSaleExclusion {
+		from = from.KeepingSaleExclusion()
+	}
 	reading.From = from.Name()
 	switch from.Unit() {
 	case dialect.Major:
@@ -76,7 +80,7 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 		reading.Amounts, reading.Decimal = wire.AmountsMinor, "."
 	case dialect.UnknownUnit:
 	}
-	t := &translatedRows{rows: rows, from: from, header: header, hasCampaign: reading.Type != ""}
+	t := &translatedRows{rows: rows, from: from, header: header, hasCampaign: reading.Type != "", keepsSaleExclusion: reading.KeepSaleExclusion}
 	for i, name := range header {
 		if slices.ContainsFunc(reading.Skip, func(skip string) bool { return dialect.SameName(skip, name) }) {
 			from.Skip(i)
@@ -149,7 +153,8 @@ func (t *translatedRows) addToReport(r *wire.ImportReport) {
 	}
 }
 
-// offerToKeep marks the loss that ImportHints.KeepFreeShipping would avoid.
+// offerToKeep marks the loss that ImportHints.KeepFreeShipping would avoid, and mentions both
+// options.
 func (t *translatedRows) offerToKeep(r *wire.ImportReport) {
 	for i := range r.Losses {
 		loss := &r.Losses[i]
@@ -157,6 +162,10 @@ func (t *translatedRows) offerToKeep(r *wire.ImportReport) {
 
 		if loss.Keepable && !loss.Accepted {
 			r.Notes = append(r.Notes, "to keep free shipping beside a discount, use --keep-free-shipping")
+		}
+
+		if dialect.SameName(loss.Column, dialect.SaleExclusionColumn) && !loss.Accepted && !t.keepsSaleExclusion {
+			r.Notes = append(r.Notes, "to leave out sale items, use --keep-sale-exclusion")
 		}
 	}
 }

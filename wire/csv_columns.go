@@ -28,6 +28,8 @@ func setterOf(name string) func(*csvRow, string) *FieldError {
 		return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.amountLimit })
 	case "discount_unit_type":
 		return csvText(IDBytesMax, func(r *csvRow) *string { return &r.unitType })
+	case "discount_exclude_sale_items":
+		return csvFlag(func(r *csvRow) *Opt[bool] { return &r.excludeSaleItems })
 	case "discount_unit_effect":
 		return csvEffect
 	case "currency":

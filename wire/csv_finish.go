@@ -179,6 +179,21 @@ func (row *csvRow) finishDiscount() *FieldError {
 	}
 	row.setCurrency(d)
 	row.out.Discount = d
+	return row.finishSaleExclusion(d)
+}
+
+// finishSaleExclusion requires the hint, which ensures that every node reads the column.
+func (row *csvRow) finishSaleExclusion(d *Discount) *FieldError {
+	if !row.excludeSaleItems.Or(false) {
+		return nil
+	}
+
+	if row.analyzer == nil || !row.analyzer.KeepSaleExclusion {
+		return fieldErr(KeyInvalidPayload, "discount_exclude_sale_items", "needs the option keep_sale_exclusion")
+	}
+
+	d.ExcludeSaleItems = Some(true)
+
 	return nil
 }
 

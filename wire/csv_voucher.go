@@ -140,6 +140,7 @@ type csvRow struct {
 	unknownType           unknownType
 	invalidBalance        bool // the balance cell is not an amount
 	exclusive, combinable Opt[bool]
+	excludeSaleItems      Opt[bool]
 	recipient             string       // owner's email, for a discount
 	named                 deferredCell // other text in that column
 	minItems              Opt[int64]

@@ -33,6 +33,9 @@ type ImportHints struct {
 	// KeepFreeShipping keeps the free shipping of WooCommerce and PrestaShop codes that also have a
 	// discount, through an automatic promotion. It needs format 6.
 	KeepFreeShipping bool `json:"keep_free_shipping,omitempty"`
+	// KeepSaleExclusion imports exclude_sale_items of WooCommerce codes as Discount.ExcludeSaleItems. It
+	// needs format 7.
+	KeepSaleExclusion bool `json:"keep_sale_exclusion,omitempty"`
 }
 
 // Skips reports whether a column is in h.Skip.

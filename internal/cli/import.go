@@ -34,7 +34,8 @@ type importCmd struct {
 	Again    bool     `help:"Reimport a file, for example after deleting its codes or undoing the import."`
 	Rejects  string   `help:"Write rejected rows to this file. Defaults to FILE.rejects.csv." placeholder:"FILE"`
 
-	KeepFreeShipping bool `help:"Keep the free shipping of WooCommerce and PrestaShop codes that also have a discount, through an automatic promotion."`
+	KeepFreeShipping  bool `help:"Keep the free shipping of WooCommerce and PrestaShop codes that also have a discount, through an automatic promotion."`
+	KeepSaleExclusion bool `help:"Keep the exclusion of sale items in WooCommerce codes. It covers only the sale prices that Scrip sets."`
 }
 
 // Run uploads the file and waits for the job. The idempotency key derives from the file and

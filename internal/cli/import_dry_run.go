@@ -16,7 +16,7 @@ import (
 
 func (c *importCmd) hints() wire.ImportHints {
 	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers, Fix: c.Fix, Map: c.Map,
-		KeepFreeShipping: c.KeepFreeShipping}
+		KeepFreeShipping: c.KeepFreeShipping, KeepSaleExclusion: c.KeepSaleExclusion}
 }
 
 func (c *importCmd) dryRunner(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker) dryRunFunc {
@@ -219,6 +219,9 @@ func (c *importCmd) flagArgs() (text string) {
 	}
 	for _, name := range c.Skip {
 		text += " --skip " + quoted(name)
+	}
+	if c.KeepSaleExclusion {
+		text += " --keep-sale-exclusion"
 	}
 	if c.KeepFreeShipping {
 		text += " --keep-free-shipping"

@@ -3,6 +3,7 @@ package cli
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,9 +30,18 @@ func (a *app) promptLoss(column string, all []wire.ImportLoss, codes *importCmd)
 	a.notef("      a  skip the codes that would lose it\n      b  import them without it")
 	question := "Answer (a or b): "
 
-	canKeep := slices.ContainsFunc(all, func(l wire.ImportLoss) bool { return l.Column == column && l.Keepable })
-	if canKeep {
+	var keep *bool
+
+	switch {
+	case slices.ContainsFunc(all, func(l wire.ImportLoss) bool { return l.Column == column && l.Keepable }):
 		a.notef("      c  keep it, through an automatic promotion")
+		keep = &codes.KeepFreeShipping
+	case dialect.SameName(column, dialect.SaleExclusionColumn) && !codes.KeepSaleExclusion:
+		a.notef("      c  keep it, for the sale prices that Scrip sets")
+		keep = &codes.KeepSaleExclusion
+	}
+
+	if keep != nil {
 		question = "Answer (a, b or c): "
 	}
 
@@ -43,8 +53,8 @@ func (a *app) promptLoss(column string, all []wire.ImportLoss, codes *importCmd)
 			codes.Skip = append(codes.Skip, column)
 		case line == "b":
 			codes.Drop = append(codes.Drop, column)
-		case line == "c" && canKeep:
-			codes.KeepFreeShipping = true
+		case line == "c" && keep != nil:
+			*keep = true
 		default:
 			continue
 		}

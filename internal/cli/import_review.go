@@ -46,7 +46,7 @@ func (a *app) review(try dryRunFunc, m *mappingFlags, codes *importCmd) error {
 		fixes = &codes.Fix
 	}
 	validMap, validFixes, shown := len(m.Map), len(*fixes), map[string]bool{}
-	confirm := m.flags() != "" || codes != nil && (codes.KeepFreeShipping || len(codes.Fix)+len(codes.Drop)+len(codes.Skip) > 0)
+	confirm := m.flags() != "" || codes != nil && (codes.KeepFreeShipping || codes.KeepSaleExclusion || len(codes.Fix)+len(codes.Drop)+len(codes.Skip) > 0)
 	for ; ; confirm = true {
 		r, err := try()
 		switch {

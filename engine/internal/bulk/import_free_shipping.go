@@ -14,22 +14,26 @@ import (
 // With ImportHints.KeepFreeShipping, the codes that have a discount and free shipping join a campaign of
 // their own, and an automatic promotion gives free shipping with the codes of that campaign.
 
-// checkKeepsShipping rejects the option before the file is read.
-func (b *Bulk) checkKeepsShipping(ctx context.Context, c core.Call, req *ImportRequest) error {
-	const option = "keep_free_shipping"
+// checkKeepOptions checks keep_free_shipping and keep_sale_exclusion before the file is read.
+func (b *Bulk) checkKeepOptions(ctx context.Context, c core.Call, req *ImportRequest) error {
+	option, format := "keep_free_shipping", uint32(catalog.Format6)
 
 	switch {
+	case req.KeepFreeShipping && (req.Campaign != "" || req.Create != nil):
+		return core.Field(&c, wire.KeyInvalidQueryParams, option, "cannot be combined with a campaign, because those codes need one of their own")
+	case req.KeepSaleExclusion:
+		option, format = "keep_sale_exclusion", catalog.Format7
 	case !req.KeepFreeShipping:
 		return nil
-	case req.Campaign != "" || req.Create != nil:
-		return core.Field(&c, wire.KeyInvalidQueryParams, option, "cannot be combined with a campaign, because those codes need one of their own")
-	case domain.EvaluationOf(domain.ProjectOf(&c, b.core.Catalog.View())) < wire.Evaluation3:
+	}
+
+	if domain.EvaluationOf(domain.ProjectOf(&c, b.core.Catalog.View())) < wire.Evaluation3 {
 		return core.Field(&c, wire.KeyInvalidQueryParams, option, "needs evaluation 3: set it in the project first")
 	}
 
 	core.CallerState(&c.Caller).DryRun = req.DryRun
 
-	if err := b.core.RequireVersion(ctx, &c, catalog.Format6); err != nil {
+	if err := b.core.RequireVersion(ctx, &c, format); err != nil {
 		return core.Replication(&c, err)
 	}
 

@@ -43,6 +43,7 @@ const (
 	onlyEmails
 	firstOrder
 	campaign
+	excludeSaleItems
 	targetsEnd
 )
 
@@ -54,7 +55,7 @@ var targetNames = [targetsEnd]string{
 	end: "Expiration Date", holder: "Holder Source Id", holderEmail: "Holder Email", info: "Additional Info",
 	minimumAmount: "Minimum Order Amount", maximumAmount: "Maximum Order Amount", withProducts: "With Products",
 	withoutProducts: "Without Products", applicableTo: "Applicable To", onlyEmails: "Only Emails", firstOrder: "First Order",
-	unitType: "Discount Unit Type", campaign: "Campaign",
+	unitType: "Discount Unit Type", campaign: "Campaign", excludeSaleItems: "Discount Exclude Sale Items",
 }
 
 // Output values.

@@ -83,6 +83,7 @@ func finishWooCommerce(r *row) (rejection string) {
 	number, _ := parseDecimal(off)
 	ships := !credit && isYes(r.cell("free_shipping")) && (off == "" || number == "0")
 	if r.couponProducts(ships || couponType(r) == "fixed_cart"); ships {
+		r.loseSaleExclusion()
 		return r.setFreeShipping()
 	}
 	r.couponShipping(credit)
@@ -95,6 +96,7 @@ func finishWooCommerce(r *row) (rejection string) {
 		r.out[effect] = ofEveryUnit
 		return r.setDiscount(amountOff, off)
 	case "smart_coupon":
+		r.loseSaleExclusion()
 		r.out[kind] = giftCard
 		r.out[giftBalance], rejection = r.amount(firstNonEmpty(off, "0"))
 		return rejection

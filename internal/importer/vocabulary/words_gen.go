@@ -522,6 +522,7 @@ var Codes = []Column{
 	{"with_products", " "},
 	{"without_products", " "},
 	{"applicable_to", " "},
+	{"discount_exclude_sale_items", " "},
 	{"only_emails", " allowedemails "},
 	{"first_order", " firstorderonly firsttimetransaction newcustomersonly onlynewcustomers "},
 	{"blocked", " deleted isdeleted archived isarchived removed inactive isinactive expired isexpired invalid isinvalid deletedat archivedat disabledat deactivatedat blockedat cancelledat canceledat voidedat revokedat paused ispaused onhold isblocked locked islocked disabled isdisabled deactivated suspended void voided cancelled canceled revoked gesperrtam storniertam gelöschtam deaktiviertam gelöscht archiviert inaktiv abgelaufen ungültig pausiert gesperrt deaktiviert storniert bloquéle annuléle supprimé supprimée inactif expiré enpause bloqué bloquée désactivé eliminado inactivo caducado pausado bloqueado desactivado anulado eliminato inattivo scaduto sospeso bloccato annullato verwijderd verlopen geblokkeerd usunięty nieaktywny zablokowany zablokowana bloke engellendi iptaledildi pasif letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen inaktív "},

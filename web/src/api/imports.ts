@@ -6,6 +6,7 @@ import { api, unwrap } from './client'
 export type Hints = {
   map: string[]; drop: string[]; skip: string[]; fix: string[]
   keepFreeShipping?: boolean
+  keepSaleExclusion?: boolean
   /** The codes listed when the user dropped a column. Not sent to the server. */
   named?: { column: string; lines: number[]; count: number }[]
 }
@@ -22,7 +23,7 @@ const keys = { trial: (i: Import | undefined, zone: string): Key => ['imports', 
 function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
   const form = new FormData()
   form.append('file', file)
-  const query = { ...(hints.map.length > 0 && { map: hints.map }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...(hints.keepFreeShipping && !campaignId && { keep_free_shipping: true }), ...('dry' in more && { dry: true }) }
+  const query = { ...(hints.map.length > 0 && { map: hints.map }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...(hints.keepFreeShipping && !campaignId && { keep_free_shipping: true }), ...(hints.keepSaleExclusion && { keep_sale_exclusion: true }), ...('dry' in more && { dry: true }) }
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
   const body = form as unknown as { file: string } // OpenAPI types binary content as a string
   const signal = 'dry' in more ? more.signal : null

@@ -40,7 +40,7 @@ export function DryRunResult({ list, report: r, hints, say, correct, correcting 
   const hint = useHint()
   const f = useFormat()
   const written = useReportAmount()
-  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.endsWith('--keep-free-shipping') && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // expected, or covered by a question
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.includes(', use --keep-') && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // expected, or covered by a question
   const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   if (isUnread(r)) return null
   return (

@@ -62,6 +62,7 @@ export function LossDecision({ column, details, report, hints, say, correct }: R
         {loss && <span className="sub">{w.concerns(loss.codes_count)} {loss.accepted && w.askedAnew}</span>}
         <div className="ways">
           {loss?.keepable && <button type="button" className="way" onClick={() => say({ ...withdrawing(hints, column), keepFreeShipping: true })}>{t.j.keepShipping} <span className="sub">{t.j.keepShippingHelp}</span></button>}
+          {column === 'exclude_sale_items' && !hints.keepSaleExclusion && <button type="button" className="way" onClick={() => say({ ...withdrawing(hints, column), keepSaleExclusion: true })}>{t.j.keepSaleExclusion} <span className="sub">{t.j.keepSaleExclusionHelp}</span></button>}
           {next && fix && <button type="button" className="way" onClick={() => correct({ line: next.line, first: fix })}>{w.sayFor(next.code ?? '')} <span className="sub">{w.sayForHelp}</span></button>}
           <button type="button" className="way" onClick={() => say(refusing(hints, column))}>{t.j.skipThem} <span className="sub">{w.gaps['skip']?.[1]}</span></button>
           <button type="button" className="way" onClick={() => say(accepting(hints, column, loss))}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>

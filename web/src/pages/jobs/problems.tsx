@@ -23,6 +23,7 @@ export function Problems({ report, hints, say, correct }: ReportProps) {
   })))
   const keepsShipping = hints.keepFreeShipping && !report.losses?.some((loss) => loss.column === 'free_shipping')
   if (keepsShipping) settled.push({ what: t.freeShipping, is: t.j.keepShippingHelp, loss: undefined, back: () => say({ keepFreeShipping: false }) })
+  if (hints.keepSaleExclusion) settled.push({ what: t.j.keepSaleExclusion, is: t.j.keepSaleExclusionHelp, loss: undefined, back: () => say({ keepSaleExclusion: false }) })
   if (errors.length + open.length + settled.length === 0) return null
   const title = errors.every((text) => text.startsWith('the correction ')) ? t.j.l.wrongFix : report.mapping ? t.j.mapping.cannotImport : t.j.mustChange
   return (

@@ -148,5 +148,6 @@ export function commandOf({ file, list, campaign, hints }: Import) {
     { codes: 'scrip import', customers: 'scrip customers import', products: 'scrip products import', orders: 'scrip history import' }[list], word(file.name.replace(/^-/, './-')),
     ...flag('campaign', [list === 'codes' ? campaign : '']), ...flag('map', hints.map), ...flag('drop', hints.drop), ...flag('skip', hints.skip), ...flag('fix', hints.fix),
     ...(hints.keepFreeShipping && !campaign ? ['--keep-free-shipping'] : []),
+    ...(hints.keepSaleExclusion ? ['--keep-sale-exclusion'] : []),
   ].join(' ')
 }

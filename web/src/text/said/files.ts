@@ -191,6 +191,8 @@ export const files: Record<string, string> = {
   ', together {}': ', zusammen {1}',
   'the file has no column {}: discounts use the campaign\'s limit, or are single-use': 'Die Datei hat keine Spalte {1}: Ein Rabatt gilt einmal, oder so oft, wie die Kampagne sagt',
   'the file does not show which codes were used': 'Die Datei gibt nicht an, welche Codes benutzt wurden',
+  'needs the option keep_sale_exclusion': 'erfordert die Option keep_sale_exclusion',
+  'to leave out sale items, use --keep-sale-exclusion': 'Reduzierte Artikel lassen sich mit --keep-sale-exclusion ausschließen',
   'to keep free shipping beside a discount, use --keep-free-shipping': 'Kostenloser Versand neben einem Rabatt lässt sich mit --keep-free-shipping übernehmen',
   'a promotion gives these codes free shipping to any country at any rate: your checkout must request automatic promotions': 'Eine Aktion gibt diesen Codes kostenlosen Versand in jedes Land und zu jedem Preis: Der Checkout muss automatische Aktionen anfordern',
   'the project has approvals, so a new promotion for free shipping is a draft: launch it after the import': 'Das Projekt hat Freigaben, daher ist eine neue Aktion für kostenlosen Versand ein Entwurf: Starten Sie sie nach dem Import',
