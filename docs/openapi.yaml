@@ -8836,6 +8836,7 @@ components:
         difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund. *Scrip extension.*'}
         credits_due: {type: integer, description: 'The equivalent of `difference_due` for gift cards, already applied to their balances. *Scrip extension.*'}
         rolled_back_due: {type: integer, description: 'The part of `difference_due` and `credits_due` caused by rollbacks since the customer paid. *Scrip extension.*'}
+        repricing: {type: string, enum: [as_sold], description: 'Set in the preview of a change that is priced on the terms of its sale. *Scrip extension.*'}
         spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
     LeftOut:

@@ -42,8 +42,8 @@ func changeOrder(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	// an empty list only rolls back
-	redeems := len(req.Redeemables.Value) > 0 || req.Options.AutomaticPromotions
+	// An empty list only rolls back. Whether staff may select promotions depends on the order.
+	redeems := len(req.Redeemables.Value) > 0 || req.Options.AutomaticPromotions && x.call.Caller.Staff == 0
 	if redeems && !x.call.Caller.May(staff.Redeem, staff.Change) {
 		return reject(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}

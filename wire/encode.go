@@ -157,6 +157,9 @@ func (v *RedeemResponse) append(w *writer) {
 	if v.RolledBackDue.Set {
 		b = appendOptInt(append(b, `,"rolled_back_due":`...), v.RolledBackDue)
 	}
+	if v.Repricing != "" {
+		b = appendString(append(b, `,"repricing":`...), v.Repricing)
+	}
 	if v.SpentOfCards.Set {
 		b = appendOptInt(append(b, `,"spent_of_cards":`...), v.SpentOfCards)
 	}

@@ -103,6 +103,8 @@ type RedeemResponse struct {
 	CreditsDue    Opt[int64] `json:"credits_due,omitzero"`
 	// RolledBackDue is the part of both that rollbacks refunded since payment.
 	RolledBackDue Opt[int64] `json:"rolled_back_due,omitzero"`
+	// Repricing is RepricingAsSold in the preview of a change that is priced on the terms of its sale.
+	Repricing string `json:"repricing,omitempty"`
 	// SpentOfCards is the amount already spent from sold gift cards that the change cancels.
 	// DifferenceDue excludes it.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`

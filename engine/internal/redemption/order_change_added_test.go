@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -222,5 +223,21 @@ func TestAddedUnitCostsAtMostItsPagePrice(t *testing.T) {
 				s.exchange()
 			}
 		})
+	}
+}
+
+func TestSupportSelectsPromotionsOnlyAsSold(t *testing.T) {
+	t.Parallel()
+
+	for repricing, want := range map[string]string{wire.RepricingAsSold: "", wire.RepricingFresh: wire.KeyForbidden} {
+		s, _ := newShoeShop(t, repricing)
+		s.sellPaid("1*cap@2000")
+
+		s.Call.Caller.Staff = staff.Support
+
+		_, err := s.changeOrder("o", automatically, orderOf("o", "1*shoe@10000"))
+		if got := bootstraptest.KeyOf(err); got != want {
+			t.Errorf("%s: error = %v, want %q", repricing, err, want)
+		}
 	}
 }

@@ -76,7 +76,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
     e.preventDefault()
     setTried(true)
     if (wrong || act.data) return
-    if (preview.data) act.mutate({ key: key.current, ...body(), difference_due: preview.data.difference_due ?? 0 })
+    if (preview.data) act.mutate({ key: key.current, ...body(), options: preview.data.options, difference_due: preview.data.difference_due ?? 0 })
     else preview.mutate(body())
   }
   const write = (n: number, part: Partial<Added>) => {
@@ -118,7 +118,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
-      {!keepsNothing && may('redeem', 'change') && (
+      {!keepsNothing && may('redeem', 'change') && preview.data?.repricing !== 'as_sold' && (
         <Checkbox
           label={t.desk.applyPromotions}
           description={t.desk.applyPromotionsHelp}
