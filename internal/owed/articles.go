@@ -23,6 +23,10 @@ func (c *Change) byArticle() Change {
 		offer.Booked.Lines = sumByArticle(c.Before, offer.Booked.Lines)
 		offer.Before.Lines = sumByArticle(c.Before, offer.Before.Lines)
 		offer.After.Lines = sumByArticle(c.After, offer.After.Lines)
+
+		if offer.OnAdded != nil {
+			offer.OnAdded = sumByArticle(c.After, offer.OnAdded)
+		}
 	}
 
 	return merged

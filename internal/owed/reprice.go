@@ -5,10 +5,11 @@ type Offer struct {
 	Booked        Grant // what the order has of it
 	Before, After Grant // what its terms give the goods before and after
 
-	Peak          int64 // the most that it has ever taken off the order's lines
-	IsOrderLevel  bool  // it applies to the whole order, not to certain items
-	ChangesTier   bool  // After comes from another tier than Booked
-	CombinesUnits bool  // the discount of a unit depends on the others
+	OnAdded       []int64 // the part of After on the added units of each line; nil if all units share it evenly
+	Peak          int64   // the most that it has ever taken off the order's lines
+	IsOrderLevel  bool    // it applies to the whole order, not to certain items
+	ChangesTier   bool    // After comes from another tier than Booked
+	CombinesUnits bool    // the discount of a unit depends on the others
 }
 
 // Change is the input of Reprice. The last line of its goods is the unitemized amount, with one unit.
@@ -106,11 +107,20 @@ func (c *Change) withinPeak(offer Offer) Offer {
 		return offer
 	}
 
-	onAdded := c.onAdded(offer.After.Lines)
+	onAdded := c.addedShare(offer)
 	offer.Before.Lines = c.lower(offer.Before.Lines, offer.Booked.Lines, offer.Peak)
 	offer.After.Lines = c.lower(offer.After.Lines, plus(c.Carry(offer.Booked.Lines), onAdded), offer.Peak+Sum(onAdded))
 
 	return offer
+}
+
+// addedShare returns what an offer's terms give the added units of each line.
+func (c *Change) addedShare(offer Offer) []int64 {
+	if offer.OnAdded != nil {
+		return offer.OnAdded
+	}
+
+	return c.onAdded(offer.After.Lines)
 }
 
 // lower reduces amounts until they add up to limit, but none of them below its floor.
@@ -152,7 +162,7 @@ func (c *Change) settleItems(offers []repricedOffer) {
 
 		settled = plus(settled, c.Carry(atMost(gained, max(net, 0), c.Coin)))
 		settled = difference(settled, c.Carry(atMost(lost, max(-net, 0), c.Coin)))
-		booked[i] = plus(c.Carry(offer.Booked.Lines), c.onAdded(offer.lines))
+		booked[i] = plus(c.Carry(offer.Booked.Lines), c.addedShare(offer.Offer))
 	}
 
 	byTerms, byBooks := make([]int64, len(offers)), make([]int64, len(offers))

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +34,10 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 
 	for _, a := range accounts {
 		after := owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant)
-		change.Offers = append(change.Offers, a.offer(booked[a], byTerms[a], after))
+
+		offer := a.offer(booked[a], byTerms[a], after)
+		offer.OnAdded = onAddedUnits(&r.Cart, priced[a.picked].step)
+		change.Offers = append(change.Offers, offer)
 
 		// In a return, the rest of a redemption stays on the gifts that were charged only in part.
 		a.CanGrow = !r.Input.Change.IgnoresLimits
@@ -56,6 +60,22 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	}
 
 	return nil
+}
+
+// onAddedUnits returns owed.Offer.OnAdded. Per-unit promotions divide the units of a line among them.
+func onAddedUnits(cart *Cart, step promo.Step) []int64 {
+	if !step.Discount.Use().Competes || !step.Discount.IsPerUnit() {
+		return nil
+	}
+
+	change := cart.cartChange()
+	amounts := make([]int64, len(change.items)+1)
+
+	for _, run := range step.Savings().In(change.lastUnits(change.added)) {
+		amounts[run.Line] += run.Count * run.Off
+	}
+
+	return amounts
 }
 
 // baseline is the held order in the sizes that a change exchanges. If the terms treat a new size

@@ -3,6 +3,7 @@ package redemption_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -97,6 +98,16 @@ func TestAddedUnitsGetAnEditedSale(t *testing.T) {
 	}
 }
 
+func TestEndedSaleClaimsNoShareOfAddedUnits(t *testing.T) {
+	t.Parallel()
+
+	s, _ := newShoeShop(t, wire.RepricingAsSold)
+	s.promotion("caps", percentOffItems(50, "cap"), onSale)
+
+	sale := s.sellPaid("1*shoe@10000 1*cap@8000")
+	s.wantSteps(sale, "end shoes", "end caps", "select 2*shoe@10000 1*cap@8000 = 10000", "select 3*shoe@10000 = 6000")
+}
+
 func TestRevisedSaleNeedsFormat7(t *testing.T) {
 	t.Parallel()
 
@@ -131,6 +142,7 @@ type exchangeShop struct {
 	*rand.Rand
 
 	running []*wire.PromotionTier
+	earlier [][4]int64
 	units   [4]int64 // of the products p0 to p3
 }
 
@@ -178,6 +190,7 @@ func (s *exchangeShop) dueFor(units [4]int64, fields ...string) int64 {
 // exchange adds units of one product, and may remove all of another.
 func (s *exchangeShop) exchange() {
 	products := s.Perm(len(s.units))
+	s.earlier = append(s.earlier, s.units)
 
 	var added [4]int64
 	added[products[0]] = 1 + s.Int64N(2)
@@ -196,6 +209,12 @@ func (s *exchangeShop) exchange() {
 	}
 
 	s.units[products[0]] += added[products[0]]
+
+	// Returning to earlier goods restores their price instead.
+	for slices.Contains(s.earlier, s.units) {
+		s.units[products[0]]++
+		most += page.Data[0].SalePrice
+	}
 
 	if due := s.dueFor(s.units); due > most {
 		s.Fatalf("due = %d, want at most %d", due, most)
