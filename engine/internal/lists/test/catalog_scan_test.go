@@ -1,4 +1,4 @@
-package lists_test
+package test
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package productindex_test
+package test
 
 import (
 	"cmp"
