@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -86,9 +87,21 @@ const (
 // foreign are folders whose content is built, fetched or recorded, not written.
 var foreign = []string{".git", "node_modules", "bin", "data", "tmp", ".cache", "dist", "testdata", ".medusa"}
 
-// repository reads the tree that this test is part of.
+// repository returns the tree that this test is part of. Tests share it and must not modify it.
 func repository(t *testing.T) *tree {
 	t.Helper()
+
+	tr, err := sharedRepository()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return tr
+}
+
+var sharedRepository = sync.OnceValues(readRepository)
+
+func readRepository() (*tree, error) {
 	sources := map[string][]byte{}
 	err := filepath.WalkDir(root, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -112,13 +125,10 @@ func repository(t *testing.T) *tree {
 		return err
 	})
 	if err != nil {
-		t.Fatal(err)
+		return nil, err
 	}
-	tr, err := parseTree(sources)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return tr
+
+	return parseTree(sources)
 }
 
 // parseTree builds a tree from file contents by path. Go files of modules other
