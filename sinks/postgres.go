@@ -53,8 +53,9 @@ func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err er
 	if err != nil {
 		return nil, false, errors.New("is not a database URL")
 	}
-	config.User, config.Password, config.Fallbacks = s.User, s.Secret, nil
-	config.ConnectTimeout, config.RuntimeParams = connectTimeout, map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
+	config.User, config.Password = s.User, s.Secret
+	useFirstWritableHost(config)
+	config.RuntimeParams = map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
 	config.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // named statements break behind PgBouncer
 	return config, mode != "disable", nil
 }
@@ -89,7 +90,7 @@ func (p *postgres) Close() {
 
 // migrate creates missing tables and columns and loads the position.
 func (p *postgres) migrate(ctx context.Context, schema string) error {
-	return pgx.BeginFunc(ctx, p.conn, func(tx pgx.Tx) error {
+	return p.inTransaction(ctx, func(tx pgx.Tx) error {
 		run := func(sql string, args ...any) error {
 			_, err := tx.Exec(ctx, sql, args...)
 			return err
@@ -172,7 +173,7 @@ func (p *postgres) Put(ctx context.Context, b *Batch) ([]RefusedRow, error) {
 
 // put writes the batch in one transaction. If immediate is set, no constraint is deferred.
 func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (rejected []RefusedRow, err error) {
-	err = pgx.BeginFunc(ctx, p.conn, func(tx pgx.Tx) error {
+	err = p.inTransaction(ctx, func(tx pgx.Tx) error {
 		if immediate {
 			if _, err := tx.Exec(ctx, `SET CONSTRAINTS ALL IMMEDIATE`); err != nil {
 				return err
