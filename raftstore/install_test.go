@@ -38,6 +38,7 @@ func newFollower(t *testing.T) *follower {
 		t.Fatal(err)
 	}
 	f.lead = newPeerTransport(p, testGroup.ID, new(atomic.Uint64))
+	f.lead.replicatesTo = func(raft.ServerID, uint64) bool { return false }
 	t.Cleanup(func() {
 		f.lead.shut()
 		if err := p.close(); err != nil {

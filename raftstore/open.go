@@ -187,6 +187,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 		g.transport.backoff = &g.backoff
 		g.transport.currentLeader = func() (string, uint64) { return g.Leader(), g.raft.CurrentTerm() }
 		g.transport.onStaleCandidate, g.transport.dropSilentLeader = g.campaignAfterStaleCandidate, g.dropSilentLeader
+		g.transport.replicatesTo = g.replicatesTo
 		transport = g.transport
 	}
 	r, err := raft.NewRaft(g.raftConfig(), f, g.log, g.stable, g.snapshots, transport)

@@ -45,6 +45,7 @@ type peerTransport struct {
 	onStaleCandidate func(candidate, leader string, term uint64)
 	preVotes         preVoteArbiter
 	dropSilentLeader func(candidate string)
+	replicatesTo     func(id raft.ServerID, term uint64) bool
 }
 
 // inboxMax is ample: each current or stale leader has about two requests in flight.
@@ -101,6 +102,10 @@ func (t *peerTransport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, q 
 		return t.beat(id, q, a)
 	}
 	if err := t.roundTrip(id, rpcAppend, encodeAppend(q), a); err != nil {
+		if !isHeartbeat(q) {
+			t.awaitPeer(id, q.Term)
+		}
+
 		return err
 	}
 	t.contacts.recordAppend(id, q, a)
@@ -128,6 +133,22 @@ func (t *peerTransport) TimeoutNow(id raft.ServerID, _ raft.ServerAddress, _ *ra
 }
 
 func (t *peerTransport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, body io.Reader) error {
+	err := t.sendSnapshot(id, q, a, body)
+	if err == nil {
+		return nil
+	}
+
+	// An open snapshot would retain disk space for the whole outage. raft's second Close is harmless.
+	if snapshot, ok := body.(io.Closer); ok {
+		err = errors.Join(err, snapshot.Close())
+	}
+
+	t.awaitPeer(id, q.Term)
+
+	return err
+}
+
+func (t *peerTransport) sendSnapshot(id raft.ServerID, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, body io.Reader) error {
 	if err := t.peers.failStop.err(); err != nil {
 		return err
 	}
