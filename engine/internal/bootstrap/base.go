@@ -1,7 +1,9 @@
 package bootstrap
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"time"
 
@@ -115,9 +117,17 @@ func (b *Base) Open() error {
 	if err := b.openCatalog(); err != nil {
 		return err
 	}
+
+	indexed := make(chan error, 1)
+	b.Core.GoWork(func(ctx context.Context) { indexed <- b.Lists.IndexIdentifiers(ctx) })
+
 	if err := b.openShards(); err != nil {
 		return err
 	}
+	if err := <-indexed; err != nil {
+		return fmt.Errorf("index the product identifiers: %w", err)
+	}
+
 	b.logLegacyProjects()
 	b.Core.GoWork(b.Lists.RunIndexer)
 	return b.openViews()

@@ -57,12 +57,12 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 // ProductOfCard returns a product that sells the campaign's cards, preferring one that allows
 // amount.
 func (svc *Service) ProductOfCard(ctx context.Context, m *catalog.Campaign, amount int64) (id string, card *wire.ProductGiftCard, err error) {
-	lookup, err := svc.lists.ProductLookup(ctx, svc.core.Catalog.View(), m.Project)
+	products, err := svc.lists.CardProducts(ctx, svc.core.Catalog.View(), m)
 	if err != nil {
 		return "", nil, err
 	}
 
-	for _, d := range lookup.Mentioning(m.ID) {
+	for _, d := range products {
 		sold := render.Product(d).GiftCard
 		if sold == nil || sold.Campaign != m.ID {
 			continue

@@ -111,7 +111,7 @@ func (s *catalogScan[O, T]) restrictByTerms(ctx context.Context) error {
 	table := s.list.Table
 
 	for _, identifiers := range s.filter.identifiers {
-		found, err := table.match(ctx, equalTo(termIdentifier, identifiers...))
+		found, err := table.identifyProducts(ctx, identifiers...)
 		if err != nil {
 			return err
 		}

@@ -58,11 +58,10 @@ func (svc *Service) updateIndexes(ctx context.Context) (err error) {
 
 // preparedColumns returns the columns that the console uses, starting with those for the point of sale.
 func (svc *Service) preparedColumns(v catalog.View, project uint32) (columns []listindex.Definition) {
-	items := v.CountDocuments(project, catalog.DocumentProduct) + v.CountDocuments(project, catalog.DocumentSKU)
 	offers := v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: project}).Total + v.CountDocuments(project, catalog.DocumentTier)
 
-	if items >= preparedObjectsMin {
-		columns = append(columns, productTerms(), skuTerms(), productColumn("name"))
+	if hasManyItems(v, project) {
+		columns = append(columns, productIdentifiers(), skuIdentifiers(), productTerms(), skuTerms(), productColumn("name"))
 
 		for _, field := range svc.collectionFields(v, project) {
 			columns = append(columns, memberColumn(field))
@@ -74,6 +73,12 @@ func (svc *Service) preparedColumns(v catalog.View, project uint32) (columns []l
 	}
 
 	return columns
+}
+
+func hasManyItems(v catalog.View, project uint32) bool {
+	items := v.CountDocuments(project, catalog.DocumentProduct) + v.CountDocuments(project, catalog.DocumentSKU)
+
+	return items >= preparedObjectsMin
 }
 
 // collectionFields returns the fields that a project's oldest collections filter by most often.

@@ -30,11 +30,6 @@ func (l ProductLookup) Labeled(label string) []*catalog.Document {
 	return l.find(equalTo(termLabel, labelOf(label)))
 }
 
-// Mentioning returns the products that have an ID in any searchable field.
-func (l ProductLookup) Mentioning(id string) []*catalog.Document {
-	return l.find(equalTo(termText|termGeneratedID, id))
-}
-
 func (l ProductLookup) find(query termQuery) []*catalog.Document {
 	var found listindex.Set
 	query(&found, l.terms, allTerms)
@@ -45,7 +40,7 @@ func (l ProductLookup) find(query termQuery) []*catalog.Document {
 // FindProducts returns the products that text identifies, directly or by a SKU, and those whose name
 // contains it. Both lists have the best match last.
 func (svc *Service) FindProducts(ctx context.Context, v catalog.View, project uint32, text string) (identified, named []*catalog.Document, err error) {
-	found, err := scope{svc, v, project}.productTable().match(ctx, equalTo(termIdentifier, text))
+	found, err := scope{svc, v, project}.identifyProducts(ctx, text)
 	if err != nil {
 		return nil, nil, err
 	}
