@@ -332,6 +332,9 @@ func (c *safeToStopCmd) Run(a *app) error {
 	if err := c.call(ctx, http.MethodGet, "/cluster/safe-to-stop", url.Values{"node": {c.Node}}, &resp); err != nil {
 		return err
 	}
+
+	c.warnOfUnreadyVoters(ctx, a)
+
 	return a.show(resp, func(t *table) { t.row("The cluster stays available without " + c.Node + ".") })
 }
 

@@ -46,7 +46,7 @@ func TestClusterCommandsWaitForCompletion(t *testing.T) {
 	server.seen = nil
 	f(exitDeclined, 2, "remove", "n2")
 	f(exitDeclined, 1, "safe-to-stop", "n1")
-	f(exitOK, 1, "safe-to-stop", "n2")
+	f(exitOK, 2, "safe-to-stop", "n2")
 	f(exitUsage, 0, "drain")
 	server.answers["GET /cluster"] = reply{404, `{"code":404,"key":"not_found","details":"There is no such path","request_id":"r-1"}`} // of the API
 	f(exitUsage, 1, "status")
