@@ -27,6 +27,14 @@ groups:
           summary: Writes are failing for a server-side reason
           action: Look up the outcome label in the runbook
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripchangesrefused
+      - alert: ScripRequestsFailing
+        expr: sum by (instance, route) (rate(scrip_httpapi_requests_total{class="5xx"}[5m])) / sum by (instance, route) (rate(scrip_httpapi_requests_total[5m])) > 0.05
+        for: 6m # longer than the window, so that one failure or a failover does not page
+        labels: {severity: page}
+        annotations:
+          summary: Over 5% of a route's requests fail with a server error
+          action: Check errors by key and list lag on the dashboard
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriprequestsfailing
       - alert: ScripSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(scrip_httpapi_request_seconds_bucket{route=~"redemptions.create|vouchers.redeem"}[5m]))) > 0.1
         for: 5m

@@ -592,3 +592,19 @@ tests:
               summary: A limit is at least 80% used
               action: Free room for the limit in the label
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriplimitnear
+  - interval: 1m
+    input_series: # a busy route does not hide a failing one, and a single failure does not count
+      - {series: 'scrip_httpapi_requests_total{route="busy", class="2xx", instance="a"}', values: '0+9000x10'}
+      - {series: 'scrip_httpapi_requests_total{route="busy", class="5xx", instance="a"}', values: '0+10x10'}
+      - {series: 'scrip_httpapi_requests_total{route="failing", class="2xx", instance="a"}', values: '0+9x10'}
+      - {series: 'scrip_httpapi_requests_total{route="failing", class="5xx", instance="a"}', values: '0+1x10'}
+      - {series: 'scrip_httpapi_requests_total{route="once", class="5xx", instance="a"}', values: '0x4 1x5'}
+    alert_rule_test:
+      - alertname: ScripRequestsFailing
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {instance: a, route: failing, severity: page}
+            exp_annotations:
+              summary: Over 5% of a route's requests fail with a server error
+              action: Check errors by key and list lag on the dashboard
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriprequestsfailing

@@ -265,7 +265,7 @@ func TestSystemRunbooks(t *testing.T) {
 		if _, err := once.RedeemCode(t.Context(), "KEPT", "", &wire.Order{Amount: wire.Some[int64](1)}); err == nil {
 			t.Error("one node of three has redeemed a card")
 		}
-	}, "ScripNoLeader", "ScripNotReady", "ScripReplicaLags", "ScripChangesRefused", "ScripSlow")
+	}, "ScripNoLeader", "ScripNotReady", "ScripReplicaLags", "ScripChangesRefused", "ScripRequestsFailing", "ScripSlow")
 	if !s.get(s.ops("n1")+"/livez", nil) {
 		t.Error("a supervisor would restart a node because others are gone")
 	}
