@@ -20,9 +20,15 @@ flags=(-vet=off "${@:2}")
 plain() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
 
 # The race detector needs cgo. The tag keeps Pebble on the Go compressor that releases use.
+# Inlining takes over a quarter of the compile time, so it is off where tests gain little from it.
+race_flags=(-race -tags 'e2e,pebblegozstd')
+for prefix in ./engine google.golang.org github.com/{getsentry,gogo,jackc,minio/minio-go,nats-io,twmb}; do
+	race_flags+=("-gcflags=$prefix/...=-l -dwarf=false")
+done
+
 race() {
 	GORACE="atexit_sleep_ms=0 ${GORACE:-}" CGO_ENABLED=1 \
-		go test -race -tags e2e,pebblegozstd "${flags[@]}" -skip "$norace" "$@"
+		go test "${race_flags[@]}" "${flags[@]}" -skip "$norace" "$@"
 }
 
 search() { grep -r --include='*_test.go' --exclude-dir={node_modules,bin,tmp} "$@"; }
@@ -73,7 +79,7 @@ race-core | race-build)
 	engine=$(search -lFf <(concurrency_tests | sed 's/.*/func &(/') ./engine | xargs dirname | sort -u)
 	mapfile -t packages < <(echo "$engine" && printf './%s/...\n' "${core[@]}")
 	if [ "$pass" = race-build ]; then
-		CGO_ENABLED=1 go list -race -tags e2e,pebblegozstd -test -export "${packages[@]}" >/dev/null
+		CGO_ENABLED=1 go list "${race_flags[@]}" -test -export "${packages[@]}" >/dev/null
 	else
 		race -run "$tests" "${packages[@]}"
 	fi
