@@ -44,6 +44,7 @@ const (
 	KindNote               Kind = 25
 	KindCancelJob          Kind = 26
 	KindApplyPlan          Kind = 27
+	KindEndChangeRun       Kind = 28
 )
 
 // newBody returns an empty body of a kind, or nil for a kind that this version
@@ -104,6 +105,8 @@ func newBody(kind Kind) Body {
 		return new(CancelJob)
 	case KindApplyPlan:
 		return new(ApplyPlan)
+	case KindEndChangeRun:
+		return new(EndChangeRun)
 	}
 	return nil
 }

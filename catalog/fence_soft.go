@@ -11,10 +11,12 @@ type softFence struct {
 	// Import is the ordinal of a job that writes products, or 0. Until that job ends, evaluations
 	// must pass the barrier, and so further changes need no fence.
 	Import uint32 `json:"import,omitempty"`
+	// Run has the same effect while it is open.
+	Run changeRun `json:"run,omitzero"`
 }
 
-// SoftFence returns the index of a project's soft fence, or 0. While importing is true, later changes
-// do not raise it.
+// SoftFence returns the index of a project's soft fence, or 0. While importing is true, an import or a
+// run of changes is in progress, and later changes do not raise it.
 func (v View) SoftFence(project uint32) (index uint64, importing bool) {
 	fence, ok := v.r.softFences.Get(key32(project))
 	if !ok {
@@ -23,12 +25,24 @@ func (v View) SoftFence(project uint32) (index uint64, importing bool) {
 
 	_, importing = v.r.activeJobs.Get(key32(fence.Import))
 
-	return fence.Index, importing
+	return fence.Index, importing || fence.Run.isOpen()
 }
 
 // raiseSoftFence records a change to d.
 func (x *txn) raiseSoftFence(d *Document) {
 	if x.version < Format6 || !d.Kind.isEvaluated() {
+		return
+	}
+
+	var previous softFence
+	if stored, ok := x.next.softFences.Get(key32(d.Project)); ok {
+		previous = *stored
+	}
+
+	if previous.Run.isOpen() {
+		previous.Run = previous.Run.withChange(x.next.now)
+		x.next.putSoftFence(&previous)
+
 		return
 	}
 
@@ -38,6 +52,9 @@ func (x *txn) raiseSoftFence(d *Document) {
 	}
 
 	fence := &softFence{Project: d.Project, Index: x.next.index}
+	if x.version >= Format7 {
+		fence.Run = previous.Run.withChange(x.next.now)
+	}
 
 	for _, job := range view.ActiveJobs() {
 		if job.Project == d.Project && job.writesProducts() {

@@ -26,5 +26,6 @@ func (e *Engine) beginLeaderWork() {
 	}
 	if !e.core.IsStandalone() {
 		e.core.LeaderWork(e.node.CompareNodes)
+		e.core.LeaderWork(e.core.EndIdleRuns)
 	}
 }
