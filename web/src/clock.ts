@@ -1,3 +1,5 @@
+import { dateTimeFormat } from './intl'
+
 const twelveHourLocales = new Map<string, boolean>()
 
 function isTwelveHour(locale: string): boolean {
@@ -8,7 +10,7 @@ function isTwelveHour(locale: string): boolean {
 
 /** Returns a formatter for times such as "6:00 AM" or "06:00", plus the fields in options. "AM" never wraps. */
 export function timeFormat(locale: string, timeZone: string, options?: Intl.DateTimeFormatOptions): (at: number | Date) => string {
-  const format = new Intl.DateTimeFormat(locale, { timeZone, hour: isTwelveHour(locale) ? 'numeric' : '2-digit', minute: '2-digit', ...options })
+  const format = dateTimeFormat(locale, { hour: isTwelveHour(locale) ? 'numeric' : '2-digit', minute: '2-digit', ...options, timeZone })
   return (at) => format.format(at).replace(/(:\d\d)\s/, '$1\u00a0')
 }
 

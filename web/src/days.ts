@@ -1,6 +1,8 @@
+import { dateTimeFormat } from './intl'
+
 /** Returns a zone's UTC offset at an instant, in milliseconds. */
 function ahead(at: number, zone: string): number {
-  const parts = new Intl.DateTimeFormat('en-GB', { timeZone: zone, hourCycle: 'h23', year: 'numeric', month: 'numeric', day: 'numeric', hour: 'numeric', minute: 'numeric', second: 'numeric' }).formatToParts(at)
+  const parts = dateTimeFormat('en-GB', { timeZone: zone, hourCycle: 'h23', year: 'numeric', month: 'numeric', day: 'numeric', hour: 'numeric', minute: 'numeric', second: 'numeric' }).formatToParts(at)
   const n = (type: string) => Number(parts.find((p) => p.type === type)?.value)
   return Date.UTC(n('year'), n('month') - 1, n('day'), n('hour'), n('minute'), n('second')) - Math.floor(at / 1000) * 1000
 }
@@ -9,7 +11,7 @@ function ahead(at: number, zone: string): number {
 export const isDay = (text: string) => /^[1-9]\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))
 
 /** Formats a long date, or returns '' for invalid input. */
-export const formatDay = (day: string, locale: string) => (isDay(day) ? new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
+export const formatDay = (day: string, locale: string) => (isDay(day) ? dateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
 
 /** Returns the first date segment in a locale. Defaults to the browser's locale, which date inputs follow. */
 export const firstOfDay = (locale?: string) => new Intl.DateTimeFormat(locale).formatToParts(0)[0]?.type

@@ -1,6 +1,8 @@
 import { coins } from './api/constants'
 import { timeFormat, timeOfDay } from './clock'
 import { unusualDigits } from './currency-digits'
+import { dateTimeFormat, numberFormat } from './intl'
+import { memoize } from './memoize'
 import { endsDay, wallAt } from './zone'
 
 /** Returns a currency's number of decimals. Amounts are in minor units. */
@@ -16,7 +18,7 @@ export function decimal(minor: number, currency: string): Intl.StringNumericLite
 /** Formats money with the server's number of decimals, which may differ from the browser's. */
 export function moneyFormat(locale: string, currency: string) {
   const digits = digitsOf(currency)
-  return new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits })
+  return numberFormat(locale, { style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits })
 }
 
 /** Lists time zones, including the current one even if the browser does not know it. */
@@ -27,12 +29,12 @@ export function formats(locale: string, project: { currency?: string | null; tim
   const currency = project?.currency ?? 'USD'
   const zone = project?.time_zone || 'UTC'
   const time = timeFormat(locale, zone, { day: 'numeric', month: 'short', year: 'numeric' })
-  const day = new Intl.DateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', year: 'numeric' })
+  const day = dateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', year: 'numeric' })
   const clock = timeFormat(locale, zone)
   const seconds = timeFormat(locale, zone, { second: '2-digit' })
-  const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
-  const count = new Intl.NumberFormat(locale)
-  const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
+  const tenths = numberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
+  const count = numberFormat(locale)
+  const percent = numberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
   const thousands = count.formatToParts(1_000_000).find((p) => p.type === 'group')?.value
   const point = tenths.formatToParts(0).find((p) => p.type === 'decimal')?.value === ',' ? ',' : '.'
   const lastDay = (end: string) => day.format(Date.parse(end) - 1)
@@ -46,7 +48,7 @@ export function formats(locale: string, project: { currency?: string | null; tim
     percent: (n: number) => percent.format(n / 100),
     money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)).replace('-', '−'),
     /** Truncates to major units. */
-    wholeMoney: (minor: number) => new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: 0, maximumFractionDigits: 0, roundingMode: 'trunc' }).format(decimal(minor, currency)),
+    wholeMoney: (minor: number) => numberFormat(locale, { style: 'currency', currency, minimumFractionDigits: 0, maximumFractionDigits: 0, roundingMode: 'trunc' }).format(decimal(minor, currency)),
     time: (at: string | undefined | null) => (at ? time(new Date(at)) : ''),
     /** A relative time such as "today 09:53". Omits the current year. */
     near: (at: string | number | undefined, now = Date.now()) => {
@@ -94,7 +96,7 @@ export const isBelowCoin = (minor: number, currency: string, evaluation: number 
 const moreMarks: Readonly<Record<string, string[]>> = { CHF: ['fr', 'sfr'], INR: ['rs'], TRY: ['tl'] }
 
 /** Returns a currency's symbols and names: EUR, €, Euro; HUF, Ft, forint. */
-function marksOf(currency: string): Set<string> {
+const marksOf = memoize((currency: string): ReadonlySet<string> => {
   const marks = new Set(moreMarks[currency])
   for (const locale of ['en', 'de'])
     for (const currencyDisplay of ['code', 'symbol', 'narrowSymbol', 'name'] as const)
@@ -105,7 +107,7 @@ function marksOf(currency: string): Set<string> {
         if (shown === '$') marks.add(`${currency.slice(0, 2).toLowerCase()}$`)
       }
   return marks
-}
+})
 
 /** Splits input into its number and currency marks. */
 function partsOf(typed: string): { number: string; marks: string[] } {
