@@ -27,6 +27,8 @@ type cache[T any, P interface {
 	ring  []*cacheEntry[T]
 	hand  int
 	dirty []*cacheEntry[T]
+
+	discarded *T // receives all edits of a disabled cache
 }
 
 type cacheEntry[T any] struct {
@@ -43,8 +45,16 @@ func newCache[T any, P interface {
 	return cache[T, P]{max: limit, rows: map[cacheKey]*cacheEntry[T]{}}
 }
 
+// disable makes edit return a zero value that is never written.
+func (c *cache[T, P]) disable() { c.discarded = new(T) }
+
 // edit returns the value of a key for modification. The next commit writes it.
 func (c *cache[T, P]) edit(r pebble.Reader, key []byte) (P, error) {
+	if c.discarded != nil {
+		zero(P(c.discarded))
+		return c.discarded, nil
+	}
+
 	if v := c.cached(key); v != nil {
 		return v, nil
 	}

@@ -66,7 +66,7 @@ func (v *Views) readCampaignMinutes(project uint32, from, until int64, read func
 
 	first, end := minuteOf(from), minuteOf(until-1)+1
 
-	err = v.read(func(sn *snapshot) error {
+	err = v.readReports(func(sn *snapshot) error {
 		asOf = sn.asOf
 
 		shards := make([]campaignMinutes, len(v.followers))

@@ -22,6 +22,8 @@
 //     and rebuilt.
 //   - V7 Gift card liability at any time before the watermark is immutable, and the movements
 //     between two times equal the difference exactly.
+//   - V8 The index, which checkouts read, and the reports have separate versions. An outdated store
+//     serves its index while a replacement is built, and no query fails or goes back at the switch.
 //
 // # Throttling
 //
@@ -36,7 +38,8 @@
 // A commit holds about commitKeys keys, and a page at most pageMax entries. Memory grows from under
 // 2 MB to about 90 MB in a long sale. The bounds are 48 MB for Pebble, 48 MB for cached heads and
 // counts, 35 MB for the write buffer and the nursery, 9 MB for recent orders, and 16 MB for the
-// existence filter, which takes 48 MB beyond six million keys and 112 MB beyond 19 million.
+// existence filter, which takes 48 MB beyond six million keys and 112 MB beyond 19 million. An
+// upgrade has a second store with the same bounds.
 //
 // # Non-goals
 //

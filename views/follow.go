@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/cespare/xxhash/v2"
-	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -52,6 +51,8 @@ type follower struct {
 	throttle      throttle
 	bufferedSince time.Time // arrival of the oldest uncommitted record
 	startSeq      uint64    // journal length when the store was opened
+
+	successor *projector // replaces p at the next step; guarded by Views.mu
 
 	exists atomic.Pointer[existenceFilter] // that of p
 	recent atomic.Pointer[recentOrders]    // that of p
@@ -198,38 +199,31 @@ func (f *follower) isReady() bool {
 	return f.verified && f.caughtUp
 }
 
-// restart resumes from the stored watermark.
-func (f *follower) restart() error {
-	var mark watermark
-	b, closer, err := f.v.db.Get(watermarkKey(f.shard))
-	switch {
-	case errors.Is(err, pebble.ErrNotFound):
-	case err != nil:
-		return err
-	default:
-		if err := errors.Join(mark.decode(b), closer.Close()); err != nil {
+// restart continues with the projector of a replacement, or resumes from the stored watermark.
+func (f *follower) restart() (err error) {
+	p := f.successor
+	if p == nil {
+		if p, err = f.v.resumeProjector(f.v.db, f.v.storeDir(), f.shard); err != nil {
 			return err
 		}
+		p.restrictTo(f.v.layout)
 	}
-	f.p = newProjector(f.shard, f.src, f.v.db, mark, len(f.v.followers))
-	f.p.ingester = f.v.newIngester(f.shard)
-	if newReader := f.v.cfg.NewItemReader; newReader != nil {
-		f.p.items = newReader(f.shard)
-	}
-	f.resetMemory()
+
+	f.p, f.successor = p, nil
+	f.resetMemory(p)
 	f.generation, f.startSeq = f.v.generation, f.src.LastSeq()
 	return nil
 }
 
 // resetMemory switches readers to the filter and the recent orders of a new projector.
-func (f *follower) resetMemory() {
+func (f *follower) resetMemory(p *projector) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 
-	f.exists.Store(f.p.exists)
-	f.recent.Store(f.p.recent)
-	f.projected.Store(f.p.mark.seq)
-	f.committing.Store(f.p.mark.seq)
+	f.exists.Store(p.exists)
+	f.recent.Store(p.recent)
+	f.projected.Store(p.mark.seq)
+	f.committing.Store(p.mark.seq)
 }
 
 // verify compares the record at the watermark with the shard's, once each time the shard catches
@@ -242,14 +236,16 @@ func (f *follower) verify() error {
 		return nil
 	}
 	f.journal = journalReader{src: f.src} // buffered records may be from a replaced journal
-	mark := &f.p.mark
-	if mark.seq > 0 {
-		if !f.src.Record(mark.seq, &f.rec) || recordChecksum(&f.rec) != mark.check {
-			return errDiverged
-		}
+	if !f.p.mark.matches(f.src, &f.rec) {
+		return errDiverged
 	}
 	f.publish(true)
 	return nil
+}
+
+// matches reports whether the watermark belongs to a journal. It overwrites rec.
+func (w *watermark) matches(src Source, rec *shard.Record) bool {
+	return w.seq == 0 || src.Record(w.seq, rec) && recordChecksum(rec) == w.check
 }
 
 // recordChecksum hashes a record to detect divergent histories.
@@ -294,8 +290,7 @@ func (f *follower) project(last uint64) (more bool, err error) {
 		if !whole {
 			break
 		}
-		f.p.mark.seq, f.p.mark.stamp, f.p.mark.check = seq, f.rec.Stamp, recordChecksum(&f.rec)
-		f.p.records++
+		f.p.advanceTo(&f.rec)
 	}
 	f.publishProjection()
 	if !whole || alone || f.due(last) {

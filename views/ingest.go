@@ -30,13 +30,13 @@ type ingester struct {
 	metaFlushed bool // the format key overlaps no table, so it needs an explicit flush
 }
 
-func (v *Views) newIngester(shard int) *ingester {
-	options := v.pebbleOptions()
+func (v *Views) newIngester(db *pebble.DB, dir string, shard int) *ingester {
+	options := v.pebbleOptions(v.generation)
 	options.EnsureDefaults()
 	return &ingester{
 		fs:      v.cfg.FS,
-		path:    v.cfg.FS.PathJoin(v.storeDir(), fmt.Sprintf("ingest-%d", shard)),
-		options: options.MakeWriterOptions(0, v.db.TableFormat()),
+		path:    v.cfg.FS.PathJoin(dir, fmt.Sprintf("ingest-%d", shard)),
+		options: options.MakeWriterOptions(0, db.TableFormat()),
 		keysMin: ingestKeysMin,
 		log:     v.log,
 	}

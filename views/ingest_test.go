@@ -17,7 +17,7 @@ func openProjector(t *testing.T, fs vfs.FS, src Source) (*Views, *projector) {
 	v := &Views{cfg: Config{FS: fs, Dir: "views", Sources: []Source{src}}, log: slog.New(slog.DiscardHandler), storeBroken: make(chan struct{})}
 	must(t, v.open())
 	p := newProjector(0, src, v.db, watermark{}, 1)
-	p.ingester = v.newIngester(0)
+	p.ingester = v.newIngester(v.db, v.storeDir(), 0)
 	for !p.exists.whole.Load() {
 		must(t, p.exists.scan(v.db))
 	}

@@ -9,8 +9,9 @@ import (
 
 // Key layout. Numbers are big-endian; shard is a 16-bit index into Config.Sources.
 //
-//	01                                    format version, number of shards
+//	01                                    version of the reports, number of shards
 //	02 shard                              watermark
+//	03 shard                              version of the index
 //	10 shard list 00                      list head: length, marked count, newest runs
 //	10 shard list 01 position48           chunk of runs starting at position
 //	10 shard list 02 block48              mark bits for 512 positions
@@ -40,6 +41,7 @@ import (
 const (
 	keyMeta      = 0x01
 	keyWatermark = 0x02
+	keyStamp     = 0x03
 	keyList      = 0x10
 	keyCode      = 0x20
 	keyCounts    = 0x21
@@ -187,6 +189,8 @@ func appendShard(dst []byte, kind byte, shard int) []byte {
 }
 
 func watermarkKey(shard int) []byte { return appendShard(nil, keyWatermark, shard) }
+
+func indexStampKey(shard int) []byte { return appendShard(nil, keyStamp, shard) }
 
 // appendList appends a list's key prefix.
 func appendList(dst []byte, shard int, s scope, c class) []byte {

@@ -41,7 +41,7 @@ func (v *Views) Liability(q LiabilityQuery) (list []Liability, asOf int64, err e
 	if q.Campaign != 0 {
 		s = campaignScope(q.Project, q.Campaign)
 	}
-	err = v.read(func(sn *snapshot) error {
+	err = v.readReports(func(sn *snapshot) error {
 		asOf = sn.asOf
 		for i := range v.followers {
 			known, err := funds(sn.s, i, s)

@@ -12,6 +12,7 @@ import (
 type collector struct {
 	v                                     *Views
 	lagRecords, lagSeconds, seq, bytes, n *prometheus.Desc
+	upgrade                               *prometheus.Desc
 }
 
 func newCollector(v *Views) *collector {
@@ -25,12 +26,13 @@ func newCollector(v *Views) *collector {
 		seq:        desc("watermark_seq", "Sequence number of the latest indexed journal record.", "shard"),
 		bytes:      desc("disk_bytes", "Size of the views on disk in bytes."),
 		n:          desc("rebuilds_total", "Rebuilds of the views."),
+		upgrade:    desc("upgrade_remaining_records", "Journal records that a background upgrade of the views has yet to index."),
 	}
 }
 
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{c.lagRecords, c.lagSeconds, c.seq, c.bytes, c.n} {
+	for _, d := range []*prometheus.Desc{c.lagRecords, c.lagSeconds, c.seq, c.bytes, c.n, c.upgrade} {
 		ch <- d
 	}
 }
@@ -53,6 +55,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 		gauge(c.lagSeconds, float64(millis)/1000, label)
 		gauge(c.seq, float64(seq), label)
 	}
+	gauge(c.upgrade, float64(c.v.recordsToUpgrade()))
 	gauge(c.bytes, float64(c.v.db.Metrics().DiskSpaceUsage()))
 	ch <- prometheus.MustNewConstMetric(c.n, prometheus.CounterValue, float64(c.v.rebuilds.Load()))
 }

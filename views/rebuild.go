@@ -22,9 +22,11 @@ func (v *Views) damaged(generation int, err error) {
 	}
 }
 
-// runRebuilds replaces damaged stores with empty ones for the followers to refill (V6).
+// runRebuilds upgrades an outdated store (V8), and replaces damaged stores with empty ones for the
+// followers to refill (V6).
 func (v *Views) runRebuilds() {
 	defer v.work.Done()
+	v.upgradeStore()
 	for {
 		select {
 		case d := <-v.damage:
@@ -50,8 +52,9 @@ func (v *Views) rebuild(d damage) bool {
 		return false
 	}
 	v.log.Warn("views: rebuilding", "dir", v.storeDir(), "reason", d.err)
-	v.generation++
+	v.generation = v.newGeneration()
 	for _, f := range v.followers {
+		f.successor = nil
 		f.unpublish()
 	}
 	v.rebuilds.Add(1)

@@ -186,7 +186,7 @@ func difference(a, b promo.Volume) promo.Volume {
 // EachResult visits the results of promotions in one snapshot, with their index in campaigns. Each shard
 // has its own sums. Redemptions without an order can have no currency.
 func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency coupon.Currency, sums Results)) error {
-	return v.read(func(sn *snapshot) error {
+	return v.readReports(func(sn *snapshot) error {
 		for i := range v.followers {
 			if err := sn.results(i, campaigns, visit); err != nil {
 				return err

@@ -115,7 +115,7 @@ func (v *Views) Rollup(q RollupQuery) (buckets []Bucket, asOf int64, err error) 
 	if q.Campaign != 0 {
 		s = campaignScope(q.Project, q.Campaign)
 	}
-	err = v.read(func(sn *snapshot) error {
+	err = v.readReports(func(sn *snapshot) error {
 		for i := range v.followers {
 			if err := sn.minutes(i, s, first, q.Until, func(stamp int64, m *Bucket) {
 				sums[(stamp-first)/step].add(m)
@@ -167,7 +167,7 @@ func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, 
 	if campaign != 0 {
 		s = campaignScope(project, campaign)
 	}
-	err = v.read(func(sn *snapshot) error {
+	err = v.readReports(func(sn *snapshot) error {
 		for i := range v.followers {
 			at := 0
 			if err := sn.minutes(i, s, edges[0], edges[len(edges)-1], func(stamp int64, m *Bucket) {

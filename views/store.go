@@ -1,7 +1,6 @@
 package views
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"sync/atomic"
@@ -13,9 +12,6 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/machine"
 )
-
-// formatVersion versions the key layout. Other versions are rebuilt, not migrated (V6).
-const formatVersion = 15
 
 // Pebble tuning. Keys are scattered, so every flush overlaps all data on disk and write
 // amplification dominates the cost.
@@ -41,13 +37,21 @@ const (
 	filterBitsPerKey = 10
 )
 
-var errIncompatibleStore = errors.New("views: format or shard mismatch")
-
-// openStore opens the store, recreating it if it is corrupt or incompatible (V6).
-func (v *Views) openStore() (db *pebble.DB, err error) {
+// openStore opens the store, recreating it if it is corrupt or incompatible (V6). It sets v.layout.
+func (v *Views) openStore() (*pebble.DB, error) {
 	fs, dir := v.cfg.FS, v.storeDir()
-	db, err = v.tryStore(dir)
+
+	// A rebuild must not adopt the damaged store, even if deleting it failed.
+	isRebuild := v.layout != layout{}
+	v.layout = currentLayout()
+
+	canServe := func(l layout) bool {
+		return l == currentLayout() || !isRebuild && (l.hasReports() || v.cfg.DeferReports)
+	}
+
+	db, found, err := v.tryStore(dir, v.generation, canServe)
 	if err == nil {
+		v.layout = found
 		return db, nil
 	}
 	if isSystemError(err) {
@@ -55,11 +59,12 @@ func (v *Views) openStore() (db *pebble.DB, err error) {
 	}
 	v.log.Warn("views: the directory is unusable; rebuilding", "dir", dir, "error", err)
 	v.rebuilds.Add(1)
-	v.generation++ // ignore late errors from the first attempt
+	v.generation = v.newGeneration() // ignore late errors from the first attempt
 	if err := fs.RemoveAll(dir); err != nil {
 		return nil, fmt.Errorf("remove views: %w", err)
 	}
-	return v.tryStore(dir)
+	db, _, err = v.tryStore(dir, v.generation, canServe)
+	return db, err
 }
 
 // isSystemError reports errors that a rebuild would not fix, such as denied permission or a
@@ -69,39 +74,36 @@ func isSystemError(err error) bool {
 	return errors.As(err, &errno) && errno != syscall.ENOENT
 }
 
-func (v *Views) tryStore(dir string) (*pebble.DB, error) {
-	db, err := pebble.Open(dir, v.pebbleOptions())
+// tryStore opens or creates a store, provided that its layout is acceptable.
+func (v *Views) tryStore(dir string, generation int, accept func(layout) bool) (*pebble.DB, layout, error) {
+	db, err := pebble.Open(dir, v.pebbleOptions(generation))
 	if err != nil {
-		return nil, fmt.Errorf("open views: %w", err)
+		return nil, layout{}, fmt.Errorf("open views: %w", err)
 	}
-	if err := v.checkMeta(db); err != nil {
-		return nil, errors.Join(err, db.Close())
-	}
-	return db, nil
-}
 
-// checkMeta verifies the format key, or writes it to a new store.
-func (v *Views) checkMeta(db *pebble.DB) error {
-	want := binary.AppendUvarint(binary.AppendUvarint(nil, formatVersion), uint64(len(v.cfg.Sources)))
-	got, closer, err := db.Get(metaKey())
-	if errors.Is(err, pebble.ErrNotFound) {
-		return db.Set(metaKey(), want, pebble.NoSync)
+	found, err := readLayout(db, len(v.cfg.Sources))
+	if err == nil && !accept(found) {
+		err = errIncompatibleStore
+	}
+	if err == nil {
+		err = writeLayout(db, len(v.cfg.Sources), found)
 	}
 	if err != nil {
-		return fmt.Errorf("read format of views: %w", err)
+		return nil, layout{}, errors.Join(err, db.Close())
 	}
-	same := string(got) == string(want)
-	if err := closer.Close(); err != nil {
-		return err
-	}
-	if !same {
-		return errIncompatibleStore
-	}
-	return nil
+
+	return db, found, nil
 }
 
-func (v *Views) pebbleOptions() *pebble.Options {
-	background := &backgroundErrors{v: v, generation: v.generation}
+// newGeneration returns an identifier for a store that is about to be opened.
+func (v *Views) newGeneration() int {
+	v.lastGeneration++
+
+	return v.lastGeneration
+}
+
+func (v *Views) pebbleOptions(generation int) *pebble.Options {
+	background := &backgroundErrors{v: v, generation: generation}
 	o := &pebble.Options{
 		FS:                          v.cfg.FS,
 		Logger:                      pebbleLog{v},
@@ -165,6 +167,11 @@ func (b *backgroundErrors) failed(err error) {
 
 // closeStore flushes the memtables and closes the store.
 func (v *Views) closeStore(db *pebble.DB) error {
+	return errors.Join(v.flushStore(db), db.Close())
+}
+
+// flushStore makes all commits durable.
+func (v *Views) flushStore(db *pebble.DB) error {
 	flushed, err := db.AsyncFlush()
 	if err == nil {
 		select {
@@ -172,7 +179,7 @@ func (v *Views) closeStore(db *pebble.DB) error {
 		case <-v.storeBroken:
 		}
 	}
-	return errors.Join(err, db.Close())
+	return err
 }
 
 // pebbleLog is Pebble's logger. Fatalf must exit, since Pebble would continue unsafely after a

@@ -186,10 +186,10 @@ func TestCorruptOrForeignDirectoryIsRebuilt(t *testing.T) {
 		}
 	}
 	f("newer format", func(fs vfs.FS) {
-		setRaw(t, fs, metaKey(), []byte{formatVersion + 1, 2})
+		setRaw(t, fs, metaKey(), []byte{reportsVersion + 1, 2})
 	})
 	f("other number of shards", func(fs vfs.FS) {
-		setRaw(t, fs, metaKey(), []byte{formatVersion, 3})
+		setRaw(t, fs, metaKey(), []byte{reportsVersion, 3})
 	})
 	f("no watermark can be read", func(fs vfs.FS) {
 		setRaw(t, fs, watermarkKey(0), []byte{0x80})
@@ -394,7 +394,7 @@ func TestOpenAndClose(t *testing.T) {
 	}
 	catchUp(t, v, w)
 	got, err := reg.Gather()
-	if err != nil || len(got) != 5 {
+	if err != nil || len(got) != 6 {
 		t.Errorf("%d metrics, %v", len(got), err)
 	}
 	if n := testing.AllocsPerRun(100, func() { v.Notify(0) }); n != 0 {

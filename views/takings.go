@@ -161,7 +161,7 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 	}
 	be, sums := binary.BigEndian, map[TakingsOf]*Takings{}
 	first, last := (from+quarterMillis-1)/quarterMillis, (until+quarterMillis-1)/quarterMillis
-	return sums, v.read(func(sn *snapshot) error {
+	return sums, v.readReports(func(sn *snapshot) error {
 		for i := range v.followers {
 			prefix := appendQuarter(nil, i, project, first)
 			it, err := sn.iter(prefix, appendQuarter(nil, i, project, last))

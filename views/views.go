@@ -53,6 +53,14 @@ type Config struct {
 
 	// Scarce reports low disk space, which pauses the followers. It may be nil.
 	Scarce func() bool
+	// HasRoom reports whether the disk can take more bytes. An upgrade, which builds a second store,
+	// waits for room. It may be nil.
+	HasRoom func(bytes uint64) bool
+
+	// DeferReports keeps a store in service whose reports are of another version. While they are rebuilt,
+	// WaitFor succeeds, but Rollup, Spans, ByCampaign, EachCampaign, Liability, Takings and EachResult
+	// return ErrNotReady; see WaitForReports. By default, such a store is discarded.
+	DeferReports bool
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil
@@ -86,6 +94,9 @@ type Views struct {
 	running   context.Context
 	work      sync.WaitGroup
 	metrics   *collector
+	upgrade   upgradeState
+
+	lastGeneration int // see newGeneration
 
 	broken      sync.Once
 	storeBroken chan struct{} // closed after a write failure, to end waits on the store
@@ -94,6 +105,8 @@ type Views struct {
 	mu         sync.RWMutex
 	db         *pebble.DB // nil while there is none; guarded by mu
 	generation int        // of db; guarded by mu
+	layout     layout     // of db; guarded by mu
+	replaced   bool       // db is in replacementDir; guarded by mu
 	closed     bool       // guarded by mu
 }
 
@@ -115,6 +128,7 @@ func Open(cfg Config) (*Views, error) {
 		}
 	}
 	v := &Views{cfg: cfg, log: cfg.Logger, damage: make(chan damage, 1), storeBroken: make(chan struct{})}
+	v.upgrade.done = make(chan struct{})
 	v.running, v.stop = context.WithCancel(context.Background())
 	for i, src := range cfg.Sources {
 		v.followers = append(v.followers, newFollower(v, i, src))
@@ -143,6 +157,9 @@ func (v *Views) open() (err error) {
 	if v.lock, err = v.cfg.FS.Lock(v.cfg.FS.PathJoin(v.cfg.Dir, "LOCK")); err != nil {
 		return fmt.Errorf("%s is in use: %w", v.cfg.Dir, err)
 	}
+	if err := v.promoteReplacement(); err != nil {
+		return err
+	}
 	if v.db, err = v.openStore(); err != nil {
 		return err
 	}
@@ -154,8 +171,6 @@ func (v *Views) open() (err error) {
 	}
 	return nil
 }
-
-func (v *Views) storeDir() string { return v.cfg.FS.PathJoin(v.cfg.Dir, "db") }
 
 // Close stops the followers, waits for running queries and unlocks the directory. It is idempotent.
 func (v *Views) Close() error {
@@ -187,6 +202,9 @@ func (v *Views) closeFiles() error {
 		errs = append(errs, v.closeStore(v.db))
 	}
 	v.db = nil
+	if v.replaced {
+		errs = append(errs, v.promoteReplacement())
+	}
 	if v.lock != nil {
 		errs = append(errs, v.lock.Close())
 	}

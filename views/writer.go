@@ -44,6 +44,8 @@ type projector struct {
 	db    *pebble.DB
 	mark  watermark // of the newest record that was projected
 
+	indexVersion uint64 // of db
+
 	buffer   writeBuffer
 	ingester *ingester // nil: every commit is a batch
 	records  int       // projected since the last commit
@@ -88,6 +90,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		takings:  newCache[Takings](takingsMax / followers),
 		results:  newCache[Results](resultsMax / followers),
 	}
+	p.indexVersion = indexVersion
 	p.heads = newScopeCache[head](p, headsMax/followers)
 	p.shortLivedHeads = newScopeCache[head](p, shortLivedHeadsMax/followers)
 	p.counts = newScopeCache[Counts](p, countsMax/followers)
@@ -96,6 +99,28 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 	}
 	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings, &p.results}
 	return p
+}
+
+// resumeProjector returns a projector that continues from a store's watermark.
+func (v *Views) resumeProjector(db *pebble.DB, dir string, shard int) (*projector, error) {
+	var mark watermark
+	if err := get(db, watermarkKey(shard), &mark); err != nil {
+		return nil, err
+	}
+
+	p := newProjector(shard, v.cfg.Sources[shard], db, mark, len(v.cfg.Sources))
+	p.ingester = v.newIngester(db, dir, shard)
+	if newReader := v.cfg.NewItemReader; newReader != nil {
+		p.items = newReader(shard)
+	}
+
+	return p, nil
+}
+
+// advanceTo moves the watermark to a record that has been projected in full.
+func (p *projector) advanceTo(rec *shard.Record) {
+	p.mark.seq, p.mark.stamp, p.mark.check = rec.Seq, rec.Stamp, recordChecksum(rec)
+	p.records++
 }
 
 // full reports whether the pending commit has reached its size limit.
@@ -117,6 +142,7 @@ func (p *projector) commit() error {
 	}
 	if p.mark.seq > 0 {
 		p.buffer.add(watermarkKey(p.shard), &p.mark)
+		p.buffer.add(indexStampKey(p.shard), &indexStamp{version: p.indexVersion, seq: p.mark.seq})
 	}
 	p.records, p.written = 0, p.mark
 	p.nursery.committed()

@@ -130,7 +130,10 @@ func (b *Base) Open() error {
 
 	b.logLegacyProjects()
 	b.Core.GoWork(b.Lists.RunIndexer)
-	return b.openViews()
+	if err := b.openViews(); err != nil {
+		return err
+	}
+	return b.endRecovery()
 }
 
 // OpenCatalog opens only the catalog, which suffices for managing API keys.

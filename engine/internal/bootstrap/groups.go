@@ -93,18 +93,14 @@ func (b *Base) openShards() error {
 	if err := b.Core.Host.Settled(); err != nil {
 		return err
 	}
-	inRecovery := b.Node.Recovery != nil && !b.cfg.EndRecovery
-	if !inRecovery {
+	if !b.staysInRecovery() {
 		ctx, cancel := b.Node.StartWait()
 		defer cancel()
 		if err := b.Node.ProposeSettings(ctx, b.Node.Recovery != nil); err != nil {
 			return err
 		}
 	}
-	if err := b.Node.OpenErasures(b.Core.Running); err != nil || inRecovery {
-		return err
-	}
-	return b.Node.EndRecovery()
+	return b.Node.OpenErasures(b.Core.Running)
 }
 
 // awaitShard waits until a shard is readable. The history that comes with a snapshot can be newer

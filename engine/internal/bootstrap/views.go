@@ -11,6 +11,8 @@ func (b *Base) openViews() error {
 		sources[i] = &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log}
 	}
 	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
+		HasRoom:       b.hasRoomForViews,
+		DeferReports:  true,
 		NewItemReader: b.OrderState.NewItemReader,
 		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
 	if err != nil {
@@ -22,6 +24,14 @@ func (b *Base) openViews() error {
 		v.Notify(i)
 	}
 	return nil
+}
+
+// hasRoomForViews reports whether the views can grow without making the server reject writes.
+func (b *Base) hasRoomForViews(bytes uint64) bool {
+	free, err := b.Node.Disk.Space.Free()
+	isUnknown := err != nil // as on an in-memory file system
+
+	return isUnknown || free >= b.Node.Disk.Mark+bytes
 }
 
 // notifyViews wakes journal consumers after a shard applies an entry.

@@ -39,7 +39,7 @@ func (w *WholeJournal) ReadEvent(id coupon.ID, rec *shard.Record) (bool, error) 
 var OriginNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,
 	shard.OriginGoodwill: wire.OriginGoodwill, shard.OriginBrought: wire.OriginBrought}
 
-// AwaitViewsUntil waits until the views have a shard's records up to until or, if that is 0 or in the
+// AwaitViewsUntil waits until the reports have a shard's records up to until or, if that is 0 or in the
 // future, all acknowledged ones. It returns the time before which they are complete and final.
 func (svc *Service) AwaitViewsUntil(ctx context.Context, c *core.Call, g *core.ShardGroup, until int64) (complete int64, err error) {
 	past := until != 0 && until <= svc.core.Clock.UnixMilli()
@@ -55,7 +55,7 @@ func (svc *Service) AwaitViewsUntil(ctx context.Context, c *core.Call, g *core.S
 		complete = g.State.Now()
 		seq = g.State.LastSeq()
 	}
-	if err := svc.Views.WaitFor(ctx, g.Index, seq); err != nil {
+	if err := svc.Views.WaitForReports(ctx, g.Index, seq); err != nil {
 		return 0, ViewError(c, err)
 	}
 	return complete, nil
