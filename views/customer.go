@@ -29,7 +29,7 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 				return err
 			}
 		}
-		if err := c.dedupeOrders(sn, project, order, ids); err != nil {
+		if err := c.removeDuplicates(sn, project, order, ids); err != nil {
 			return err
 		}
 		elsewhere, err := sn.ordersElsewhere(project, order, ids)
@@ -225,7 +225,7 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 		if c.Orders == c.OrdersBack {
 			return nil
 		}
-		if err := c.dedupeOrders(sn, project, nil, ids); err != nil {
+		if err := c.removeDuplicates(sn, project, nil, ids); err != nil {
 			return err
 		}
 		return c.findLastOrder(sn, newMerge(streams, true))

@@ -7,8 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// The follower counts each request on an order as a separate order until it is paid. Reads of a
-// customer's sums deduplicate them.
+// An index from v1.5.0 or earlier has no duplicates. Until it is replaced, reads find them by a scan.
 
 // shardOrder identifies an order within one shard.
 type shardOrder struct {
@@ -26,9 +25,6 @@ type orderRequest struct {
 // dedupeOrders deduplicates orders among the newest orderExactMax requests, skipping the named
 // order, which the caller excludes.
 func (c *Counts) dedupeOrders(sn *snapshot, project uint32, except []byte, ids []coupon.ID) error {
-	if c.Orders-c.OrdersBack < 2 {
-		return nil
-	}
 	plan := listPlan{classes: requestClasses(), sel: selectUnmarked}
 	var streams []*stream
 	for _, id := range ids {

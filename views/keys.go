@@ -27,6 +27,9 @@ import (
 //	26 shard project32 quarter32 branch32 till32 currency16 member32  15-minute takings
 //	27 shard campaign32 currency16        results of a promotion
 //	28 shard redemption64                 effect of returns on an active redemption's results
+//	29 shard scope                        active requests of an unsettled order that has had several
+//	2a shard scope                        duplicates in a customer's counts
+//	2b shard scope order128               unsettled order on which a customer followed another
 //
 // A list is a scope followed by a class byte. Scopes:
 //
@@ -52,6 +55,10 @@ const (
 	keyTakings   = 0x26
 	keyResults   = 0x27
 	keyItemsBack = 0x28
+
+	keyRepeated   = 0x29
+	keyDuplicates = 0x2a
+	keyShared     = 0x2b
 
 	partHead  = 0x00
 	partEntry = 0x01
@@ -88,7 +95,7 @@ const (
 	classEmpty        class = 12 // empty selections, which are orders but not redemptions
 )
 
-// keyBytesMax is the length of the longest keys: parts of an order's list.
+// keyBytesMax is the length of the longest cached keys: parts of an order's list.
 const keyBytesMax = 3 + 1 + orderHashBytes + 1 + 1 + numberBytes
 
 // orderHashBytes truncates SHA-256. Order IDs are untrusted, so the hash must resist collisions.
@@ -251,6 +258,19 @@ func appendResults(dst []byte, shard int, campaign uint32) []byte {
 
 func appendReturnedItems(dst []byte, shard int, redemption coupon.ID) []byte {
 	return binary.BigEndian.AppendUint64(appendShard(dst, keyItemsBack, shard), packID(redemption))
+}
+
+func appendRepeated(dst []byte, shard int, order scope) []byte {
+	return append(appendShard(dst, keyRepeated, shard), order.bytes()...)
+}
+
+func appendDuplicates(dst []byte, shard int, customer scope) []byte {
+	return append(appendShard(dst, keyDuplicates, shard), customer.bytes()...)
+}
+
+// appendShared appends the key prefix of a customer's shared orders.
+func appendShared(dst []byte, shard int, customer scope) []byte {
+	return append(appendShard(dst, keyShared, shard), customer.bytes()...)
 }
 
 // appendSuffix appends the key prefix of a suffix partition.

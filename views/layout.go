@@ -27,11 +27,12 @@ const (
 
 // Versions of the index. Each adds keys to the previous one, which serves until it is replaced.
 const (
-	indexOfLists = 1 // lists, counts and code states
+	indexOfLists      = 1 // lists, counts and code states
+	indexOfDuplicates = 2 // exact order totals of customers
 
 	// indexVersion must rise with any change to the index. If existing keys change, raise
 	// reportsVersion too, because v1.5.0 checks only that.
-	indexVersion = indexOfLists
+	indexVersion = indexOfDuplicates
 )
 
 var errIncompatibleStore = errors.New("views: format or shard mismatch")

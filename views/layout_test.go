@@ -41,6 +41,7 @@ func TestIndexLayoutIsStable(t *testing.T) {
 
 	for want, kinds := range map[string][]byte{
 		"7bbd623819462b25": {keyList, keyCode, keyCounts, keyReturned}, // as written by v1.5.0
+		"ed16dcd861e4f329": {keyRepeated, keyDuplicates, keyShared},
 	} {
 		if got := digestOf(t, v, kinds); got != want {
 			t.Errorf("digest of key kinds %x = %s, want %s; see indexVersion", kinds, got, want)

@@ -122,14 +122,17 @@ func withoutMoney(rec *shard.Record) *shard.Record {
 func (p *projector) redeem(rec *shard.Record) error {
 	p.scopes = scopesOf(p.scopes[:0], rec)
 	p.exists.prefetch(p.scopes[len(p.scopes)-1]) // usually the order, which is new
+	all, campaign, err := p.orderCounted(rec)
+	if err == nil && !all {
+		err = p.beginRequest(rec)
+	}
+	if err != nil {
+		return err
+	}
 	for _, s := range p.scopes {
 		if _, err := p.append(s, spendClass(rec), entryOf(rec)); err != nil {
 			return err
 		}
-	}
-	all, campaign, err := p.orderCounted(rec)
-	if err != nil {
-		return err
 	}
 	taken, by, err := p.isSettled(rec)
 	if err != nil {
@@ -226,6 +229,9 @@ func (p *projector) rollback(rec *shard.Record) error {
 		}
 	}
 	taken, _, err := p.isSettled(&red)
+	if err == nil && all && !taken {
+		err = p.endRequest(&red)
+	}
 	if err != nil {
 		return err
 	}

@@ -85,6 +85,9 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 // settleOrder stops counting a settled order's redemptions as orders in customer sums.
 func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 	requests, err := p.requestsOf(sale, order)
+	if err == nil && len(requests) > 1 {
+		err = p.endRequests(sale.Project, order)
+	}
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,10 @@ func (p *projector) emptySelection(rec *shard.Record) error {
 		return nil
 	}
 
+	if err := p.beginRequest(rec); err != nil {
+		return err
+	}
+
 	p.scopes = scopesOfSelection(p.scopes[:0], rec)
 	for _, s := range p.scopes {
 		if _, err := p.append(s, classEmpty, entryOf(rec)); err != nil {
@@ -63,6 +67,10 @@ func (p *projector) endOfEmptySelection(rec *shard.Record) error {
 		if _, err := p.markSeq(s, classEmpty, selection.Seq, 0); err != nil {
 			return err
 		}
+	}
+
+	if err := p.endRequest(&selection); err != nil {
+		return err
 	}
 
 	return p.countSelection(&selection, func(c *Counts) {

@@ -20,6 +20,8 @@ const (
 	rollbackMasksMax   = 1 << 10
 	takingsMax         = 8 << 10
 	resultsMax         = 16 << 10
+	repeatedMax        = 16 << 10
+	duplicatesMax      = 16 << 10
 )
 
 const (
@@ -62,6 +64,8 @@ type projector struct {
 	returned               cache[rollbackMask, *rollbackMask]
 	takings                cache[Takings, *Takings]
 	results                cache[Results, *Results]
+	repeated               cache[repeatedOrder, *repeatedOrder]
+	duplicates             cache[duplicates, *duplicates]
 	exists                 *existenceFilter
 	nursery                nursery
 	recent                 *recentOrders // nil with several shards, since an order can span them
@@ -89,6 +93,9 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		returned: newCache[rollbackMask](rollbackMasksMax / followers),
 		takings:  newCache[Takings](takingsMax / followers),
 		results:  newCache[Results](resultsMax / followers),
+
+		repeated:   newCache[repeatedOrder](repeatedMax / followers),
+		duplicates: newCache[duplicates](duplicatesMax / followers),
 	}
 	p.indexVersion = indexVersion
 	p.heads = newScopeCache[head](p, headsMax/followers)
@@ -97,7 +104,8 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 	if followers == 1 {
 		p.recent = &recentOrders{size: recentOrdersMax}
 	}
-	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings, &p.results}
+	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings, &p.results,
+		&p.repeated, &p.duplicates}
 	return p
 }
 
