@@ -66,6 +66,7 @@ func newSimPlan(seed uint64, steps int) simPlan {
 		case i < nextChange:
 		case episode == nil:
 			episode = newSimEpisode(rng)
+			episode.varyRestart(seed)
 			nextChange += 1 + episode.fault.steps/2 + rng.IntN(episode.fault.steps)
 		default:
 			episode = nil
@@ -149,7 +150,7 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simLostResponse, simRestored}
+	names := []string{simTinyMemory, simLostResponse, simRestored, simOutdatedReports}
 	for _, lag := range simLags {
 		names = append(names, string(lag))
 	}
