@@ -25,6 +25,8 @@ type retailerRun struct {
 	config retailer.Config
 	stages []string
 	port   int // the next port for a server, or 0 for any free one
+	// previous is the binary of an earlier release, or empty.
+	previous string
 
 	retailer *retailer.Retailer
 	scratch  string
@@ -38,7 +40,7 @@ type retailerStage struct {
 	run  func(*retailerRun, context.Context) error
 }
 
-// retailerStages follow the build. A restart resets the peak memory, so it comes last.
+// retailerStages follow the build. A restart resets the peak memory, so those stages come last.
 var retailerStages = []retailerStage{
 	{"lists", (*retailerRun).measureLists},
 	{"memory", (*retailerRun).measureMemory},
@@ -48,6 +50,7 @@ var retailerStages = []retailerStage{
 	{"capacity", (*retailerRun).compareCapacity},
 	{"plan", (*retailerRun).measurePlan},
 	{"restart", (*retailerRun).measureRestarts},
+	{"checkout", (*retailerRun).measureFirstCheckouts},
 }
 
 func retailerStageNames() []string {
@@ -80,6 +83,7 @@ func newRetailerRun(args []string) (*retailerRun, error) {
 	f.Float64Var(&r.config.Scale, "scale", 1, "fraction of the reference retailer's full size; -quick uses the smallest")
 	f.IntVar(&r.config.Weeks, "weeks", retailer.WeeksMax, "weeks of history; -quick uses 1")
 	f.IntVar(&r.port, "port", 0, "the first of 30 loopback ports for the servers; 0 uses any free ones")
+	f.StringVar(&r.previous, "previous", "", "an earlier release's program, for the stage checkout; it must have run the stage build")
 	if err := r.parse(f, args, 5*time.Second); err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ func TestRetailer(t *testing.T) {
 	}
 
 	text := r.report.markdown()
-	for _, want := range []string{"product by barcode", "live heap", "correct refunds", "checkout CPU ÷", "import ÷", "estimate", "after a kill", "after a stop"} {
+	for _, want := range []string{"product by barcode", "live heap", "correct refunds", "checkout CPU ÷", "import ÷", "estimate", "after a kill", "after a stop", "new reports ÷"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the report lacks %q:\n%s", want, text)
 		}
