@@ -1,10 +1,11 @@
 package indexset
 
+import "github.com/scrip-engine/scrip/internal/ordersize"
+
 const wordBits = 64
 
-// Set holds indexes from 0 to 255, the range of the byte in which records store a position. The zero
-// value is empty.
-type Set [256 / wordBits]uint64
+// Set holds indexes below ordersize.RedemptionsMax. The zero value is empty.
+type Set [(ordersize.RedemptionsMax + wordBits - 1) / wordBits]uint64
 
 // Add adds i, which must be in range.
 func (s *Set) Add(i int) { s[i/wordBits] |= 1 << (i % wordBits) }
