@@ -8,6 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -17,7 +18,7 @@ const (
 	// orderRecordsMax bounds the requests, writes or earnings of one order that are read.
 	orderRecordsMax = 100
 	// orderEntriesMax bounds a scan of one order's redemptions, and reaches past the largest request.
-	orderEntriesMax = orderRecordsMax + coupon.OrderRedemptionsMax
+	orderEntriesMax = orderRecordsMax + ordersize.RedemptionsMax
 )
 
 // OrderRecords references the journal records of one order.

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -95,7 +96,7 @@ func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder, l *ledge
 		}
 	}
 
-	if len(discounts)+len(cards) > coupon.OrderRedemptionsMax {
+	if len(discounts)+len(cards) > ordersize.RedemptionsMax {
 		return nil, nil
 	}
 
