@@ -40,7 +40,7 @@ func (c *Counters) addRefund(b *refund) {
 	}
 	addSaturating(&c.creditsBack, b.credits())
 	addSaturating(&c.appliedBack, b.amountIn(MeasureDiscount))
-	if b.isFinal() {
+	if b.isFinal() && !b.useRemains {
 		c.rolledBack++
 	}
 }

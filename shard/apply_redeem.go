@@ -28,6 +28,7 @@ type redemption struct {
 	stripes         stripeSet
 	children        []coupon.ID
 	takes           []meterUsage
+	sharedUses      []sharedUse
 	details         []byte
 	replaces        *replacement // nil unless KindReplace
 	historical      bool
@@ -110,6 +111,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		return nil
 	}
 	o.needs, o.reconciled = h.Flags&FlagNeeds != 0, h.FingerprintVersion == coupon.ListedFingerprintVersion
+	s.planSharedUses(o)
 	if s.examineAll(o, r); r.Outcome != coupon.OK {
 		return nil
 	}

@@ -97,6 +97,9 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 	for k := range p.Takes {
 		t := &p.Takes[k]
 		o.views = append(o.views, s.meterView(o, p, t))
+		if t.PerOrder {
+			continue
+		}
 		name := t.meterOf(p.Campaign, o.customer)
 		m := o.meters[name]
 		m.requested += t.cost(p)
@@ -131,7 +134,7 @@ func (s *Shard) loadOwnReservation(o *redemption) {
 
 // meterView returns a meter's state, including the usage of earlier parts.
 func (s *Shard) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
-	if s.hasPlace(t, o.customer) {
+	if s.hasPlace(t, o.customer) || o.holdsUse(p, t) {
 		return v
 	}
 	for _, person := range s.customerIDs(o.customer) {
@@ -187,6 +190,9 @@ func (s *Shard) hasCapacity(o *redemption, body int) bool {
 	for i := range o.Parts {
 		units += 1 + len(o.Parts[i].Takes)
 	}
+	for _, use := range o.sharedUses {
+		units += int(use.parts) // see sharedUseMark
+	}
 	if o.own != nil {
 		units -= o.own.units()
 	}
@@ -213,7 +219,7 @@ func (s *Shard) addsPermanentState(o *redemption) bool {
 			}
 		}
 	}
-	return o.createsCustomer
+	return o.createsCustomer || o.addsSharedUseRefs()
 }
 
 // provisionalID returns a nonzero placeholder that matches no existing customer, or zero for an

@@ -10,7 +10,7 @@ import (
 // session has reserved, a budget of yesterday would be overspent and nobody could tell.
 func TestRetainedDoesNotExceedReserved(t *testing.T) {
 	w := newMeterWorld(t)
-	day := Take{w.secret.KeyHash([]byte("day")), MeasureDiscount, ScopeCampaign, false, 100, w.now + 60_000, false}
+	day := Take{w.secret.KeyHash([]byte("day")), MeasureDiscount, ScopeCampaign, false, 100, w.now + 60_000, false, false}
 	other := day
 	other.Meter = w.secret.KeyHash([]byte("other"))
 	f := func(session string, reserve int64, kept bool, applied int64, take Take, want coupon.Outcome) {

@@ -48,7 +48,9 @@ func (s *Shard) appendUsage(all []meterUsage, o *redemption, part int) []meterUs
 	for i := range p.Takes {
 		t := &p.Takes[i]
 		switch name := t.meterOf(p.Campaign, o.customer); {
-		case t.Meter.IsZero():
+		case t.Meter.IsZero(), t.PerOrder && o.ReserveUntil == 0:
+		case t.PerOrder:
+			all = append(all, meterUsage{meter: name, measure: measureSharedUse})
 		case t.Measure.enrolls() && o.ReserveUntil == 0:
 			all = append(all, s.enrollment(t, p.Campaign, o.customer))
 		case t.Measure == MeasureDuration, s.hasPlace(t, o.customer): // nothing to reserve
@@ -58,7 +60,7 @@ func (s *Shard) appendUsage(all []meterUsage, o *redemption, part int) []meterUs
 			all = append(all, meterUsage{meter: name, measure: t.Measure})
 		}
 	}
-	return all
+	return o.appendSharedUse(all, p)
 }
 
 // createCustomerOf creates the order's customer. The stripe must be held.
@@ -88,6 +90,7 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 	for i := range o.Parts {
 		s.redeemPart(h, o, i, parent, r)
 	}
+	s.chargeSharedUses(o, parent)
 	if o.replaces != nil {
 		s.writeSale(h, o.replaces)
 		s.countReversals()
@@ -101,6 +104,7 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 			c.addRedemption(o.Parts[i].counted(), o.Parts[i].Gift)
 		}
 	}
+	s.countSharedUsesOnce(o)
 	s.swapReservationLocked(o.own, s.uncaptured(o))
 	if o.replaces != nil {
 		s.trimMultiCaptures(o)
@@ -242,7 +246,7 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 		if until == AlwaysUntil {
 			until = campaignLifetime(p.Campaign)
 		}
-		if t.Meter.IsZero() {
+		if t.Meter.IsZero() || t.PerOrder {
 			continue
 		}
 		if t.Measure.enrolls() {

@@ -217,6 +217,9 @@ func (s *Shard) carry(o *redemption) {
 			}
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
 			eachUsage(&b.red, func(t meterUsage) {
+				if t.measure == measureSharedUse {
+					return // see continueSharedUse
+				}
 				if !t.measure.ignoresAmounts() && !carries {
 					return
 				}

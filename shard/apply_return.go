@@ -35,7 +35,7 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	if s.planRefunds(h, q, &order, r); r.Outcome != coupon.OK {
 		return nil
 	}
-	if s.reserveExhausted(len(body) + recordOverheadMax) {
+	if s.reserveExhausted(len(body) + q.overhead()) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -46,6 +46,11 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 		s.reverseAll(h, q, &order, r)
 	}
 	return nil
+}
+
+// overhead extends recordOverheadMax in proportion to the children that only format 7 allows.
+func (r *Reversal) overhead() int {
+	return recordOverheadMax * max(len(r.Children), coupon.OrderRedemptionsMax) / coupon.OrderRedemptionsMax
 }
 
 func (s *Shard) ownsAll(rollbacks []Rollback) bool {

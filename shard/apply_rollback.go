@@ -70,6 +70,8 @@ type refund struct {
 	retained  int64 // historical credits that remain paid; see retainHistoricalPayments
 	isReturn  bool  // the code remains used
 	exhausted bool  // nothing was left to refund
+
+	useRemains bool // other redemptions still share its use; set by writeRollback
 }
 
 func (rf *refund) originalAmount() int64 {
@@ -232,6 +234,17 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 	if end && red.Customer != (coupon.ID{}) && v.wasCounted(red) {
 		s.addUse(slot, red.Ordinal, red.Customer, -1)
 	}
+	s.refundMeters(b)
+	s.indexRollback(rec)
+	s.indexReceipt(slot, s.journal.at(rec.Seq))
+	return row
+}
+
+// refundMeters refunds the usage that a redemption's record lists. The stripes must be held.
+func (s *Shard) refundMeters(b *refund) {
+	red, end := &b.red, b.isFinal()
+	b.useRemains = end && s.leaveSharedUse(red)
+
 	eachUsage(red, func(t meterUsage) {
 		if t.measure.enrolls() && end {
 			s.unenroll(t)
@@ -239,9 +252,6 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 			s.charge(t.meter, -b.amountIn(t.measure), 0)
 		}
 	})
-	s.indexRollback(rec)
-	s.indexReceipt(slot, s.journal.at(rec.Seq))
-	return row
 }
 
 // recordDuePointsFor calls recordDuePoints for the refund's card. The stripe must be held.
@@ -278,6 +288,7 @@ func (rf *refund) amountIn(m Measure) int64 {
 	case m == MeasureUnits:
 		return rf.units
 	case !rf.isFinal(), m.enrolls():
+	case m == measureSharedUse && rf.useRemains:
 	case m == MeasureOrder || m == measureShared:
 		return rf.red.SummedOrder()
 	default:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 // A takeover lets a customer continue on another device without being blocked by their own cart.
@@ -92,9 +93,7 @@ func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, fr
 	created = &reservation{name: q.Session, customer: from[0].customer}
 	partsMax := coupon.RedeemablesMax
 	if own := s.reservations.byName[q.Session]; own != nil {
-		if impliesFormat5 := len(own.parts) > partsMax || len(own.quote) > 0; impliesFormat5 {
-			partsMax = coupon.OrderRedemptionsMax
-		}
+		partsMax = own.partsMax()
 		created.until, created.paying, created.multiCapture, created.order = own.until, own.paying, own.multiCapture, own.order
 		for _, p := range own.parts {
 			// the cart may have had another customer
@@ -114,4 +113,17 @@ func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, fr
 		return nil, nil
 	}
 	return created, from
+}
+
+// partsMax returns the bound of the oldest format that can hold the reservation, which all nodes
+// therefore read.
+func (res *reservation) partsMax() int {
+	switch {
+	case len(res.parts) > coupon.OrderRedemptionsMax:
+		return ordersize.RedemptionsMax
+	case len(res.parts) > coupon.RedeemablesMax || len(res.quote) > 0:
+		return coupon.OrderRedemptionsMax
+	}
+
+	return coupon.RedeemablesMax
 }

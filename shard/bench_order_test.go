@@ -99,8 +99,8 @@ func BenchmarkApplyOrder(b *testing.B) {
 	f("codes=30", 30, false)
 	f("reserved-first", 1, true)
 	f("campaign-limit", 1, false, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: coupon.AmountMax, Until: AlwaysUntil})
-	f("daily-limit", 1, false, Take{day, MeasureUses, ScopeCampaign, false, coupon.AmountMax, 1_800_000_000_000, false})
-	f("budget", 1, false, Take{day, MeasureDiscount, ScopeCampaign, false, coupon.AmountMax, AlwaysUntil, false})
+	f("daily-limit", 1, false, Take{day, MeasureUses, ScopeCampaign, false, coupon.AmountMax, 1_800_000_000_000, false, false})
+	f("budget", 1, false, Take{day, MeasureDiscount, ScopeCampaign, false, coupon.AmountMax, AlwaysUntil, false, false})
 }
 
 // BenchmarkSessionsEnd is one reservation of a code under two limits that ends, when
@@ -119,7 +119,7 @@ func BenchmarkSessionsEnd(b *testing.B) {
 		b.StopTimer()
 		for i := range uint64(size) {
 			meter.Lo = i
-			q.Parts[0].Takes = []Take{{meter, MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false}, {o.places[1].key(), MeasureUses, ScopeCampaign, false, size, AlwaysUntil, false}}
+			q.Parts[0].Takes = []Take{{meter, MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false, false}, {o.places[1].key(), MeasureUses, ScopeCampaign, false, size, AlwaysUntil, false, false}}
 			q.Session, q.ReserveUntil = coupon.Hash{Hi: i, Lo: 1}, o.now+60_000
 			o.order(i, q)
 		}

@@ -54,7 +54,7 @@ func (f *filler) limit(i uint32) {
 	slot, ordinal, _ := f.s.Place(i)
 	meter := f.secret.KeyHash(fmt.Append(nil, "meter", i))
 	f.apply(KindOrder, slot, f.secret.KeyHash(fmt.Append(nil, i)), &Order{Project: 1, Amount: 5000, Anchor: ordinal, Parts: []Part{
-		{Slot: slot, Ordinal: ordinal, Campaign: 1, Takes: []Take{{meter, MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false}}}}})
+		{Slot: slot, Ordinal: ordinal, Campaign: 1, Takes: []Take{{meter, MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false, false}}}}})
 }
 
 // A machine that is bought by the formula must carry what it was bought for.

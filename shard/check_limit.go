@@ -42,6 +42,10 @@ const (
 	// MeasureDuration limits the time since a customer's first use. Its meter holds the time of that
 	// use, and Take.Limit is in milliseconds.
 	MeasureDuration Measure = 8
+
+	// measureSharedUse replaces MeasureUses in records and reservations for a PerOrder take. It needs
+	// format 7, and never appears in a Take.
+	measureSharedUse Measure = 9
 )
 
 // Take charges a redemption against a limit other than the code's own. Usage accumulates in a
@@ -63,6 +67,9 @@ type Take struct {
 	// Again is set if an earlier take already charged the order amount or customer to this meter.
 	// It is derived, not logged.
 	Again bool
+	// PerOrder makes the order's parts of one campaign share a single use, until the last of them is
+	// rolled back. Each is checked as if it were the only one. It needs MeasureUses and format 7.
+	PerOrder bool
 }
 
 func (t *Take) cost(p *Part) int64 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 // Order atomically redeems or reserves the codes of an order. A single code without a session or
@@ -31,7 +32,7 @@ type Order struct {
 	// SessionsMax limits the customer's open sessions, including this one; 0 is unlimited. It
 	// applies only when reserving.
 	SessionsMax uint32
-	// Parts has up to coupon.OrderRedemptionsMax codes, none twice, in order of application. It may be
+	// Parts has up to ordersize.RedemptionsMax codes, none twice, in order of application. It may be
 	// empty only with TagAutomatic.
 	Parts []Part
 	// Details is stored in the parent record. A single code stores only its part's details.
@@ -113,6 +114,12 @@ const (
 	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderQuoted | orderMultiCapture
 )
 
+const (
+	takeByCustomer = 1 << 0
+	takePerOrder   = 1 << 1
+	takeFlags      = takeByCustomer | takePerOrder
+)
+
 // AppendOrder appends the body to dst.
 func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
@@ -158,7 +165,7 @@ func appendPart(dst []byte, p *Part) []byte {
 	for i := range p.Takes {
 		t := &p.Takes[i]
 		dst = appendHash(dst, t.Meter)
-		dst = append(dst, byte(t.Measure), byte(t.Scope), boolByte(t.ByCustomer))
+		dst = append(dst, byte(t.Measure), byte(t.Scope), boolByte(t.ByCustomer)*takeByCustomer|boolByte(t.PerOrder)*takePerOrder)
 		dst = binary.AppendVarint(dst, t.Limit)
 		dst = le.AppendUint64(dst, uint64(t.Until))
 	}
@@ -189,7 +196,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	if flags&orderQuoted != 0 {
 		c.quote(r)
 	}
-	n := c.Count(coupon.OrderRedemptionsMax)
+	n := c.Count(ordersize.RedemptionsMax)
 	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
 		minParts = 0
 	}
@@ -246,13 +253,18 @@ func (c *cursor) part(p *Part) {
 
 func (c *cursor) takeOf() Take {
 	t := Take{Meter: c.hash(), Measure: Measure(c.U8()), Scope: Scope(c.U8())}
-	byCustomer := c.U8()
-	t.ByCustomer, t.Limit, t.Until = byCustomer != 0, c.Varint(), c.i64()
+	flags := c.U8()
+	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
+	t.Limit, t.Until = c.Varint(), c.i64()
 	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == measureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
-		byCustomer > 1 || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
+		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
 		c.Fail("take")
 	}
 	return t
+}
+
+func (t *Take) allowsFlags(flags uint8) bool {
+	return flags&^takeFlags == 0 && (flags&takePerOrder == 0 || t.Measure == MeasureUses)
 }
 
 // requestDetails reads details and rejects tags reserved for the shard.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 // Replace atomically rolls back Was and redeems Order, so other requests cannot take the order's
@@ -36,8 +37,8 @@ type Replace struct {
 }
 
 // replacedMax bounds the redemptions of an order that are replaced together. More than
-// ReplacedMaxOfFormat4 need format 5.
-const replacedMax = 3 * coupon.OrderRedemptionsMax
+// ReplacedMaxOfFormat4 need format 5, and more than three times coupon.OrderRedemptionsMax format 7.
+const replacedMax = 3 * ordersize.RedemptionsMax
 
 // ReplacedMaxOfFormat4 is the largest Replace.Was that nodes before format 5 can read.
 const ReplacedMaxOfFormat4 = 3 * coupon.RedeemablesMax

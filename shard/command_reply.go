@@ -6,8 +6,8 @@ import "github.com/scrip-engine/scrip/coupon"
 type Reply struct {
 	Outcome coupon.Outcome
 	Scope   Scope
-	// Part is the 0-based index of an Order's declined part. Take is the 1-based index of the
-	// responsible limit, or 0.
+	// Part is the 0-based index of an Order's declined part, modulo 256; Slot and Ordinal identify its
+	// code. Take is the 1-based index of the responsible limit, or 0.
 	Part, Take uint8
 	// Replayed marks the result of an earlier command with the same key.
 	Replayed bool

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 // Release releases a reservation, or one code of it. It writes no record. The reply is NotFound if
@@ -40,7 +41,7 @@ type Reversal struct {
 	Details []byte // for the parent record
 	// Archived is the parent's record, encoded by AppendArchived, if it came from the history.
 	Archived []byte
-	Children []Rollback // up to coupon.OrderRedemptionsMax; more than coupon.RedeemablesMax need format 5
+	Children []Rollback // up to ordersize.RedemptionsMax; more than coupon.RedeemablesMax need format 5
 	Goods    bool       // a KindReturn
 	// Before is the sequence of the last return reflected in the amounts, or 0. If there is a newer
 	// one, the reply is LookAgain.
@@ -96,7 +97,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 		before = c.U64()
 	}
 	*r = Reversal{Parent: c.id(), Project: c.U32(), Details: c.requestDetails(), Archived: c.Bytes(archivedBytesMax), Goods: isReturn, Before: before}
-	n := c.Count(coupon.OrderRedemptionsMax)
+	n := c.Count(ordersize.RedemptionsMax)
 	for range n {
 		children = append(children, Rollback{})
 		c.rollback(&children[len(children)-1], isReturn)

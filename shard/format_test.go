@@ -68,7 +68,7 @@ func formatCommands() []*command {
 		&command{formatHeader(KindFence), &Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100, Terms: true, Limit: Unlimited, PerCustomer: 1, Gift: 500}},
 		&command{formatHeader(KindOrder), &Order{Project: 1, Shared: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
 		&command{formatHeader(KindOrder), &Order{Project: 1, Currency: 978, Amount: 1000, Details: details, Parts: []Part{
-			{Slot: 0x123, Takes: []Take{{source, MeasureOrder, ScopeCampaign, false, 5000, AlwaysUntil, false}}, Details: details}}}},
+			{Slot: 0x123, Takes: []Take{{source, MeasureOrder, ScopeCampaign, false, 5000, AlwaysUntil, false, false}}, Details: details}}}},
 		&command{formatHeader(KindBalance), &Balance{1, 2, 5, details, 7, 0}}, &command{formatHeader(KindExpire), &Expire{1}},
 		&command{formatHeader(KindPending), &ChangePending{1, 2, coupon.ID{}, 5, 6, 7, false, details}},
 		&command{formatHeader(KindWithdraw), &Withdraw{1, true, false, []CodePlace{{0x123, 4}, {1, 2}}}},
@@ -93,8 +93,8 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 	return &command{formatHeader(KindOrder), &Order{1, 978, 2, 1000, customer, creation, coupon.Hash{Hi: 5, Lo: 6}, 5_000, 10, []Part{
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
 			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
-			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false}}, details, false, 0, 0, false},
-		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0}}
+			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false, false}}, details, false, 0, 0, false},
+		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0}}
 }
 
 func formatReversal(kind Kind, details []byte) *command {

@@ -50,7 +50,7 @@ func fuzzHeader(kind Kind) Header {
 func fuzzOrder(holdUntil int64) *command {
 	meter := coupon.Hash{Hi: 0x123<<52 | 9, Lo: 9}
 	q := &Order{Project: 2, Customer: coupon.ID{Slot: 2, Seq: 3 + uint64(holdUntil)}, Session: coupon.Hash{Hi: 5, Lo: 6}, ReserveUntil: holdUntil, Parts: []Part{
-		{Slot: 0x123, Campaign: 3, Gift: 20, GiftMax: 20, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 90, AlwaysUntil, false}}},
+		{Slot: 0x123, Campaign: 3, Gift: 20, GiftMax: 20, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 90, AlwaysUntil, false, false}}},
 		{Slot: 0x123, Ordinal: 2, Campaign: 3, Applied: 5}}}
 	if holdUntil != 0 {
 		q.Parts = q.Parts[:1]

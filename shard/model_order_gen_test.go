@@ -23,15 +23,15 @@ func (g *generator) takes(c *modelCode, now int64) []Take {
 	name := string(rune('a'+day%7)) + string(rune('a'+day/7%26))
 	of := string(rune('0' + c.campaign)) // a meter is one campaign's, and goes with it
 	all := []Take{
-		{g.meter("people" + of), MeasureUses, ScopeCustomerCampaign, true, 2, AlwaysUntil, false},
-		{g.meter("device" + of), MeasureUses, ScopeIdentifier, false, 2, AlwaysUntil, false},
-		{g.meter("money" + of), MeasureDiscount, ScopeCampaign, false, 120, AlwaysUntil, false},
-		{g.meter("orders" + of), MeasureOrder, ScopeCampaign, false, 2500, AlwaysUntil, false},
-		{g.meter("bought" + name), MeasureOrder, ScopeCustomerCampaign, true, 1500, until, false},
-		{g.meter("cards" + of), MeasureCredits, ScopeCampaign, false, 110, AlwaysUntil, false},
-		{g.meter("uses" + name), MeasureUses, ScopeCampaign, false, 2, until, false},
-		{g.meter("spent" + name), MeasureDiscount, ScopeCustomerCampaign, true, 60, until, false},
-		{g.meter("code" + name).In(c.place.Slot), MeasureUses, ScopeCustomer, true, 1, until, false},
+		{g.meter("people" + of), MeasureUses, ScopeCustomerCampaign, true, 2, AlwaysUntil, false, false},
+		{g.meter("device" + of), MeasureUses, ScopeIdentifier, false, 2, AlwaysUntil, false, false},
+		{g.meter("money" + of), MeasureDiscount, ScopeCampaign, false, 120, AlwaysUntil, false, false},
+		{g.meter("orders" + of), MeasureOrder, ScopeCampaign, false, 2500, AlwaysUntil, false, false},
+		{g.meter("bought" + name), MeasureOrder, ScopeCustomerCampaign, true, 1500, until, false, false},
+		{g.meter("cards" + of), MeasureCredits, ScopeCampaign, false, 110, AlwaysUntil, false, false},
+		{g.meter("uses" + name), MeasureUses, ScopeCampaign, false, 2, until, false, false},
+		{g.meter("spent" + name), MeasureDiscount, ScopeCustomerCampaign, true, 60, until, false, false},
+		{g.meter("code" + name).In(c.place.Slot), MeasureUses, ScopeCustomer, true, 1, until, false, false},
 	}
 	if c.campaign != 0 {
 		all = append(all, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: 4, Until: AlwaysUntil},

@@ -289,7 +289,7 @@ const (
 	TagTexts         Tag = 43 // metadata encrypted with the customer's key
 	TagWhole         Tag = 45 // return spanning several requests: their redemptions, see orderstate.JoinSales
 	TagWholeTook     Tag = 52 // with TagWhole: each one's share of the customer's payment, as uvarints
-	TagPlaces        Tag = 46 // order whose cards paid last: response order of the redemptions, a byte each
+	TagPlaces        Tag = 46 // order whose cards paid last: response order of the redemptions, see render.EncodePlaces
 	TagPast          Tag = 50 // historical sale, redemption or rollback: see IsPast
 	TagReplaced      Tag = 47 // rollback: see Replaced
 	TagGoesOn        Tag = 48 // redemption: see GoesOnFrom

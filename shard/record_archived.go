@@ -7,7 +7,7 @@ import (
 )
 
 // archivedBytesMax bounds the output of AppendArchived. A parent has no lots, which leaves room for
-// coupon.OrderRedemptionsMax children.
+// ordersize.RedemptionsMax children.
 const archivedBytesMax = 256 + TakesMax*usageBytes + coupon.RedeemablesMax*childBytes + lotsBytesMax
 
 // AppendArchived appends rec for inclusion in a command, without lines and with only the details

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"bytes"
 	"encoding/binary"
 	"slices"
 
@@ -20,9 +21,18 @@ const compressMinBytes = 1 << 10
 // amount per offer and run of units, can exceed longDetailsMax.
 const expandedBytesMax = 16 << 20
 
+// sparseZerosMin is the number of zero bytes from which a shorter step is worth compressing.
+const sparseZerosMin = 200
+
+// isSparseStep reports whether v is a step that leaves most lines of a long order alone. It has a zero
+// for each of those, and the order may have such a step for every line.
+func isSparseStep(tag Tag, v []byte) bool {
+	return tag == TagStep && len(v) >= sparseZerosMin && bytes.Count(v, []byte{0}) >= sparseZerosMin
+}
+
 // AppendLong is like AppendDetail but compresses long values.
 func AppendLong(dst []byte, tag Tag, v []byte) []byte {
-	if len(v) < compressMinBytes || len(v) > expandedBytesMax {
+	if len(v) < compressMinBytes && !isSparseStep(tag, v) || len(v) > expandedBytesMax {
 		return AppendDetail(dst, tag, v)
 	}
 	// Compress past the longest possible length prefix, then move the block down.

@@ -75,6 +75,10 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 		case MeasureUnits:
 			units, _ := rec.Units()
 			see(meter, m, units)
+		case measureSharedUse:
+			if meter != sharedUseMark(rec.Campaign).meter {
+				see(meter, MeasureUses, 1)
+			}
 		case MeasureCustomers, MeasureDuration:
 		default:
 			see(meter, m, 1)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 // Part flags. The reservation's own flags are repeated in each part, and are 0 in older snapshots.
@@ -15,6 +16,31 @@ const (
 
 // reservedQuote precedes a quote and the number of parts, which is always smaller. It needs format 5.
 const reservedQuote = 255
+
+// reservedManyParts precedes a number of parts that takes four bytes. It needs format 7.
+const reservedManyParts = 254
+
+// reservedUsagesMax has room for a part's takes and a sharedUseMark.
+const reservedUsagesMax = TakesMax + 1
+
+func (w *snapshotWriter) partCount(n int) {
+	if n < reservedManyParts {
+		w.u8(byte(n))
+		return
+	}
+
+	w.u8(reservedManyParts)
+	w.u32(uint32(n))
+}
+
+// partCount reads the rest of a number of parts.
+func (r *snapshotReader) partCount(first byte) uint32 {
+	if first == reservedManyParts {
+		return r.u32()
+	}
+
+	return uint32(first)
+}
 
 // writeReservations writes reservations in expiration order. They are immutable, so it needs no
 // lock.
@@ -28,7 +54,7 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 		if len(h.quote) > 0 {
 			w.b = appendBytes(append(w.b, reservedQuote), h.quote)
 		}
-		w.u8(byte(len(h.parts)))
+		w.partCount(len(h.parts))
 		for i := range h.parts {
 			p := &h.parts[i]
 			w.u32(p.place())
@@ -63,7 +89,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 			h.quote, h.paying = slices.Clone(r.bytes(quoteBytesMax)), true
 			parts = r.u8()
 		}
-		for k := parts; k > 0 && r.err == nil; k-- {
+		for k := r.partCount(parts); k > 0 && r.err == nil; k-- {
 			h.parts = append(h.parts, s.readReservedPart(r, h))
 		}
 		if h.multiCapture {
@@ -72,7 +98,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 		if r.err != nil {
 			return
 		}
-		if h.units() == 0 || len(h.parts) > coupon.OrderRedemptionsMax || h.until <= s.now || h.customer.Slot >= coupon.Slots ||
+		if h.units() == 0 || len(h.parts) > ordersize.RedemptionsMax || h.until <= s.now || h.customer.Slot >= coupon.Slots ||
 			last != nil && compareReservations(last, h) >= 0 || s.reservations.byName[h.name] != nil || h.name.IsZero() {
 			r.fail("reservation")
 			return
@@ -95,7 +121,7 @@ func (s *Shard) readReservedPart(r *snapshotReader, parent *reservation) reserve
 	p.applied, p.gift = r.i64(), r.i64()
 	n := r.u8()
 	if s.codeRow(p.slot, p.ordinal) == nil || p.campaign != 0 && s.campaignOf(p.campaign) == nil ||
-		coupon.CheckAmount(p.applied) != nil || coupon.CheckAmount(p.gift) != nil || n > TakesMax {
+		coupon.CheckAmount(p.applied) != nil || coupon.CheckAmount(p.gift) != nil || n > reservedUsagesMax {
 		r.fail("code of a reservation")
 		return p
 	}

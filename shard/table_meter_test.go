@@ -25,7 +25,7 @@ func newMeterWorld(t *testing.T) *meterWorld {
 func (w *meterWorld) use(devices ...string) Reply {
 	p := Part{Slot: w.code.Slot, Ordinal: w.code.Ordinal, Campaign: 1}
 	for _, d := range devices {
-		p.Takes = append(p.Takes, Take{w.secret.KeyHash([]byte(d)), MeasureUses, ScopeIdentifier, false, 1, w.now + 60_000, false})
+		p.Takes = append(p.Takes, Take{w.secret.KeyHash([]byte(d)), MeasureUses, ScopeIdentifier, false, 1, w.now + 60_000, false, false})
 	}
 	return w.apply(AppendOrder(w.header(KindOrder, w.code.Slot, ""), &Order{Project: 1, Anchor: w.code.Ordinal, Parts: []Part{p}}))
 }
@@ -71,7 +71,7 @@ func TestMeterLastsUntilLatestPeriodEnd(t *testing.T) {
 	w.use("ann")
 	w.now += 50_000
 	meter := w.secret.KeyHash([]byte("ann"))
-	p := Part{Slot: w.code.Slot, Ordinal: w.code.Ordinal, Campaign: 1, Takes: []Take{{meter, MeasureUses, ScopeIdentifier, false, 2, w.now + 60_000, false}}}
+	p := Part{Slot: w.code.Slot, Ordinal: w.code.Ordinal, Campaign: 1, Takes: []Take{{meter, MeasureUses, ScopeIdentifier, false, 2, w.now + 60_000, false, false}}}
 	order := AppendOrder(w.header(KindOrder, w.code.Slot, ""), &Order{Project: 1, Anchor: w.code.Ordinal, Parts: []Part{p}})
 	if r := w.apply(order); r.Outcome != coupon.OK {
 		t.Fatalf("%+v", r)
@@ -131,7 +131,7 @@ func TestReservationsAreBounded(t *testing.T) {
 		t.Helper()
 		p := Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: 1}
 		for i := range takes {
-			p.Takes = append(p.Takes, Take{w.secret.KeyHash([]byte{byte(i)}), MeasureUses, ScopeIdentifier, false, 100, AlwaysUntil, false})
+			p.Takes = append(p.Takes, Take{w.secret.KeyHash([]byte{byte(i)}), MeasureUses, ScopeIdentifier, false, 100, AlwaysUntil, false, false})
 		}
 		q := &Order{Project: 1, Session: w.secret.KeyHash([]byte(session)), ReserveUntil: w.now + 60_000, Parts: []Part{p}}
 		if r := w.apply(AppendOrder(w.header(KindOrder, v.Slot, ""), q)); r.Outcome != want {
@@ -157,7 +157,7 @@ func TestMetersAreCollectedWithCampaign(t *testing.T) {
 	use := func(code, device string) Reply {
 		v := w.look(code).View
 		return w.apply(AppendOrder(w.header(KindOrder, v.Slot, ""), &Order{Project: 1, Anchor: v.Ordinal, Parts: []Part{{Slot: v.Slot, Ordinal: v.Ordinal,
-			Campaign: v.Campaign, Takes: []Take{{w.secret.KeyHash([]byte(code + device)), MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false}}}}}))
+			Campaign: v.Campaign, Takes: []Take{{w.secret.KeyHash([]byte(code + device)), MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false, false}}}}}))
 	}
 	const devices = 3000
 	var first Reply

@@ -36,6 +36,11 @@ type reservedPart struct {
 
 func (p *reservedPart) place() uint32 { return packPlace(p.slot, p.ordinal) }
 
+// sharesUse reports whether the part has a sharedUseMark, which is its last usage.
+func (p *reservedPart) sharesUse() bool {
+	return len(p.takes) > 0 && p.takes[len(p.takes)-1].measure == measureSharedUse
+}
+
 func (p *reservedPart) cost(m Measure) int64 {
 	switch m {
 	case MeasureDiscount:
@@ -202,12 +207,17 @@ func (res *reservation) amountOn(name coupon.Hash) (sum int64) {
 // the reservation counts on.
 func (res *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amount int64)) {
 	if p.campaign != 0 {
-		for m := MeasureUses; m <= MeasureCredits; m++ {
+		first := MeasureUses
+		if p.sharesUse() {
+			first = MeasureDiscount // its mark counts the use
+		}
+		for m := first; m <= MeasureCredits; m++ {
 			f(campaignMeter(p.campaign, m), p.cost(m))
 		}
 	}
 	for _, t := range p.takes {
-		if t.measure != measureShared && t.measure != MeasureCustomers || res.isFirstOf(p, t) {
+		countsOnce := t.measure == measureShared || t.measure == MeasureCustomers || t.measure == measureSharedUse
+		if !countsOnce || res.isFirstOf(p, t) {
 			f(t.meter, p.cost(t.measure))
 		}
 	}
@@ -221,6 +231,7 @@ func (res *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 	for i := range res.parts {
 		own, name := &res.parts[i], t.meterOf(p.Campaign, customer)
 		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, meterUsage{meter: name, measure: t.Measure}) ||
+			t.Measure == MeasureUses && slices.Contains(own.takes, meterUsage{meter: name, measure: measureSharedUse}) ||
 			t.Measure == MeasureOrder && slices.Contains(own.takes, meterUsage{meter: name, measure: measureShared})) {
 			return own.cost(t.Measure)
 		}
