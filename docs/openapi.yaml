@@ -8718,7 +8718,7 @@ components:
       description: 'Request body of `POST /v1/redemptions`, `POST /v1/validations` and `POST /v1/explain`, and of the legacy endpoints that take the code in the path.'
       type: object
       properties:
-        redeemables: {type: array, minItems: 1, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 128 promotion tiers and 30 codes.'}
+        redeemables: {type: array, minItems: 1, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 628 promotion tiers and 30 codes.'}
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
@@ -8906,7 +8906,7 @@ components:
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order', description: 'The new items, amount and metadata.'}
-        redeemables: {type: array, maxItems: 158, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 128 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
+        redeemables: {type: array, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 628 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
         difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
         session: {$ref: '#/components/schemas/Session'}
         reason: {type: string, description: 'A free-text reason, stored with the operation.'}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 func description(t *testing.T) *openapi3.T {
@@ -225,7 +225,7 @@ func TestOpenAPIHasListLimits(t *testing.T) {
 			case reflect.TypeFor[OrderItem]():
 				want = strconv.Itoa(OrderItemsMax)
 			case reflect.TypeFor[Redeemable]():
-				want = strconv.Itoa(coupon.OrderRedemptionsMax) // in an offline sale
+				want = strconv.Itoa(ordersize.RedemptionsMax) // in an offline sale
 			}
 			if want == "" {
 				continue // what is made of the list bounds it

@@ -6,7 +6,7 @@ type OrderChange struct {
 	// Order holds the new items, amount and metadata. Absent fields are unchanged.
 	Order *Order `json:"order,omitempty"`
 	// Redeemables replaces the order's codes, if present. More than RedeemablesMax need Sold.
-	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"158"`
+	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"658"`
 	// DifferenceDue is a precondition: the change is not applied if the computed value differs.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
 	Session       *Session   `json:"session,omitempty"`

@@ -3,7 +3,7 @@ package wire
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 )
 
@@ -342,7 +342,7 @@ func (v *GiftUse) decode(r *reader) *FieldError {
 }
 
 func (r *reader) redeemables(dst *[]Redeemable) *FieldError {
-	list := r.array(coupon.OrderRedemptionsMax) // for an offline sale
+	list := r.array(ordersize.RedemptionsMax) // for an offline sale
 	for list.next() {
 		*dst = append(*dst, Redeemable{})
 		list.done((*dst)[list.index].decode(r))

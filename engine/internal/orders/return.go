@@ -168,6 +168,9 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 
 // format returns the data format that the return needs, or 0 for any.
 func (r *ItemReturn) format() uint32 {
+	if len(r.Sold.Children) > coupon.OrderRedemptionsMax {
+		return catalog.Format7
+	}
 	if r.hasRecordedPayment() || len(r.Sold.Children) > coupon.RedeemablesMax {
 		return catalog.Format5
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -65,6 +66,10 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 
 // joinedMax returns the most redemptions that every node accepts in one return.
 func (r *ItemReturn) joinedMax() int {
+	if r.Service.core.AllowsVersion(catalog.Format7) {
+		return ordersize.RedemptionsMax
+	}
+
 	if r.Service.core.AllowsVersion(catalog.Format5) {
 		return coupon.OrderRedemptionsMax
 	}

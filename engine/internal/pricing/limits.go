@@ -31,6 +31,10 @@ func (u *limiter) count(p *Verdict, takes []shard.Take) {
 	}
 
 	for i := range takes {
+		if takes[i].PerOrder {
+			continue // the sale's other tiers share this use
+		}
+
 		u.pendingUsage[takes[i].MeterKey(p.Look.View.Campaign, p.Facts.Customer)] += takes[i].Cost(&p.Use)
 	}
 }

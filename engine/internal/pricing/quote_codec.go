@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/klauspost/compress/s2"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/promo"
 )
 
@@ -21,7 +24,20 @@ import (
 // The step and its allocation are empty for a code without a discount.
 const quoteVersion = 1
 
+// compressedQuote precedes that encoding as a Snappy block. It needs data format 7.
+const compressedQuote = 2
+
+// append compresses a quote whose number of codes needs that format anyway. Each step has an amount for
+// every line, and most of a sale's are zero.
 func (q *Quote) append(dst []byte) []byte {
+	if len(q.codes) <= coupon.OrderRedemptionsMax {
+		return q.appendFields(dst)
+	}
+
+	return append(append(dst, compressedQuote), s2.EncodeSnappy(nil, q.appendFields(nil))...)
+}
+
+func (q *Quote) appendFields(dst []byte) []byte {
 	dst = appendNumbers(append(dst, quoteVersion), uint64(q.at), q.binding, uint64(q.lines), uint64(q.omittedPromotions), uint64(len(q.inputs)))
 
 	for _, input := range q.inputs {
@@ -71,7 +87,21 @@ func appendText[T string | []byte](dst []byte, text T) []byte {
 	return append(binary.AppendUvarint(dst, uint64(len(text))), text...)
 }
 
+// DecodeQuote decodes the quote of a reservation. The result may alias src.
 func DecodeQuote(src []byte) (*Quote, error) {
+	if len(src) == 0 || src[0] != compressedQuote {
+		return decodeQuoteFields(src)
+	}
+
+	fields, err := s2.Decode(nil, src[1:])
+	if err != nil {
+		return nil, fmt.Errorf("decode quote: %w", err)
+	}
+
+	return decodeQuoteFields(fields)
+}
+
+func decodeQuoteFields(src []byte) (*Quote, error) {
 	r := binread.New(src)
 	text := func() []byte { return r.Bytes(len(src)) }
 
@@ -85,7 +115,7 @@ func DecodeQuote(src []byte) (*Quote, error) {
 		q.inputs = append(q.inputs, ruleInput{object: string(text()), key: string(text())})
 	}
 
-	codes := r.Count(coupon.OrderRedemptionsMax)
+	codes := r.Count(ordersize.RedemptionsMax)
 	q.codes = slices.Grow(q.codes, codes)
 
 	for range codes {

@@ -22,8 +22,20 @@ func (p *Offer) class() selection.Class {
 		Exclusive:    isExclusive && p.PaymentRank() == 0,
 		Sale:         p.isSale(),
 		SparesSales:  mayExclude && p.Discount != nil && p.Discount.ExcludeSaleItems,
+		SaleCampaign: p.saleCampaign(),
 		CodeCampaign: p.codeCampaign(),
 	}
+}
+
+func (p *Offer) saleCampaign() uint32 {
+	switch {
+	case !p.isSale():
+		return 0
+	case p.Campaign != nil:
+		return p.Campaign.Ordinal // a planned tier has no code yet
+	}
+
+	return p.Look.View.Campaign
 }
 
 // Member returns the offer as the stacking rules see it.
@@ -95,7 +107,7 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 			continue
 		}
 
-		rules.Lapsed++
+		rules.Lapsed = rules.Lapsed.With(p.class())
 
 		if !in.Change.isAsSold() { // otherwise the offers that it excluded may take its place
 			rules.OnOrder = append(rules.OnOrder, p.class())

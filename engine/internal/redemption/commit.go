@@ -61,7 +61,9 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
-	if co.result.Cart.TiesBySource || co.result.Cart.HasRevisions() || len(co.result.OverLimit()) > 0 {
+	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
+	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
+	if hasNewTerms || hasNewParts || co.exceedsOlderSize() {
 		return catalog.Format7
 	}
 	if co.result.Cart.Order.ByUnit {
@@ -71,6 +73,21 @@ func (co *checkout) format() uint32 {
 		return catalog.Format4
 	}
 	return 0
+}
+
+// exceedsOlderSize reports whether the command lists more offers than nodes before format 7 can read.
+func (co *checkout) exceedsOlderSize() bool {
+	if co.replaces == nil {
+		return len(co.result.Sequence) > coupon.OrderRedemptionsMax // a quote lists the skipped ones too
+	}
+
+	const olderReplacedMax = 3 * coupon.OrderRedemptionsMax
+
+	return len(co.result.Applied) > coupon.OrderRedemptionsMax || len(co.replaces.Offers) > olderReplacedMax
+}
+
+func sharesUse(p *pricing.Verdict) bool {
+	return slices.ContainsFunc(p.Use.Takes, func(t shard.Take) bool { return t.PerOrder })
 }
 
 // endCommit records the duration of a commit and converts its error.

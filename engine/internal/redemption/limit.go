@@ -69,8 +69,11 @@ func (ld *loader) addOwnLimits(p *loadedCode, own []catalog.Limit, zone *time.Lo
 }
 
 func (ld *loader) addLimit(p *loadedCode, l *offerterms.Limit, subject string) {
+	take := ld.Service.domain.UsageFor(l, &p.Look.View, subject)
+	take.PerOrder = ld.isPerOrder(p, &take)
+
 	p.Limits = append(p.Limits, l)
-	p.Usages = append(p.Usages, ld.Service.domain.UsageFor(l, &p.Look.View, subject))
+	p.Usages = append(p.Usages, take)
 	ld.loadReservedPeriod(p, len(p.Limits)-1, subject)
 }
 

@@ -23,7 +23,18 @@ func (ld *loader) loadStackingRules() {
 	if sold := ld.stackingProject(); sold != ld.Project {
 		ld.rules = new(domain.StackingPolicy(sold))
 	}
+	if ld.mayHaveTiers() && !ld.Service.core.AllowsVersion(catalog.Format7) {
+		ld.rules = new(*ld.rules)
+		ld.rules.SplitsSales = true
+	}
 	ld.partial = ld.req.Sold || domain.IsPartial(ld.req, ld.rules.StackingRules)
+}
+
+// mayHaveTiers reports whether the request can involve promotion tiers.
+func (in *requestState) mayHaveTiers() bool {
+	isPromotion := func(r wire.Redeemable) bool { return r.Object != "" && r.Object != wire.ObjectVoucher }
+
+	return in.req.Options.AutomaticPromotions || in.replaces != nil || slices.ContainsFunc(in.req.Redeemables, isPromotion)
 }
 
 // stackingProject returns the project with the stacking rules of the request. Those of the sale apply to
@@ -101,7 +112,9 @@ func (ld *loader) stackedCodeOf(red *shard.Record) selection.Member {
 		return selection.Member{Class: selection.Class{Category: p.Category()}, IsPayment: true}
 	}
 	stacked := p.Member()
-	stacked.Sale = promo.IsSale(shard.DetailOf(red.Details, shard.TagAllocation))
+	if promo.IsSale(shard.DetailOf(red.Details, shard.TagAllocation)) {
+		stacked.Sale, stacked.SaleCampaign = true, red.Campaign
+	}
 	if p.IsPromotion && ld.namesDiscountCode() {
 		stacked.Follows = ld.followedByTier(string(p.Look.View.Code))
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // checkOfflineCount bounds the promotion tiers of an offline sale, which do not count as codes.
-func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable) error {
+func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable, tiersMax int) error {
 	tiers := 0
 	for i := range redeemables {
 		if redeemables[i].Object == wire.ObjectPromotionTier {
@@ -19,9 +19,9 @@ func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable) error {
 		}
 	}
 
-	if tiers > coupon.PromotionsMax || len(redeemables)-tiers > coupon.RedeemablesMax {
+	if tiers > tiersMax || len(redeemables)-tiers > coupon.RedeemablesMax {
 		return core.Field(c, wire.KeyInvalidPayload, "redeemables",
-			fmt.Sprintf("An offline sale can have at most %d promotion tiers and %d codes", coupon.PromotionsMax, coupon.RedeemablesMax))
+			fmt.Sprintf("An offline sale can have at most %d promotion tiers and %d codes", tiersMax, coupon.RedeemablesMax))
 	}
 
 	return nil

@@ -50,6 +50,7 @@ func TestOfflineSaleSizeLimits(t *testing.T) {
 		format            uint32
 		redeemables, want string
 	}{
+		"629 tiers":            {catalog.Format7, list(wire.ObjectPromotionTier, 629), wire.KeyInvalidPayload},
 		"129 tiers":            {catalog.Format5, list(wire.ObjectPromotionTier, 129), wire.KeyInvalidPayload},
 		"31 codes":             {catalog.Format5, list(wire.ObjectVoucher, 31), wire.KeyInvalidPayload},
 		"31 tiers in format 4": {catalog.Format4, list(wire.ObjectPromotionTier, 31), wire.KeyUnavailable},

@@ -140,7 +140,7 @@ func (ld *loader) checkOfflineSale() error {
 	if err := authorizeOfflineSale(c); err != nil {
 		return err
 	}
-	if err := checkOfflineCount(c, req.Redeemables); err != nil {
+	if err := checkOfflineCount(c, req.Redeemables, ld.rules.TiersMax()); err != nil {
 		return err
 	}
 	for i := range req.Redeemables {

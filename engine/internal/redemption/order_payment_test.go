@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -234,9 +235,12 @@ func TestPartialReturnIsRoundedOnce(t *testing.T) {
 }
 
 func TestReturnNamesItsLimitOfRedemptions(t *testing.T) {
-	const cards, installments = 4, coupon.OrderRedemptionsMax/4 + 1
+	newShopAtFormat6(t).wantReturnLimit(coupon.OrderRedemptionsMax, 4)
+	newStorefront(t).wantReturnLimit(ordersize.RedemptionsMax, coupon.RedeemablesMax)
+}
 
-	s := newStorefront(t)
+func (s storefront) wantReturnLimit(limit, cards int64) {
+	installments := limit/cards + 1
 
 	var entries []string
 	for i := range cards {
@@ -245,15 +249,15 @@ func TestReturnNamesItsLimitOfRedemptions(t *testing.T) {
 	}
 
 	var sales []*wire.RedeemResponse
-	for i := range int64(installments) {
+	for i := range installments {
 		sales = append(sales, s.sell(1000-cards*(i+1), `"redeemables":[`+strings.Join(entries, ",")+`]`, orderOf("o", "1*a@1000")))
 	}
 
 	_, err := s.Orders.Return(s.Context(), s.Call, sales[0].Parent.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "a"}}})
 	s.Wants(err, wire.KeyInvalidRollbackParams)
 
-	if !strings.Contains(fmt.Sprint(err), fmt.Sprint(coupon.OrderRedemptionsMax)) {
-		t.Errorf("error = %v, want the limit", err)
+	if !strings.Contains(fmt.Sprint(err), fmt.Sprint(limit)) {
+		s.Errorf("error = %v, want the limit", err)
 	}
 
 	s.rollBack(sales[installments-1])

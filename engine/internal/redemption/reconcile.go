@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -48,7 +49,7 @@ func (svc *Service) ReconciledRecords(ctx context.Context, c *core.Call, id coup
 	}
 	var found []shard.Record
 	for _, kind := range [...]views.ListKind{views.Redemptions, views.Transactions} {
-		page, err := svc.domain.Views.List(views.ListQuery{Kind: kind, Project: c.Caller.Project, Former: id, Limit: coupon.OrderRedemptionsMax})
+		page, err := svc.domain.Views.List(views.ListQuery{Kind: kind, Project: c.Caller.Project, Former: id, Limit: ordersize.RedemptionsMax})
 		if err != nil {
 			return nil, domain.ViewError(c, err)
 		}

@@ -14,14 +14,15 @@ import (
 // withResponseOrder stores the response order of the redemptions if it differs from the order of
 // application.
 func (b *commandBuilder) withResponseOrder(details []byte) []byte {
-	positions := make([]byte, len(b.result.Applied))
-	for i := range positions {
-		positions[i] = byte(i)
+	positions := make([]uint16, 0, coupon.OrderRedemptionsMax)
+	for i := range b.result.Applied {
+		positions = append(positions, uint16(i))
 	}
 	if positions = pricing.InResponseOrder(positions, b.result.Applied); slices.IsSorted(positions) {
 		return details
 	}
-	b.scratch.details = shard.AppendDetail(details, shard.TagPlaces, positions)
+	places := render.EncodePlaces(make([]byte, 0, coupon.OrderRedemptionsMax), positions)
+	b.scratch.details = shard.AppendDetail(details, shard.TagPlaces, places)
 	return b.scratch.details
 }
 

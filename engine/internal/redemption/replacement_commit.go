@@ -2,10 +2,12 @@ package redemption
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,6 +54,11 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	q, err := ch.commandBody()
 	if err != nil {
 		return nil, err
+	}
+	if n := len(q.Parts); n > ordersize.RedemptionsMax {
+		return nil, core.Field(ch.Call, wire.KeyInvalidPayload, "order.items", fmt.Sprintf(
+			"would give the order %d redemptions, including the sale prices of removed items; the limit is %d. Place a new order instead",
+			n, ordersize.RedemptionsMax))
 	}
 	h := ch.commandHeader(q)
 	h.Kind, h.Seen = shard.KindReplace, x.record.Seen

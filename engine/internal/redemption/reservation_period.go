@@ -24,6 +24,7 @@ func (ld *loader) loadReservedPeriod(p *loadedCode, at int, subject string) {
 	for end := now.Within.From; end > ld.Now-coupon.SessionSecondsMax*1000; {
 		then := offerterms.LimitAt(now.Limit, end-1, zone)
 		take := ld.Service.domain.UsageFor(then, v, subject)
+		take.PerOrder = p.Usages[at].PerOrder
 		if maximum := ld.Group.State.Reserved(ld.session.name, &place, &take, ld.Customer.ID); maximum >= 0 {
 			p.Reserved = append(p.Reserved, pricing.ReservedUsage{At: at, Then: pricing.PeriodUsage{Limit: then, Usage: take}, Amount: maximum})
 			return

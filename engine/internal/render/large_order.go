@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A parent can have 158 children and 500 lines. Repeating the lines for each child would make a list
+// A parent can have 658 children and 500 lines. Repeating the lines for each child would make a list
 // page or a rollback response tens of megabytes, so beyond coupon.RedeemablesMax children only the
 // parent shows them.
 

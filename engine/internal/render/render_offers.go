@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order can have 158 offers and 500 lines, so a response with automatic promotions shows the lines
+// An order can have 658 offers and 500 lines, so a response with automatic promotions shows the lines
 // once. Each offer gets only the order's amounts.
 
 // RenderAmountsAfter is RenderAfter without the lines and metadata. n must be at least 1. Only

@@ -36,10 +36,8 @@ func (s *StoredOrder) ResponseOrder() []int {
 	for i := range order {
 		order[i] = i
 	}
-	if positions := shard.DetailOf(s.Parent.Details, shard.TagPlaces); len(positions) == len(order) && !s.IsJoined {
-		for i, at := range positions {
-			order[i] = int(at)
-		}
+	if !s.IsJoined {
+		decodePlaces(order, shard.DetailOf(s.Parent.Details, shard.TagPlaces))
 	}
 	return order
 }

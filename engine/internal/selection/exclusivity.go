@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +14,7 @@ type Rules struct {
 
 	OnOrder  []Class // the order's discounts that are not among the offers
 	Payments int     // its cards, which count toward ApplicableLimit
-	Lapsed   int     // its promotions that no longer apply, which count toward coupon.PromotionsMax
+	Lapsed   Size    // its promotions that no longer apply
 }
 
 // typicalFixedMax is the number of fixed discounts that can be listed without an allocation.
@@ -96,7 +97,57 @@ func (s *selector) combinations(lost []string) [][]string {
 		all = append(all, only(s.withSpared(sales, categorized...), joint))
 	}
 
+	for _, sale := range s.exclusiveSales(lost) {
+		if sale.admitsJoint {
+			all = append(all, only(sale.tiers, joint))
+		} else {
+			all = append(all, only(sale.tiers))
+		}
+	}
+
 	return all
+}
+
+// exclusiveSale holds the remaining tiers of a sale that excludes other offers.
+type exclusiveSale struct {
+	tiers       []int
+	saving      int64 // of each tier on its own
+	admitsJoint bool  // only a category makes it exclusive
+}
+
+// exclusiveSales returns the exclusive sales with several tiers that are worth pricing as a whole.
+func (s *selector) exclusiveSales(lost []string) (sales []exclusiveSale) {
+	isExclusive := func(i int) bool { return s.rules.IsExclusive(s.offers[i].Class) }
+
+	for rest := s.candidates(lost, func(c Class) bool { return c.Sale }); len(rest) > 0; {
+		end := 1
+		for end < len(rest) && s.rules.areOneSale(s.offers[rest[0]].Class, s.offers[rest[end]].Class) {
+			end++
+		}
+
+		if end > 1 && slices.ContainsFunc(rest[:end], isExclusive) {
+			sales = append(sales, s.newExclusiveSale(rest[:end]))
+		}
+
+		rest = rest[end:]
+	}
+
+	slices.SortStableFunc(sales, func(a, b exclusiveSale) int { return cmp.Compare(b.saving, a.saving) })
+
+	return sales[:min(len(sales), leadersMax)]
+}
+
+func (s *selector) newExclusiveSale(tiers []int) exclusiveSale {
+	sale := exclusiveSale{tiers: tiers, admitsJoint: true}
+
+	for _, i := range tiers {
+		saving := min(s.entries[i].alone.Saving, s.offers[i].Budget)
+
+		sale.saving = min(sale.saving+saving, coupon.AmountMax)
+		sale.admitsJoint = sale.admitsJoint && !s.offers[i].Exclusive
+	}
+
+	return sale
 }
 
 // soleLeaders returns the exclusive promotions that are worth pricing. One that spares the sales cannot

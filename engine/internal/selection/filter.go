@@ -12,9 +12,8 @@ type Filter struct {
 	tally
 	onOrder []Member
 
-	sole          *Member // the request's first code of an exclusive campaign
-	hasCategory   bool    // one of its codes has an exclusive category
-	excludesSales bool    // such a code does not spare sales
+	sole      *Member  // the request's first code of an exclusive campaign
+	exclusive []Member // its exclusive codes that fit the order
 }
 
 // NewFilter returns a filter for an order that has some members already.
@@ -36,22 +35,21 @@ func (f *Filter) Favor(exclusive []Member) {
 		f.sole = &exclusive[first]
 	}
 
-	for i := range exclusive {
-		if m := &exclusive[i]; f.policy.hasExclusiveCategory(m.Class) && !f.yieldsToSole(m) {
-			f.hasCategory = true
-			f.excludesSales = f.excludesSales || !m.SparesSales
-		}
-	}
+	f.exclusive = exclusive
 }
 
 func (f *Filter) yieldsToSole(m *Member) bool {
-	return f.sole != nil && m.ID != f.sole.ID && !m.IsPayment && !f.sole.tolerates(m)
+	return f.sole != nil && m.ID != f.sole.ID && !m.IsPayment && !f.policy.tolerates(f.sole, m)
 }
 
 func (f *Filter) yieldsToCategory(m *Member) bool {
-	isSpared := m.Follows != nil || m.Sale && !f.excludesSales
+	if m.Follows != nil || !f.policy.yieldsToCategories(m.Class) {
+		return false
+	}
 
-	return f.hasCategory && f.policy.yieldsToCategories(m.Class) && !isSpared
+	return slices.ContainsFunc(f.exclusive, func(code Member) bool {
+		return f.policy.hasExclusiveCategory(code.Class) && !f.yieldsToSole(&code) && !f.policy.spares(code.Class, m.Class)
+	})
 }
 
 // Conflicts reports whether a member excludes one on the order, or is excluded by one.

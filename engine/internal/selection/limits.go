@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +15,8 @@ const giftProductsMax = 200
 // occupancy counts an order's offers against the stacking rules, and against the size of its record.
 type occupancy struct {
 	tally
-	promotions, giftProducts int
+	size         Size
+	giftProducts int
 }
 
 // allows reports whether the stacking rules admit another promotion.
@@ -25,7 +25,7 @@ func (t *occupancy) allows(c Class) bool {
 }
 
 func (t *occupancy) addPromotion(offer *Offer) {
-	t.promotions++
+	t.size = t.size.With(offer.Class)
 	t.giftProducts += giftProducts(offer.Discount)
 }
 
@@ -33,12 +33,12 @@ func giftProducts(d *promo.Discount) int { return max(len(d.Units), min(len(d.Un
 
 // hasRoomFor reports whether an order can store another promotion.
 func (t *occupancy) hasRoomFor(offer *Offer) bool {
-	return t.promotions < coupon.PromotionsMax && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
+	return t.policy.Fits(t.size.With(offer.Class)) && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
 }
 
 // tallyFixed counts what the order has without any candidate.
 func (s *selector) tallyFixed() *occupancy {
-	t := &occupancy{tally: tally{policy: &s.rules.Policy, total: int64(s.rules.Payments)}, promotions: s.rules.Lapsed}
+	t := &occupancy{tally: tally{policy: &s.rules.Policy, total: int64(s.rules.Payments)}, size: s.rules.Lapsed}
 
 	for _, class := range s.appendFixed(make([]Class, 0, typicalFixedMax)) {
 		t.add(&Member{Class: class, IsPromotion: true})

@@ -18,6 +18,7 @@ type Class struct {
 	// sale it would apply to those very items.
 	SparesSales bool
 
+	SaleCampaign uint32 // the ordinal of a sale's campaign
 	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
 }
 
@@ -32,10 +33,20 @@ type Member struct {
 }
 
 // tolerates reports whether m combines with another member even if m is exclusive.
-func (m *Member) tolerates(other *Member) bool {
+func (p *Policy) tolerates(m, other *Member) bool {
 	belongTogether := slices.Contains(m.Follows, other.CodeCampaign) || slices.Contains(other.Follows, m.CodeCampaign)
 
-	return belongTogether || m.SparesSales && other.Sale
+	return belongTogether || p.spares(m.Class, other.Class)
+}
+
+// spares reports whether other is a sale that an exclusive discount leaves in place.
+func (p *Policy) spares(exclusive, other Class) bool {
+	return exclusive.SparesSales && other.Sale || p.areOneSale(exclusive, other)
+}
+
+// areOneSale reports whether two discounts are tiers of the same sale.
+func (p *Policy) areOneSale(a, b Class) bool {
+	return a.SaleCampaign != 0 && a.SaleCampaign == b.SaleCampaign && !p.SplitsSales
 }
 
 // Policy holds a project's stacking rules.
@@ -45,6 +56,9 @@ type Policy struct {
 	// LimitsTotal and LimitsCategories are set if promotions count toward ApplicableLimit and
 	// ApplicablePerCategory.
 	LimitsTotal, LimitsCategories bool
+
+	// SplitsSales treats each tier of a sale as a promotion of its own, as nodes before format 7 do.
+	SplitsSales bool
 }
 
 func (p *Policy) hasExclusiveCategory(c Class) bool {
@@ -75,7 +89,7 @@ func (p *Policy) excludes(a, b *Member) bool {
 	byCampaign := a.Exclusive && !b.IsPayment
 	byCategory := p.hasExclusiveCategory(a.Class) && p.yieldsToCategories(b.Class)
 
-	return (byCampaign || byCategory) && !a.tolerates(b)
+	return (byCampaign || byCategory) && !p.tolerates(a, b)
 }
 
 // tally counts the members of an order against the count limits. No limit includes a sale.
