@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -253,13 +253,13 @@ func narrowUnfunded(accounts []*account, isFull bool) (narrowed bool) {
 
 // hasTooManyPromotions reports whether the order's idle and new promotions exceed the size of a record.
 func hasTooManyPromotions(r *Result) bool {
-	promotions := 0
+	var size selection.Size
 
 	for _, p := range r.Applied {
 		if p.IsAutomatic() {
-			promotions++
+			size = size.With(p.class())
 		}
 	}
 
-	return promotions > coupon.PromotionsMax
+	return !r.Input.Stacking.Fits(size)
 }
