@@ -13,6 +13,10 @@ func (s *shop) addGrocerOffers() {
 	n.running[0] = n.start(n.buildCodeWithShipping)
 	n.running = append(n.running, n.start(n.buildMultiBuyPerProduct))
 
+	if n.limitsSales {
+		n.running = append(n.running, n.start(n.buildPriceList))
+	}
+
 	for _, op := range n.take() {
 		op.Kind = kindSetUp
 		s.setup = append(s.setup, op)

@@ -26,6 +26,24 @@ func (n *season) buildSale(o *seasonalOffer) {
 	}
 }
 
+// buildPriceList adds a sale with a tier per product, which counts once per order and may be exclusive.
+func (n *season) buildPriceList(o *seasonalOffer) {
+	o.isPerUnit = true
+
+	n.add(kindPrepare, post("/v1/campaigns", object{
+		"name": o.name, "campaign_type": "PROMOTION", "automatic": true, "sale": true,
+		"exclusive": n.chance(30),
+		"limits":    []object{periodicLimit(wire.MeasureRedemptions, 3, 15)(n.dice)},
+	}))
+
+	for _, p := range products {
+		discount := unitDiscount(n.dice)
+		discount["applicable_to"] = []object{{"source_id": p.id}}
+
+		n.addTier(o, discount, nil)
+	}
+}
+
 // buildFullPriceOffer adds a promotion that leaves out sale items.
 func (n *season) buildFullPriceOffer(o *seasonalOffer) {
 	discount := pick(n.dice, amountOff, percentOff, buyXGetY, bundle)(n.dice)
