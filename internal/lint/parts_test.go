@@ -27,7 +27,8 @@ var forTests = map[string]string{
 	"engine/internal/domain":     "CustomerName FindCustomer RefByText Slot",
 	"engine/internal/orders":     "Command FindPendingRollbacks ItemReturn OrderToChange Redemption",
 	"engine/internal/orderstate": "ComposeSale OrderWrite ReadSingleSteps SlotOfOrder",
-	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Command Decide NewRedemption Past Prepare Propose Redemption Release Run SessionName Settle",
+	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Cart Command Decide InSegment NewRedemption Past Prepare Propose " +
+		"Redemption Release ReloadsAfter Run SessionName Settle",
 	"engine/internal/render":     "OrderOf",
 	"engine/internal/reports":    "BackfillAudit",
 	"engine/internal/vouchers":   "ErasureProgress",

@@ -80,11 +80,11 @@ func TestDiscountOfACollection(t *testing.T) {
 	w.Redeem("SHOE", line(lines["blue"]))
 	w.Declined("SHOE", line(lines["unknown"]), wire.KeyOrderRulesViolated)
 	w.asked(strings.Replace(line(lines["red"]), `"price":1000`, `"amount":1000`, 1), func(r *redemption.Redemption) {
-		in, known := r.InCollection("red", 0)
-		if other, _ := r.InCollection("red", 1); !in || !known || other {
+		in, known := r.Cart().InCollection("red", 0)
+		if other, _ := r.Cart().InCollection("red", 1); !in || !known || other {
 			t.Errorf("in the collection: %v, %v; the hat: %v", in, known, other)
 		}
-		metadata, price, priced := r.ProductOf(0)
+		metadata, price, priced := r.Cart().ProductOf(0)
 		if string(metadata) != `{"brand":"Northwind","color":"red"}` || price != 6000 || !priced {
 			t.Errorf("%s for %d", metadata, price)
 		}
