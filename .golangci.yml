@@ -2,7 +2,7 @@
 version: "2"
 
 run:
-  build-tags: [e2e, soak, system, nemesis, dataset]
+  build-tags: [e2e, soak, system, nemesis, dataset, transcript]
   allow-parallel-runners: true
 
 linters:

@@ -56,7 +56,7 @@ lint_go() {
 
 	# For files behind these tags, staticcheck is a new rule too.
 	local tagged
-	tagged=$(git grep -lE '^//go:build (soak|system|nemesis|dataset)' -- '*.go' | paste -sd'|' -)
+	tagged=$(git grep -lE '^//go:build (soak|system|nemesis|dataset|transcript)' -- '*.go' | paste -sd'|' -)
 
 	golangci . ./... | scripts/new-code.sh findings "$new_rules|^($tagged):.*[(](staticcheck|unused)[)]\$"
 	golangci bench/measure ./... | scripts/new-code.sh findings "$new_rules"

@@ -27,7 +27,7 @@ func (p *probe) checkExchange() {
 
 	p.findings.hasSales = true
 
-// It is dearer than usual, so that an ended sale cannot fund it.
+	// It is dearer than usual, so that an ended sale cannot fund it.
 	added := line{product: products[len(p.catalog.requests)%len(products)], quantity: 1}
 	added.price = 3*added.price + 100
 

@@ -50,7 +50,7 @@ var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
-addedAtPagePrice,
+	addedAtPagePrice,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
@@ -62,8 +62,8 @@ type Findings struct {
 
 	checked   map[invariant]int
 	broken    map[invariant]int
-	hasSales bool // a shop has had sale prices
-hasAsSold bool // a shop had that setting
+	hasSales  bool // a shop has had sale prices
+	hasAsSold bool // a shop had that setting
 }
 
 // NewFindings returns empty findings.
@@ -75,7 +75,7 @@ func NewFindings() *Findings {
 func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
 	f.hasAsSold = f.hasAsSold || other.hasAsSold
-f.hasSales = f.hasSales || other.hasSales
+	f.hasSales = f.hasSales || other.hasSales
 
 	for _, rule := range invariants() {
 		f.checked[rule] += other.checked[rule]
@@ -89,10 +89,10 @@ func (f *Findings) Unchecked() []string {
 	for _, rule := range invariants() {
 		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
 		if rule == addedAtPagePrice {
-applies = f.hasSales
-}
+			applies = f.hasSales
+		}
 
-if applies && f.checked[rule] == 0 {
+		if applies && f.checked[rule] == 0 {
 			unchecked = append(unchecked, string(rule))
 		}
 	}

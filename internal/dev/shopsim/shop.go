@@ -68,7 +68,7 @@ type shop struct {
 	automatic      []campaign
 	automaticAudit []Operation
 
-hasExclusiveCategories bool
+	hasExclusiveCategories bool
 }
 
 func newShop(seed uint64) *shop {
@@ -140,7 +140,7 @@ func (s *shop) configureProject() {
 	if s.has(featureStacking) {
 		settings["stacking_rules"] = object{
 			"applicable_redeemables_limit": s.between(2, 5),
-			"exclusive_categories": s.pickExclusiveCategories(),
+			"exclusive_categories":         s.pickExclusiveCategories(),
 			"category_hierarchy":           sample(s.dice, len(categories), categories),
 			"redeemables_sorting_rule":     pick(s.dice, "REQUESTED_ORDER", "CATEGORY_HIERARCHY"),
 			"conflict_rule":                pick(s.dice, "BEST_DEAL", "FIRST"),
@@ -163,10 +163,10 @@ func (s *shop) configureProject() {
 }
 
 func (s *shop) pickExclusiveCategories() []string {
-picked := sample(s.dice, s.IntN(2), categories)
-s.hasExclusiveCategories = len(picked) > 0
+	picked := sample(s.dice, s.IntN(2), categories)
+	s.hasExclusiveCategories = len(picked) > 0
 
-return picked
+	return picked
 }
 
 // addOffer adds a campaign with one shared code or promotion tier.
