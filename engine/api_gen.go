@@ -3348,6 +3348,29 @@ func (e *Engine) Redeemables(ctx context.Context, c Call, ref string, q WalletQu
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// Prices returns the list price and the sale price of one unit of each line, as if it were alone in the
+// cart. It reserves nothing.
+func (e *Engine) Prices(ctx context.Context, c Call, req *wire.PricesRequest) (*wire.Prices, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.qualification.Prices(ctx, c, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// Prospect reports a code's purchase requirements and any decline reason that is independent of
+// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
+// skipped if customer is "".
+func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.qualification.Prospect(ctx, c, id, customer)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // Qualify lists the offers a customer can use on an order, best first. Each is evaluated
 // independently at sale prices, with the same checks as a redemption.
 func (e *Engine) Qualify(ctx context.Context, c Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
@@ -3425,17 +3448,6 @@ func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) 
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// Prices returns the list price and the sale price of one unit of each line, as if it were alone in the
-// cart. It reserves nothing.
-func (e *Engine) Prices(ctx context.Context, c Call, req *wire.PricesRequest) (*wire.Prices, error) {
-	ctx, failure := e.core.BeginRequest(ctx, &c)
-	if failure != nil {
-		return nil, failure
-	}
-	r0, failure := e.qualification.Prices(ctx, c, req)
-	return r0, e.core.EndRequest(ctx, &c, failure)
-}
-
 // PromotionTier returns a tier by ID. The read is linearizable.
 func (e *Engine) PromotionTier(ctx context.Context, c Call, id string) (*wire.PromotionTier, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
@@ -3443,18 +3455,6 @@ func (e *Engine) PromotionTier(ctx context.Context, c Call, id string) (*wire.Pr
 		return nil, failure
 	}
 	r0, failure := e.redemption.PromotionTier(ctx, c, id)
-	return r0, e.core.EndRequest(ctx, &c, failure)
-}
-
-// Prospect reports a code's purchase requirements and any decline reason that is independent of
-// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
-// skipped if customer is "".
-func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
-	ctx, failure := e.core.BeginRequest(ctx, &c)
-	if failure != nil {
-		return nil, failure
-	}
-	r0, failure := e.qualification.Prospect(ctx, c, id, customer)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
