@@ -35,11 +35,14 @@ func (co *Core) AllowsVersion(need uint32) bool { return co.checkVersion(need) =
 
 // checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
 func (co *Core) checkVersion(need uint32) error {
-	if need > co.CatLog.ActiveVersion() && (len(co.Host.Nodes()) > 1 || need > co.MaxLogVersion) {
+	if need > co.CatLog.ActiveVersion() && (co.hasOtherNodes() || need > co.MaxLogVersion) {
 		return ErrOlderNodes
 	}
 	return nil
 }
+
+// hasOtherNodes spares a standalone node the allocations of listing the members.
+func (co *Core) hasOtherNodes() bool { return !co.IsStandalone() && len(co.Host.Nodes()) > 1 }
 
 // HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
 // older nodes remain.
