@@ -19,8 +19,8 @@ export interface Settings extends Policy {
   onBeyondLimit?: (sale: BeyondLimit) => unknown
 }
 
-// Ample: rolling back 128 promotions and 30 codes or cards takes about 190 steps.
-const stepsMax = 400
+// Ample: rolling back 628 promotion tiers and 30 codes or cards takes about 690 steps.
+const stepsMax = 1400
 // Scrip retains an idempotency key for at least 24 hours.
 const keyMillisMax = 23 * 3600_000
 const requestMillisMax = 10_000

@@ -18,8 +18,8 @@ use Throwable;
  */
 final class Delivery
 {
-    /** Ample: rolling back 128 promotions and 30 codes or cards takes about 190 steps. */
-    private const STEPS_MAX = 400;
+    /** Ample: rolling back 628 promotion tiers and 30 codes or cards takes about 690 steps. */
+    private const STEPS_MAX = 1400;
     /** Scrip retains an idempotency key for at least 24 hours. */
     private const KEY_MILLIS_MAX = 23 * 3_600_000;
     private const REQUEST_MILLIS_MAX = 10_000;
