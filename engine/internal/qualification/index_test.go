@@ -34,20 +34,20 @@ func (s shop) fullScan(q qualification.Qualifier) (applicable, near []string) {
 		s.OK(err)
 
 		if ev.Applies() {
-			applicable = append(applicable, offer.id())
-		} else if amount := ev.missingAmount(); amount > 0 {
-			missing[offer.id()] = amount
+			applicable = append(applicable, offer.ID())
+		} else if amount := ev.MissingAmount(); amount > 0 {
+			missing[offer.ID()] = amount
 			misses = append(misses, offer)
 		}
 	}
 
 	slices.Sort(applicable)
 	slices.SortFunc(misses, func(a, b qualification.Offer) int {
-		return cmp.Or(cmp.Compare(missing[a.id()], missing[b.id()]), cmp.Compare(b.created, a.created), cmp.Compare(a.id(), b.id()))
+		return cmp.Or(cmp.Compare(missing[a.ID()], missing[b.ID()]), cmp.Compare(b.Created(), a.Created()), cmp.Compare(a.ID(), b.ID()))
 	})
 
 	for _, offer := range misses[:min(len(misses), 5)] {
-		near = append(near, fmt.Sprint(offer.id(), ":", missing[offer.id()]))
+		near = append(near, fmt.Sprint(offer.ID(), ":", missing[offer.ID()]))
 	}
 
 	return applicable, near
@@ -104,8 +104,8 @@ func (s shop) candidates(v catalog.View, cart *wire.RedeemRequest) (ids []string
 
 	q.UseView(v)
 
-	for _, offer := range q.offers(offerindex.Query{Kinds: allKinds, NearMisses: true}) {
-		ids = append(ids, offer.id())
+	for _, offer := range qualification.Offers(q, offerindex.Query{Kinds: allKinds, NearMisses: true}) {
+		ids = append(ids, offer.ID())
 	}
 
 	return ids
@@ -295,9 +295,9 @@ func TestEvaluationStopsAtDeadline(t *testing.T) {
 	expired, cancel := context.WithCancel(t.Context())
 	cancel()
 
-	_, err := q.Try(expired, &q.offers(offerindex.Query{Kinds: allKinds})[0])
+	_, err := q.Try(expired, &qualification.Offers(q, offerindex.Query{Kinds: allKinds})[0])
 	s.Wants(err, wire.KeyUnavailable)
 
-	_, err = q.tryTogether(expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
+	_, err = qualification.TryTogether(q, expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
 	s.Wants(err, wire.KeyUnavailable)
 }
