@@ -38,6 +38,7 @@ type cartState struct {
 	resolved *resolvedCart   // nil if the project has no catalog
 	soldCart *saleterms.Cart // in an order change: the lines as the terms of the sale see them
 	change   *cartChange     // see Cart.cartChange
+	added    []int64         // see Cart.addedUnits
 
 	hasCapture bool // Cart.purchased belongs to this order
 

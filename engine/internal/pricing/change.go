@@ -76,7 +76,7 @@ func (c *Cart) cartChange() *cartChange {
 	c.change = &cartChange{Change: c.in.Change, items: items}
 
 	if !c.in.Change.isAsSold() {
-		c.change.added = c.in.Change.addedUnits(items)
+		c.change.added = c.addedUnits()
 
 		return c.change
 	}

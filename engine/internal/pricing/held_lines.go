@@ -74,7 +74,7 @@ func previousLineDiscounts(cart *Cart, p *Verdict) []int64 {
 	}
 
 	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
-		came := cart.in.Change.addedUnits(items)
+		came := slices.Clone(cart.addedUnits())
 		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&items[i], of) })
 		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return items[i].IsGoods() })
 	}
@@ -132,12 +132,20 @@ func (c *Change) removedUnits(lines []LineDiscount, now []promo.Item) []removedU
 	return gone
 }
 
-func (c *Change) addedUnits(now []promo.Item) []int64 {
-	came := make([]int64, len(now))
-	for i := range now {
-		came[i] = max(min(UnitsOf(&now[i], now[:i+1])-c.Held.redeemedUnits(&now[i]), now[i].Quantity), 0)
+// addedUnits returns the units of each line beyond those that were redeemed. The result is shared.
+func (c *Cart) addedUnits() []int64 {
+	if c.added != nil {
+		return c.added
 	}
-	return came
+
+	now := c.Order.Items
+	c.added = make([]int64, len(now))
+
+	for i := range now {
+		c.added[i] = max(min(UnitsOf(&now[i], now[:i+1])-c.in.Change.Held.redeemedUnits(&now[i]), now[i].Quantity), 0)
+	}
+
+	return c.added
 }
 
 // transferDiscount moves the discount of removed units to matching added units, one for one.

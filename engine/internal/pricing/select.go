@@ -122,6 +122,7 @@ func (r *Result) arrange(named []*Verdict, skips []string, picked, tiers []*Verd
 		}
 	}
 
+	r.dropIdleSales(func(p *Verdict) bool { return !slices.Contains(picked, p) })
 	r.Sequence = append(r.Sequence, named...)
 
 	slices.SortStableFunc(r.Sequence, comparePositions)

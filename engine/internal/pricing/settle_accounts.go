@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -56,7 +55,7 @@ func pricedOffers(r *Result) map[*Verdict]pricedOffer {
 	return priced
 }
 
-// accountsOf  returns the accounts of all offers of the sale.
+// accountsOf returns the accounts of all offers of the sale.
 func accountsOf(r *Result) (all []*account) {
 	for i := range r.Verdicts {
 		if p := &r.Verdicts[i]; p.isRetained() && p.hasAccount() {
@@ -211,6 +210,7 @@ func arrangeGranted(r *Result) {
 	}
 
 	if r.Input.hasPromotions() {
+		r.dropIdleSales(func(p *Verdict) bool { return p.granted != nil && p.granted.Total() == 0 })
 		slices.SortStableFunc(r.Sequence, comparePositions)
 	}
 }
@@ -253,13 +253,5 @@ func narrowUnfunded(accounts []*account, isFull bool) (narrowed bool) {
 
 // hasTooManyPromotions reports whether the order's idle and new promotions exceed the size of a record.
 func hasTooManyPromotions(r *Result) bool {
-	var size selection.Size
-
-	for _, p := range r.Applied {
-		if p.IsAutomatic() {
-			size = size.With(p.class())
-		}
-	}
-
-	return !r.Input.Stacking.Fits(size)
+	return !r.Input.Stacking.Fits(sizeOf(r.Applied))
 }

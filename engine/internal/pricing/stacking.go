@@ -107,7 +107,9 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 			continue
 		}
 
-		rules.Lapsed = rules.Lapsed.With(p.class())
+		if !in.yieldsPlace(p) {
+			rules.Lapsed = rules.Lapsed.With(p.class())
+		}
 
 		if !in.Change.isAsSold() { // otherwise the offers that it excluded may take its place
 			rules.OnOrder = append(rules.OnOrder, p.class())

@@ -81,13 +81,9 @@ func (o largestSale) redeemAndUndo() {
 	o.due("-9000 0", "o", o.cart(499))
 	o.wantUsed("list-9", 1)
 
-	// The removed line's sale price has kept its place, so there is none for another.
+	// The removed line's sale price makes room for another.
 	o.promotion("extra", salePriceOn(5000, "extra"), onSale)
-
-	_, err := o.changeOrder("o", automatically, strings.Replace(o.cart(500), "p499", "extra", 1))
-	if !strings.Contains(fmt.Sprint(err), fmt.Sprint(ordersize.RedemptionsMax)) {
-		o.Errorf("error = %v, want the limit", err)
-	}
+	o.due("5000 0", "o", automatically, strings.Replace(o.cart(500), "p499", "extra", 1))
 
 	o.reopen()
 	refund, err := o.Orders.Return(o.Context(), o.Call, sale.Parent.ID,
@@ -164,5 +160,31 @@ func TestSaleTiersAreBoundedBeforeFormat7(t *testing.T) {
 
 	if order := s.sell(atSalePrices, automatically, cart).Order; order.Notice != "" {
 		t.Errorf("notice = %q, want none", order.Notice)
+	}
+}
+
+func TestExchangeOfEveryLineGetsSalePrices(t *testing.T) {
+	t.Parallel()
+
+	const lines = ordersize.TiersMax/2 + 1
+	const atSalePrices = 9500*lines - lines*(lines-1)/2
+
+	cart := func(first int) string {
+		items := make([]string, lines)
+		for i := range items {
+			items[i] = fmt.Sprintf(`{"source_id":"p%d","quantity":1,"price":10000}`, first+i)
+		}
+
+		return `"order":{"source_id":"o","items":[` + strings.Join(items, ",") + `]}`
+	}
+
+	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+		s := newStorefront(t)
+		termsShop{s}.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(repricing)})
+		s.priceList(2 * lines)
+
+		s.sell(atSalePrices, automatically, cart(0))
+		s.due(fmt.Sprint(-lines*lines, " 0"), "o", automatically, cart(lines))
+		s.due(fmt.Sprint(lines*lines, " 0"), "o", automatically, cart(0))
 	}
 }

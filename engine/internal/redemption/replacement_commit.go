@@ -57,7 +57,7 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	}
 	if n := len(q.Parts); n > ordersize.RedemptionsMax {
 		return nil, core.Field(ch.Call, wire.KeyInvalidPayload, "order.items", fmt.Sprintf(
-			"would give the order %d redemptions, including the sale prices of removed items; the limit is %d. Place a new order instead",
+			"would give the order %d redemptions; the limit is %d. Place a new order instead",
 			n, ordersize.RedemptionsMax))
 	}
 	h := ch.commandHeader(q)

@@ -36,8 +36,8 @@ func (t *occupancy) hasRoomFor(offer *Offer) bool {
 	return t.policy.Fits(t.size.With(offer.Class)) && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
 }
 
-// tallyFixed counts what the order has without any candidate.
-func (s *selector) tallyFixed() *occupancy {
+// tallyFixed counts what the order has without any candidate. A retained sale needs a place only if it is picked.
+func (s *selector) tallyFixed(picks []Pick) *occupancy {
 	t := &occupancy{tally: tally{policy: &s.rules.Policy, total: int64(s.rules.Payments)}, size: s.rules.Lapsed}
 
 	for _, class := range s.appendFixed(make([]Class, 0, typicalFixedMax)) {
@@ -45,8 +45,14 @@ func (s *selector) tallyFixed() *occupancy {
 	}
 
 	for i := range s.offers {
-		if s.offers[i].Role == Retained {
-			t.addPromotion(&s.offers[i])
+		offer := &s.offers[i]
+		if offer.Role != Retained {
+			continue
+		}
+
+		keepsPlace := !offer.Sale || s.rules.SplitsSales
+		if keepsPlace || slices.ContainsFunc(picks, func(pick Pick) bool { return pick.Offer == i }) {
+			t.addPromotion(offer)
 		}
 	}
 
@@ -64,7 +70,7 @@ func (s *selector) enforceLimits(result *Result, removed []string) (exceeded boo
 
 	slices.SortStableFunc(picks, s.keptFirst)
 
-	counted, kept := s.tallyFixed(), make([]bool, len(s.offers))
+	counted, kept := s.tallyFixed(result.Picks), make([]bool, len(s.offers))
 
 	for _, pick := range picks {
 		switch offer := &s.offers[pick.Offer]; {

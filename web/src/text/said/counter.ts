@@ -43,7 +43,7 @@ export const counter: Record<string, string> = {
   'is only allowed for a single voucher: partially roll back one of the order\'s redemptions': 'gilt für einen Code: Geben Sie einen Teil von einer der Einlösungen dieser Bestellung zurück',
   'is only allowed for a single voucher\'s redemption: use its ID instead of the parent\'s': 'gilt für die Einlösung eines Codes: Wählen Sie diese statt aller',
   'cannot be returned from an order with more than {} redemptions; roll them back instead': 'gehören zu einer Bestellung mit mehr als {1} Einlösungen, die sich nur ganz zurücknehmen lässt',
-  'would give the order {} redemptions, including the sale prices of removed items; the limit is {}. Place a new order instead': 'ergäben {1} Einlösungen, einschließlich der Aktionspreise entfernter Artikel; erlaubt sind {2}. Legen Sie stattdessen eine neue Bestellung an',
+  'would give the order {} redemptions; the limit is {}. Place a new order instead': 'ergäben {1} Einlösungen; erlaubt sind {2}. Legen Sie stattdessen eine neue Bestellung an',
   'Changing an order\'s codes requires permission to redeem': 'Andere Codes auf einer Bestellung werden eingelöst, und das darf Ihre Rolle nicht',
   'An order change cannot spend more points. To keep a payment with points, name its card without reward': 'Eine Bestelländerung kann keine weiteren Punkte einlösen. Um eine Zahlung mit Punkten beizubehalten, geben Sie die Karte ohne Prämie an',
   'A payment with points is rolled back in full. Omit amount, or return items for a partial refund': 'Eine Zahlung mit Punkten wird vollständig zurückgenommen. Lassen Sie den Betrag weg, oder erfassen Sie für eine Teilerstattung eine Rückgabe',

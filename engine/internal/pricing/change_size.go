@@ -1,0 +1,32 @@
+package pricing
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/selection"
+)
+
+// sizeOf counts the automatic promotions among offers.
+func sizeOf(offers []*Verdict) (size selection.Size) {
+	for _, p := range offers {
+		if p.IsAutomatic() {
+			size = size.With(p.class())
+		}
+	}
+
+	return size
+}
+
+// yieldsPlace reports whether a tier leaves a full order once it deducts nothing.
+func (in *Input) yieldsPlace(p *Verdict) bool {
+	return p.isRetained() && p.isSale() && !in.Stacking.SplitsSales
+}
+
+// dropIdleSales makes room for the sale prices of added lines, if the order is full.
+func (r *Result) dropIdleSales(isIdle func(*Verdict) bool) {
+	if r.Input.Change == nil || r.Input.Stacking.Fits(sizeOf(r.Sequence)) {
+		return
+	}
+
+	r.Sequence = slices.DeleteFunc(r.Sequence, func(p *Verdict) bool { return r.Input.yieldsPlace(p) && isIdle(p) })
+}
