@@ -47,7 +47,12 @@ func (e *Engine) Status() Status {
 	}
 	for i, g := range e.core.Shards {
 		m := g.State.Memory()
-		seq, _ := e.domain.Views.Watermark(i)
+
+		var seq uint64
+		if e.domain.Views.HasReports() {
+			seq, _ = e.domain.Views.Watermark(i)
+		}
+
 		out.Shards = append(out.Shards, ShardStatus{Name: g.Name(), Codes: m.Codes, Records: m.Records,
 			LogicalBytes: m.Logical, BudgetBytes: m.Budget, ViewSeq: seq, FilterFill: g.Bloom.Filter.Stats().Fill, TableBytes: tableBytes(&m)})
 	}
@@ -128,7 +133,7 @@ type ShardStatus struct {
 	LogicalBytes int64            `json:"logical_bytes"`
 	BudgetBytes  int64            `json:"budget_bytes"`
 	TableBytes   map[string]int64 `json:"table_bytes,omitempty"`
-	ViewSeq      uint64           `json:"view_seq"` // the views' journal position
+	ViewSeq      uint64           `json:"view_seq"` // the views' journal position; 0 until the reports can be read
 	FilterFill   float64          `json:"filter_fill"`
 }
 

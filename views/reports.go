@@ -20,13 +20,17 @@ func (v *Views) readReports(query func(*snapshot) error) error {
 	})
 }
 
+// HasReports reports whether the reports can be read, or else await an upgrade.
+func (v *Views) HasReports() bool {
+	v.mu.RLock()
+	defer v.mu.RUnlock()
+
+	return v.layout.hasReports()
+}
+
 // WaitForReports is like WaitFor, but also waits for reports that Config.DeferReports has deferred.
 func (v *Views) WaitForReports(ctx context.Context, shard int, seq uint64) error {
-	v.mu.RLock()
-	hasReports := v.layout.hasReports()
-	v.mu.RUnlock()
-
-	if !hasReports {
+	if !v.HasReports() {
 		if err := v.awaitUpgrade(ctx); err != nil {
 			return err
 		}
