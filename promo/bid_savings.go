@@ -1,6 +1,7 @@
 package promo
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/units"
@@ -23,6 +24,24 @@ func (u Use) WithSavings(savings units.Runs) Use {
 	u.savings, u.matched = &savings, nil
 
 	return u
+}
+
+// Split divides the runs of pool so that the use treats all units of a run alike.
+func (u Use) Split(pool units.Runs) units.Runs {
+	if len(u.Excluded) > 0 {
+		pool = append(pool.In(u.Excluded), pool.NotIn(u.Excluded)...)
+	}
+
+	if u.savings == nil {
+		return pool
+	}
+
+	split := pool.NotIn(u.savings.Set())
+	for _, saving := range *u.savings {
+		split = slices.Concat(split, pool.In(units.Set{saving.Span}))
+	}
+
+	return split
 }
 
 // Savings returns the units that a step has discounted, with the saving of each in Run.Off.
@@ -77,13 +96,14 @@ func (b *Bid) byTerms() *Bid {
 	return &plain
 }
 
-// grantSavings is grant for a use with stated savings. Under a unit limit, the units with those come
-// last, since they were added later.
+// grantSavings is grant for a use with stated savings. A unit limit keeps the largest savings, and
+// among equal ones those that are stated.
 func (b *Bid) grantSavings(pool units.Runs) grant {
 	others, _ := b.byTerms().grant(pool.NotIn(b.use.savings.Set())) // a decline has no units
-	discounted := slices.Concat(others.discounted, b.stated(b.available(pool)))
+	discounted := slices.Concat(b.stated(b.available(pool)), others.discounted)
 
 	if b.discount.limitsUnits {
+		slices.SortStableFunc(discounted, func(x, y units.Run) int { return cmp.Compare(y.Off, x.Off) })
 		discounted = discounted.First(b.discount.unitsMax)
 	}
 

@@ -83,8 +83,10 @@ func (s *Sale) discountForRecompute(step int, retained []Item) *Discount {
 		}
 	}
 
-	// Spread over further units, the same amount would make those sale items too.
-	if own := &s.Steps[step]; d.isSale && !d.limitsUnits && !own.isOrderLevel() {
+	// Spread over further units, a sale would make those sale items too, and a late promotion would
+	// reach goods that were bought before it.
+	keepsItsUnits := d.isSale && !d.limitsUnits || use.Late && d.IsPerUnit()
+	if own := &s.Steps[step]; keepsItsUnits && !own.isOrderLevel() {
 		won = append(won, own.notOnSale(retained)...)
 	}
 

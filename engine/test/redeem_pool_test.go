@@ -25,7 +25,7 @@ func TestPooledRedemptionIsReset(t *testing.T) {
 	checkZero = func(v reflect.Value) {
 		for field, value := range v.Fields() {
 			switch {
-			case field.Name == "buf" || field.Name == "redeemableBuffers":
+			case field.Name == "buf" || field.Name == "OfferBuffers":
 			case field.Anonymous:
 				checkZero(value)
 			case !value.IsZero():

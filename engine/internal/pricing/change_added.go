@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 )
@@ -91,6 +92,16 @@ func (w *HeldOffer) ceiling() int64 {
 	return max(w.Remaining, w.Peak.Total)
 }
 
+// unitCeiling returns the most units that an offer may discount without growing. One with a peak is
+// bounded only by its limits; see restore.
+func (w *HeldOffer) unitCeiling() int64 {
+	if w.Units == Uncounted || w.Peak.Total > 0 {
+		return coupon.AmountMax
+	}
+
+	return w.Units
+}
+
 // withinCeiling returns the offer of a held promotion that cannot grow. rivals can fund what they offer.
 func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Verdict) *promo.Discount {
 	change, use := cart.cartChange(), offered.Use()
@@ -158,15 +169,17 @@ func spendFreed(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Verdi
 	savings := cart.Stack.Bid(offered).Savings(cart.Stack.Runs())
 
 	freed := p.Held.ceiling() - savings.NotIn(added).Off()
+	freedUnits := p.Held.unitCeiling() - savings.NotIn(added).Count()
 	runs, isContested := contest(cart, p, savings.In(added), rivals)
 
-	if isFunded := savings.Off() <= p.Held.ceiling(); isFunded || !isContested {
+	isFunded := savings.Off() <= p.Held.ceiling() && savings.Count() <= p.Held.unitCeiling()
+	if isFunded || !isContested {
 		return use
 	}
 
 	var funded units.Runs
 
-	for len(runs) > 0 && freed > 0 {
+	for len(runs) > 0 && freed > 0 && freedUnits > 0 {
 		gain := func(run contestedRun) int64 { return min(run.Off, freed) - run.rival }
 		slices.SortStableFunc(runs, func(a, b contestedRun) int { return cmp.Compare(gain(b), gain(a)) })
 
@@ -177,7 +190,8 @@ func spendFreed(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Verdi
 
 		taken := best.Run
 		taken.Off = min(best.Off, freed)
-		taken.Count = min(best.Count, freed/taken.Off)
+		taken.Count = min(best.Count, freed/taken.Off, freedUnits)
+		freedUnits -= taken.Count
 		funded, freed = append(funded, taken), freed-taken.Count*taken.Off
 
 		best.First, best.Count = taken.End(), best.Count-taken.Count

@@ -28,7 +28,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 
 	p.Selection.offer = selection.Offer{
 		Discount: s.limiter.limitUnits(p, p.Discount.WithUse(use)),
-		Class:    p.class(),
+		Class:    change.classOfHeld(p),
 		Role:     selection.Retained,
 		Campaign: p.Look.View.Campaign,
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
@@ -39,6 +39,15 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	}
 
 	withholdGifts(s.cart, p)
+}
+
+// classOfHeld returns the class of a held promotion. As sold, it does not depend on whether the promotion
+// has ended since.
+func (c *Change) classOfHeld(p *Verdict) selection.Class {
+	class := p.class()
+	class.HasEnded = class.Sale && p.isRetained() && !c.isAsSold() && !p.IsRunning()
+
+	return class
 }
 
 // heldOrAdded returns, per line, the added units and those that took part in a redemption before.

@@ -53,6 +53,13 @@ func excludeAddedLines(cart *Cart, p *Verdict) {
 
 // previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
 func previousLineDiscounts(cart *Cart, p *Verdict) []int64 {
+	isGoods := func(added, _ *promo.Item) bool { return added.IsGoods() }
+
+	return mapLineDiscounts(cart, p, isVariantOf, isGoods)
+}
+
+// mapLineDiscounts is previousLineDiscounts for the given kinds of replacement, in order of preference.
+func mapLineDiscounts(cart *Cart, p *Verdict, replacements ...func(added, removed *promo.Item) bool) []int64 {
 	if !cart.HasOrder {
 		return nil
 	}
@@ -75,8 +82,10 @@ func previousLineDiscounts(cart *Cart, p *Verdict) []int64 {
 
 	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
 		came := slices.Clone(cart.addedUnits())
-		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&items[i], of) })
-		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return items[i].IsGoods() })
+
+		for _, replaces := range replacements {
+			transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return replaces(&items[i], of) })
+		}
 	}
 
 	return had

@@ -100,7 +100,7 @@ func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []ho
 // heldUnits returns the units per line that account for a promotion's previous discount. It returns
 // nil if they do not account for all of it, as after lines were split or merged.
 func heldUnits(cart *Cart, p *Verdict, bid *promo.Bid) []int64 {
-	items, had := cart.Order.Items, previousLineDiscounts(cart, p)
+	items, had := cart.Order.Items, mapLineDiscounts(cart, p, isVariantOf)
 	counts := make([]int64, len(items))
 
 	if p.Discount.Use().Revised { // its terms do not account for its amounts
@@ -121,7 +121,14 @@ func heldUnits(cart *Cart, p *Verdict, bid *promo.Bid) []int64 {
 		accounted += min(had[line], claim.Saving) + roundingSlack
 	}
 
-	if accounted < min(p.Held.Remaining, possible) {
+	// The discount of removed units does not move to the units of another promotion.
+	kept := p.Held.Remaining
+
+	for _, gone := range cart.in.Change.removedUnits(p.Held.Lines, items) {
+		kept -= gone.off
+	}
+
+	if accounted < min(kept, possible) {
 		return nil
 	}
 

@@ -35,7 +35,8 @@ func Price(in *Input, ws *Workspace) *Result {
 		return r
 	}
 
-	// The combination that saves the most is applied with the codes, and the cards pay the rest.
+	// The combination that saves the most is applied with the codes: sales, item promotions, gifts, item
+	// codes, order discounts and shipping. The cards pay the rest.
 	rules := selectionRules(&r.Input, codes, tiers)
 	r.applyBest(codes, tiers, codeSets(r, rules, tiers, sales), rules)
 

@@ -112,7 +112,7 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 		}
 
 		if !in.Change.isAsSold() { // otherwise the offers that it excluded may take its place
-			rules.OnOrder = append(rules.OnOrder, p.class())
+			rules.OnOrder = append(rules.OnOrder, in.Change.classOfHeld(p))
 		}
 	}
 

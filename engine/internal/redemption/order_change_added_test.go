@@ -98,6 +98,84 @@ func TestAddedUnitsGetAnEditedSale(t *testing.T) {
 	}
 }
 
+func TestEditedSaleWinsOnlyTheAddedUnitsOfALine(t *testing.T) {
+	t.Parallel()
+
+	for name, before := range map[string]string{"product joins": percentOffItems(50, "boot"), "rate rises": percentOffItems(10, "shoe boot")} {
+		eachRepricing(t, name, func(s termsShop) {
+			tier := s.promotion("edited", before, onSale)
+			s.promotion("shoes", percentOffItems(20, "shoe"), onSale)
+			sale := s.sellPaid("2*shoe@10000 1*boot@10000")
+
+			s.setDiscount(tier, percentOffItems(50, "shoe boot"))
+			s.wantSteps(sale, "select 3*shoe@10000 1*boot@10000 = 5000", "select 3*shoe@10000 1*boot@10000 = 0")
+		})
+	}
+}
+
+func TestRemovedLineRefundsItsSalePrice(t *testing.T) {
+	t.Parallel()
+
+	eachRepricing(t, "beside a later sale", func(s termsShop) {
+		s.promotion("old", percentOffItems(60, "shoe boot"), onSale)
+		sale := s.sellPaid("2*shoe@10000 1*boot@15000")
+
+		s.promotion("new", percentOffItems(50, "shoe"), onSale)
+		s.wantSteps(sale, "end old", "select 4*shoe@10000 1*boot@15000 = 10000", "select 4*shoe@10000 = -6000")
+	})
+}
+
+func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingFresh)
+	s.promotion("old", percentOffItems(40, "shoe boot"), onSale, campaignLimit("units", 500))
+	sale := s.sellPaid("1*boot@20000")
+
+	s.promotion("new", percentOffItems(30, "shoe"), onSale)
+	s.wantSteps(sale, "end old", "select 2*shoe@10000 = 1000")
+}
+
+func TestUnitLimitKeepsARevision(t *testing.T) {
+	t.Parallel()
+
+	eachRepricing(t, "ended", func(s termsShop) {
+		tier := s.promotion("shoes", percentOffItems(10, "shoe boot"), onSale, campaignLimit("units", 500))
+		sale := s.sellPaid("1*shoe@10000")
+
+		s.setDiscount(tier, percentOffItems(50, "shoe boot"))
+		s.wantSteps(sale, "select 2*shoe@10000 = 5000", "end shoes",
+			"select 2*shoe@10000 1*boot@10000 = 10000", "select 3*shoe@10000 1*boot@10000 = 10000")
+	})
+}
+
+func TestLatePromotionStaysOffEarlierGoods(t *testing.T) {
+	t.Parallel()
+
+	for name, fields := range map[string][]string{"limited sale": {onSale, campaignLimit("units", 500)}, "promotion": nil} {
+		eachRepricing(t, name, func(s termsShop) {
+			sale := s.sellPaid("1*shoe@10000")
+
+			s.promotion("late", percentOffItems(50, "shoe boot"), fields...)
+			s.wantSteps(sale, "select 1*shoe@10000 1*boot@10000 = 5000", "RECOMPUTE boot = -5000")
+		})
+	}
+}
+
+func TestEndedExclusiveSaleAdmitsItsSuccessor(t *testing.T) {
+	t.Parallel()
+
+	for _, successor := range []string{`"exclusive":false`, `"exclusive":true`} {
+		s := newTermsShop(t, wire.RepricingFresh)
+		s.promotion("old", percentOffItems(30, "shoe"), onSale, `"exclusive":true`)
+		sale := s.sellPaid("1*shoe@10000")
+
+		s.promotion("new", percentOffItems(20, "boot"), onSale, successor)
+		s.wantSteps(sale, "select 1*shoe@10000 1*boot@10000 = 10000", "end old",
+			"select 1*shoe@10000 2*boot@10000 = 8000", "select 1*shoe@10000 2*boot@10000 = 0")
+	}
+}
+
 func TestEndedSaleClaimsNoShareOfAddedUnits(t *testing.T) {
 	t.Parallel()
 
@@ -141,6 +219,7 @@ type exchangeShop struct {
 	termsShop
 	*rand.Rand
 
+	fields  []string // of each sale
 	running []*wire.PromotionTier
 	earlier [][4]int64
 	units   [4]int64 // of the products p0 to p3
@@ -152,7 +231,7 @@ func (s *exchangeShop) editSales() {
 	switch action := s.IntN(3); {
 	case action == 0 || len(s.running) == 0:
 		s.Log("start", discount)
-		s.running = append(s.running, s.promotion(s.newName(), discount, onSale))
+		s.running = append(s.running, s.promotion(s.newName(), discount, s.fields...))
 	case action == 1:
 		s.Log("edit", s.running[0].Name, discount)
 		s.setDiscount(s.running[0], discount)
@@ -231,6 +310,11 @@ func TestAddedUnitCostsAtMostItsPagePrice(t *testing.T) {
 	for seed := range suite.Size[uint64](10, 300) {
 		eachRepricing(t, fmt.Sprint("seed ", seed), func(shop termsShop) {
 			s := &exchangeShop{termsShop: shop, Rand: rand.New(rand.NewPCG(seed, 0)), units: [4]int64{1, 2, 1, 0}}
+
+			s.fields = []string{onSale}
+			if seed%2 == 1 {
+				s.fields = append(s.fields, campaignLimit("units", 500))
+			}
 
 			s.editSales()
 			s.editSales()

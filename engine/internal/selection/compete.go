@@ -136,12 +136,7 @@ func (c *competition) addIndependent(offer int, pool units.Runs) units.Runs {
 		state.independent = append(state.independent, offer)
 	}
 
-	excluded := c.use(offer).Excluded
-	if len(excluded) == 0 {
-		return pool
-	}
-
-	return append(pool.In(excluded), pool.NotIn(excluded)...)
+	return c.use(offer).Split(pool)
 }
 
 // winner returns the independent promotion with the largest unrounded saving on a run, or -1. The

@@ -44,7 +44,7 @@ func (c *competition) yieldToBetterSales(offer int, pool units.Runs) {
 	bid := c.entries[offer].bid
 
 	beaten := pool.Where(func(run *units.Run) bool { return bid.Involves(run.Line) }).NotIn(bid.Use().Excluded)
-	beaten = beaten.Where(func(run *units.Run) bool {
+	beaten = bid.Use().Split(beaten).Where(func(run *units.Run) bool {
 		winner := c.winner(*run)
 
 		return winner >= 0 && c.entries[winner].bid.SavingOn(*run).Compare(bid.SavingOn(*run)) >= 0
