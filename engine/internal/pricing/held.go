@@ -30,7 +30,6 @@ type heldPricer struct {
 
 // price computes the effect of a held offer, and checks any growth.
 func (h heldPricer) price(p *Verdict) {
-
 	p.Violation, p.IsRestored = RuleViolation{}, false
 	steps := len(h.cart.Stack.Steps())
 	p.Use.Foreign = h.cart.IsForeign()

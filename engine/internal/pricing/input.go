@@ -137,8 +137,6 @@ func (in *Input) isReport() bool { return in.Purpose == ForReport }
 // instead of being treated as earlier payments.
 func (in *Input) isQuote() bool { return in.Purpose >= ForProductPage }
 
-func (in *Input) reserves() bool { return in.Purpose >= ForReservation }
-
 func (in *Input) reservesPromotions() bool { return in.Purpose == ForPayment }
 
 func (in *Input) hasPromotions() bool { return in.Promotions != NoPromotions }

@@ -56,7 +56,6 @@ type quotedCode struct {
 	step   promo.Step // without a discount for a card
 	units  int64      // counted by unit limits
 	points int64      // spent for the step
-
 }
 
 // AppendQuote appends the encoded quote of a result. With an outline, a report can match it too.

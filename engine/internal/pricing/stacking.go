@@ -128,7 +128,6 @@ type codeSet struct {
 // codeSets returns the choices of codes that are worth pricing with promotions. The first is the best
 // with only the sales. The others leave out the codes that exclude promotions or are excluded by them.
 func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []AppliedSale) []codeSet {
-
 	named := r.Input.named()
 
 	if !r.Input.namesDiscountCode() {

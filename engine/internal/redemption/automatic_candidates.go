@@ -61,9 +61,7 @@ func (svc *Service) LiveTiers(v catalog.View, c *catalog.Campaign) (tiers []*cat
 		if t, ok := svc.domain.Tiers.Of(d); ok && !t.Off && (t.End == 0 || t.End > v.Time()) {
 			tiers = append(tiers, d)
 		}
-
 	}
 
 	return tiers
-
 }

@@ -34,7 +34,6 @@ type automaticMode struct {
 
 	onOrder redeemedOffers
 	replays bool // the receipt is an earlier request on the order, under any key
-
 }
 
 // selectionExtent is the last result that an evaluation with automatic promotions computes.

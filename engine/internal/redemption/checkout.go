@@ -89,7 +89,6 @@ func (co *checkout) setResult(ev *pricing.Result) {
 	}
 
 	co.result, co.builder, co.blamed = ev, nil, nil
-
 }
 
 // run repeats op until it has a result. A decline is a reply with an outcome other than OK.

@@ -202,5 +202,4 @@ func (b *commandBuilder) release() {
 	if cap(b.scratch.items)+cap(b.scratch.details)+cap(b.scratch.quote) <= pricing.PooledBytesMax {
 		pool.Put(b)
 	}
-
 }

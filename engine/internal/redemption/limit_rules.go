@@ -70,7 +70,6 @@ func byCustomer(l *catalog.Limit) bool {
 
 // zoneOf returns the time zone of a campaign, or the project's if c is nil.
 func (in *requestState) zoneOf(c *catalog.Campaign) *time.Location {
-
 	return in.Service.domain.ZoneOf(in.Project, c)
 }
 

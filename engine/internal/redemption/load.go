@@ -253,7 +253,6 @@ func (ld *loader) loadOffer(p *loadedCode) {
 	ld.loadLimits(p)
 
 	ld.loadSubscription(p)
-
 }
 
 // alignLogs returns errReload once the catalog has caught up with the codes, or their fences with the

@@ -58,7 +58,7 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 func (ld *loader) excludeRedemption(p *loadedCode, red *shard.Record, back, units int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
 	ld.excludeFromLimits(p, red, back, units, false)
-	p.Own = pricing.OwnUse{true, p.Own.Credits + max(red.Gift-red.CreditsFor(back), 0)}
+	p.Own = pricing.OwnUse{Active: true, Credits: p.Own.Credits + max(red.Gift-red.CreditsFor(back), 0)}
 }
 
 // proposed returns the code's part of the command. For a card that has paid, that is only the

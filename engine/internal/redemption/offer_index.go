@@ -40,7 +40,6 @@ func (in *requestState) matchIn(index *offerindex.Index, items []wire.OrderItem,
 	now := cmp.Or(in.SimulatedTime(), max(in.Now, in.View.Time(), in.Service.core.Clock.UnixMilli()))
 
 	return index.Match(in.search, in.workspace.Lines(in.Service.CatalogAt(in.View, in.Project), items, now), query)
-
 }
 
 // OfferIndex returns the index of a project's offers in a catalog version.

@@ -81,7 +81,6 @@ func (ld *loader) loadOverLimitState() {
 		if p.IsReported() || ld.replaces != nil && len(ld.replaces.Held.OverLimit) > 0 {
 			p.OverLimitKey = ld.overLimitCode(p)
 		}
-
 	}
 
 }
@@ -99,7 +98,6 @@ func (ld *loader) standingDecline(p *loadedCode) coupon.Outcome {
 		}
 
 		isDeclined = isDeclined || !entry.InPart
-
 	}
 
 	if !isDeclined {
@@ -107,7 +105,6 @@ func (ld *loader) standingDecline(p *loadedCode) coupon.Outcome {
 	}
 
 	return reason
-
 }
 
 // overLimitCode identifies a code, whether the request names it by its ID or its text.

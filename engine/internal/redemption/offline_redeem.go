@@ -190,5 +190,4 @@ func reportedAmount(redeemable *wire.Redeemable) int64 {
 	}
 
 	return redeemable.Given.Amount
-
 }

@@ -48,11 +48,9 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		if p.Reward != nil {
 			p.Reward.ByBalance = false // the transfer will change the card's version
 		}
-
 	}
 
 	return nil
-
 }
 
 // transferPooledPoints moves the points that the chosen codes need. If they are spent concurrently, the

@@ -27,7 +27,6 @@ func (co *checkout) price(ctx context.Context) error {
 	co.setResult(pricing.Price(&in, &co.workspace))
 
 	return nil
-
 }
 
 // priceAgain is price for a request that has passed its checks, and cannot fail.
@@ -71,7 +70,6 @@ func (ld *loader) fillInput(in *pricing.Input) {
 			Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
 			Actual: ld.openReservations, Wanted: ld.session.maxOpen,
 		}
-
 	}
 
 }
@@ -104,7 +102,6 @@ func (ld *loader) purpose() pricing.Purpose {
 	}
 
 	return pricing.ForQuote
-
 }
 
 func (m *automaticMode) scope() pricing.PromotionScope {
@@ -116,7 +113,6 @@ func (m *automaticMode) scope() pricing.PromotionScope {
 	}
 
 	return pricing.NoPromotions
-
 }
 
 func (ld *loader) pricingOffers() []*pricing.Offer {
@@ -133,7 +129,6 @@ func (ld *loader) pricingOffers() []*pricing.Offer {
 	ld.buf.offers = offers
 
 	return offers
-
 }
 
 // releaseCarts invalidates the resolved lines, and the results that use them.
@@ -145,7 +140,6 @@ func (in *requestState) releaseCarts() {
 		in.Service.searches.Put(in.search)
 		in.search = nil
 	}
-
 }
 
 // Describer returns a Describer of the current result.

@@ -18,7 +18,6 @@ func (f customerFacts) Customer() (*wire.Customer, int64) {
 	}
 
 	return &profile.Customer, profile.Created
-
 }
 
 func (f customerFacts) History() promo.Past {
@@ -50,7 +49,6 @@ func (f customerFacts) SharesMailbox(program *catalog.Campaign, owner coupon.ID)
 	profile := f.request.customerProfile()
 
 	return profile != nil && f.request.Service.HasMailbox(program, owner, profile.Customer.Email)
-
 }
 
 func (f customerFacts) Languages() []string { return domain.Languages(f.request.Call) }

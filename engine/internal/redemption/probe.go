@@ -84,11 +84,9 @@ func (q Probe) SetOffers(wanted []wire.Redeemable, refs ...domain.CodeRef) error
 		if err := q.addCode(i, refs[i]); err != nil {
 			return err
 		}
-
 	}
 
 	return nil
-
 }
 
 // PriceOffers prices the selected offers.
@@ -160,7 +158,6 @@ func (q Probe) SalePrices(ctx context.Context) ([]wire.Price, error) {
 	}
 
 	return result.SalePrices(), nil
-
 }
 
 // Unpriced returns the order, completed from the catalog, before any offer.
@@ -179,7 +176,6 @@ func (q Probe) Entries(query offerindex.Query) []*offerindex.Entry {
 	query.NoEffect = q.rules.NoEffectRule != wire.NoEffectSkip
 
 	return q.matchingEntries(q.effectiveItems(), query)
-
 }
 
 // SelectsByLines reports whether Offers leaves out what the order's lines do not match. It cannot for
@@ -206,7 +202,6 @@ func (q Probe) RenderOrder() (*wire.OrderCalculated, error) {
 	q.result.RemoveOffers()
 
 	return q.RenderResult()
-
 }
 
 // TrackingID returns the tracking ID of the response.

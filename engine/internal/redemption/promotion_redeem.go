@@ -80,7 +80,7 @@ func (p *loadedCode) loadTier(ld *loader) bool {
 		f.CampaignUntil, p.Until = min(f.CampaignUntil, t.End), min(p.Until, t.End)
 	}
 	if t.CompiledSchedule != nil {
-		p.addWindow(ld, pricing.Window{t.CompiledSchedule, cmp.Or(t.Start, d.Created)})
+		p.addWindow(ld, pricing.Window{Schedule: t.CompiledSchedule, Origin: cmp.Or(t.Start, d.Created)})
 	}
 	return true
 }

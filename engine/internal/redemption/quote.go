@@ -32,7 +32,6 @@ func (ld *loader) loadQuote() (err error) {
 	ld.fixedPrice, err = decode(ld.session.quote)
 
 	return domain.WireError(ld.Call, err)
-
 }
 
 // attachQuote adds the quote that a reservation stores, or the digest of the one that a redemption

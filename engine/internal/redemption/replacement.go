@@ -71,7 +71,6 @@ func (svc *Service) Reprice(ctx context.Context, c *core.Call, req *wire.RedeemR
 	}
 
 	return &Repricing{ch}, nil
-
 }
 
 // Result is valid until r is released.
@@ -157,7 +156,6 @@ func (ch changeCheckout) enableAutomatic() error {
 	ch.automatic = automaticMode{enabled: true, selects: isRequested}
 
 	return ch.checkAutomaticAvailable()
-
 }
 
 // termsCheckout is a change that is only evaluated. Its result depends on no current state.

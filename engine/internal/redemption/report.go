@@ -20,7 +20,6 @@ func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err err
 	co.setResult(pricing.Price(in, &co.workspace))
 
 	return domain.WireError(co.Call, err)
-
 }
 
 // quoteReport returns a new quote of the reported order, or nil. A report without an
@@ -62,7 +61,7 @@ func (in *requestState) reportAsCheckout() *wire.RedeemRequest {
 // trialCheckout evaluates a redemption with its terms, and never commits it.
 type trialCheckout struct{ *checkout }
 
-// quoteOrder  returns the result as a quote, or nil for a decline. The caller must have passed the barrier.
+// quoteOrder returns the result as a quote, or nil for a decline. The caller must have passed the barrier.
 func (t trialCheckout) quoteOrder(ctx context.Context) (*pricing.Quote, error) {
 	t.Confirmed = true
 

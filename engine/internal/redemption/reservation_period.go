@@ -36,7 +36,7 @@ func (ld *loader) loadReservedPeriod(p *loadedCode, at int, subject string) {
 func (ld *loader) loadReservedCounters(p *loadedCode) {
 	for i := range p.Reserved {
 		k := &p.Reserved[i]
-		k.Now = pricing.PeriodUsage{p.Limits[k.At], p.Usages[k.At], p.Counters[k.At]}
+		k.Now = pricing.PeriodUsage{Limit: p.Limits[k.At], Usage: p.Usages[k.At], Counter: p.Counters[k.At]}
 		k.Then.Counter = ld.loadCounters(nil, p.Look.View.Campaign, []shard.Take{k.Then.Usage})[0]
 	}
 }

@@ -46,7 +46,7 @@ func (p *loadedCode) loadTerms(ld *loader) {
 	if p.Look.View.Mask&shard.SpecFrom != 0 {
 		start = p.Look.View.From
 	}
-	p.addWindow(ld, pricing.Window{terms.CompiledSchedule, start})
+	p.addWindow(ld, pricing.Window{Schedule: terms.CompiledSchedule, Origin: start})
 }
 
 // storedTerms returns the code's own terms, or nil.
@@ -71,7 +71,7 @@ func (p *loadedCode) loadSchedule(ld *loader) {
 	}
 	schedule, ok := ld.Service.schedules.of(p.Campaign)
 	if p.Closed = !ok; ok {
-		p.addWindow(ld, pricing.Window{schedule, scheduleStart(p.Campaign)})
+		p.addWindow(ld, pricing.Window{Schedule: schedule, Origin: scheduleStart(p.Campaign)})
 	}
 }
 
