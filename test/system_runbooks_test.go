@@ -142,8 +142,13 @@ func (s *shift) end(name string, by syscall.Signal) {
 		s.t.Errorf("%v to %s: %v", by, name, err)
 	}
 	eventually(s.t, name+" to end", func() bool {
-		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-		return err != nil || strings.Contains(string(stat), ") Z ")
+		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+		if err != nil {
+			return true
+		}
+
+		// The main thread can end first. The ports stay open until the last one has.
+		return strings.Contains(string(status), "State:\tZ") && strings.Contains(string(status), "Threads:\t1\n")
 	})
 }
 
