@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
@@ -88,7 +89,10 @@ func previewPlan(ctx context.Context, api *client.Client, file []byte, changes i
 		return err
 	}
 
-	if plan.Selection == "" || len(plan.Changes) != changes || len(plan.Notes) > 0 {
+	// The retailer's promotions have budgets, and it sells in one currency.
+	isUnexpected := func(note string) bool { return !strings.HasPrefix(note, "Rows with a percentage and a budget") }
+
+	if plan.Selection == "" || len(plan.Changes) != changes || slices.ContainsFunc(plan.Notes, isUnexpected) {
 		return fmt.Errorf("the preview has %d changes, want %d; %d errors, notes %q", len(plan.Changes), changes, len(plan.Errors), plan.Notes)
 	}
 
