@@ -65,11 +65,13 @@ func withoutFirst(set units.Set, counts []int64) (rest units.Set) {
 }
 
 // holdingsOf returns the holdings, and the old units of each line that they divide. A line of a
-// bundle or a similar offer has none, because that offer chooses its own units.
+// bundle, a gift or a similar offer has none, because that offer chooses its own units.
 func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []holding, old []int64) {
 	old = make([]int64, len(change.items))
 	for line := range old {
-		old[line] = change.items[line].Quantity - change.added[line]
+		if !change.hasGiftOfCode(&change.items[line]) {
+			old[line] = change.items[line].Quantity - change.added[line]
+		}
 	}
 
 	for _, p := range tiers {
@@ -95,6 +97,22 @@ func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []ho
 	}
 
 	return holdings, old
+}
+
+// hasGiftOfCode reports whether a code has made units of an item free.
+func (c *Change) hasGiftOfCode(item *promo.Item) bool {
+	isOfItem := func(line LineDiscount) bool { return line.Of.IsSame(item) }
+
+	for i := range c.Offers {
+		held := &c.Offers[i]
+
+		isGiftCode := held.Discount != nil && held.Discount.Kind == promo.Unit && !held.Discount.Use().Automatic
+		if isGiftCode && slices.ContainsFunc(held.Lines, isOfItem) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // heldUnits returns the units per line that account for a promotion's previous discount. It returns

@@ -136,6 +136,17 @@ func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
 	s.wantSteps(sale, "end old", "select 2*shoe@10000 = 1000")
 }
 
+func TestEndedPromotionKeepsItsUnitsBesideAGift(t *testing.T) {
+	t.Parallel()
+
+	eachRepricing(t, "gift code", func(s termsShop) {
+		s.promotion("old", percentOffItems(30, "shoe cap"))
+		code := s.offer(`{"type":"UNIT","effect":"ADD_MISSING_ITEMS","unit_off":1,"unit_type":"cap"}`)
+
+		s.wantSteps(s.sellPaid("1*shoe@10000 3*cap@1000", withCodes(code)), "end old", "change 3*cap@1000 = -7000")
+	})
+}
+
 func TestUnitLimitKeepsARevision(t *testing.T) {
 	t.Parallel()
 
