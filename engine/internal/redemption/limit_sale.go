@@ -11,7 +11,13 @@ func countsCampaignUses(t *shard.Take) bool {
 
 // isPerOrder returns the value of shard.Take.PerOrder. An import has a single redemption.
 func (ld *loader) isPerOrder(p *loadedCode, t *shard.Take) bool {
-	return countsCampaignUses(t) && p.Campaign != nil && p.Campaign.Sale && !ld.req.Past && !ld.rules.SplitsSales
+	if isSale := p.Campaign != nil && p.Campaign.Sale; !isSale || !countsCampaignUses(t) {
+		return false
+	}
+
+	countsEachTier := ld.req.Past || ld.rules.SplitsSales
+
+	return !countsEachTier
 }
 
 // joinHeldUse exempts a tier from the limits that have already counted the changed order.
