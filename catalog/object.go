@@ -91,6 +91,8 @@ type Project struct {
 	// Repricing is the API name of the policy that new sales record for their changes and returns.
 	// Empty means "fresh".
 	Repricing string `json:"repricing,omitempty" since:"6"`
+	// SessionSeconds limits reservations of offers without a maximum of their own; 0 means unset.
+	SessionSeconds int64 `json:"session_ttl_max,omitempty" since:"7"`
 	// Shipping and Fees identify order lines that are not merchandise.
 	Shipping []string `json:"shipping,omitempty" since:"3"`
 	Fees     []string `json:"fees,omitempty" since:"3"`

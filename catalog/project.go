@@ -27,6 +27,8 @@ type CreateProject struct {
 	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty" since:"3"`
 	QuestionsStop     bool   `json:"questions_stop_imports,omitempty" since:"4"`
 	Conflict          string `json:"conflict_rule,omitempty" since:"4"` // see StackingRules
+	Repricing         string `json:"repricing,omitempty" since:"7"`     // see Project
+	CancelRollsBack   bool   `json:"cancel_rolls_back,omitempty" since:"7"`
 }
 
 // UpdateProject patches a project's settings and raises its fence.
@@ -55,6 +57,26 @@ type UpdateProject struct {
 	DisplayName         Patch[string]   `json:"display_name,omitzero" since:"3"`
 	Compatibility       Patch[string]   `json:"compatibility,omitzero" since:"4"`
 	Repricing           Patch[string]   `json:"repricing,omitzero" since:"6"`
+	SessionSeconds      Patch[int64]    `json:"session_ttl_max,omitzero" since:"7"`
+}
+
+// sinceDefaults returns the version that a command's defaults need. Older nodes could store any name, but
+// would not apply it.
+func sinceDefaults(b Body) uint32 {
+	var name string
+
+	switch b := b.(type) {
+	case *CreateProject:
+		name = b.Defaults
+	case *UpdateProject:
+		name = b.Defaults.value
+	}
+
+	if name == "2027-01" {
+		return Format7
+	}
+
+	return firstVersion
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -86,6 +108,7 @@ func (b *CreateProject) check() error {
 	c.wordOrNone("gift_cards", b.GiftCards)
 	c.wordOrNone("conflict_rule", b.Conflict)
 	c.wordOrNone("defaults", b.Defaults)
+	c.wordOrNone("repricing", b.Repricing)
 	return c.err
 }
 
@@ -112,6 +135,7 @@ func (b *UpdateProject) check() error {
 	c.wordOrNone("repricing", b.Repricing.value)
 	c.wordOrNone("compatibility", b.Compatibility.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
+	c.atLeast("session_ttl_max", b.SessionSeconds.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
 	c.names("fees", b.Fees.value, NotGoodsMax)
 	b.Stacking.check(&c)
@@ -143,8 +167,8 @@ func (b *CreateProject) apply(x *txn) Reply {
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
 		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards, Conflict: b.Conflict}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
-		QuestionsStop: b.QuestionsStop,
-		Created:       x.next.now, Updated: x.next.now, Version: x.next.index,
+		QuestionsStop: b.QuestionsStop, Repricing: b.Repricing, CancelRollsBack: b.CancelRollsBack,
+		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putProject(nil, p)
 	x.record("project.created", p.Ordinal, p.ID, summary{Name: p.Name})
@@ -180,6 +204,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Defaults.applyTo(&p.Defaults, "defaults", &changed)
 	b.Compatibility.applyTo(&p.Compatibility, "compatibility", &changed)
 	b.Repricing.applyTo(&p.Repricing, "repricing", &changed)
+	b.SessionSeconds.applyTo(&p.SessionSeconds, "session_ttl_max", &changed)
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
 	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)

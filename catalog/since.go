@@ -55,7 +55,7 @@ func sinceKind(newest func(version int) bool) uint32 {
 // Since returns the first active version in which every node can read the command.
 func Since(b Body) uint32 {
 	need := sinceKind(func(version int) bool { return b.kind() <= newestKinds[version].command })
-	return max(need, sinceLimits(b), sinceStacking(b), sinceOf(reflect.ValueOf(b).Elem()))
+	return max(need, sinceLimits(b), sinceStacking(b), sinceDefaults(b), sinceOf(reflect.ValueOf(b).Elem()))
 }
 
 func sinceOf(v reflect.Value) uint32 {

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
@@ -133,6 +134,17 @@ func (c *Client) RollbackAll(ctx context.Context, redemptionID string, req *wire
 // Options: Key.
 func (c *Client) Return(ctx context.Context, redemptionID string, req *wire.ReturnRequest, opts ...Option) (*wire.Return, error) {
 	return send[wire.Return](ctx, c, writeCall(http.MethodPost, opts, "redemptions", redemptionID, "returns"), req)
+}
+
+// ReturnFromOrder is Return for an order's ID or source ID. Options: Key.
+func (c *Client) ReturnFromOrder(ctx context.Context, order string, req *wire.ReturnRequest, opts ...Option) (*wire.Return, error) {
+	return send[wire.Return](ctx, c, writeCall(http.MethodPost, opts, "orders", order, "returns"), req)
+}
+
+// RollBackOrder rolls back all active redemptions of an order, given its ID or source ID. req may be nil.
+// Options: Key.
+func (c *Client) RollBackOrder(ctx context.Context, order string, req *wire.RollbackRequest, opts ...Option) (*wire.RollbacksResponse, error) {
+	return send[wire.RollbacksResponse](ctx, c, writeCall(http.MethodPost, opts, "orders", order, "rollbacks"), cmp.Or(req, new(wire.RollbackRequest)))
 }
 
 // ReleaseSession releases a session's reservation of a code, if any.

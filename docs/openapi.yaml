@@ -17,7 +17,7 @@ info:
     Amounts are integers in the minor unit of the currency: 500 is 5.00 USD, or 500 JPY. Timestamps are RFC 3339 in UTC,
     with milliseconds. Send an `Idempotency-Key` header to retry a `POST` safely.
 
-    Unknown fields are ignored, except for likely misspellings and those that could affect a limit or an amount; see
+    Projects with the defaults `2027-01` reject unknown fields. Others list them in `X-Scrip-Ignored-Fields`; see
     `docs/reference/api.md`. `null` means absent unless the field is nullable. Unsupported Voucherify fields that would
     restrict, reserve or discount are rejected with `not_supported`.
 
@@ -1445,7 +1445,7 @@ paths:
       summary: Retrieve a campaign summary
       parameters:
         - $ref: '#/components/parameters/CampaignId'
-        - {name: defaults, in: query, schema: {type: string, enum: [scrip, voucherify]}, description: 'The response format. Defaults to the project''s `defaults` setting. *Scrip extension.*'}
+        - {name: defaults, in: query, schema: {type: string, enum: [scrip, voucherify, '2027-01']}, description: 'The response format. Defaults to the project''s `defaults` setting. *Scrip extension.*'}
       responses:
         '200':
           description: Success.
@@ -3973,6 +3973,65 @@ paths:
                 related_object_type: voucher, related_object_id: v_…}], order: {id: ord_…, source_id: web-1003, status: CREATED, amount: 7500,
                 total_discount_amount: 1125, total_amount: 6375, total_applied_discount_amount: 1125, metadata: {}, customer_id: cust_…, referrer_id: null,
                 object: order}, difference_due: 2125, credits_due: 0}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/returns:
+    post:
+      operationId: returnFromOrder
+      tags: [Refunds]
+      summary: Return items of an order
+      description: 'Calculates the refund for returned items, and restores the corresponding gift card balances and budgets. The codes remain used. It covers all active redemptions of the order. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/Dry'
+        - $ref: '#/components/parameters/OrderId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReturnRequest'}
+            example: {items: [{source_id: bell, quantity: 1}], reason: Damaged}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Return'}
+              example: {id: rr_…, object: return, date: '2026-12-29T09:00:00.000Z', redemption: r_…, policy: KEEP, amount: 1190, items: [{line: 1,
+                source_id: bell, quantity: 1, left_quantity: 1, amount: 1190}], rest_amount: 0, redemptions: [{redemption: r_…, rollback: rr_…,
+                code: SUMMER15-STAFF}], refundable_amount: 7905, customer_id: cust_…, reason: Damaged, tracking_id: null, metadata: {}}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/rollbacks:
+    post:
+      operationId: rollbackOrder
+      tags: [Refunds]
+      summary: Roll back an order
+      description: 'Rolls back all active redemptions of the order, and leaves its status. If several requests redeemed on it, they are rolled back one by one, and a retry continues with the rest. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/NotDry'
+        - $ref: '#/components/parameters/OrderId'
+        - $ref: '#/components/parameters/Reason'
+        - $ref: '#/components/parameters/NoAmount'
+        - $ref: '#/components/parameters/TrackingId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RollbackRequest'}
+            example: {reason: 'Order canceled'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RollbacksResponse'}
+              example: {rollbacks: [{id: rr_…, object: redemption_rollback, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null,
+                metadata: {}, redemption: r_…, reason: 'Order canceled', result: SUCCESS, status: SUCCEEDED, order: {source_id: web-1009, status: CREATED,
+                amount: 10700, total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…,
+                referrer_id: null, object: order}, channel: {channel_id: '…', channel_type: API}, customer: {id: cust_…, source_id: customer-42,
+                object: customer}, related_object_type: voucher, related_object_id: v_…}], order: {source_id: web-1009, status: CREATED, amount: 10700,
+                total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null,
+                object: order}}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}/gift-cards:
     get:
@@ -8688,7 +8747,7 @@ components:
       description: Options that control the response.
       type: object
       properties:
-        expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}, description: 'Accepted for compatibility. It does not change the response.'}
+        expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}, description: '`order` adds the priced order with its lines and offers to a minimal response. The other values have no effect.'}
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
         automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
         in_store: {type: boolean, description: 'With `automatic_promotions`, selects only from `in_store` campaigns. A caller with a store always does. *Scrip extension.*'}
@@ -8700,7 +8759,7 @@ components:
       properties:
         key: {type: string, maxLength: 255, description: 'Your identifier for the reservation. Generated if omitted.'}
         type: {type: string, enum: [LOCK], description: '`LOCK` reserves the codes for this checkout.'}
-        ttl: {type: integer, minimum: 0, description: 'The lifetime, in `ttl_unit`, capped at the campaign''s maximum. If 0 or omitted, the campaign''s default applies.'}
+        ttl: {type: integer, minimum: 0, description: 'The lifetime, in `ttl_unit`, capped at the `session_ttl_max` of the campaign or project. If 0 or omitted, the campaign''s default applies.'}
         ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS], description: 'The unit of `ttl`.'}
         paying: {type: boolean, description: 'Marks payment as in progress, so the customer''s other carts cannot take over the reservation. *Scrip extension.*'}
         multi_capture: {type: boolean, description: 'Reserves gift cards for `ttl` (default 7 days, at most 30), regardless of the campaign''s maximum. Each redemption with the key captures a part, and the rest stays reserved. Requires `order.source_id`. Not allowed for public keys. *Scrip extension.*'}
@@ -8839,6 +8898,7 @@ components:
         repricing: {type: string, enum: [as_sold], description: 'Set in the preview of a change that is priced on the terms of its sale. *Scrip extension.*'}
         spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
+        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
     LeftOut:
       description: Redeemables that were not applied, with the reason for each. Omitted when there are none.
       type: array
@@ -9265,7 +9325,7 @@ components:
       type: object
       required: [defaults, id, name, timezone, currency, case_sensitive_codes, client_trusted_domains, client_redeem_enabled, client_publish_enabled, client_create_customer_enabled, client_loyalty_events_enabled, created_at]
       properties:
-        defaults: {type: string, enum: [scrip, voucherify], description: 'The set of defaults for values that a request omits. *Scrip extension.*'}
+        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'The set of defaults for values that a request omits. *Scrip extension.*'}
         id: {type: string}
         name: {type: string}
         timezone: {type: string, description: 'An IANA time zone name.'}
@@ -9290,7 +9350,7 @@ components:
       type: object
       properties:
         name: {type: string, maxLength: 255, description: 'Required at creation. The `default` project cannot be renamed.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'If omitted at creation, inherited from the first project. *Scrip extension.*'}
+        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'If omitted at creation, inherited from the first project. *Scrip extension.*'}
         timezone: {type: string, description: 'An IANA time zone name.'}
         currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
         case_sensitive_codes: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
@@ -12580,7 +12640,7 @@ components:
         name: {type: string}
         currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
         case_sensitive: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'The set of defaults for values that a request omits.'}
+        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'The set of defaults for values that a request omits.'}
         email_identity: {type: string, enum: [address, mailbox], description: 'How email addresses are matched to customers: ignoring case only, or by mailbox, which also ignores `+tag` suffixes and periods in Gmail addresses.'}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order], description: 'How duplicate redemptions are detected. With `order`, the default for new projects, an order redeems each discount code once and spends points on each reward once, regardless of `Idempotency-Key`. The other values apply to requests without that header. With `order.source_id`, an order redeems each voucher once, for as long as the redemption is retained.'}
         cancel_rolls_back: {type: boolean, description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
@@ -12602,6 +12662,7 @@ components:
         compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behavior the project follows where releases differ. Defaults to the release that last served the project.'}
         sessions_take_over: {type: boolean, description: 'Whether a new session takes over the same customer''s other reservations, except those with a payment in progress.'}
         releases: {$ref: '#/components/schemas/Releases'}
+        session_ttl_max: {type: integer, description: 'The longest reservation in seconds, unless a campaign has its own maximum.'}
     NotGoods:
       description: 'Line items that are excluded from discounts on goods, identified by your product, SKU or source ID. *Scrip extension.*'
       type: object
@@ -12621,7 +12682,7 @@ components:
       properties:
         currency: {type: string, description: 'Immutable. A different value is rejected.'}
         case_sensitive: {type: boolean, description: 'Immutable. A different value is rejected.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'Changing this also sets `redeemables_no_effect_rule`, unless the request specifies it.'}
+        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: '`2027-01` is recommended, and also sets `repricing` and `cancel_rolls_back`. A change to or from `voucherify` sets `redeemables_no_effect_rule`. Settings in the same request take precedence.'}
         email_identity: {type: string, enum: [address, mailbox]}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order]}
         cancel_rolls_back: {type: [boolean, 'null'], description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
@@ -12640,6 +12701,7 @@ components:
         compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an `ADMIN` key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
         sessions_take_over: {type: [boolean, 'null']}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
+        session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds. Needs format 7.'}
     PublicKeys:
       description: 'The project''s settings for browser requests with public keys. *Scrip extension.*'
       type: object
@@ -13498,7 +13560,7 @@ components:
         message_id: {type: string, description: 'The ID of the rejected queue message.'}
         command: {type: string, description: 'The command in the rejected message.'}
         error: {type: string, description: 'The error key of a rejected message or over-limit sale, or the reason a gift card failed.'}
-        order_source_id: {type: string, description: 'Your order number, in order, return and gift card sale events.'}
+        order_source_id: {type: string, description: 'Your order number, in every event about an order that has one.'}
         refund_amount: {type: integer, description: 'The amount to refund for returned items. Equals the return''s `amount`.'}
         difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund.'}
         spent_amount: {type: integer, description: 'The amount already spent from a canceled gift card.'}
@@ -13657,7 +13719,7 @@ components:
         created_at: {type: string, format: date-time, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
         now: {type: string, format: date-time, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
     OrderMinimal:
-      description: 'An order''s IDs and amounts.'
+      description: 'An order''s IDs and amounts. A validation includes the other fields if `options.expand` has `order`.'
       type: object
       required: [amount, total_discount_amount, total_amount, total_applied_discount_amount, object]
       properties:
@@ -13673,6 +13735,15 @@ components:
         items_applied_discount_amount: {type: integer, description: 'The part of `items_discount_amount` that this request deducted.'}
         total_applied_discount_amount: {type: integer, minimum: 0, description: 'Everything that this request deducted, including gift cards and points.'}
         object: {type: string, const: order, description: 'The type of this object.'}
+        status: {type: string, description: 'The payment and fulfillment status of the order.'}
+        currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
+        items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'Your line items in order, followed by any free items.'}
+        metadata: {type: object, description: 'Your own key-value data.'}
+        customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
+        customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Included when you retrieve the order, and in validations with Voucherify defaults.'}
+        referrer_id: {type: [string, 'null'], description: 'Always `null`. Present for compatibility.'}
+        applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
+        offers: {type: array, items: {$ref: '#/components/schemas/AppliedOffer'}, description: 'With `automatic_promotions`: the promotions, codes and cards of this request, in order of application. *Scrip extension.*'}
     RedemptionMinimal:
       description: 'A redemption as returned with `Prefer: return=minimal`.'
       type: object
@@ -13716,6 +13787,9 @@ components:
         parent_redemption: {$ref: '#/components/schemas/RedemptionMinimal'}
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
+        order: {$ref: '#/components/schemas/OrderCalculated', description: 'Included if `options.expand` has `order`.'}
+        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
+        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
     BatchResponseMinimal:
       type: object
       required: [results]

@@ -35,5 +35,5 @@ func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err err
 // UTC if the project has the behaviour of v1.1.0.
 func (e *Engine) Zone(c Call) *time.Location { return e.domain.QueryZone(&c) }
 
-// Defaults returns the project's defaults profile: wire.DefaultsScrip or wire.DefaultsVoucherify.
+// Defaults returns the project's defaults profile: one of the values of wire.Project.Defaults.
 func (e *Engine) Defaults(c Call) string { return e.domain.WhoseDefaults(c) }

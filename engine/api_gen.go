@@ -3267,6 +3267,27 @@ func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.Return
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// ReturnFromOrder is Return for an order's ID or source ID.
+func (e *Engine) ReturnFromOrder(ctx context.Context, c Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.ReturnFromOrder(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// RollBackOrder is Rollbacks for all active redemptions of an order, given its ID or source ID. Each
+// redemption request is rolled back atomically, the newest first. A retry continues with the rest.
+func (e *Engine) RollBackOrder(ctx context.Context, c Call, ref string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.RollBackOrder(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
 // back a parent reverses all its children. Without an idempotency key, a retry fails with
 // already_rolled_back.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -35,7 +36,7 @@ type Config struct {
 	CaseSensitive bool
 	// TimeZone is the default project's initial IANA time zone. Empty means UTC.
 	TimeZone string
-	// Defaults is the default project's initial profile: wire.DefaultsScrip or
+	// Defaults is the default project's initial profile: wire.Defaults202701, wire.DefaultsScrip or
 	// wire.DefaultsVoucherify.
 	Defaults string
 	AppID    string // of the first API key; generated if empty
@@ -136,8 +137,8 @@ func (c *Config) withDefaults() error {
 	if err := domain.ValidateTimeZone(c.TimeZone); err != nil {
 		errs = append(errs, fmt.Errorf("time zone: %q %w", c.TimeZone, err))
 	}
-	if c.Defaults != "" && c.Defaults != wire.DefaultsScrip && c.Defaults != wire.DefaultsVoucherify {
-		errs = append(errs, fmt.Errorf("defaults: %q is neither %s nor %s", c.Defaults, wire.DefaultsScrip, wire.DefaultsVoucherify))
+	if !slices.Contains([]string{"", wire.Defaults202701, wire.DefaultsScrip, wire.DefaultsVoucherify}, c.Defaults) {
+		errs = append(errs, fmt.Errorf("defaults: %q is not %s, %s or %s", c.Defaults, wire.Defaults202701, wire.DefaultsScrip, wire.DefaultsVoucherify))
 	}
 	if (c.AppID == "") != (c.AppToken == "") {
 		errs = append(errs, errors.New("app ID and app token must be set together"))

@@ -51,7 +51,7 @@ func createBacktest(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	req, err := decode[wire.BacktestRequest](x)
+	req, err := decode[wire.BacktestRequest, noResponse](x)
 	if err != nil {
 		return err
 	}

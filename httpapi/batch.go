@@ -16,7 +16,7 @@ import (
 func redeemBatch(x *exchange) error {
 	pool := &x.server.pools.batch
 	pair := fromPool[batchPair](pool)
-	err := pair.req.Begin(x.body)
+	err := x.checkDecoded(&pair.req, pair.req.Begin(x.body))
 	if err == nil {
 		err = x.acquireMemory(batchMemory(len(x.body), x.minimal))
 	}
@@ -70,6 +70,7 @@ func (x *exchange) redeemParts(pair *batchPair) error {
 
 func (x *exchange) redeemPart(pair *batchPair) error {
 	pair.resetResults()
+	x.checkIgnoredInBatch(pair.req.Redemptions)
 	x.reachedEngine = true
 	err := x.server.engine.RedeemBatch(x.ctx, x.call, &pair.req, &pair.out)
 	if err == nil {

@@ -43,7 +43,7 @@ func preflight(x *exchange) error {
 	}
 	req := new(wire.PreflightRequest)
 	if len(x.body) > 0 {
-		if req, err = decode[wire.PreflightRequest](x); err != nil {
+		if req, err = decode[wire.PreflightRequest, noResponse](x); err != nil {
 			return err
 		}
 	}

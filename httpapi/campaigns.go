@@ -47,7 +47,7 @@ func listCampaigns(x *exchange) error {
 // campaignSummary handles GET /v1/campaigns/{campaignId}/summary.
 func campaignSummary(x *exchange) error {
 	q := x.query()
-	defaults := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify)
+	defaults := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify, wire.Defaults202701)
 	if q.err != nil {
 		return q.err
 	}
@@ -82,7 +82,7 @@ func addVouchers(x *exchange) error {
 	if count == 1 {
 		return addVoucher(x, id, "")
 	}
-	req, err := decode[wire.GenerateRequest](x)
+	req, err := decode[wire.GenerateRequest, wire.Voucher](x)
 	if err != nil {
 		return err
 	}

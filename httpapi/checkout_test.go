@@ -68,6 +68,8 @@ var checkoutCases = []givingCase{
 	{"vouchers.activate", post, "/v1/vouchers/BLANK/activation", `{"amount":2500,"source_id":"17"}`},
 	{"orders.change", post, "/v1/orders/USED-3/changes", `{"order":{"amount":1900}}`},
 	{"redemptions.returns", post, "/v1/redemptions/{USED-3}/returns", `{"items":[{"line":0,"quantity":1}]}`},
+	{"orders.returns", post, "/v1/orders/USED-4/returns", `{"items":[{"line":0,"quantity":1}]}`},
+	{"orders.rollbacks", post, "/v1/orders/USED-4/rollbacks", `{}`},
 	{"redemptions.rollback", post, "/v1/redemptions/{USED}/rollback", `{}`},
 	{"redemptions.rollbacks", post, "/v1/redemptions/{USED-2}/rollbacks", `{}`},
 }
@@ -97,7 +99,7 @@ func (n *realServer) prepareAnn() {
 	n.must("COUPONS", "id", post, "/v1/campaigns", `{"name":"Spring","type":"AUTO_UPDATE","voucher":`+discount+`}`)
 	n.must("REWARD", "id", post, "/v1/rewards", `{"name":"c","parameters":{"campaign":{"id":"{COUPONS}"}}}`)
 	n.must("", "", post, "/v1/rewards/{REWARD}/assignments", `{"campaign":"{CLUB}","parameters":{"loyalty":{"points":9}}}`)
-	for _, name := range []string{"USED", "USED-2", "USED-3"} {
+	for _, name := range []string{"USED", "USED-2", "USED-3", "USED-4"} {
 		n.must(name, "id", post, "/v1/vouchers/SAVE/redemption", `{"customer":{"source_id":"told-77"},`+strings.ReplaceAll(annOrder, "{ORDER}", name)+`}`)
 	}
 }

@@ -16,7 +16,7 @@ const (
 	crossOriginMethods = "GET, HEAD, POST, PUT"
 	crossOriginHeaders = "Accept, Content-Type, Idempotency-Key, Traceparent, Tracestate, X-Client-Application-Id, X-Client-Token, " + headerCustomerToken +
 		", X-Request-Id, X-Voucherify-Channel, X-Voucherify-Double-Opt-In"
-	crossOriginExposed = "Retry-After, " + headerRateLimitRetry + ", " + headerRequestID + ", " + headerDataAge
+	crossOriginExposed = "Retry-After, " + headerRateLimitRetry + ", " + headerRequestID + ", " + headerDataAge + ", " + headerIgnoredFields
 	// crossOriginSeconds is the preflight cache lifetime. The actual request still rejects a
 	// removed origin.
 	crossOriginSeconds = "600"

@@ -65,6 +65,7 @@ type exchange struct {
 	fileName      string    // multipart file name
 	campaignPart  []byte    // multipart campaign field
 	code          string    // {code} path parameter once read, for logging
+	ignoredFields string    // the value of headerIgnoredFields
 	started       time.Time
 	errorKey      string // error key of the response
 }
@@ -249,6 +250,9 @@ func (x *exchange) finish() time.Time {
 		x.redact()
 	}
 	x.applyVoucherifyShape()
+	if x.ignoredFields != "" {
+		x.http.Response.Header.Set(headerIgnoredFields, x.ignoredFields)
+	}
 	x.server.bodyBytes.Add(-x.reserved)
 	x.server.memory.release(x.memory)
 	x.releaseSlot()

@@ -22,7 +22,7 @@ func exportTransactions(x *exchange) error {
 
 // exportOrders handles POST /v1/orders/export.
 func exportOrders(x *exchange) error {
-	req, err := decode[wire.ExportCreate](x)
+	req, err := decode[wire.ExportCreate, wire.Export](x)
 	if err != nil {
 		return err
 	}
@@ -40,7 +40,7 @@ func exportCampaignTransactions(x *exchange) error {
 }
 
 func exportLedger(x *exchange, code, campaign string) error {
-	req, err := decode[wire.ExportCreate](x)
+	req, err := decode[wire.ExportCreate, wire.Export](x)
 	if err != nil {
 		return err
 	}

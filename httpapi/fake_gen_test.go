@@ -726,6 +726,10 @@ func (f *fake) RetryDeadLetter(_ context.Context, c engine.Call, arg0 string, ar
 	return f.record(c, "RetryDeadLetter", arg0, arg1)
 }
 
+func (f *fake) ReturnFromOrder(_ context.Context, c engine.Call, arg0 string, arg1 *wire.ReturnRequest) (*wire.Return, error) {
+	return new(wire.Return), f.record(c, "ReturnFromOrder", arg0, arg1)
+}
+
 func (f *fake) RevokeKey(_ context.Context, c engine.Call, arg0 string) error {
 	return f.record(c, "RevokeKey", arg0)
 }
@@ -740,6 +744,10 @@ func (f *fake) Reward(_ context.Context, c engine.Call, arg0 string) (*wire.Rewa
 
 func (f *fake) Rewards(_ context.Context, c engine.Call, arg0 engine.Page) (*wire.List[wire.Reward], error) {
 	return &wire.List[wire.Reward]{DataRef: wire.ListData}, f.record(c, "Rewards", arg0)
+}
+
+func (f *fake) RollBackOrder(_ context.Context, c engine.Call, arg0 string, arg1 *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	return new(wire.RollbacksResponse), f.record(c, "RollBackOrder", arg0, arg1)
 }
 
 func (f *fake) RotateKey(_ context.Context, c engine.Call, arg0 string) (*wire.APIKey, error) {

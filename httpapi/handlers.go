@@ -11,7 +11,7 @@ import (
 
 // handleBody decodes the body, calls the engine and writes the result.
 func handleBody[Q, T any](x *exchange, call func(context.Context, engine.Call, *Q) (*T, error)) error {
-	req, err := decode[Q](x)
+	req, err := decode[Q, T](x)
 	if err != nil {
 		return err
 	}

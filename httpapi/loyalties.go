@@ -103,7 +103,7 @@ func listPointsExpiration(x *exchange) error {
 // changePendingPoints handles POST
 // /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/balance.
 func changePendingPoints(x *exchange) error {
-	req, err := decode[wire.PendingChange](x)
+	req, err := decode[wire.PendingChange, noResponse](x)
 	if err != nil {
 		return err
 	}

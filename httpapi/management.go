@@ -72,7 +72,7 @@ func (x *exchange) enterManaged() error {
 
 // inviteUser handles POST /management/v1/projects/users/invite.
 func inviteUser(x *exchange) error {
-	req, err := decode[wire.ManagedUserInvite](x)
+	req, err := decode[wire.ManagedUserInvite, noResponse](x)
 	if err != nil {
 		return err
 	}

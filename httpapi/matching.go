@@ -44,7 +44,7 @@ func (x *exchange) scanContext() (context.Context, context.CancelFunc) {
 // matchingChange decodes the request, rejecting filters whose match counts could reveal masked
 // codes.
 func (x *exchange) matchingChange() (*wire.MatchingChange, error) {
-	req, err := decode[wire.MatchingChange](x)
+	req, err := decode[wire.MatchingChange, noResponse](x)
 	if err == nil && x.redaction.codes && (len(req.Filters) > 0 || req.Search != "") {
 		return nil, reject(wire.KeyForbidden, x.callerLabel()+" sees the last four characters of codes and can only filter by campaign")
 	}

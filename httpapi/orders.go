@@ -9,7 +9,7 @@ import (
 // putOrder handles POST /v1/orders, upserting by ID or source ID.
 func putOrder(x *exchange) error {
 	req := new(wire.OrderPut)
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return err
 	}
 	return x.runBlocking(func(x *exchange) error {
@@ -24,7 +24,7 @@ func updateOrder(x *exchange) error {
 		return err
 	}
 	req := new(wire.OrderPut)
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return err
 	}
 	return x.runBlocking(func(x *exchange) error {
@@ -38,7 +38,7 @@ func changeOrder(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	req, err := decode[wire.OrderChange](x)
+	req, err := decode[wire.OrderChange, noResponse](x)
 	if err != nil {
 		return err
 	}

@@ -112,7 +112,7 @@ func portalSignIn(x *exchange) error {
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
-	req, err := decode[wire.PortalEnter](x)
+	req, err := decode[wire.PortalEnter, noResponse](x)
 	if err != nil {
 		return err
 	}

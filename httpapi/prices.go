@@ -31,7 +31,7 @@ func listPrices(x *exchange) error {
 }
 
 func (x *exchange) writePrices(service priceService, req *wire.PricesRequest) error {
-	if err := req.DecodeCart(x.body); err != nil {
+	if err := x.checkDecoded(req, req.DecodeCart(x.body)); err != nil {
 		return err
 	}
 

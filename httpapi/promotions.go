@@ -38,7 +38,7 @@ func redeemTier(x *exchange) error {
 // validatePromotions handles POST /v1/promotions/validation.
 func validatePromotions(x *exchange) error {
 	var req wire.RedeemRequest
-	if err := req.DecodeCart(x.body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeCart(x.body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -57,7 +57,7 @@ func validateTier(x *exchange) error {
 		return err
 	}
 	var req wire.RedeemRequest
-	if err := req.DecodeCart(x.body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeCart(x.body)); err != nil {
 		return err
 	}
 	if req.Session != nil {

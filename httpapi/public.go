@@ -59,7 +59,7 @@ func (x *exchange) padLatency() {
 // publicValidate handles POST /client/v1/validations.
 func publicValidate(x *exchange) error {
 	var req wire.RedeemRequest
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(&req, req.Decode(x.body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -91,7 +91,7 @@ func publicValidateVoucher(x *exchange) error {
 		return rejectField(wire.KeyInvalidQueryParams, "code", "code is missing")
 	}
 	var req wire.RedeemRequest
-	if err := req.DecodeFor(code, body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeFor(code, body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -121,7 +121,7 @@ func publicValidatePromotions(x *exchange) error {
 		return err
 	}
 	var req wire.RedeemRequest
-	if err := req.DecodeCart(body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeCart(body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -136,7 +136,7 @@ func publicValidatePromotions(x *exchange) error {
 // publicRedeem handles POST /client/v1/redemptions.
 func publicRedeem(x *exchange) error {
 	pair := new(redeemPair)
-	if err := pair.req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(&pair.req, pair.req.Decode(x.body)); err != nil {
 		return err
 	}
 	if err := x.redeemPublic(pair); err != nil {
@@ -153,7 +153,7 @@ func publicRedeemVoucher(x *exchange) error {
 	}
 	x.code = code
 	pair := new(redeemPair)
-	if err := pair.req.DecodeFor(code, x.body); err != nil {
+	if err := x.checkDecoded(&pair.req, pair.req.DecodeFor(code, x.body)); err != nil {
 		return err
 	}
 	if err := queryTracking(x, &pair.req.TrackingID, wire.KeyInvalidPayload); err != nil {

@@ -10,7 +10,7 @@ import (
 
 // publicPublish handles POST /client/v1/publish, assigning a code to the token's customer.
 func publicPublish(x *exchange) error {
-	req, err := decode[wire.PublicationCreate](x)
+	req, err := decode[wire.PublicationCreate, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func publicPublish(x *exchange) error {
 // publicQualify handles POST /client/v1/qualifications.
 func publicQualify(x *exchange) error {
 	req := new(wire.QualificationRequest)
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req.Cart); err != nil {
@@ -73,7 +73,7 @@ func publicVouchers(x *exchange) error {
 
 // publicCustomer handles POST /client/v1/customers.
 func publicCustomer(x *exchange) error {
-	req, err := decode[wire.Customer](x)
+	req, err := decode[wire.Customer, wire.CustomerAnswer](x)
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func publicCustomer(x *exchange) error {
 
 // publicTrack handles POST /client/v1/events.
 func publicTrack(x *exchange) error {
-	req, err := decode[wire.CustomEvent](x)
+	req, err := decode[wire.CustomEvent, noResponse](x)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 
 // publish handles POST /v1/publications and the legacy POST /v1/vouchers/publish.
 func publish(x *exchange) error {
-	req, err := decode[wire.PublicationCreate](x)
+	req, err := decode[wire.PublicationCreate, noResponse](x)
 	if err != nil {
 		return err
 	}

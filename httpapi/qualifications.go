@@ -25,7 +25,7 @@ func qualifyLegacy(scenario string) handler {
 // size.
 func runQualification(x *exchange, scenario string) (*wire.Qualification, error) {
 	req := new(wire.QualificationRequest)
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return nil, err
 	}
 	if scenario != "" {

@@ -12,7 +12,7 @@ import (
 // redeem handles POST /v1/redemptions.
 func redeem(x *exchange) error {
 	x.pair = fromPool[redeemPair](&x.server.pools.redeem)
-	err := x.pair.req.Decode(x.body)
+	err := x.checkDecoded(&x.pair.req, x.pair.req.Decode(x.body))
 	if err == nil {
 		err = querySimulation(x, &x.pair.req)
 	}
@@ -45,7 +45,7 @@ func (x *exchange) finishRedeem(err error) error {
 		pair.echoKey(x.call.Key)
 		x.redactRedemptions(&pair.req, &pair.out)
 		x.setReplayedHeader(&pair.out)
-		err = x.writePreferred(&pair.out)
+		err = x.writeCart(&pair.req, &pair.out)
 	}
 	pair.reset()
 	x.pair = nil
@@ -70,7 +70,7 @@ func validate(x *exchange) error {
 	x.validation = fromPool[validatePair](&x.server.pools.validate)
 	req := &x.validation.req
 
-	err := req.Decode(x.body)
+	err := x.checkDecoded(req, req.Decode(x.body))
 	if err == nil {
 		err = querySimulation(x, req)
 	}
@@ -105,7 +105,7 @@ func (p *pendingReservation) Answered(result error) {
 
 		err := result
 		if err == nil {
-			err = x.writePreferred(&x.validation.out)
+			err = x.writeCart(&x.validation.req, &x.validation.out)
 		}
 
 		x.validation.out = wire.ValidationResponse{} // it is borrowed
@@ -144,7 +144,7 @@ type validationLender interface {
 // writeValidation validates the request and writes the response.
 func (x *exchange) writeValidation(pair *validatePair) error {
 	if lender, ok := x.server.engine.(validationLender); ok {
-		err := lender.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writePreferred(&pair.out) })
+		err := lender.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writeCart(&pair.req, &pair.out) })
 		pair.out = wire.ValidationResponse{}
 
 		return err
@@ -154,13 +154,13 @@ func (x *exchange) writeValidation(pair *validatePair) error {
 		return err
 	}
 
-	return x.writePreferred(&pair.out)
+	return x.writeCart(&pair.req, &pair.out)
 }
 
 // explain handles POST /v1/explain.
 func explain(x *exchange) error {
 	var req wire.ExplainRequest
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(&req, req.Decode(x.body)); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -201,7 +201,7 @@ func redeemVoucher(x *exchange) error {
 // redeemNamed redeems the object in the path and returns a bare redemption.
 func redeemNamed(x *exchange, object, id string) error {
 	pair := new(redeemPair)
-	if err := pair.req.DecodeForA(object, id, x.body); err != nil {
+	if err := x.checkDecoded(&pair.req, pair.req.DecodeForA(object, id, x.body)); err != nil {
 		return err
 	}
 	if err := queryTracking(x, &pair.req.TrackingID, wire.KeyInvalidPayload); err != nil {
@@ -259,7 +259,7 @@ func validateVoucher(x *exchange) error {
 		return err
 	}
 	var req wire.RedeemRequest
-	if err := req.DecodeFor(code, x.body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeFor(code, x.body)); err != nil {
 		return err
 	}
 	if err := queryTracking(x, &req.TrackingID, wire.KeyInvalidPayload); err != nil {
@@ -296,7 +296,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 		return "", nil, rejectField(wire.KeyInvalidRollbackParams, "amount", "amount must be sent in the body, not in the URL")
 	}
 	req = new(wire.RollbackRequest)
-	if err := req.Decode(x.body); err != nil {
+	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return "", nil, err
 	}
 	if err := x.authorizeRollback(id); err != nil {
@@ -322,14 +322,16 @@ func rollBackOne(x *exchange) error {
 	return x.write(done)
 }
 
-// rollBackAll handles POST /v1/redemptions/{redemptionId}/rollbacks. The idempotency key is echoed
-// on the parent, if any.
-func rollBackAll(x *exchange) error {
+// rollBackAll handles POST /v1/redemptions/{redemptionId}/rollbacks.
+func rollBackAll(x *exchange) error { return x.serveRollbacks(x.server.engine.Rollbacks) }
+
+// serveRollbacks echoes the idempotency key on the parent, if any.
+func (x *exchange) serveRollbacks(rollBack func(context.Context, engine.Call, string, *wire.RollbackRequest) (*wire.RollbacksResponse, error)) error {
 	id, req, err := rollbackBody(x)
 	if err != nil {
 		return err
 	}
-	done, err := x.server.engine.Rollbacks(x.ctx, x.call, id, req)
+	done, err := rollBack(x.ctx, x.call, id, req)
 	if err != nil {
 		return err
 	}
@@ -350,12 +352,14 @@ func rollBackAll(x *exchange) error {
 }
 
 // returnItems handles POST /v1/redemptions/{redemptionId}/returns.
-func returnItems(x *exchange) error {
+func returnItems(x *exchange) error { return x.serveReturn(x.server.engine.Return) }
+
+func (x *exchange) serveReturn(record func(context.Context, engine.Call, string, *wire.ReturnRequest) (*wire.Return, error)) error {
 	id, err := x.idParam()
 	if err != nil {
 		return err
 	}
-	req, err := decode[wire.ReturnRequest](x)
+	req, err := decode[wire.ReturnRequest, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -368,7 +372,7 @@ func returnItems(x *exchange) error {
 		return q.err
 	}
 	req.Dry = x.dry || req.Dry
-	done, err := x.server.engine.Return(x.ctx, x.call, id, req)
+	done, err := record(x.ctx, x.call, id, req)
 	if err != nil {
 		return err
 	}

@@ -92,10 +92,29 @@ func (x *exchange) writePreferred(a minimalAppender) error {
 	if !x.minimal {
 		return x.write(a)
 	}
+	return x.writeMinimal(a.AppendMinimal)
+}
+
+// pricedCart is the response to a validation or redemption.
+type pricedCart interface {
+	minimalAppender
+	AppendMinimalWithOrder(dst []byte) []byte
+}
+
+// writeCart is writePreferred for a request that can expand its order.
+func (x *exchange) writeCart(req *wire.RedeemRequest, out pricedCart) error {
+	if x.minimal && req.Options.ExpandsOrder() {
+		return x.writeMinimal(out.AppendMinimalWithOrder)
+	}
+
+	return x.writePreferred(out)
+}
+
+func (x *exchange) writeMinimal(appendTo func(dst []byte) []byte) error {
 	h := &x.http.Response.Header
 	h.SetContentType(contentJSON)
 	h.Set("Preference-Applied", "return=minimal")
-	x.http.Response.SwapBody(a.AppendMinimal(x.http.Response.SwapBody(nil)[:0]))
+	x.http.Response.SwapBody(appendTo(x.http.Response.SwapBody(nil)[:0]))
 	return nil
 }
 

@@ -21,7 +21,7 @@ func assignRewards(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	list, err := decode[[]wire.RewardAssign](x)
+	list, err := decode[[]wire.RewardAssign, wire.RewardAssignment](x)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func redeemReward(x *exchange) error {
 		return err
 	}
 	req := new(wire.RedeemRequest)
-	if err := req.DecodeFor(member, x.body); err != nil {
+	if err := x.checkDecoded(req, req.DecodeFor(member, x.body)); err != nil {
 		return err
 	}
 	if err := querySimulation(x, req); err != nil {

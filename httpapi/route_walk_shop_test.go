@@ -89,6 +89,7 @@ var walkBodies = map[string]string{
 	"redemptions.create":        plantedCheckout,
 	"redemptions.batch":         `{"redemptions":[` + plantedCheckout + `]}`,
 	"redemptions.returns":       `{"items":[{"source_id":"cup","quantity":1}]}`,
+	"orders.returns":            `{"items":[{"source_id":"cup","quantity":1}]}`,
 	"explain":                   `{"redeemables":[{"object":"voucher","id":"{COUPON}"}],` + plantedCart + `}`,
 	"find":                      `{"text":"0002"}`,
 	"vouchers.validate":         `{` + plantedCart + `}`,

@@ -51,6 +51,8 @@ var calls = map[string]struct {
 	"stop.stop":             {"/stop/a_b", "", "StopPage a_b true", 200},
 	"orders.change":         {"/v1/orders/o-1/changes", `{"order":{"amount":1900},"reason":"one less"}`, "ChangeOrder o-1 one less", 200},
 	"redemptions.returns":   {"/v1/redemptions/r_1/returns", `{"items":[{"product_id":"mug"}],"policy":"KEEP"}`, "Return r_1 mug KEEP", 200},
+	"orders.returns":        {"/v1/orders/o-1/returns", `{"policy":"KEEP"}`, "ReturnFromOrder o-1 {Policy:KEEP}", 200},
+	"orders.rollbacks":      {"/v1/orders/o-1/rollbacks", `{"reason":"late"}`, "RollBackOrder o-1 {Reason:late}", 200},
 	"validations.create":    {"/v1/validations", redeemBody, "Validate SPRING", 200},
 	"explain":               {"/v1/explain", redeemBody, "Explain SPRING", 200},
 	"prospects.get":         {"/v1/prospects/c?customer=ann", "", "Prospect c ann", 200},

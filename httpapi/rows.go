@@ -46,7 +46,7 @@ func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
 // updateMetadata applies the same metadata to every object listed in the body.
 func updateMetadata(kind string) handler {
 	return func(x *exchange) error {
-		req, err := decode[wire.MetadataChange](x)
+		req, err := decode[wire.MetadataChange, noResponse](x)
 		if err != nil {
 			return err
 		}

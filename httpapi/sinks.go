@@ -49,7 +49,7 @@ func handleSinkChange[Q any](f func(e Engine, ctx context.Context, c engine.Call
 		if err != nil {
 			return err
 		}
-		req, err := decode[Q](x)
+		req, err := decode[Q, wire.Sink](x)
 		if err != nil {
 			return err
 		}

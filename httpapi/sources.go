@@ -55,7 +55,7 @@ func updateSource(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	req, err := decode[wire.SourcePut](x)
+	req, err := decode[wire.SourcePut, wire.Source](x)
 	if err != nil {
 		return err
 	}

@@ -142,7 +142,7 @@ func startSession[T any](x *exchange, checkCredentials func(context.Context, eng
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
-	req, err := decode[T](x)
+	req, err := decode[T, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func resetStaffPassword(x *exchange) error {
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
-	req, err := decode[wire.StaffReset](x)
+	req, err := decode[wire.StaffReset, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -211,7 +211,7 @@ func listStaffSessions(x *exchange) error {
 
 // changeStaffPassword handles PUT /staff/v1/password.
 func changeStaffPassword(x *exchange) error {
-	req, err := decode[wire.StaffPassword](x)
+	req, err := decode[wire.StaffPassword, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func changeStaffPassword(x *exchange) error {
 
 // setStaffLanguage handles PUT /staff/v1/language.
 func setStaffLanguage(x *exchange) error {
-	req, err := decode[wire.StaffLanguage](x)
+	req, err := decode[wire.StaffLanguage, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -229,7 +229,7 @@ func setStaffLanguage(x *exchange) error {
 
 // beginSecondFactor handles POST /staff/v1/second-factor.
 func beginSecondFactor(x *exchange) error {
-	req, err := decode[wire.StaffFactorBegin](x)
+	req, err := decode[wire.StaffFactorBegin, noResponse](x)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ var _ storePromotionService = (*engine.Engine)(nil)
 // selectStorePromotions handles POST /v1/till/promotions.
 func selectStorePromotions(x *exchange) error {
 	var req wire.RedeemRequest
-	if err := req.DecodeSale(x.body); err != nil {
+	if err := x.checkDecoded(&req, req.DecodeSale(x.body)); err != nil {
 		return err
 	}
 	service, ok := x.server.engine.(storePromotionService)

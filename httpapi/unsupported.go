@@ -35,6 +35,11 @@ func notFound(x *exchange) error {
 	path := string(x.http.Request.URI().PathOriginal())
 
 	switch {
+	case strings.HasPrefix(path, "/v1/orders/"):
+		e := notServed(path)
+		e.Details = "An order has no such path. Use /v1/orders/{id}, or its /changes, /returns or /rollbacks; escape a slash in the ID as %2F"
+
+		return e
 	case strings.HasPrefix(path, "/v1/"):
 		return notServed(firstSegments(path, 3))
 	case strings.HasPrefix(path, "/client/v1/"):

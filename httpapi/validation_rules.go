@@ -33,7 +33,7 @@ func testRule(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	req, err := decode[wire.ValidationRuleTest](x)
+	req, err := decode[wire.ValidationRuleTest, noResponse](x)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func validateRule(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	sample, err := decode[wire.RuleSample](x)
+	sample, err := decode[wire.RuleSample, noResponse](x)
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func createVoucherAs(x *exchange, code string) error {
 }
 
 func newVoucher(x *exchange) (*wire.VoucherCreate, error) {
-	req, err := decode[wire.VoucherCreate](x)
+	req, err := decode[wire.VoucherCreate, wire.Voucher](x)
 	if err == nil {
 		req.CopyOf = wire.IDOf(x.body)
 	}
@@ -48,15 +48,6 @@ func resolveCode(path, body string) (string, error) {
 		return body, nil
 	}
 	return path, nil
-}
-
-// decode reads a body whose type has no decoder of its own.
-func decode[T any](x *exchange) (*T, error) {
-	into := new(T)
-	if err := wire.Decode(x.body, into); err != nil {
-		return nil, err
-	}
-	return into, nil
 }
 
 // listVouchers handles GET /v1/vouchers.

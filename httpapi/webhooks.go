@@ -51,7 +51,7 @@ func getWebhook(x *exchange) error {
 
 // updateWebhook handles PUT /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func updateWebhook(x *exchange) error {
-	req, err := decode[wire.WebhookPut](x)
+	req, err := decode[wire.WebhookPut, wire.Webhook](x)
 	if err != nil {
 		return err
 	}

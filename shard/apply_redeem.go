@@ -130,6 +130,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 
 func (s *Shard) ownsOrder(o *redemption) bool {
 	owned := (o.NewCustomer == nil || s.ownsNames(o.NewCustomer)) && (o.replaces == nil || o.replaces.owned(s))
+	owned = owned && (o.Paid == nil || s.owns(o.Paid.Slot))
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		owned = owned && s.owns(p.Slot)

@@ -91,8 +91,11 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 		s.redeemPart(h, o, i, parent, r)
 	}
 	s.chargeSharedUses(o, parent)
+	if o.Paid != nil {
+		s.writePaidOrder(h, o, r.ID, parent != coupon.ID{})
+	}
 	if o.replaces != nil {
-		s.writeSale(h, o.replaces)
+		s.writeSale(h, o.replaces.SaleSlot, o.replaces.Sale)
 		s.countReversals()
 		s.repayFromRefunds(h)
 	}
@@ -116,6 +119,9 @@ func (s *Shard) stripesOf(h *Header, o *redemption) {
 	o.stripes.add(h.Slot)
 	if o.createsCustomer {
 		o.NewCustomer.stripesOf(&o.stripes)
+	}
+	if o.Paid != nil {
+		o.stripes.add(o.Paid.Slot)
 	}
 	if o.replaces != nil {
 		o.stripes.add(o.replaces.SaleSlot)

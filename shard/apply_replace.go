@@ -359,13 +359,13 @@ func (s *Shard) appendPredecessor(details []byte, p *Part) []byte {
 	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, packID(s.refunds[i].red.ID)))
 }
 
-// writeSale writes the updated order, if any. The stripes must be held.
-func (s *Shard) writeSale(h *Header, x *replacement) {
-	if x.Sale == nil {
+// writeSale writes an order as part of a redemption or a change. The stripes must be held.
+func (s *Shard) writeSale(h *Header, slot uint16, sale *Sale) {
+	if sale == nil {
 		return
 	}
 	rec := s.newRecord(h)
-	rec.setSale(x.Sale)
+	rec.setSale(sale)
 	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&RecordForeign
-	s.commit(x.SaleSlot, rec)
+	s.commit(slot, rec)
 }

@@ -57,6 +57,9 @@ type Order struct {
 	// one, the reply is Reevaluate. Both need format 5.
 	Quote     []byte
 	QuoteSeen uint64
+
+	// Paid is the write that marks the order as paid, or nil. It needs FlagPaid and format 7.
+	Paid *OrderWrite
 }
 
 // orderDetails returns details that contain the order's source ID.
@@ -109,9 +112,10 @@ const (
 	orderKept         = 1 << 2
 	orderShared       = 1 << 3
 	orderPaying       = 1 << 4
+	orderPaid         = 1 << 5
 	orderQuoted       = 1 << 6
 	orderMultiCapture = 1 << 7
-	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderQuoted | orderMultiCapture
+	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderPaid | orderQuoted | orderMultiCapture
 )
 
 const (
@@ -125,7 +129,7 @@ func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
 	quoted := len(r.Quote) > 0 || r.QuoteSeen != 0
 	dst = append(dst, boolByte(quoted)*orderQuoted|boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
-		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying|boolByte(r.MultiCapture)*orderMultiCapture)
+		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying|boolByte(r.MultiCapture)*orderMultiCapture|boolByte(r.Paid != nil)*orderPaid)
 	dst = le.AppendUint32(dst, r.Project)
 	dst = le.AppendUint16(dst, r.Currency)
 	dst = le.AppendUint32(dst, r.Anchor)
@@ -143,6 +147,9 @@ func AppendOrder(dst []byte, r *Order) []byte {
 	}
 	if quoted {
 		dst = le.AppendUint64(appendBytes(dst, r.Quote), r.QuoteSeen)
+	}
+	if r.Paid != nil {
+		dst = r.Paid.append(dst)
 	}
 	dst = binary.AppendUvarint(dst, uint64(len(r.Parts)))
 	for i := range r.Parts {
@@ -195,6 +202,9 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	r.MultiCapture = flags&orderMultiCapture != 0
 	if flags&orderQuoted != 0 {
 		c.quote(r)
+	}
+	if flags&orderPaid != 0 {
+		r.Paid = c.orderWrite(r)
 	}
 	n := c.Count(ordersize.RedemptionsMax)
 	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
@@ -296,5 +306,5 @@ func AppendUse(dst []byte, h *Header, q *Order) []byte {
 func (q *Order) isRedeem(h *Header) bool {
 	p := &q.Parts[0]
 	return q.Name == 0 && len(q.Parts) == 1 && len(p.Takes) == 0 && q.Session.IsZero() && q.ReserveUntil == 0 &&
-		p.Slot == h.Slot && p.Ordinal == q.Anchor
+		p.Slot == h.Slot && p.Ordinal == q.Anchor && q.Paid == nil
 }

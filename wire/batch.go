@@ -65,6 +65,8 @@ type BatchRequest struct {
 
 	spans [][]byte // raw items, aliasing the body
 	next  int      // first undecoded span
+
+	ignored []IgnoredField
 }
 
 // BatchItem is one redemption request of a batch, or its decoding error.
@@ -117,6 +119,7 @@ func (b *BatchRequest) Begin(body []byte) error {
 	if len(b.spans) == 0 {
 		return fieldErr(KeyInvalidPayload, "redemptions", "must have at least one item")
 	}
+	b.ignored = r.ignoredFields(nil)
 	return nil
 }
 

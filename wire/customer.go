@@ -45,6 +45,7 @@ func (c *Customer) decode(r *reader, space *[]byte) *FieldError {
 		return r.text(&c.SourceID, IDBytesMax)
 	}
 	f := r.object(customerFields)
+	f.object = "Customer"
 	for f.next() {
 		switch f.index {
 		case 0:

@@ -28,18 +28,18 @@ import (
 //
 // Decode uses reflection and caches nothing between calls; hot requests have their own decoders. An
 // error is a *FieldError. Strings may alias body.
-func Decode[T any](body []byte, into *T) error { return decodeWithPlans(nil, body, into) }
+func Decode[T any](body []byte, into *T) error {
+	return new(reflectDecoder).decode(body, reflect.ValueOf(into).Elem())
+}
 
-// decodeWithPlans is like Decode with precomputed plans.
-func decodeWithPlans[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
-	g := reflectDecoder{sharedPlans: usual}
-	if err := g.r.start(body); err != nil {
+func (d *reflectDecoder) decode(body []byte, into reflect.Value) error {
+	if err := d.r.start(body); err != nil {
 		return err
 	}
-	if err := g.r.finish(g.value(reflect.ValueOf(into).Elem(), tagOptions{maxItems: listMax})); err != nil {
+	if err := d.r.finish(d.value(into, tagOptions{maxItems: listMax})); err != nil {
 		return err
 	}
-	g.reportIgnoredLimit(reflect.ValueOf(into).Elem())
+	d.reportIgnoredLimit(into)
 	return nil
 }
 
@@ -76,7 +76,7 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 			return walk.finish(syntaxErr())
 		}
 		var item T
-		g.r.body, g.r.ignoredLimit = span, ""
+		g.r.body, g.r.ignoredLimit, g.r.skipped = span, "", g.r.skipped[:0]
 		g.r.d.ResetBytes(span)
 		bad := g.value(reflect.ValueOf(&item).Elem(), tagOptions{maxItems: listMax})
 		if bad != nil {

@@ -173,6 +173,9 @@ func (v *RedeemResponse) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
+	if v.Paid {
+		b = appendBool(append(b, `,"paid":`...), v.Paid)
+	}
 	w.buf = closeObject(b, start)
 }
 

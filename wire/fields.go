@@ -38,7 +38,7 @@ type fields struct {
 	skippedDry   bool // a skipped field requests a dry run
 	null         uint64
 	harmlessWith uint64 // fields whose presence makes an alias harmless
-	object       string // type name, for fieldAliases
+	object       string // type name, for fieldAliases and echoedFields
 	echoed       bool   // the object is an echoed response
 	misspelt     []misspelling
 	checkUnknown func(name string, value []byte) *FieldError // checks an unknown field; nil ignores it

@@ -39,7 +39,7 @@ type ManagedProjectPut struct {
 	ClientLoyaltyEventsEnabled  Opt[bool]     `json:"client_loyalty_events_enabled,omitzero"`
 	// Defaults is as in Project. A new project inherits the first project's by default. Scrip
 	// extension.
-	Defaults string `json:"defaults,omitempty" enum:"scrip,voucherify"`
+	Defaults string `json:"defaults,omitempty" enum:"scrip,voucherify,2027-01"`
 }
 
 // ManagedUser is a team member in Voucherify's management API.

@@ -37,6 +37,9 @@ func (o Options) IsZero() bool {
 	return len(o.Expand)+len(o.UnavailableGifts) == 0 && o.ApplicationMode == "" && !o.AutomaticPromotions && !o.NearMisses && !o.InStore
 }
 
+// ExpandsOrder reports whether a minimal response is to include the priced order with its lines.
+func (o *Options) ExpandsOrder() bool { return slices.Contains(o.Expand, "order") }
+
 var (
 	optionsFields    = fieldNames{"expand", "application_mode", "automatic_promotions", "near_misses", "in_store", "unavailable_gifts"}
 	expandOptions    = []string{"order", "redeemable", "redemption", "category", "validation_rules"}

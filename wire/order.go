@@ -139,7 +139,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 
 func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
-	f.loose = true // shops add custom fields to lines
+	f.object, f.loose = "OrderItem", true // shops add custom fields to lines
 	t.decodePlainFields(&f)
 	var units, price, returned jx.Raw
 	for f.next() {
@@ -218,7 +218,7 @@ func (r *reader) decodeDeferred(value jx.Raw, read func(*reader) *FieldError) *F
 // decode reads a product or SKU. price indexes lineAmountNames.
 func (p *ItemProduct) decode(r *reader, space *[]byte, price int) *FieldError {
 	f := r.object(productFields)
-	f.loose = true
+	f.object, f.loose = "ItemProduct", true
 	for f.next() {
 		switch f.index {
 		case 0:

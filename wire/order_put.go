@@ -15,6 +15,7 @@ type OrderPut struct {
 
 	hasItems, hasCodes bool
 	space              []byte
+	ignored            []IgnoredField
 }
 
 // orderPutFields extends orderFields.
@@ -30,6 +31,7 @@ func (o *OrderPut) Decode(body []byte) error {
 	if err := r.finish(o.decode(&r)); err != nil {
 		return err
 	}
+	o.ignored = r.ignoredFields(nil)
 	return nil
 }
 

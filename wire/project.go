@@ -4,6 +4,10 @@ package wire
 const (
 	DefaultsScrip      = "scrip"
 	DefaultsVoucherify = "voucherify"
+	// Defaults202701 is recommended for new shops. It adds to DefaultsScrip: RepricingAsSold,
+	// CancelRollsBack, a total in declined validations, an error for unknown fields, and redemptions that
+	// mark their order as paid.
+	Defaults202701 = "2027-01"
 )
 
 // Project is the tenant that a key belongs to. Scrip extension.
@@ -12,7 +16,7 @@ type Project struct {
 	Name          string `json:"name"`
 	Currency      string `json:"currency"`
 	CaseSensitive bool   `json:"case_sensitive"`
-	// Defaults selects the request defaults: DefaultsScrip or DefaultsVoucherify.
+	// Defaults selects the request defaults: DefaultsScrip, DefaultsVoucherify or Defaults202701.
 	Defaults string `json:"defaults,omitempty"`
 	// EmailIdentity defines when email addresses identify the same customer: address (equal
 	// ignoring case) or mailbox (delivered to the same inbox).
@@ -56,6 +60,8 @@ type Project struct {
 	// Repricing selects how changes and returns price the goods of new sales: RepricingFresh or
 	// RepricingAsSold.
 	Repricing string `json:"repricing,omitempty"`
+	// SessionTTLMax is the longest reservation in seconds, unless a campaign has its own maximum.
+	SessionTTLMax int64 `json:"session_ttl_max,omitempty"`
 }
 
 // Values of Project.Repricing.
@@ -72,7 +78,7 @@ type ProjectUpdate struct {
 	IdempotencySource     string                   `json:"idempotency_source,omitempty" enum:"header,tracking_id,order.source_id,order"`
 	RollbackWindowSeconds Opt[int64]               `json:"rollback_window_seconds,omitzero" null:"keep"`
 	TimeZone              Opt[string]              `json:"time_zone,omitzero" null:"keep" max:"64"`
-	Defaults              string                   `json:"defaults,omitempty" enum:"scrip,voucherify"`
+	Defaults              string                   `json:"defaults,omitempty" enum:"scrip,voucherify,2027-01"`
 	SessionsPerCustomer   Opt[int64]               `json:"sessions_per_customer,omitzero" null:"keep"`
 	CancelRollsBack       Opt[bool]                `json:"cancel_rolls_back,omitzero" null:"keep"`
 	QuestionsStopImports  Opt[bool]                `json:"questions_stop_imports,omitzero" null:"keep"`
@@ -90,6 +96,7 @@ type ProjectUpdate struct {
 	Currency      string      `json:"currency,omitempty"`
 	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`
 	Repricing     Opt[string] `json:"repricing,omitzero" null:"keep"`
+	SessionTTLMax Opt[int64]  `json:"session_ttl_max,omitzero" null:"keep"`
 }
 
 // NotGoods identifies non-merchandise lines by product, SKU or source ID.

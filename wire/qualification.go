@@ -1,6 +1,10 @@
 package wire
 
-import "reflect"
+import (
+	"reflect"
+	"slices"
+	"strings"
+)
 
 // Qualification scenarios, which select the candidate offers and the checks applied.
 const (
@@ -35,6 +39,8 @@ type QualificationRequest struct {
 	Cart     ValidateRequest
 	Scenario string // empty: ScenarioAll
 	Options  QualificationOptions
+
+	ignored []IgnoredField
 }
 
 type qualificationTerms struct {
@@ -64,13 +70,27 @@ func (q *QualificationRequest) Decode(body []byte) error {
 		return err
 	}
 	var terms qualificationTerms
-	if len(body) > 0 {
-		if err := decodeWithPlans(qualificationPlans, body, &terms); err != nil {
-			return err
-		}
+	d := reflectDecoder{sharedPlans: qualificationPlans}
+	if err := d.decode(body, reflect.ValueOf(&terms).Elem()); err != nil {
+		return err
 	}
 	q.Scenario, q.Options = terms.Scenario, terms.Options
+	q.ignored = ignoredByBoth(&q.Cart.in, &d.r)
 	return nil
+}
+
+// ignoredByBoth returns the ignored fields of a qualification, whose cart and terms are decoded separately.
+func ignoredByBoth(cart, terms *reader) []IgnoredField {
+	ofCart := slices.DeleteFunc(cart.ignoredFields(nil), func(f IgnoredField) bool {
+		return f.Path == "scenario" || strings.HasPrefix(f.Path, "options.")
+	})
+
+	ofTerms := slices.DeleteFunc(terms.ignoredFields(nil), func(f IgnoredField) bool {
+		option, isOption := strings.CutPrefix(f.Path, "options.")
+		return !isOption || slices.Contains(optionsFields, option)
+	})
+
+	return append(ofCart, ofTerms...)
 }
 
 // AppendJSON appends the body as a client sends it.

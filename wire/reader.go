@@ -18,6 +18,8 @@ type reader struct {
 	amounts []lineAmount // deferred line amounts
 
 	ignoredLimit string // path of the first field for which isIgnoredLimit holds
+
+	skipped []skippedField
 }
 
 // start runs whole-body checks and resets r to body. An empty body counts as {}, since the SDK

@@ -110,6 +110,9 @@ type RedeemResponse struct {
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// BeyondLimit lists the parts of an offline sale that could not be redeemed. Scrip extension.
 	BeyondLimit []BeyondLimit `json:"beyond_limit,omitempty"`
+	// Paid confirms that the order is marked as paid, as the request's status asked; see Defaults202701.
+	// Scrip extension.
+	Paid bool `json:"paid,omitempty"`
 }
 
 // Replayed reports whether the response replays an earlier one with the same idempotency key or, if
@@ -172,7 +175,12 @@ func (v *Redemption) appendMinimal(w *writer) {
 }
 
 // AppendMinimal appends the minimal form, in which the order appears only within the redemptions.
-func (a *RedeemResponse) AppendMinimal(dst []byte) []byte {
+func (a *RedeemResponse) AppendMinimal(dst []byte) []byte { return a.appendMinimal(dst, false) }
+
+// AppendMinimalWithOrder is AppendMinimal with the complete final order; see Options.ExpandsOrder.
+func (a *RedeemResponse) AppendMinimalWithOrder(dst []byte) []byte { return a.appendMinimal(dst, true) }
+
+func (a *RedeemResponse) appendMinimal(dst []byte, withOrder bool) []byte {
 	w := writer{buf: dst}
 	w.open()
 	w.openList("redemptions")
@@ -185,6 +193,11 @@ func (a *RedeemResponse) AppendMinimal(dst []byte) []byte {
 		w.name("parent_redemption")
 		a.Parent.appendMinimal(&w)
 	}
+	if withOrder && a.Order != nil {
+		w.name("order")
+		a.Order.append(&w)
+	}
+	w.ifTrue("paid", a.Paid)
 	w.leftOut(a.Inapplicable, a.Skipped)
 	if len(a.BeyondLimit) > 0 {
 		w.openList("beyond_limit")

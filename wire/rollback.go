@@ -62,6 +62,8 @@ type RollbackRequest struct {
 	Amount Opt[int64] `json:"amount,omitzero"`
 	// Currency must match the card's currency. Scrip extension.
 	Currency string `json:"currency,omitempty" check:"currency"`
+
+	ignored []IgnoredField
 }
 
 var rollbackFields = fieldNames{"reason", "tracking_id", "customer", "order", "metadata", "amount", "currency", "dry", "now"}
@@ -76,6 +78,7 @@ func (b *RollbackRequest) Decode(body []byte) error {
 	if err := r.finish(b.decode(&r)); err != nil {
 		return err
 	}
+	b.ignored = r.ignoredFields(nil)
 	return nil
 }
 

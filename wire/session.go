@@ -55,6 +55,7 @@ func (s *Session) IsZero() bool { return *s == Session{} }
 
 func (s *Session) decode(r *reader) *FieldError {
 	f := r.object(sessionFields)
+	f.object = "Session"
 	for f.next() {
 		switch f.index {
 		case 0:

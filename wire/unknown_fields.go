@@ -35,6 +35,10 @@ func (f *fields) findIntended(key []byte) (m misspelling, ok bool) {
 }
 
 func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
+	if fieldAliases[f.object] == nil {
+		return m, false
+	}
+
 	name := meaningOf(f.object, string(key)).name
 	part, _, _ := strings.Cut(name, ".")
 	return misspelling{string(key), name, slices.Index(f.names, part), true}, name != ""
@@ -43,6 +47,7 @@ func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
 // unknown skips an unknown field and records near misses.
 func (f *fields) unknown() *FieldError {
 	f.noteDryFlag()
+	f.noteSkipped()
 
 	var m misspelling
 	meant := false

@@ -11,7 +11,8 @@ type ValidationResponse struct {
 	// evaluated without these. With DefaultsVoucherify it is set in both modes.
 	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitempty"`
 	Skipped      []RedeemableResult `json:"skipped_redeemables,omitempty"`
-	// Order is the order after all applicable redeemables.
+	// Order is the order after all applicable redeemables. If Valid is false, it is set only with
+	// Defaults202701.
 	Order      *OrderCalculated `json:"order,omitempty"`
 	TrackingID string           `json:"tracking_id,omitempty"`
 	// Session is set if a reservation was made.
@@ -47,7 +48,14 @@ type VoucherValidation struct {
 
 // AppendMinimal appends the "Prefer: return=minimal" form, omitting fields that repeat the
 // redeemables.
-func (a *ValidationResponse) AppendMinimal(dst []byte) []byte {
+func (a *ValidationResponse) AppendMinimal(dst []byte) []byte { return a.appendMinimal(dst, false) }
+
+// AppendMinimalWithOrder is AppendMinimal with the complete final order; see Options.ExpandsOrder.
+func (a *ValidationResponse) AppendMinimalWithOrder(dst []byte) []byte {
+	return a.appendMinimal(dst, true)
+}
+
+func (a *ValidationResponse) appendMinimal(dst []byte, withOrder bool) []byte {
 	w := writer{buf: dst}
 	w.open()
 	w.bool("valid", a.Valid)
@@ -57,7 +65,11 @@ func (a *ValidationResponse) AppendMinimal(dst []byte) []byte {
 	}
 	if a.Order != nil {
 		w.name("order")
-		a.Order.appendMinimal(&w)
+		if withOrder {
+			a.Order.append(&w)
+		} else {
+			a.Order.appendMinimal(&w)
+		}
 	}
 	if a.Session != nil {
 		w.name("session")

@@ -113,7 +113,6 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	body.GoodwillADay = domain.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
 	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
-	body.CancelRollsBack = domain.PatchOf(req.CancelRollsBack)
 	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && domain.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
 		// omitted if still off: clients echo it, and older nodes cannot decode it
 		body.SessionsTakeOver = catalog.Set(on)
@@ -122,13 +121,13 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 		return err
 	}
 	p := *domain.ProjectOf(c, e.core.Catalog.View())
-	if body.Repricing, err = patchRepricing(c, &p, req.Repricing); err != nil {
-		return err
-	}
 	if req.Defaults == wire.DefaultsVoucherify && req.Defaults != p.Defaults && p.Stacking.Conflict != "" {
 		body.Stacking.Conflict = catalog.Clear[string]() // Voucherify has no such rule
 	}
 	patchDefaults(&p, req.Defaults, body)
+	if err := patchCheckout(c, &p, req, body); err != nil {
+		return err
+	}
 	rules, err := campaigns.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
 	if _, set := rules.NoEffect.Get(); !set {
 		rules.NoEffect = body.Stacking.NoEffect
@@ -138,18 +137,6 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	}
 	body.Stacking = rules
 	return err
-}
-
-// patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
-// echo it, and older nodes cannot decode it.
-func patchDefaults(p *catalog.Project, input string, body *catalog.UpdateProject) {
-	if input == "" || input == domain.DefaultsName(p) {
-		return
-	}
-	if p.Defaults, body.Defaults = domain.StoredDefaults(input), catalog.Set(input); p.Defaults == "" {
-		body.Defaults = catalog.Clear[string]()
-	}
-	body.Stacking.NoEffect = catalog.Set(domain.DefaultsOf(p).NoEffect)
 }
 
 // rollbackWindowSecondsMax is ten years.
@@ -170,7 +157,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
-	out.Repricing = repricingOf(p)
+	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
 	out.Compatibility = e.core.CompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -46,30 +45,6 @@ func (e *Service) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.
 	}
 	return (&campaigns.NameList{Field: "not_goods.fees", Names: fees, Max: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
 }
-
-// patchRepricing validates the repricing setting. An unchanged value is omitted: clients echo it, and
-// older nodes cannot decode it.
-func patchRepricing(c *core.Call, p *catalog.Project, input wire.Opt[string]) (catalog.Patch[string], error) {
-	var unchanged catalog.Patch[string]
-
-	value := input.Or(repricingOf(p))
-	if input.Null {
-		value = wire.RepricingFresh
-	}
-
-	switch value {
-	case repricingOf(p):
-		return unchanged, nil
-	case wire.RepricingFresh:
-		return catalog.Clear[string](), nil
-	case wire.RepricingAsSold:
-		return catalog.Set(value), nil
-	}
-
-	return unchanged, core.Field(c, wire.KeyInvalidPayload, "repricing", "must be fresh or as_sold")
-}
-
-func repricingOf(p *catalog.Project) string { return cmp.Or(p.Repricing, wire.RepricingFresh) }
 
 func orEmpty(names []string) []string {
 	if names == nil {

@@ -26,10 +26,12 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 	}
 	partial := domain.IsPartial(req, &results[0].Rules)
 	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: results[0].Rules}
-	if partial && (len(rest) > 0 || req.Options.AutomaticPromotions) {
-		some := *req
-		some.Redeemables = rest
-		if err := p.redemption.ValidatePublic(ctx, call, &some, out); err != nil {
+	project := domain.ProjectOf(call, p.core.Catalog.View())
+	pricesRest := partial || domain.DefaultsOf(project).PricesDeclined
+	if len(rest) == 0 && !req.Options.AutomaticPromotions {
+		out.Order = results[0].Order // without any code
+	} else if pricesRest {
+		if err := p.validateRest(ctx, call, *req, rest, partial, out); err != nil {
 			return err
 		}
 	}
@@ -38,12 +40,26 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 		switch item := &results[i]; {
 		case item.Declined != nil:
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
-		case !partial:
+		case !pricesRest:
 			out.Redeemables = append(out.Redeemables, p.redemption.Declines.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
-	redemption.ListOmitted(out, domain.ProjectOf(call, p.core.Catalog.View()), partial)
+	redemption.ListOmitted(out, project, partial)
 	return nil
+}
+
+// validateRest validates a request without its declined codes. Unless it is partial, it remains invalid and
+// reserves nothing.
+func (p *Service) validateRest(ctx context.Context, c *core.Call, req wire.RedeemRequest, rest []wire.Redeemable, partial bool, out *wire.ValidationResponse) error {
+	req.Redeemables = rest
+	if !partial {
+		req.Session = nil
+	}
+
+	err := p.redemption.ValidatePublic(ctx, c, &req, out)
+	out.Valid = out.Valid && partial
+
+	return err
 }
 
 // PublicValidateVoucher is ValidateVoucher for public keys.

@@ -27,7 +27,8 @@ func (svc *Service) RequireAdmin(ctx context.Context, c *core.Call) error {
 func (svc *Service) ApplyProjectDefaults(ctx context.Context, p *catalog.CreateProject) error {
 	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
 	p.Defaults = domain.StoredDefaults(p.Defaults)
-	p.NoEffect = domain.DefaultsOf(&catalog.Project{Defaults: p.Defaults}).NoEffect
+	defaults := domain.DefaultsOf(&catalog.Project{Defaults: p.Defaults})
+	p.NoEffect, p.Repricing, p.CancelRollsBack = defaults.NoEffect, defaults.Repricing, defaults.CancelRollsBack
 	ordersEnabled, err := svc.redemption.OrdersEnabled(ctx)
 	if ordersEnabled {
 		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast

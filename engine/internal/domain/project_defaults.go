@@ -4,12 +4,13 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Defaults holds every default that differs between Scrip and Voucherify. See
-// docs/reference/voucherify.md.
+// Defaults holds every default that depends on a project's `defaults` setting. See
+// docs/reference/project-settings.md.
 type Defaults struct {
 	// applicable and perCategory limit the codes applied per request and per category.
 	applicable, perCategory int64
@@ -28,6 +29,14 @@ type Defaults struct {
 	// VoucherifyFormat makes responses follow Voucherify's OpenAPI spec where Scrip's released format
 	// differs.
 	VoucherifyFormat bool
+
+	// PricesDeclined makes a declined validation price the rest of its cart.
+	PricesDeclined bool
+	// RedemptionPays makes a redemption with a paid status mark its order as paid.
+	RedemptionPays bool
+	// CancelRollsBack and Repricing are copied to the project when it adopts the defaults.
+	CancelRollsBack bool
+	Repricing       string
 }
 
 // DefaultsOf returns a project's defaults.
@@ -36,7 +45,19 @@ func DefaultsOf(p *catalog.Project) Defaults {
 		return Defaults{applicable: 5, perCategory: 1, NoEffect: wire.NoEffectRedeem, unlimited: true, AnyRedeemer: true, OffersStandalone: true,
 			shortCodes: true, sharesSchema: true, VoucherifyFormat: true}
 	}
-	return Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
+
+	d := Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
+	if p.Defaults == wire.Defaults202701 {
+		d.PricesDeclined, d.RedemptionPays = true, true
+		d.CancelRollsBack, d.Repricing = true, wire.RepricingAsSold
+	}
+
+	return d
+}
+
+// SessionSecondsOf returns a project's session_ttl_max.
+func SessionSecondsOf(p *catalog.Project) int64 {
+	return cmp.Or(p.SessionSeconds, coupon.SessionSecondsDefault)
 }
 
 // DefaultsName returns the API name of a project's defaults.

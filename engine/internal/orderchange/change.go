@@ -168,7 +168,7 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return ch.commit(ctx, priced, record, out)
 	}
 
-	if err := priced.Preview(record, out); err != nil {
+	if err := priced.Preview(ctx, record, out); err != nil {
 		return true, err
 	}
 

@@ -56,7 +56,7 @@ func (svc *Service) ledgerWithPositions(o *ShopOrder) (*ledger.Ledger, error) {
 		return l, nil
 	}
 
-	requests, err := o.readRequests()
+	requests, err := o.ReadRequests()
 	if err != nil {
 		return nil, err
 	}

@@ -20,10 +20,12 @@ import (
 
 // shard.TagPayment is a list of varints: the order's amount, the cash and the uncaptured amount. An
 // order write continues with the slot, sequence number and amount of each redemption. Order changes and
-// returns list their redemptions anyway.
+// returns list their redemptions anyway. A redemption that is committed together with the write has
+// pendingSlot, and its index in the write's shard.TagChildren.
 const (
 	paymentTotals = 3
 	numbersPerUse = 3
+	pendingSlot   = -1
 )
 
 var errPaymentRecord = fmt.Errorf("the payment of an order: %w", node.ErrHistory)
@@ -34,33 +36,40 @@ func (svc *Service) RecordsPayments() bool { return svc.core.AllowsVersion(catal
 
 // RecordPayment adds the payment to a write that marks an order as paid.
 func (svc *Service) RecordPayment(ctx context.Context, c *core.Call, o *ShopOrder, sale *shard.Sale) error {
+	isAdded, err := svc.appendPayment(c, o, sale)
+	if !isAdded || core.CallerState(&c.Caller).DryRun {
+		return err
+	}
+
+	if err := svc.core.VersionFor(ctx, catalog.Format5); err != nil {
+		return core.Replication(c, err)
+	}
+
+	return nil
+}
+
+func (svc *Service) appendPayment(c *core.Call, o *ShopOrder, sale *shard.Sale) (isAdded bool, err error) {
 	if isPaid := sale.Count > 0; !isPaid {
-		return nil
+		return false, nil
 	}
 
 	reserved := svc.Reserved(sale.Project, o.Name)
 	if len(o.Redemptions) == 0 && reserved == 0 {
-		return nil // the write's own amount is all cash
+		return false, nil // the write's own amount is all cash
 	}
 
 	p, err := svc.paymentDue(sale.Project, o)
 	if err != nil {
-		return domain.HistoryError(c, err)
+		return false, domain.HistoryError(c, err)
 	}
 	if p == nil {
-		return nil
-	}
-
-	if !core.CallerState(&c.Caller).DryRun {
-		if err := svc.core.VersionFor(ctx, catalog.Format5); err != nil {
-			return core.Replication(c, err)
-		}
+		return false, nil
 	}
 
 	p.Reserve(reserved)
 	sale.Details = p.appendWithUses(sale.Details, p.Uses)
 
-	return nil
+	return true, nil
 }
 
 // paymentDue returns the payment with which an order becomes paid, or nil if there is none to record.
@@ -70,7 +79,7 @@ func (svc *Service) paymentDue(project uint32, o *ShopOrder) (*Payment, error) {
 		return nil, err
 	}
 
-	if h.requests, err = o.readRequests(); err != nil {
+	if h.requests, err = o.ReadRequests(); err != nil {
 		return nil, err
 	}
 
@@ -87,7 +96,8 @@ func (svc *Service) paymentDue(project uint32, o *ShopOrder) (*Payment, error) {
 	return p, err
 }
 
-func (o *ShopOrder) readRequests() ([]*OrderRequest, error) {
+// ReadRequests returns the current status of each of o.Redemptions.
+func (o *ShopOrder) ReadRequests() ([]*OrderRequest, error) {
 	var requests []*OrderRequest
 
 	for i := range o.Redemptions {
@@ -119,7 +129,11 @@ func (p *Payment) Append(details []byte) []byte { return p.appendWithUses(detail
 func (p *Payment) appendWithUses(details []byte, uses []render.PaidUse) []byte {
 	numbers := []int64{p.amount, p.cash, p.Uncaptured}
 	for _, use := range uses {
-		numbers = append(numbers, int64(use.ID.Slot), int64(use.ID.Seq), use.Amount)
+		if part, isPending := shard.PendingPart(use.ID); isPending {
+			numbers = append(numbers, pendingSlot, int64(part), use.Amount)
+		} else {
+			numbers = append(numbers, int64(use.ID.Slot), int64(use.ID.Seq), use.Amount)
+		}
 	}
 
 	var field []byte
@@ -150,8 +164,18 @@ func DecodePayment(rec *shard.Record) (*Payment, error) {
 	}
 
 	p := &Payment{amount: numbers[0], cash: numbers[1], Uncaptured: numbers[2]}
+	committedWith := shard.Children(nil, rec)
+
 	for use := range slices.Chunk(numbers[paymentTotals:], numbersPerUse) {
 		id := coupon.ID{Slot: uint16(use[0]), Seq: uint64(use[1])}
+
+		if use[0] == pendingSlot {
+			if id.Seq >= uint64(len(committedWith)) {
+				return nil, errPaymentRecord
+			}
+			id = committedWith[id.Seq]
+		}
+
 		p.Uses = append(p.Uses, render.PaidUse{ID: id, Amount: use[2]})
 	}
 

@@ -27,6 +27,9 @@ func (svc *Service) RenderMinimal(b *render.Buffer, out *wire.Redemption, c *cor
 		return nil
 	}
 	svc.renderRelatedMinimal(out, rec.Campaign, b.ID(svc.render, coupon.PrefixVoucher, code.ID), b.String(code.Code), b.NewVoucher())
+	if tier := out.PromotionTier; tier != nil {
+		tier.Name = render.TierName(b, rec) // for the offers of an expanded order
+	}
 	return nil
 }
 

@@ -44,6 +44,7 @@ type checkout struct {
 	builder *commandBuilder  // holds the command of that result, or nil
 	blamed  *pricing.Verdict // the code that a decline refers to
 
+	payment     payment
 	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
 	storedSteps []promo.Step     // its steps, or nil; see stepsForResponse

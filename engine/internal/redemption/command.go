@@ -22,6 +22,13 @@ func (co *checkout) Command() ([]byte, error) {
 	if co.req.Past {
 		h.Kind = shard.KindPast
 	}
+	if q.Paid != nil {
+		if cmd := shard.AppendUse(co.buf.command[:0], &h, q); len(cmd) <= domain.CommandBytesMax {
+			return co.setCommand(cmd)
+		}
+
+		q.Paid, co.payment = nil, payment{isRequested: true} // the write gets its own log entry
+	}
 	// In the compact form a card pays from its balance at the commit, which could change the total.
 	if co.req.Past || co.req.ExpectedTotal.Set {
 		return co.setCommand(shard.AppendOrder(shard.AppendHeader(co.buf.command[:0], &h), q))
@@ -55,7 +62,7 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	if q.MultiCapture && co.session.reserves() { // a renewal excludes what was captured
 		h.Flags |= shard.FlagPaid
 	}
-	if co.paid.stackChecked {
+	if co.paid.stackChecked || co.payment.isRequested {
 		h.Flags |= shard.FlagPaid
 	}
 	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
@@ -105,6 +112,9 @@ func (co *checkout) commandBody() (*shard.Order, error) {
 		return nil, err
 	}
 	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
+	if err := co.attachPayment(q); err != nil {
+		return nil, err
+	}
 	b.encryptMetadata(q)
 	co.storedSteps = co.stepsForResponse()
 	return q, nil

@@ -54,7 +54,7 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 			b.scratch.items = wire.AppendItems(b.scratch.items[:0], b.storedLines)
 			t = shard.AppendLong(t, shard.TagItems, b.scratch.items)
 		}
-		t = shard.AppendDetail(t, shard.TagOrderID, []byte(o.ID))
+		t = shard.AppendDetail(t, shard.TagOrderID, []byte(b.shownOrderID(o)))
 		status := o.Status
 		if status == "" {
 			status = orderstate.OrderCreated
@@ -66,6 +66,16 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 	}
 	b.scratch.details = t
 	return t
+}
+
+// shownOrderID returns the order ID of the response, or "" if it derives from the request's own record.
+func (b *commandBuilder) shownOrderID(requested *wire.Order) string {
+	stored := b.priorOrder.order
+	if requested.ID != "" || stored == nil || stored.ID == (coupon.ID{}) {
+		return requested.ID
+	}
+
+	return b.Service.core.Secret.FormatID(coupon.PrefixOrder, stored.ID)
 }
 
 // sendsLines reports whether the command carries the order's lines. A reservation stores none. That of

@@ -54,16 +54,30 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 	if err := co.saveCustomer(ctx); err != nil {
 		return nil, err
 	}
-	cmd, err := op.Command()
+	cmd, err := co.encode(ctx, op)
 	co.proposed = time.Now()
 	return cmd, err
+}
+
+// encode returns op's command, with the payment of its order if it has one.
+func (co *checkout) encode(ctx context.Context, op operation) ([]byte, error) {
+	if err := co.loadPayment(ctx); err != nil {
+		return nil, err
+	}
+
+	cmd, err := op.Command()
+	if err != nil {
+		return nil, err
+	}
+
+	return cmd, co.chargeCardSales(ctx)
 }
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
 	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
 	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
-	if hasNewTerms || hasNewParts || co.exceedsOlderSize() {
+	if hasNewTerms || hasNewParts || co.payment.isRequested || co.exceedsOlderSize() {
 		return catalog.Format7
 	}
 	if co.result.Cart.Order.ByUnit {
@@ -141,7 +155,7 @@ func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	switch {
 	case isRequestOutcome(reply.Outcome):
 		return true, co.Describer().CodeDecline(&ev.Verdicts[0], &check)
-	case co.partial || !ev.Applies():
+	case co.partial || co.pricesRemainder() && reply.Scope != shard.ScopeSessions || !ev.Applies():
 		return false, nil // the next attempt sees the cause, and omits the code or declines
 	case reply.Scope == shard.ScopeSessions:
 		ev.SessionLimit = &check

@@ -22,7 +22,7 @@ func (svc *Service) Explain(ctx context.Context, c core.Call, req *wire.ExplainR
 func (svc *Service) explain(ctx context.Context, c *core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	val := svc.newValidation(c, req)
 	defer val.Release()
-	val.assume.Simulation = true
+	val.assume.Simulation, val.explains = true, true
 	if err := val.validate(ctx); err != nil {
 		return nil, err
 	}

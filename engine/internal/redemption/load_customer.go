@@ -37,17 +37,22 @@ func (ld *loader) resolveCustomer() error {
 }
 
 // saveCustomer creates the request's customer or updates their profile.
-func (ld *loader) saveCustomer(ctx context.Context) error {
+func (co *checkout) saveCustomer(ctx context.Context) error {
+	inline := co.Group
+	if co.payment.isRequested {
+		inline = nil // the order's write needs the customer's ID and key
+	}
+
 	var match domain.IdentityMatch
-	if done, err := ld.Service.customers.AttachNewCustomer(ld.Call, &ld.Customer, ld.Group, &match); done {
+	if done, err := co.Service.customers.AttachNewCustomer(co.Call, &co.Customer, inline, &match); done {
 		return err
 	}
 
-	if err := ld.requireBarrier(); err != nil {
+	if err := co.requireBarrier(); err != nil {
 		return err
 	}
 
-	return ld.Service.customers.SaveCustomer(ctx, ld.Call, &ld.Customer, &match)
+	return co.Service.customers.SaveCustomer(ctx, co.Call, &co.Customer, &match)
 }
 
 // customerFlag makes the shard verify that a customer whom a speculation found still exists.

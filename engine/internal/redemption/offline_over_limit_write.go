@@ -41,28 +41,27 @@ func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) 
 		return nil, nil
 	}
 
+	return r.composeAmendment(ctx, write, order)
+}
+
+// composeAmendment creates the order if a reported sale has redeemed nothing on it.
+func (r *Redemption) composeAmendment(ctx context.Context, write *orderstate.OrderWrite, order *orderstate.ShopOrder) (*shard.Sale, error) {
 	if isNew := order.ID == (coupon.ID{}); isNew {
 		if err := r.describeNewOrder(ctx, write); err != nil {
 			return nil, err
 		}
 	}
 
-	sale, err := orders.ComposeSale(r.Call, r.Project, write, order)
-	if err != nil {
-		return nil, err
-	}
-
-	sale.Details = order.WithImportMark(sale.Details)
-
-	return sale, orders.RecordPayment(ctx, r.Call, order, sale)
+	return r.Service.orderState.ComposeAmendment(r.Call, r.Project, write, order)
 }
 
-// describeNewOrder adds the reported order and its customer to a write. It leaves the status to the shop's
-// own write, because a paid order earns points and issues cards.
+// describeNewOrder adds the reported order and its customer to a write. It keeps the write's status,
+// because a paid order earns points and issues cards.
 func (r *Redemption) describeNewOrder(ctx context.Context, write *orderstate.OrderWrite) (err error) {
 	reported := r.req.Order
 
 	write.Req.Order = wire.Order{
+		Status:   write.Req.Status,
 		Currency: reported.Currency,
 		Amount:   reported.Amount,
 		Items:    r.Service.domain.WithIDs(r.Project, reported.Items),

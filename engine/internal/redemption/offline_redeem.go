@@ -62,13 +62,17 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 	}
 	sale := offlineSale{sourceID: req.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: req.Redeemables, at: req.CreatedAt}
 	added, err := svc.recordOverLimit(ctx, c, &sale, out)
-	if err != nil || reply.Outcome == coupon.OK {
-		return false, err
+	if err == nil && reply.Outcome != coupon.OK {
+		if added && first {
+			return true, nil
+		}
+		err = r.writeOverLimit(ctx)
 	}
-	if added && first {
-		return true, nil
+	if err == nil {
+		err = r.markPaid(ctx, &reply)
+		r.renderPayment(out)
 	}
-	return false, r.writeOverLimit(ctx)
+	return false, err
 }
 
 // runOffline decides the sale. A declined reply with a nil error means that no code was redeemed.

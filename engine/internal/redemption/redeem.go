@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/prefetch"
@@ -68,6 +69,9 @@ func (r *Redemption) begin(context.Context) error {
 // identify validates the request and determines its customer and idempotency key.
 func (r *Redemption) identify() error {
 	if err := r.checkOfflineSale(); err != nil {
+		return err
+	}
+	if err := r.checkPayment(); err != nil {
 		return err
 	}
 	if r.req.Past {
@@ -154,10 +158,19 @@ func (r *Redemption) hasReceipt() bool {
 // Run decides the request, committing it if necessary. A decline is returned as an error.
 func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
 	reply, err := r.run(ctx, r)
-	if err == nil {
-		err = r.claimReplay(ctx, &reply)
+	if err == nil && reply.Outcome == coupon.OK {
+		err = r.complete(ctx, &reply)
 	}
 	return reply, r.declineError(&reply, err)
+}
+
+// complete makes the writes that a successful request owes before its response.
+func (r *Redemption) complete(ctx context.Context, reply *shard.Reply) error {
+	if err := r.claimReplay(ctx, reply); err != nil {
+		return err
+	}
+
+	return r.markPaid(ctx, reply)
 }
 
 // Decide is the part of Run before the commit. If done is false, the request must be committed.

@@ -56,7 +56,7 @@ func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.Rede
 			return true, nil // the callback owns r
 		}
 	} else if err == nil {
-		err = r.claimReplay(ctx, &reply)
+		err = r.complete(ctx, &reply)
 	}
 	if err == errReload {
 		reply, err = r.Run(ctx)
@@ -91,7 +91,7 @@ func (r *Redemption) OnResult(reply shard.Reply, _ raftstore.Commit, err error) 
 	r.Service.core.Gate.Leave()
 	defer recoverPanic(r.Async.To)
 	err = r.endCommit(err)
-	done := reply.Outcome != coupon.Stale && reply.Outcome != coupon.Reevaluate && !reply.Replayed
+	done := reply.Outcome != coupon.Stale && reply.Outcome != coupon.Reevaluate && !reply.Replayed && !r.payment.isOwed(&reply)
 	if err == nil && done {
 		done, err = r.Settle(r.Async.Ctx, &reply)
 	}
@@ -114,14 +114,15 @@ func (r *Redemption) prefetch() {
 	}
 }
 
-// retryAsync continues like Redeem after the command turned out to be stale or a replay.
+// retryAsync continues like Redeem after the command turned out to be stale or a replay, or left
+// its order unpaid.
 func (r *Redemption) retryAsync(reply shard.Reply) {
 	defer recoverPanic(r.Async.To)
 	done, err := r.Settle(r.Async.Ctx, &reply)
 	if !done {
 		reply, err = r.Run(r.Async.Ctx)
 	} else if err == nil {
-		err = r.claimReplay(r.Async.Ctx, &reply)
+		err = r.complete(r.Async.Ctx, &reply)
 	}
 	r.deliver(&reply, err)
 }

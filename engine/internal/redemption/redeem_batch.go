@@ -193,6 +193,8 @@ func (b *batch) finish(ctx context.Context, c *core.Call, i int) wire.BatchResul
 	it := &b.items[i]
 	if it.err == nil && it.retry {
 		it.reply, it.err = it.r.Run(ctx)
+	} else if it.err == nil {
+		it.err = it.r.markPaid(ctx, &it.reply)
 	}
 	if it.err == nil {
 		red := &b.responses[i]

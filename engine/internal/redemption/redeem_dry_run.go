@@ -32,29 +32,25 @@ func (svc *Service) dryRun(ctx context.Context, c *core.Call, req *wire.RedeemRe
 	case reply.Replayed:
 		return r.Answer(&reply, out)
 	}
-	return r.renderDryRun(r, out)
+	return r.renderDryRun(ctx, r, out)
 }
 
 // renderDryRun renders the records that op would write.
-func (co *checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
-	cmd, err := op.Command()
+func (co *checkout) renderDryRun(ctx context.Context, op operation, out *wire.RedeemResponse) error {
+	cmd, err := co.encode(ctx, op)
 	if err != nil {
 		return err
 	}
 	if err := co.Service.core.CheckWrite(co.Call, max(shard.Since(cmd), co.format())); err != nil {
 		return err
 	}
-	q := &co.builder.body
-	whole := shard.Record{Kind: shard.KindOrder, Stamp: co.Now, Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer,
-		Actor: co.Service.core.ShardActor(co.Call), Currency: q.Currency, Order: q.Amount, Details: q.Details}
-	var children []shard.Record
-	for i := range q.Parts {
-		children = append(children, simulatedRecord(&whole, &q.Parts[i], &co.result.Applied[i].Look.View))
+	whole, children := co.previewRecords(&co.builder.body)
+	co.markSimulated(&whole)
+	for i := range children {
+		co.markSimulated(&children[i])
 	}
 	rec := &whole
 	if !co.isStacked() {
-		rec = &children[0]
-		rec.Flags &^= shard.RecordChild
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{})
 		err = co.Service.render.RedemptionInto(&out.Redemptions[0], co.Call, co.Group, rec, new(shard.Look))
 		out.Order = out.Redemptions[0].Order
@@ -78,16 +74,15 @@ func (co *checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 	return err
 }
 
-// simulatedRecord returns the record that redeeming p would write, without an ID.
-func simulatedRecord(whole *shard.Record, p *shard.Part, v *shard.CodeView) shard.Record {
-	rec := *whole
-	rec.Kind, rec.ID, rec.Ordinal, rec.Campaign = shard.KindRedeem, coupon.ID{Slot: p.Slot}, p.Ordinal, p.Campaign
-	rec.Flags = shard.RecordChild
-	rec.Discount, rec.Applied, rec.Gift, rec.Lines, rec.Details = p.Discount, p.Applied, p.Gift, p.Lines, p.Details
-	rec.Uses, rec.Balance = v.Used+1, v.Balance-p.Gift
-	if v.IsGift {
-		rec.Flags |= shard.RecordIsGift
-		rec.Currency = v.Currency
-	}
-	return rec
+// previewRecords returns the records that a command would write, with provisional IDs.
+func (co *checkout) previewRecords(q *shard.Order) (parent shard.Record, codes []shard.Record) {
+	state := co.verified()
+
+	return q.Preview(state.LastSeq(), max(co.Now, state.Now()), func(part int) *shard.CodeView { return &co.result.Applied[part].Look.View })
+}
+
+// markSimulated removes the identity of a previewed record, so that its response has no ID.
+func (co *checkout) markSimulated(rec *shard.Record) {
+	rec.ID.Seq, rec.Seq, rec.Ref = 0, 0, coupon.ID{}
+	rec.Stamp, rec.Actor = co.Now, co.Service.core.ShardActor(co.Call)
 }

@@ -54,6 +54,7 @@ func PublicCustomer(c *core.Call, requested *wire.Customer) *wire.Customer {
 type singleResult struct {
 	Declined *wire.Error
 	Rules    wire.StackingRules
+	Order    *wire.OrderCalculated
 }
 
 // ValidateEach validates each code alone and returns those that pass. A single code is passed through.
@@ -71,7 +72,7 @@ func ValidateEach(c *core.Call, ctx context.Context, e *Service, req *wire.Redee
 		if err := e.ValidatePublic(ctx, c, &single, &out); err != nil {
 			return nil, nil, err
 		}
-		tried[i].Rules = out.StackingRules
+		tried[i].Rules, tried[i].Order = out.StackingRules, out.Order
 		if tried[i].Declined = out.Redeemables[0].Result.Error; out.Valid {
 			rest = append(rest, req.Redeemables[i])
 		}

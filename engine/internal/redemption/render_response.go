@@ -88,6 +88,7 @@ func (r *Redemption) respond(b *render.Buffer, reply *shard.Reply, out *wire.Red
 		out.Order = out.Redemptions[0].Order
 	}
 	restoreOriginalResponse(out)
+	r.renderPayment(out)
 	r.redactResponseLines(out)
 	if domain.DefaultsOf(r.Project).VoucherifyFormat {
 		out.Inapplicable, out.Skipped = orEmptyResults(out.Inapplicable), orEmptyResults(out.Skipped)

@@ -22,10 +22,10 @@ type ChangeRecord struct {
 }
 
 // Preview renders the response that Commit would lead to.
-func (r *Repricing) Preview(record ChangeRecord, out *wire.RedeemResponse) error {
+func (r *Repricing) Preview(ctx context.Context, record ChangeRecord, out *wire.RedeemResponse) error {
 	r.checkout.replaces.record = record
 
-	return r.checkout.renderDryRun(r.checkout, out)
+	return r.checkout.renderDryRun(ctx, r.checkout, out)
 }
 
 // Commit proposes the change. A decline is an error. If done is false, the order must be reloaded.

@@ -20,13 +20,17 @@ type requestState struct {
 	// quote prices the request without charging for it. Codes that its order has already redeemed
 	// are priced again instead of being treated as earlier payments.
 	quote bool
+	// explains marks a quote whose checks are the response.
+	explains bool
 
 	View    catalog.View
 	Project *catalog.Project
 	rules   *selection.Policy
-	partial bool   // declined codes are omitted instead of failing the request
-	Now     int64  // Unix milliseconds
-	branch  string // the ID of the caller's store
+	partial bool // declined codes are omitted instead of failing the request
+	// isRemainder marks the pricing of a declined validation without the codes that declined it.
+	isRemainder bool
+	Now         int64  // Unix milliseconds
+	branch      string // the ID of the caller's store
 
 	Codes   []loadedCode // in request order
 	stackID coupon.Hash  // of the request's first promotion stack, if any

@@ -6,12 +6,10 @@ import (
 	"crypto/rand"
 	"encoding/base32"
 	"encoding/binary"
-	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,39 +60,6 @@ func (ld *loader) reserve() {
 		s.name = ld.Service.SessionName(ld.Call.Caller.Project, s.key)
 	}
 	s.maxOpen = cmp.Or(ld.Project.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
-}
-
-// sessionTTL returns the session's duration in milliseconds: as requested, capped by each campaign's
-// maximum and each code's expiration.
-func (co *checkout) sessionTTL() int64 {
-	millis := co.sessionTTLMax()
-	for _, p := range co.result.Applied {
-		if left := min(p.Look.View.Until, p.Facts.CampaignUntil) - co.Now; left > 0 && !p.IsUnreserved() {
-			millis = min(millis, left)
-		}
-	}
-	return millis
-}
-
-// sessionTTLMax is sessionTTL without the expiration cap.
-func (co *checkout) sessionTTLMax() int64 {
-	if co.session.multiCapture {
-		return cmp.Or(co.session.requested.Millis(), multiCaptureTTLDefault.Milliseconds())
-	}
-	maximum := int64(coupon.SessionSecondsDefault)
-	for i, p := range slices.DeleteFunc(slices.Clone(co.result.Applied), (*pricing.Verdict).IsUnreserved) {
-		own := int64(coupon.SessionSecondsDefault)
-		if c := p.Campaign; c != nil {
-			own = cmp.Or(c.SessionSeconds, own)
-		}
-		if i == 0 || own < maximum {
-			maximum = own
-		}
-	}
-	if requested := co.session.requested.Millis(); requested > 0 {
-		return min(requested, maximum*1000)
-	}
-	return maximum * 1000
 }
 
 // ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation

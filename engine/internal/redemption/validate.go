@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/shard"
@@ -171,6 +172,8 @@ func (val validation) begin(context.Context) error {
 
 // Attempt loads and evaluates the request once.
 func (val validation) Attempt(ctx context.Context) (Action, error) {
+	val.isRemainder = false
+
 	if err := val.load(ctx); err != nil {
 		return 0, err
 	}
@@ -183,5 +186,18 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 	if err := reloadIf(val.checkPINs(ctx)); err != nil {
 		return 0, err
 	}
-	return val.quoteInput(ctx)
+
+	action, err := val.quoteInput(ctx)
+	if err != nil || action != actionDecline || !val.pricesRemainder() || val.result.SessionLimit != nil {
+		return action, err
+	}
+
+	val.isRemainder = true
+
+	return actionReport, val.evaluateInput(ctx)
+}
+
+// pricesRemainder reports whether the request gets a total even if it is declined.
+func (in *requestState) pricesRemainder() bool {
+	return in.quote && !in.explains && in.req.Order != nil && domain.DefaultsOf(in.Project).PricesDeclined
 }

@@ -18,7 +18,7 @@ import (
 // render renders each code's result and the order. b may be nil.
 func (val validation) render(b *render.Buffer, out *wire.ValidationResponse) error {
 	ev := val.result
-	*out = wire.ValidationResponse{Valid: ev.Applies(), TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules.StackingRules}
+	*out = wire.ValidationResponse{Valid: ev.Applies() && !val.isRemainder, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules.StackingRules}
 
 	steps := val.steps()
 	steps.UseBuffer(b)
@@ -33,15 +33,15 @@ func (val validation) render(b *render.Buffer, out *wire.ValidationResponse) err
 	out.Redeemables = results
 	ListOmitted(out, val.Project, val.partial)
 
-	if !out.Valid {
+	if !out.Valid && !val.isRemainder {
 		return nil
 	}
 
-	if val.session.until != 0 {
+	if out.Valid && val.session.until != 0 {
 		out.Session = val.session.requested.Granted(val.session.key, val.sessionTTL(), wire.Time(val.session.until))
 	}
 
-	if len(results) == 1 && !val.automatic.enabled {
+	if out.Valid && len(results) == 1 && !val.automatic.enabled {
 		out.Order = results[0].Order // the order after the only code
 		return nil
 	}
@@ -78,7 +78,7 @@ func (val validation) renderCodes(b *render.Buffer, results []wire.RedeemableRes
 
 			decline := val.logCodeDecline(p, val.Describer().Decline(p, reason))
 			*result = wire.RefusedWith(p.Requested.ID, val.redactDecline(p, decline)).Of(p.Object())
-			failed = !val.partial
+			failed = !ev.Input.Partial
 		case p.Skip != "":
 			*result = val.Service.Declines.Skipped(val.Call, p.Requested.ID, p.Skip, p.Object())
 		case failed:

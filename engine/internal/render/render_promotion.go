@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -116,6 +117,15 @@ type LoadedTier struct {
 	LacksTerms bool
 }
 
+// TierName returns the name with which a tier was redeemed, or "" if the record has none.
+func TierName(b *Buffer, rec *shard.Record) string {
+	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
+		return b.String(named[1:])
+	}
+
+	return ""
+}
+
 // TierAsOf renders rec's tier as far as it is known, or nil for a voucher.
 func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
 	out := svc.tierOfRecord(b, v, g, rec)
@@ -123,9 +133,7 @@ func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec 
 		return nil
 	}
 
-	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
-		out.Name = b.String(named[1:])
-	}
+	out.Name = cmp.Or(TierName(b, rec), out.Name)
 
 	if rec.Kind == shard.KindRedeem {
 		out.Summary = &wire.PromotionSummary{Redemptions: wire.PromotionRedemptions{Total: rec.Uses}}

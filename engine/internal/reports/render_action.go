@@ -104,6 +104,12 @@ func (svc *Service) actionEventData(rec *shard.Record, d *shard.Deed, out *wire.
 	}
 	if d.Sale != (coupon.ID{}) {
 		out.OrderID = svc.core.Secret.FormatID(coupon.PrefixOrder, d.Sale)
+
+		var order shard.Record
+		if ok, err := domain.Event(svc.core.ShardOf(d.Sale.Slot), d.Sale, &order); !ok {
+			return errors.Join(node.ErrHistory, err)
+		}
+		out.OrderSourceID = string(shard.DetailOf(order.Details, shard.TagOrderSource))
 	}
 	return nil
 }

@@ -133,15 +133,13 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 		}
 		d.RefundAmount = wire.Some(returned.Total())
 		fallthrough
-	case rec.Kind == shard.KindOrderRollback:
+	case rec.Kind == shard.KindOrderRollback, rec.Kind == shard.KindRollback:
 		of = new(shard.Record)
 		if ok, err := domain.Event(g, rec.Ref, of); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
-	case rec.Kind != shard.KindSale:
-		return nil
 	}
-	d.OrderSourceID = string(shard.DetailOf(of.Details, shard.TagOrderSource))
+	d.OrderSourceID = cmp.Or(d.OrderSourceID, string(shard.DetailOf(of.Details, shard.TagOrderSource)))
 	return nil
 }
 

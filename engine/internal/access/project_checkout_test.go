@@ -1,0 +1,115 @@
+package access
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func recommended(c *config) { c.Defaults = wire.Defaults202701 }
+
+func TestRecommendedDefaultsYieldToSettings(t *testing.T) {
+	w := newWorld(t, 1, recommended)
+
+	for _, step := range []struct{ body, want string }{
+		{`{}`, "as_sold true"},
+		{`{"repricing":"fresh","cancel_rolls_back":false}`, "fresh false"},
+		{`{"defaults":"2027-01"}`, "fresh false"},
+		{`{"repricing":null,"cancel_rolls_back":null}`, "as_sold true"},
+		{`{"defaults":"scrip"}`, "as_sold true"},
+		{`{"repricing":null,"cancel_rolls_back":null}`, "fresh false"},
+		{`{"defaults":"2027-01","repricing":"fresh"}`, "fresh true"},
+		{`{"defaults":"scrip"}`, "fresh true"},
+		{`{"defaults":"2027-01","cancel_rolls_back":false}`, "as_sold false"},
+	} {
+		p := w.setProject(step.body)
+		if got := fmt.Sprint(p.Repricing, " ", p.CancelRollsBack); got != step.want {
+			t.Errorf("settings after %s = %s, want %s", step.body, got, step.want)
+		}
+	}
+}
+
+func TestCheckoutSettingsNeedFormat7(t *testing.T) {
+	w := newWorld(t, 1, bootstraptest.Older(catalog.Format6))
+	w.setProject(`{"defaults":"scrip","session_ttl_max":900}`)
+
+	for body, key := range map[string]string{
+		`{"defaults":"2027-01"}`:    wire.KeyUnavailable,
+		`{"session_ttl_max":86400}`: wire.KeyUnavailable,
+		`{"session_ttl_max":86401}`: wire.KeyInvalidPayload,
+		`{"session_ttl_max":0}`:     wire.KeyInvalidPayload,
+	} {
+		_, err := w.access.UpdateProject(w.Context(), w.Call, bootstraptest.Decode[wire.ProjectUpdate](t, body))
+		w.Wants(err, key)
+	}
+}
+
+const paidOrder = `,"order":{"source_id":"o","status":"PAID","amount":1000}`
+
+func (w *world) isPaid(sourceID string) bool {
+	order, err := w.OrderState.FindOrder(w.Context(), &w.Call, domain.ProjectOf(&w.Call, w.Core.Catalog.View()), sourceID)
+	w.OK(err)
+
+	return order.IsPaid()
+}
+
+func TestPublicKeyNeverMarksAnOrderAsPaid(t *testing.T) {
+	w := newWorld(t, 1, recommended)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.Customer(`{"source_id":"ann"}`)
+
+	p := w.page(`"redeem"`).as("ann")
+
+	var out wire.RedeemResponse
+	w.OK(p.access.PublicRedeem(t.Context(), p.call, p.who, bootstraptest.Request(t, "TEN", paidOrder), &out))
+
+	if out.Paid || w.isPaid("o") {
+		t.Error("a public key marked the order as paid")
+	}
+}
+
+func TestPaymentSharesTheCommitOfItsRedemption(t *testing.T) {
+	w := newWorld(t, 1, recommended)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+
+	log := w.Core.Shards[0].Log
+	before := log.Applied()
+	w.Redeem("TEN", paidOrder)
+
+	if entries := log.Applied() - before; entries != 1 || !w.isPaid("o") {
+		t.Errorf("paid = %t after %d log entries, want true after 1", w.isPaid("o"), entries)
+	}
+}
+
+func TestPaymentFollowsOnSeveralLogs(t *testing.T) {
+	w := newWorld(t, 4, recommended)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.Redeem("TEN", paidOrder)
+
+	if !w.isPaid("o") {
+		t.Error("the order is unpaid")
+	}
+}
+
+func TestDeclinedPublicValidationHasATotal(t *testing.T) {
+	w := newWorld(t, 1, recommended)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+
+	p := w.page(`"reserve"`)
+
+	for second, total := range map[string]int64{"TEN": 900, "OTHER": 1000} {
+		req := bootstraptest.Request(t, "TYPO", `,"customer":"ann","order":{"amount":1000},"session":{"type":"LOCK"}`)
+		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: second})
+
+		var out wire.ValidationResponse
+		w.OK(p.access.PublicValidate(t.Context(), p.call, p.who, req, &out))
+
+		if out.Valid || out.Session != nil || out.Order == nil || out.Order.TotalAmount != total {
+			t.Errorf("with %s: %s, want a decline with the total %d", second, out.AppendJSON(nil), total)
+		}
+	}
+}

@@ -1,0 +1,158 @@
+package orders
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A return or rollback that names an order is resolved to the order's redemption requests. Idempotency
+// keys are scoped to a request, so a retry must resolve to the same ones, even if the order has been
+// redeemed again since.
+
+// namedRequest is a redemption request on the order that a return or rollback names.
+type namedRequest struct {
+	*orderstate.OrderRequest
+	receipt *shard.Record // its return or rollback under the call's key, or nil
+}
+
+func (r namedRequest) hasReceipt() bool { return r.receipt != nil }
+
+// ReturnFromOrder is Return for an order's ID or source ID.
+func (svc *Service) ReturnFromOrder(ctx context.Context, c core.Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
+	requests, err := svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn)
+	if err != nil {
+		return nil, err
+	}
+
+	if i := slices.IndexFunc(requests, namedRequest.hasReceipt); i >= 0 {
+		return svc.Return(ctx, c, svc.domain.RedemptionID(requests[i].Parent.ID), req)
+	}
+
+	if svc.hasParcels(&c, requests) {
+		return nil, core.Fail(&c, wire.KeyInvalidRollbackParams,
+			"The order was paid in separate parts. Name the part with POST /v1/redemptions/{id}/returns")
+	}
+
+	// A return covers all active requests. Without one, the newest determines the error.
+	named := requests[len(requests)-1]
+	for _, request := range requests {
+		if request.IsActive() {
+			named = request
+		}
+	}
+
+	return svc.Return(ctx, c, svc.domain.RedemptionID(named.Parent.ID), req)
+}
+
+func (svc *Service) hasParcels(c *core.Call, requests []namedRequest) bool {
+	all := make([]*orderstate.OrderRequest, len(requests))
+	for i := range requests {
+		all[i] = requests[i].OrderRequest
+	}
+
+	return svc.redemption.PaysPerRequest(domain.ProjectOf(c, svc.core.Catalog.View())) && areParcels(all)
+}
+
+// RollBackOrder is Rollbacks for all active redemptions of an order, given its ID or source ID. Each
+// redemption request is rolled back atomically, the newest first. A retry continues with the rest.
+func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	if req.Amount.Set {
+		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: use POST /v1/redemptions/{id}/rollbacks")
+	}
+
+	requests, err := svc.findRequests(ctx, &c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
+	if err != nil {
+		return nil, err
+	}
+
+	all := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}}
+	hasResult := false
+
+	for _, request := range slices.Backward(toRollBack(requests)) {
+		id := request.Parent.ID
+
+		switch result, err := svc.rollback(ctx, &c, svc.domain.RedemptionID(id), id, req); {
+		case core.IsKey(err, wire.KeyAlreadyRolledBack): // by a concurrent request
+		case err != nil && hasResult:
+			return nil, core.AfterCommit(&c, err)
+		case err != nil:
+			return nil, err
+		default:
+			all.Rollbacks = append(all.Rollbacks, result.Rollbacks...)
+			all.Parent, all.Order, hasResult = result.Parent, result.Order, true
+		}
+	}
+
+	if !hasResult {
+		return nil, core.Fail(&c, wire.KeyAlreadyRolledBack, "The order has no active redemption")
+	}
+
+	return all, nil
+}
+
+// toRollBack returns the requests that were active when the call's key was first used.
+func toRollBack(requests []namedRequest) []namedRequest {
+	var selected []namedRequest
+
+	for _, request := range requests {
+		isEarlierUse := func(other namedRequest) bool {
+			return other.hasReceipt() && ledger.MomentOf(other.receipt).IsBefore(request.Parent)
+		}
+
+		if request.hasReceipt() || request.IsActive() && !slices.ContainsFunc(requests, isEarlierUse) {
+			selected = append(selected, request)
+		}
+	}
+
+	return selected
+}
+
+// findRequests returns an order's redemption requests, oldest first, with their receipts of the given kinds.
+// An order without one is an error.
+func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, op core.Operation, kinds ...shard.Kind) ([]namedRequest, error) {
+	if err := svc.core.AdmitOrderWrite(ctx, c); err != nil {
+		return nil, err
+	}
+
+	order, err := svc.ReadOrder(ctx, c, ref)
+	if err != nil {
+		return nil, err
+	}
+
+	if len(order.Redemptions) == 0 {
+		return nil, core.Fail(c, wire.KeyInvalidRollbackParams, "The order has no redemption. To record a refund, update its items or status with PUT /v1/orders/{id}")
+	}
+
+	// The status is read before the receipts, so that a concurrent retry is seen in at least one of them.
+	stored, err := order.ReadRequests()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	key := svc.core.Identify(c, op, 0).Key
+	requests := make([]namedRequest, len(stored))
+
+	for i, request := range stored {
+		requests[i].OrderRequest = request
+
+		for _, kind := range kinds {
+			receipt, err := reversalReceipt(order.Redemptions[i].Group, kind, request.Parent.ID, key)
+			if err != nil {
+				return nil, domain.HistoryError(c, err)
+			}
+
+			if receipt != nil {
+				requests[i].receipt = receipt
+			}
+		}
+	}
+
+	return requests, nil
+}

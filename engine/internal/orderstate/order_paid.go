@@ -1,0 +1,93 @@
+package orderstate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// MarksPaid reports whether a redemption also marks its order as paid. That earns points and issues
+// gift cards, so it needs the permission of an order write.
+func MarksPaid(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) bool {
+	if req.Order == nil || !isPaid(req.Order.Status) || !domain.DefaultsOf(p).RedemptionPays {
+		return false
+	}
+
+	isHistory := req.Past || IsJobCall(c) || core.CallerState(&c.Caller).Reconciled != nil
+
+	return !isHistory && core.AsShopper(c) == nil && c.Caller.May(staff.Redemptions, staff.Change)
+}
+
+// IsPaid reports whether the order's latest write has a paid status.
+func (o *ShopOrder) IsPaid() bool { return o.Sale != nil && o.Sale.Uses > 0 }
+
+// WasPaidSince reports whether the order has had a paid status at any time since a Unix millisecond.
+func (svc *Service) WasPaidSince(c *core.Call, o *ShopOrder, since int64) (bool, error) {
+	writes, err := svc.Writes(c, o)
+
+	for _, write := range slices.Backward(writes) {
+		if isPaid := write.Uses > 0; isPaid || write.Stamp < since {
+			return isPaid, nil
+		}
+	}
+
+	return false, err
+}
+
+// StatusWrite returns a write that sets an order's status, and its customer if it was stored without one.
+func StatusWrite(o *ShopOrder, status string, customer coupon.ID) *OrderWrite {
+	write := &OrderWrite{Ref: string(o.Name), Req: &wire.OrderPut{Order: wire.Order{Status: status}}}
+
+	if o.Sale != nil && o.Sale.Customer == (coupon.ID{}) {
+		write.Customer.ID = customer
+	}
+
+	return write
+}
+
+// ComposeAmendment is ComposeSale for a write that Scrip derives from a redemption. It includes the payment,
+// so the caller must require format 5 or later.
+func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *OrderWrite, o *ShopOrder) (*shard.Sale, error) {
+	sale, err := svc.ComposeSale(c, p, write, o)
+	if err != nil {
+		return nil, err
+	}
+
+	sale.Details = o.WithImportMark(sale.Details)
+	_, err = svc.appendPayment(c, o, sale)
+
+	return sale, err
+}
+
+// PendingRequest returns a request from the results of shard.Order.Preview.
+func PendingRequest(g *core.ShardGroup, parent *shard.Record, codes []shard.Record) RedeemedOn {
+	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes}}
+}
+
+// ComposeAfter is ComposeAmendment for the order as it will be after a pending request, with which the
+// write must be committed.
+func (svc *Service) ComposeAfter(c *core.Call, p *catalog.Project, write *OrderWrite, stored *ShopOrder, pending RedeemedOn) (*shard.OrderWrite, error) {
+	after := *stored
+	after.ID = cmp.Or(stored.ID, pending.Rec.ID)
+	after.Redemptions = append(slices.Clip(stored.Redemptions), pending)
+
+	if err := cmp.Or(after.SettleCurrency(p), svc.markDraft(p, &after)); err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	sale, err := svc.ComposeAmendment(c, p, write, &after)
+	if err != nil {
+		return nil, err
+	}
+
+	sale.Order = stored.ID
+
+	return &shard.OrderWrite{Slot: svc.SlotOfOrder(p, write, stored), Sale: *sale}, nil
+}

@@ -1,0 +1,149 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// payment is the state of a redemption that also marks its order as paid (docs/adr/0076). The order's
+// write is normally part of the redemption's command. Otherwise markPaid adds it, on a retry too.
+type payment struct {
+	isRequested bool
+	isRecorded  bool // the order is paid, provided that the last command succeeded
+
+	// These are nil unless the command includes the write.
+	order *orderstate.ShopOrder
+	write *orderstate.OrderWrite
+}
+
+func (r *Redemption) checkPayment() error {
+	r.payment.isRequested = orderstate.MarksPaid(r.Call, r.Project, r.req)
+	if !r.payment.isRequested {
+		return nil
+	}
+
+	if wire.Unnamed(r.req.Order.SourceID) {
+		return core.Field(r.Call, wire.KeyInvalidPayload, "order.source_id", "must identify a paid order, so that it is recorded only once")
+	}
+
+	return r.requireBarrier()
+}
+
+// loadPayment reads the order that the next command marks as paid. The command's guard covers this read.
+func (co *checkout) loadPayment(ctx context.Context) (err error) {
+	if !co.payment.isRequested {
+		return nil
+	}
+
+	co.endSpeculation()
+	co.payment = payment{isRequested: true}
+
+	// The payment of a capture depends on what the shard leaves reserved.
+	if co.session.multiCapture || len(co.Service.core.Shards) > 1 {
+		return nil
+	}
+
+	order := &orderstate.ShopOrder{Name: co.orderSourceID()}
+	if mayExist := co.priorOrder.order != nil || co.priorOrder.partial; mayExist {
+		if order, err = co.Service.orderState.FindRecentOrder(ctx, co.Call, co.Project, co.req.Order.SourceID); err != nil {
+			return err
+		}
+	}
+
+	co.payment.isRecorded = true
+
+	if !order.IsPaid() {
+		co.payment.order, co.payment.write = order, orderstate.StatusWrite(order, co.req.Order.Status, co.Customer.ID)
+	}
+
+	return nil
+}
+
+// attachPayment adds the order's write to a command whose details are not encrypted yet.
+func (co *checkout) attachPayment(q *shard.Order) (err error) {
+	if co.payment.write == nil {
+		return nil
+	}
+
+	co.endSpeculation()
+
+	parent, codes := co.previewRecords(q)
+	pending := orderstate.PendingRequest(co.Group, &parent, codes)
+	q.Paid, err = co.Service.orderState.ComposeAfter(co.Call, co.Project, co.payment.write, co.payment.order, pending)
+
+	return err
+}
+
+// chargeCardSales charges the gift cards that the command sells to the caller's daily limit.
+func (co *checkout) chargeCardSales(ctx context.Context) error {
+	if co.payment.write == nil {
+		return nil
+	}
+
+	co.endSpeculation()
+
+	return co.Service.orderState.ChargeSalesLimit(ctx, co.Call, co.Project, co.payment.write, co.payment.order, co.readOnly)
+}
+
+// isOwed reports whether a successful request may have left its order unpaid.
+func (p *payment) isOwed(reply *shard.Reply) bool {
+	isCommitted := reply.Outcome == coupon.OK && !reply.Replayed
+
+	return p.isRequested && (!isCommitted || !p.isRecorded)
+}
+
+// markPaid must precede the response to a successful request. A late retry does not undo a status that the
+// shop has set since the payment.
+func (r *Redemption) markPaid(ctx context.Context, reply *shard.Reply) error {
+	if !r.payment.isOwed(reply) {
+		return nil
+	}
+
+	r.endSpeculation()
+	redeemedAt := reply.Stamp
+
+	return r.amendOrder(ctx, catalog.Format7, func(ctx context.Context) (*shard.Sale, error) { return r.composePaid(ctx, redeemedAt) })
+}
+
+func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.Sale, error) {
+	orders := r.Service.orderState
+
+	order, err := orders.FindOrder(ctx, r.Call, r.Project, r.req.Order.SourceID)
+	if err != nil {
+		return nil, err
+	}
+
+	r.payment.isRecorded, err = orders.WasPaidSince(r.Call, order, redeemedAt)
+	if r.payment.isRecorded || err != nil {
+		return nil, err
+	}
+
+	if order.Sale != nil && order.Sale.IsCancelled() {
+		return nil, core.Field(r.Call, wire.KeyInvalidOrder, "order.status", "The order was canceled. To reopen it, set its status with PUT /v1/orders/{id}")
+	}
+
+	write := orderstate.StatusWrite(order, r.req.Order.Status, r.Customer.ID)
+
+	sale, err := r.composeAmendment(ctx, write, order)
+	if err != nil {
+		return nil, err
+	}
+
+	r.payment.isRecorded = true
+
+	return sale, orders.ChargeSalesLimit(ctx, r.Call, r.Project, write, order, false)
+}
+
+// renderPayment completes the response. Like a PUT, it lets the caller find the order in lists at once.
+func (co *checkout) renderPayment(out *wire.RedeemResponse) {
+	if out.Paid = co.payment.isRecorded; out.Paid && out.Order != nil {
+		out.Order.Status = co.req.Order.Status // a replayed record may have another
+		co.Service.domain.Views.Expose(co.Group.Index, co.verified().LastSeq())
+	}
+}

@@ -1,0 +1,109 @@
+package shard
+
+import (
+	"cmp"
+	"encoding/binary"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// A redemption can carry the write that marks its order as paid (Order.Paid). The proposer cannot know
+// the IDs of the records that precede that write, so the shard completes it.
+
+// OrderWrite is a Sale that is committed together with a redemption.
+type OrderWrite struct {
+	Slot uint16
+	Sale Sale // its Order is zero if the redemption is the order's first record
+}
+
+func (w *OrderWrite) append(dst []byte) []byte {
+	return appendBytes(binary.LittleEndian.AppendUint16(dst, w.Slot), AppendSale(nil, &w.Sale))
+}
+
+func (c *cursor) orderWrite(of *Order) *OrderWrite {
+	w := &OrderWrite{Slot: c.U16()}
+	err := w.Sale.fields(newDecoder(c.Bytes(longDetailsMax + recordOverheadMax))).end()
+
+	isOfRedemption := of.ReserveUntil == 0 && w.Sale.Project == of.Project
+	if err != nil || w.Slot >= coupon.Slots || !isOfRedemption || !HasField(w.Sale.Details, TagOrderSource) {
+		c.Fail("write of a paid order")
+	}
+
+	return w
+}
+
+// writePaidOrder follows the records of a redemption, the first of which is request. It lists the
+// redemptions of the codes in TagChildren. The stripes must be held.
+func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasParent bool) {
+	codes := o.children
+	if !hasParent {
+		codes = []coupon.ID{request}
+	}
+
+	o.details = appendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
+
+	sale := o.Paid.Sale
+	sale.Order, sale.Details = cmp.Or(sale.Order, request), o.details
+
+	s.writeSale(h, o.Paid.Slot, &sale)
+}
+
+// Preview returns the records that q would write after the record last, given the codes of its parts. Their
+// IDs are provisional; see PendingPart. If q has no parent record, parent is its only redemption.
+func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView) (parent Record, codes []Record) {
+	parent = Record{
+		Kind: KindOrder, ID: coupon.ID{Seq: pendingParentSeq}, Seq: last + 1, Stamp: now,
+		Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer, Currency: q.Currency, Order: q.Amount,
+	}
+
+	codes = make([]Record, len(q.Parts))
+	ids := make([]coupon.ID, len(q.Parts))
+
+	for i := range q.Parts {
+		ids[i] = coupon.ID{Slot: q.Parts[i].Slot, Seq: pendingParentSeq + 1 + uint64(i)}
+		codes[i] = previewPart(&parent, &q.Parts[i], codeOf(i))
+		codes[i].ID, codes[i].Seq = ids[i], parent.Seq+1+uint64(i)
+
+		parent.Discount += codes[i].Discount
+		parent.Applied += codes[i].Applied
+		parent.Gift += codes[i].Money()
+	}
+
+	if q.Name == 0 && len(codes) == 1 {
+		codes[0].Flags &^= RecordChild
+		codes[0].Ref = coupon.ID{}
+
+		return codes[0], codes
+	}
+
+	parent.Details = appendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
+
+	return parent, codes
+}
+
+func previewPart(parent *Record, p *Part, v *CodeView) Record {
+	rec := *parent
+	rec.Kind, rec.Flags, rec.Ref, rec.Ordinal, rec.Campaign = KindRedeem, RecordChild, parent.ID, p.Ordinal, p.Campaign
+	rec.Discount, rec.Applied, rec.Gift, rec.Lines, rec.Details = p.Discount, p.Applied, p.Gift, p.Lines, p.Details
+	rec.Uses, rec.Balance = v.Used+1, v.Balance-p.Gift
+
+	if v.IsGift {
+		rec.Flags |= RecordIsGift
+		rec.Currency = v.Currency
+	}
+
+	return rec
+}
+
+// pendingParentSeq starts the provisional IDs. No slot has that many records in one generation.
+const pendingParentSeq = coupon.SeqMax - 1<<16
+
+// PendingPart returns the index of the part that an ID from Order.Preview refers to. For a committed
+// record, ok is false.
+func PendingPart(id coupon.ID) (part int, ok bool) {
+	if id.Seq <= pendingParentSeq {
+		return 0, false
+	}
+
+	return int(id.Seq - pendingParentSeq - 1), true
+}

@@ -1,0 +1,214 @@
+package wire
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/go-faster/jx"
+)
+
+// IgnoredField is a field of a request body that neither the request nor its response defines. Fields of
+// the response are not reported, because clients send objects back.
+type IgnoredField struct {
+	// Path locates its first occurrence, as in "order.items[0].productId".
+	Path string
+
+	name  string
+	valid fieldNames // of the enclosing object
+}
+
+// Reject returns the error for a project that accepts no unknown fields.
+func (f IgnoredField) Reject() *FieldError {
+	if nearest := Nearest(f.name, f.valid); nearest != "" {
+		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", nearest)
+	}
+
+	return fieldErr(KeyInvalidPayload, f.Path, "is not known; valid fields: %s", strings.Join(f.valid, ", "))
+}
+
+// DecodeRequest is Decode that also returns the ignored fields, given the type of the response.
+func DecodeRequest[Response, Request any](body []byte, into *Request) ([]IgnoredField, error) {
+	var d reflectDecoder
+	if err := d.decode(body, reflect.ValueOf(into).Elem()); err != nil {
+		return nil, err
+	}
+
+	return d.r.ignoredFields(reflect.TypeFor[Response]()), nil
+}
+
+// IgnoredFields returns the fields that the last decoding has ignored.
+func (r *RedeemRequest) IgnoredFields() []IgnoredField { return r.in.ignoredFields(nil) }
+
+// IgnoredFields returns the fields that Decode has ignored.
+func (o *OrderPut) IgnoredFields() []IgnoredField { return o.ignored }
+
+// IgnoredFields returns the fields that Decode has ignored.
+func (b *RollbackRequest) IgnoredFields() []IgnoredField { return b.ignored }
+
+// IgnoredFields returns the fields that Decode has ignored.
+func (q *QualificationRequest) IgnoredFields() []IgnoredField { return q.ignored }
+
+// IgnoredFields returns the ignored fields outside the items, each of which reports its own.
+func (b *BatchRequest) IgnoredFields() []IgnoredField { return b.ignored }
+
+// echoedFields has the response fields of the objects that many requests share, by request type.
+var echoedFields = map[string]fieldNames{
+	"Order":       jsonNames[OrderCalculated](),
+	"OrderItem":   jsonNames[OrderItemCalculated](),
+	"ReturnItem":  jsonNames[OrderItemCalculated](),
+	"ItemProduct": slices.Concat(jsonNames[Product](), jsonNames[SKU]()),
+	"Customer":    jsonNames[CustomerAnswer](),
+	"Session":     jsonNames[SessionGranted](),
+	"Redeemable":  jsonNames[RedeemableResult](),
+
+	"qualificationTerms": requestFields, // the cart's decoder reads them
+}
+
+func jsonNames[T any]() (names fieldNames) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		if name := jsonName(field); name != "" {
+			names = append(names, name)
+		}
+	}
+
+	return names
+}
+
+func jsonName(field reflect.StructField) string {
+	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+	if name == "-" {
+		return ""
+	}
+
+	return name
+}
+
+// skippedField is an unknown field. Its path is derived from the offset later, so that bodies without
+// one pay nothing.
+type skippedField struct {
+	offset int // of its value in the body
+	name   string
+	valid  fieldNames
+}
+
+// skippedFieldsMax bounds the distinct unknown fields that a reader records. It exceeds the fields of any
+// response, so that an echo cannot hide a mistake.
+const skippedFieldsMax = 256
+
+// noteSkipped records the current field, whose value is next.
+func (f *fields) noteSkipped() {
+	r, name := f.r, alias(f.it.key)
+
+	isRepeated := func(s skippedField) bool { return s.name == name && slices.Equal(s.valid, f.names) }
+	if len(r.skipped) == skippedFieldsMax || slices.Contains(echoedFields[f.object], name) || slices.ContainsFunc(r.skipped, isRepeated) {
+		return
+	}
+
+	r.skipped = append(r.skipped, skippedField{offset: r.d.pos, name: name, valid: f.names})
+}
+
+// ignoredFields returns the skipped fields of a valid body that are not part of response, which may be nil.
+func (r *reader) ignoredFields(response reflect.Type) []IgnoredField {
+	if len(r.skipped) == 0 {
+		return nil
+	}
+
+	finder := pathFinder{wanted: r.skipped, response: response}
+	finder.body.ResetBytes(r.body)
+	finder.visit(make([]pathStep, 0, DepthMax))
+
+	return finder.found
+}
+
+// pathStep is a field of an object, or else an element of a list.
+type pathStep struct {
+	isField bool
+	name    string
+	index   int
+}
+
+// pathFinder walks a body up to its last skipped field.
+type pathFinder struct {
+	body     scanner
+	response reflect.Type
+	wanted   []skippedField // in ascending order of offset
+	found    []IgnoredField
+}
+
+func (p *pathFinder) visit(path []pathStep) {
+	kind := p.body.Next()
+
+	if next := p.wanted[0]; p.body.pos >= next.offset {
+		p.wanted = p.wanted[1:]
+
+		if !hasPath(p.response, path) {
+			p.found = append(p.found, IgnoredField{Path: formatPath(path), name: next.name, valid: next.valid})
+		}
+	}
+
+	if kind != jx.Object && kind != jx.Array {
+		if p.body.Skip() != nil {
+			p.wanted = nil // the decoder has reported it
+		}
+
+		return
+	}
+
+	members := p.body.iterate()
+	for i := 0; len(p.wanted) > 0 && members.Next(); i++ {
+		p.visit(append(path, pathStep{isField: kind == jx.Object, name: alias(members.key), index: i}))
+	}
+}
+
+func formatPath(path []pathStep) string {
+	var text strings.Builder
+
+	for i, step := range path {
+		switch {
+		case !step.isField:
+			text.WriteString(indexPath(step.index))
+		case i > 0:
+			text.WriteString("." + truncateCell(step.name))
+		default:
+			text.WriteString(truncateCell(step.name))
+		}
+	}
+
+	return text.String()
+}
+
+// hasPath reports whether the JSON form of a type has a field.
+func hasPath(t reflect.Type, path []pathStep) bool {
+	for _, step := range path {
+		if t != nil && step.isField {
+			t = fieldType(t, step.name)
+		}
+	}
+
+	return t != nil
+}
+
+// fieldType returns the type of a field of t or of its elements, or nil.
+func fieldType(t reflect.Type, name string) reflect.Type {
+	switch {
+	case t.Kind() == reflect.Pointer, t.Kind() == reflect.Slice:
+		return fieldType(t.Elem(), name)
+	case t.Kind() != reflect.Struct, name == "":
+		return nil
+	}
+
+	isOpt := reflect.PointerTo(t).Implements(reflect.TypeFor[optional]())
+
+	for _, field := range reflect.VisibleFields(t) {
+		if isOpt && field.Name == "Value" {
+			return fieldType(field.Type, name)
+		}
+
+		if jsonName(field) == name {
+			return field.Type
+		}
+	}
+
+	return nil
+}
