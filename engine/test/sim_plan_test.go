@@ -57,6 +57,10 @@ func newSimPlan(seed uint64, steps int) simPlan {
 		}
 	}
 
+	if hasTwoCalls(seed) {
+		plan.useTwoCalls()
+	}
+
 	// Faults alternate with shorter healthy periods.
 	var episode *simEpisode
 	nextChange := 10
@@ -150,7 +154,7 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simLostResponse, simRestored, simOutdatedReports}
+	names := []string{simTinyMemory, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
 	for _, lag := range simLags {
 		names = append(names, string(lag))
 	}

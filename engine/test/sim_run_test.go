@@ -55,6 +55,7 @@ func (s *simulation) run(t *testing.T) {
 	s.endEpisode()
 	s.checkRecovered()
 	s.replayWorkers()
+	s.compareOrderEvents(s.cluster)
 	s.checkReplicas()
 	s.checkBackups()
 	s.closeBooks()
@@ -99,6 +100,7 @@ func (s *simulation) runStep(step simStep) {
 	}
 
 	s.activity = step.String()
+	step.op = s.choosePayment(step.op)
 	s.lagShards(step.lag)
 	s.advance(step.op.Delay, s.twin, s.cluster)
 
@@ -130,7 +132,7 @@ func (s *simulation) compareStep(step simStep) {
 		s.lagCatalog(step.lag, s.cluster.nodes[next])
 		s.compare(op, node, faults, s.cluster)
 
-		op, node = extra, next
+		op, node = s.choosePayment(extra), next
 		s.activity = fmt.Sprintf("%s\nat: %s", step, op)
 		s.lagShards(step.lag)
 		s.advance(op.Delay, s.twin, s.cluster)

@@ -21,8 +21,7 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 	}
 
 	check := s.accountant.Watch(op)
-	want := s.expect(op)
-	s.book(op, want)
+	want := s.expectInThreeCalls(op)
 
 	for _, d := range deployments {
 		switch {
@@ -32,7 +31,7 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 			s.must(d.explain(s.perform(d, node, op).CompareStatus(want)))
 			s.converge(d, node, shopsim.Operation{Request: *op.Completion})
 		default:
-			s.must(s.withLedgers(d, op, d.explain(op.Compare(s.perform(d, node, op), want))))
+			s.must(s.withLedgers(d, op, d.explain(s.compareResponses(op, s.perform(d, node, op), want))))
 		}
 	}
 
@@ -99,6 +98,10 @@ func (d *simDeployment) attempt(n *simNode, op shopsim.Operation) (shopsim.Respo
 	request, bound := d.ids.Resolve(op.Request)
 	if !bound {
 		return shopsim.Response{}, fmt.Errorf("%s has not assigned an ID that the request needs", d.name)
+	}
+
+	if op.IsPaid {
+		request = request.AsPaid()
 	}
 
 	process := n.process.Load()

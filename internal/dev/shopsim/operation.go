@@ -42,6 +42,8 @@ type Operation struct {
 	Eventual bool
 	// DiscountsOnly marks a validation or redemption that spends no balance.
 	DiscountsOnly bool
+	// IsPaid marks a redemption after which its order is paid, in one call or two; see AsPaid.
+	IsPaid bool
 	// Completion is set if the operation may finish after its response. It reads the final result.
 	Completion *Request
 	// Job is set if the operation starts a job. It reads the status, which the driver must await.
