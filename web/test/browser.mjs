@@ -23,6 +23,10 @@ export async function person(options = {}) {
   page.on('console', (m) => ['error', 'warning'].includes(m.type()) && !refused.test(m.text()) && wrong.push(`${page.url()}: ${m.text()}`))
   page.on('pageerror', (e) => wrong.push(`${page.url()}: ${e.message}`))
   page.on('request', (r) => !r.url().startsWith(address) && !/^(data|blob):/.test(r.url()) && wrong.push(`asks another host: ${r.url()}`))
+  page.on('response', (r) => {
+    const ignored = r.headers()['x-scrip-ignored-fields'] // the recommended defaults would reject the request
+    if (ignored) wrong.push(`${r.request().method()} ${r.url()} has unknown fields: ${ignored}`)
+  })
   return page
 }
 

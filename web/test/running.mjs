@@ -33,6 +33,20 @@ await test(async () => {
     expect(`${answer}: the rules are ${JSON.stringify(rules)}`, rules.applicable_redeemables_limit === limit)
   }
 
+  // The recommended defaults list what they change, and a choice made afterwards overrides them.
+  await asks(olga, 'PUT', '/v1/project', { repricing: 'fresh', cancel_rolls_back: false })
+  await olga.reload()
+  await olga.getByRole('radio', { name: /^Recommended defaults/ }).check()
+  await olga.getByText('Canceling an order will roll back its codes and cards.').waitFor()
+  await olga.locator('input[type=radio][value=not]').check()
+  await olga.getByText('Canceling an order will roll back').waitFor({ state: 'hidden' })
+  await olga.getByLabel('Longest reservation, in minutes').fill('60')
+  await olga.getByRole('button', { name: 'Save' }).click()
+  await olga.getByText('Settings saved.').waitFor()
+  const { defaults, repricing, cancel_rolls_back: rollsBack, session_ttl_max: seconds } = await asks(olga, 'GET', '/v1/project')
+  const switched = String([defaults, repricing, rollsBack, seconds])
+  expect(`after the switch: ${switched}`, switched === '2027-01,as_sold,false,3600')
+
   // A page of the shop tries a code that does not exist.
   const key = await asks(olga, 'POST', '/v1/keys', { name: 'shop page', role: 'CLIENT' })
   await go(olga, 'Blocked attempts')

@@ -18,7 +18,7 @@ import { Choice, useFocusInvalid } from '../offers/fields'
 import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
 import { approvalChanges, ApprovalSettings, approvalsFormOf } from '../approvals/settings'
-import { DefaultsField } from './defaults'
+import { DefaultsChanges, DefaultsField, recommendedDefaults } from './defaults'
 import { DiscountBasis } from './discount-basis'
 import './admin.css'
 
@@ -26,6 +26,7 @@ type Update = components['schemas']['ProjectUpdate']
 type Allowed = Project['public_keys']['allow'][number]
 
 const daySeconds = 86_400
+const reservationMinutesMax = 1440
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
 const formOf = (p: Project, f: Formats) => ({
@@ -37,6 +38,7 @@ const formOf = (p: Project, f: Formats) => ({
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   evaluation: String(p.evaluation), shipping: p.not_goods.shipping, fees: p.not_goods.fees,
   repricing: p.repricing ?? 'fresh',
+  minutes: String((p.session_ttl_max ?? 900) / 60),
   releases: approvalsFormOf(p.releases, f),
 })
 type Form = ReturnType<typeof formOf>
@@ -50,7 +52,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
   const lines = { ...(!same('shipping') && { shipping: now.shipping }), ...(!same('fees') && { fees: now.fees }) }
   return {
     ...(!same('shop') && { display_name: now.shop.trim() || null }),
-    ...(!same('defaults') && { defaults: now.defaults }),
+    ...(!same('defaults') && { defaults: now.defaults, repricing: now.repricing, cancel_rolls_back: now.cancels === 'back' }),
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
@@ -66,6 +68,25 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('evaluation') && { evaluation: Number(now.evaluation) }),
     ...(hasAny(lines) && { not_goods: lines }),
   }
+}
+
+/** Returns the change of the longest reservation. An unchanged one may not be a whole number of minutes. */
+function reservationChange(was: Form, now: Form): { change: Update; isValid: boolean } {
+  if (was.minutes === now.minutes) return { change: {}, isValid: true }
+
+  const minutes = readCount(now.minutes) ?? 0
+
+  return { change: { session_ttl_max: minutes * 60 }, isValid: minutes > 0 && minutes <= reservationMinutesMax }
+}
+
+/** Selecting the recommended defaults also selects their refund settings, and changing your mind restores them. */
+function selectDefaults(defaults: Form['defaults'], was: Form, now: Form): Partial<Form> {
+  if (was.defaults === recommendedDefaults) return { defaults }
+  if (defaults === recommendedDefaults) return { defaults, repricing: 'as_sold', cancels: 'back' }
+
+  const { repricing, cancels } = now.defaults === recommendedDefaults ? was : now
+
+  return { defaults, repricing, cancels }
 }
 
 export function Settings() {
@@ -85,7 +106,7 @@ function Edit({ project }: { project: Project }) {
   const may = usePermission()
   const [was, setWas] = useState(() => formOf(project, f))
   const [form, setForm] = useState(was)
-  const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
+  const [wrong, setWrong] = useState<{ days?: string; minutes?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
   const body = useFocusInvalid(wrong)
   /** Preserves edits that belong to the other request. */
   const take = (part: Partial<Form>) => {
@@ -102,7 +123,8 @@ function Edit({ project }: { project: Project }) {
   // Saved separately: relaxing approval rules needs approval, which must not delay other settings.
   const saveReleases = useMutation({ ...projects.save, onSuccess: (now) => take({ releases: formOf(now, f).releases }) })
   const fixed = !may('project', 'change')
-  const changes = changesOf(was, form, f.amount)
+  const reservation = reservationChange(was, form)
+  const changes = { ...changesOf(was, form, f.amount), ...reservation.change }
   const releases = approvalChanges(was.releases, form.releases, f)
   const unsaved = hasAny(changes) || hasAny(releases)
   const set = (next: Partial<Form>) => {
@@ -116,6 +138,7 @@ function Edit({ project }: { project: Project }) {
     const sessions = readCount(form.sessions)
     // An existing window may not be a whole number of days; it is validated only when edited.
     const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > sessionsPerCustomerMax) && { sessions: t.u.badSessions }),
+      ...(!reservation.isValid && { minutes: t.u.badReservationMinutes }),
       ...(Object.values<unknown>(releases).includes(undefined) && { releases: true }),
       ...(form.sales && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
       ...(form.goodwill && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }
@@ -141,6 +164,14 @@ function Edit({ project }: { project: Project }) {
       <SettingsSection id="checkout" title={t.navigation.settings.checkout} disabled={fixed}>
         <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
         <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
+        <TextInput
+          label={t.u.reservationMinutes}
+          description={t.u.reservationMinutesHelp}
+          value={form.minutes}
+          error={wrong.minutes}
+          inputMode="numeric"
+          onChange={(e) => set({ minutes: e.currentTarget.value })}
+        />
         <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
@@ -153,7 +184,7 @@ function Edit({ project }: { project: Project }) {
             { value: 'fresh', label: t.u.repricingFresh, help: t.u.repricingFreshHelp },
           ]}
         />
-        {changes.repricing && <Note tone="warn">{t.u.repricingNewSales}</Note>}
+        {form.repricing !== was.repricing && <Note tone="warn">{t.u.repricingNewSales}</Note>}
         <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
         <Toggle label={t.u.window} checked={form.window} onChange={(window) => set({ window })}>
           <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} />
@@ -169,8 +200,8 @@ function Edit({ project }: { project: Project }) {
       </SettingsSection>
       <ApprovalSettings was={project.releases} form={form.releases} checked={Boolean(wrong.releases)} onChange={(typed) => set({ releases: typed })} />
       <SettingsSection id="integrations" title={t.navigation.settings.integrations} disabled={fixed}>
-        <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
-        {changes.defaults && <Note tone="warn">{t.u.defaultsSure[changes.defaults]}</Note>}
+        <DefaultsField value={form.defaults} onChange={(defaults) => set(selectDefaults(defaults, was, form))} />
+        {changes.defaults && <DefaultsChanges from={was} to={form} />}
         <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
         <Choice label={t.u.questions} value={form.questions} onChange={(questions) => set({ questions })} options={[{ value: 'go', label: t.u.questionsGo }, { value: 'stop', label: t.u.questionsStop }]} />
         <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
