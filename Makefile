@@ -71,6 +71,10 @@ web: web-deps ## check and build the console, whose built files are committed (w
 run: build ## build and serve a demo on HTTP_ADDR (127.0.0.1:8080) with its data in ./data
 	bin/scrip serve --demo --data ./data --http-addr $(HTTP_ADDR)
 
+.PHONY: storefront
+storefront: build ## run the example storefront on PORT (3000) with a temporary Scrip; needs Node.js 20
+	@node examples/storefront/main.mjs
+
 .PHONY: run-events
 run-events: build ## run Scrip with a queue and a webhook receiver, and deliver a redemption event to both
 	@go run ./internal/dev/runevents

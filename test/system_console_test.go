@@ -4,6 +4,7 @@ package test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -71,6 +72,15 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 
 func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") }
 
+// The console and the point of sale also sell, change and refund under the recommended defaults.
+func TestSystemConsoleRecommendedDefaults(t *testing.T) {
+	t.Parallel()
+
+	for _, name := range []string{"cart.mjs", "till.mjs", "goods.mjs"} {
+		t.Run(name, func(t *testing.T) { usePages(t, name, "--defaults", "2027-01") })
+	}
+}
+
 // The shop starts empty, so that only the plan prices its carts.
 func TestSystemConsolePromotionPlan(t *testing.T) {
 	t.Parallel()
@@ -83,6 +93,35 @@ func TestSystemConsoleCollections(t *testing.T) {
 	t.Parallel()
 
 	runPages(t, "collections.mjs", start(t, t.TempDir()), 0)
+}
+
+func TestSystemConsoleStorefront(t *testing.T) {
+	t.Parallel()
+
+	openPages(t, "storefront.mjs", 0, startStorefront(t))
+}
+
+// startStorefront runs the example as `make storefront` does, and returns its URL.
+func startStorefront(t *testing.T) (url string) {
+	shop := exec.Command("node", "../examples/storefront/main.mjs")
+	shop.Env, shop.Stderr = environment("PORT=0"), t.Output()
+
+	stdout, err := shop.StdoutPipe()
+	if err := errors.Join(err, shop.Start()); err != nil {
+		t.Fatal(err)
+	}
+
+	t.Cleanup(func() {
+		if err := errors.Join(shop.Process.Signal(os.Interrupt), shop.Wait()); err != nil {
+			t.Error(err)
+		}
+	})
+
+	if _, err := fmt.Fscanf(stdout, "Open %s\n", &url); err != nil {
+		t.Fatal(err)
+	}
+
+	return url
 }
 
 // With 5,100 products, 105 collections and 122 promotions a week, every list has several pages.
@@ -124,10 +163,10 @@ func pinClock(t *testing.T) (prefix []string, offset time.Duration) {
 }
 
 // usePages runs a file of web/test with a server of its own.
-func usePages(t *testing.T, name string) {
+func usePages(t *testing.T, name string, flags ...string) {
 	t.Parallel() // a browser waits much of its time
 	prefix, offset := pinClock(t)
-	s := startUnder(t, prefix, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
+	s := startUnder(t, prefix, t.TempDir(), append(flags, "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")...)
 	runPages(t, name, s, offset)
 }
 
@@ -136,9 +175,14 @@ func runPages(t *testing.T, name string, s *server, offset time.Duration) {
 	if s.welcome == "" {
 		t.Fatal("the server gave no link for its first owner")
 	}
+	openPages(t, name, offset, s.url, s.welcome)
+}
+
+// openPages runs a file of web/test with the arguments that browser.mjs reads.
+func openPages(t *testing.T, name string, offset time.Duration, args ...string) {
 	ctx, cancel := context.WithTimeout(t.Context(), consoleMax)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "node", "test/"+name, s.url, s.welcome)
+	cmd := exec.CommandContext(ctx, "node", append([]string{"test/" + name}, args...)...)
 	cmd.Dir = "../web"
 	cmd.Env = append(cmd.Environ(), "TZ=UTC", fmt.Sprint("CLOCK_OFFSET_MILLIS=", offset.Milliseconds()))
 	if out, err := cmd.CombinedOutput(); err != nil {
