@@ -107,10 +107,10 @@ func (w *twoDays) asksAgain(name string, i int) string {
 	changed, err := w.reorder(own, own+"-later", `{"order":{"amount":400}}`)
 	w.ok(err)
 	m, rec := w.core.MessageOf(w.c.Caller.Project, own, nil), new(shard.Record)
-	known, err := w.redemption.FindMessage(&w.c, m, rec)
+	known, err := w.domain.FindMessage(&w.c, m, rec)
 	if w.ok(err); !known {
-		w.ok(w.redemption.RecordMessage(ctx, &w.c, m, nil))
-		_, err = w.redemption.FindMessage(&w.c, m, rec)
+		w.ok(w.domain.RecordMessage(ctx, &w.c, m, nil))
+		_, err = w.domain.FindMessage(&w.c, m, rec)
 		w.ok(err)
 	}
 	return fmt.Sprint(named.ID, keyed.ID, stacked.Parent.ID, changed.Redemptions[0].ID, rec.ID)
@@ -242,7 +242,7 @@ func (w *twoDays) knows(answered []string) {
 		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"TUE-customer-`+fmt.Sprint(i)+`"},"order":{"amount":1000}`)
 		w.ok(err)
 		w.publish(fmt.Sprintf(`{"customer":{"source_id":"MON-customer-%d"},"campaign":"News","source_id":"MON-%d"}`, i, i))
-		if known, err := w.redemption.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(shard.Record)); !known {
+		if known, err := w.domain.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(shard.Record)); !known {
 			w.t.Errorf("a message in the archive is not known: %v", err)
 		}
 	}

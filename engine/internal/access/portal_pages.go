@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -200,7 +199,7 @@ func (p *Service) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire
 			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: p.vouchers.CardAddSourceID(card)})
 	}
 	switch {
-	case redemption.IsPublicationDeclined(err) || core.IsKey(err, wire.KeyNotSupported):
+	case isPublicationDeclined(err) || core.IsKey(err, wire.KeyNotSupported):
 		return nil, p.vouchers.DeclineCardAdd(call, req)
 	case err != nil:
 		return nil, err

@@ -56,7 +56,7 @@ func (p *Service) PublicPublish(ctx context.Context, c core.Call, s Shopper, cam
 	// Ignore source_id: a page could claim one that the shop needs.
 	out, err := p.publications.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
 		Campaign: &wire.PublishedCampaign{ID: joined.ID}, JoinOnce: true, Channel: req.Channel, Metadata: req.Metadata})
-	if redemption.IsPublicationDeclined(err) {
+	if isPublicationDeclined(err) {
 		return nil, core.Fail(&c, wire.KeyNoVoucherSuitableForPublishing, "")
 	}
 	return out, err

@@ -17,7 +17,7 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 	if err != nil {
 		return err
 	}
-	results, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	results, rest, err := validateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 	if err != nil {
 		return err
 	}
-	results, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	results, rest, err := validateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 	if len(rest) < len(req.Redeemables) {
 		nothingLeft := len(rest) == 0 && !req.Options.AutomaticPromotions
 		if nothingLeft || !domain.IsPartial(req, &results[0].Rules) {
-			return redemption.FirstDecline(results)
+			return firstDecline(results)
 		}
 		some.Redeemables = rest
 	}
@@ -113,7 +113,7 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, reason).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
 		}
 	}
-	redemption.RedactCustomer(call, out)
+	redactCustomer(call, out)
 	return nil
 }
 
@@ -132,7 +132,7 @@ func (p *Service) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemR
 	case req.Session != nil && req.Session.MultiCapture:
 		return nil, core.Field(c, wire.KeyForbidden, "session.multi_capture", "Public keys cannot use multi-capture reservations: use a server key")
 	}
-	req.Customer = redemption.PublicCustomer(call, req.Customer)
+	req.Customer = publicCustomer(call, req.Customer)
 	if req.Customer != nil {
 		core.AsShopper(call).Named, _ = p.core.Secret.ParseID(coupon.PrefixCustomer, req.Customer.ID)
 	}

@@ -21,7 +21,7 @@ type recordedAction struct {
 // findAction returns the named action, or nil. It reads local state; see Core.Barrier.
 func (p *project) findAction(name string) (*recordedAction, error) {
 	d := new(recordedAction)
-	if found, err := p.redemption.FindMessage(&p.call, p.core.SystemMessage(p.ordinal, name), &d.rec); !found {
+	if found, err := p.domain.FindMessage(&p.call, p.core.SystemMessage(p.ordinal, name), &d.rec); !found {
 		return nil, err
 	}
 	d.Deed, _ = d.rec.Deed() // silent actions have no payload
@@ -51,5 +51,5 @@ func (p *project) recordAction(ctx context.Context, name string, action *shard.D
 	if action != nil {
 		response = shard.AppendDeed(nil, action)
 	}
-	return p.redemption.RecordMessage(ctx, &p.call, p.core.SystemMessage(p.ordinal, name), response)
+	return p.domain.RecordMessage(ctx, &p.call, p.core.SystemMessage(p.ordinal, name), response)
 }

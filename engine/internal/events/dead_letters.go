@@ -71,7 +71,7 @@ func (e *Events) storeDeadLetter(ctx context.Context, c *core.Call, source *cata
 	dedupKey := cmp.Or(m.dedupKey, contentKey(body.Subject, m.body))
 	known := e.core.MessageOf(source.Project, source.ID+dedupKey, m.content)
 	key := fmt.Sprintf("%016x%016x%016x", known.Key.Hi, known.Key.Lo, known.Fingerprint)
-	if found, err := e.redemption.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
+	if found, err := e.domain.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
 		return messageDuplicate, err
 	}
 	if err := e.checkDeadLetterCapacity(source); err != nil {
@@ -180,7 +180,7 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 	var l deadLetter
 	// another message may have the same content
 	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, dedupByContent) {
-		if err := e.redemption.RecordMessage(ctx, &c, e.dropTombstone(d.Project, d.Key), nil); err != nil {
+		if err := e.domain.RecordMessage(ctx, &c, e.dropTombstone(d.Project, d.Key), nil); err != nil {
 			return err
 		}
 	}

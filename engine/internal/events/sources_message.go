@@ -147,7 +147,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	}
 	c, known := core.Call{Caller: caller}, e.core.MessageOf(caller.Project, m.dedupKey, m.content)
 	var rec shard.Record
-	switch found, err := e.redemption.FindMessage(&c, known, &rec); {
+	switch found, err := e.domain.FindMessage(&c, known, &rec); {
 	case err != nil:
 		return "", nil, err
 	case found && rec.Fingerprint != known.Fingerprint:
@@ -159,7 +159,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	case err != nil:
 		return "", nil, err
 	case repeated && policy.sameStream: // recorded again, because earlier identities are eventually dropped
-		return messageDuplicate, nil, e.redemption.RecordMessage(ctx, &c, known, nil)
+		return messageDuplicate, nil, e.domain.RecordMessage(ctx, &c, known, nil)
 	case repeated:
 		return "", nil, errStreamChanged
 	}
@@ -169,7 +169,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	core.CallerState(&caller).Message = known
 	err = e.carrier()(ctx, caller, fmt.Sprintf("message %016x%016x", known.Key.Hi, known.Key.Lo), &m.command)
 	if err == nil {
-		return messageApplied, nil, e.redemption.RecordMessage(ctx, &c, known, nil)
+		return messageApplied, nil, e.domain.RecordMessage(ctx, &c, known, nil)
 	}
 	rejection := core.AsWire(&c, err)
 	info, _ := wire.Lookup(rejection.Key)
@@ -179,7 +179,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 		m.conflict = true
 		return e.executeMessage(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
-		return messageDeclined, rejection, e.redemption.RecordMessage(ctx, &c, known, m.declineDetails(rejection))
+		return messageDeclined, rejection, e.domain.RecordMessage(ctx, &c, known, m.declineDetails(rejection))
 	case info.Family == wire.FamilyRequest && rejection.Key != wire.KeyUnauthorized:
 		return messageDead, rejection, nil
 	case rejection.Key == wire.KeyInternalError:

@@ -100,7 +100,7 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 		}
 		alias := e.core.MessageOf(c.Caller.Project, dedupByPosition+stream+place[len(own):], m.content)
 		var rec shard.Record
-		found, err := e.redemption.FindMessage(c, alias, &rec)
+		found, err := e.domain.FindMessage(c, alias, &rec)
 		if err != nil || found && rec.Fingerprint == alias.Fingerprint {
 			return found, err
 		}

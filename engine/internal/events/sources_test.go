@@ -353,7 +353,7 @@ func TestLateIDConflictIsDeadLettered(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	w.events.CarryOut(func(ctx context.Context, _ core.Caller, _ string, cmd *wire.Command) error {
 		if cmd.Type == wire.CommandRedeem { // and another node has taken its id
-			if err := w.Redemption.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
+			if err := w.Domain.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
 				return err
 			}
 		}

@@ -65,10 +65,10 @@ func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward 
 		return err
 	}
 	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.domain.VoucherID(reward.Slot, reward.Ordinal))
-	if found, err := ly.redemption.FindMessage(c, m, new(shard.Record)); found || err != nil {
+	if found, err := ly.domain.FindMessage(c, m, new(shard.Record)); found || err != nil {
 		return err
 	}
-	return ly.redemption.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
+	return ly.domain.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
 		Event: wire.EventRewardOwed, Customer: reward.Holder, Campaign: reward.Campaign,
 		Code: []shard.CodePlace{{Slot: reward.Slot, Ordinal: reward.Ordinal}},
 	}))

@@ -21,7 +21,7 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	}
 	own := core.SystemCall(p.Ordinal)
 	message := svc.core.SystemMessage(p.Ordinal, fmt.Sprintf("%s %s %d", wire.EventSoldBeyondLimit, entry.ID, entry.Amount))
-	if found, err := svc.FindMessage(&own, message, new(shard.Record)); found || err != nil {
+	if found, err := svc.domain.FindMessage(&own, message, new(shard.Record)); found || err != nil {
 		return err
 	}
 
@@ -38,7 +38,7 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	details := shard.AppendDeed(nil, &deed)
 	details = shard.AppendDetail(details, shard.TagOrderSource, []byte(entry.OrderSourceID))
 	details = shard.AppendDetail(details, shard.TagReason, []byte(entry.Key))
-	return svc.RecordMessage(ctx, &own, message, details)
+	return svc.domain.RecordMessage(ctx, &own, message, details)
 }
 
 // OverLimitEventData renders a record written by publishOverLimit.
