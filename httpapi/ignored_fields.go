@@ -34,6 +34,17 @@ func decode[Request, Response any](x *exchange) (*Request, error) {
 	return req, nil
 }
 
+// withoutFields checks the body of a route that reads none of it. Only a strict project needs valid JSON.
+func withoutFields(next handler) handler {
+	return func(x *exchange) error {
+		if _, err := decode[struct{}, noResponse](x); err != nil && x.rejectsUnknownFields() {
+			return err
+		}
+
+		return next(x)
+	}
+}
+
 // selfDecoding is a request type with a decoder of its own.
 type selfDecoding interface{ IgnoredFields() []wire.IgnoredField }
 

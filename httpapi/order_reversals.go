@@ -23,7 +23,7 @@ func returnFromOrder(x *exchange) error {
 		return err
 	}
 
-	return x.serveReturn(service.ReturnFromOrder)
+	return x.serveReturn(x.authorizeOrderRollback, service.ReturnFromOrder)
 }
 
 // rollBackOrder handles POST /v1/orders/{orderId}/rollbacks.
@@ -33,19 +33,34 @@ func rollBackOrder(x *exchange) error {
 		return err
 	}
 
-	return x.serveRollbacks(service.RollBackOrder)
+	return x.serveRollbacks(x.authorizeOrderRollback, service.RollBackOrder)
 }
 
 func (x *exchange) orderReversals() (orderReversalService, error) {
-	// An order can have redemptions of other users, or from before the cashier's time limit.
-	if x.call.Caller.Staff == staff.Till {
-		return nil, reject(wire.KeyForbidden, "A cashier can reverse only their own redemption, by its ID")
-	}
-
 	service, ok := x.server.engine.(orderReversalService)
 	if !ok {
 		return nil, reject(wire.KeyNotFound, "This server needs the ID of a redemption for returns and rollbacks")
 	}
 
 	return service, nil
+}
+
+// authorizeOrderRollback applies authorizeRollback to each of an order's redemptions.
+func (x *exchange) authorizeOrderRollback(ref string) error {
+	if x.call.Caller.Staff != staff.Till {
+		return nil
+	}
+
+	order, err := x.server.engine.Order(x.ctx, x.call, ref)
+	if err != nil {
+		return err
+	}
+
+	for id := range order.Redemptions {
+		if err := x.authorizeRollback(id); err != nil {
+			return err
+		}
+	}
+
+	return nil
 }

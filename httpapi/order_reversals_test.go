@@ -3,6 +3,8 @@ package httpapi
 import (
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,4 +53,20 @@ func TestReversalsByOrderCoverAllRequests(t *testing.T) {
 	// A late retry of the return refunds nothing of the next purchase.
 	s.post("/v1/redemptions", sneakerCart("o", "PAID", "TEN"), jsonFields{"paid": "true"})
 	s.post("/v1/orders/o/returns", returnOfCap, jsonFields{"id": refund["id"], "replayed": "true"}, "Idempotency-Key", "return")
+}
+
+func TestCashierReversesOnlyOwnOrders(t *testing.T) {
+	n := startTeam(t, "null")
+
+	cashier, err := n.e.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.sessions["cashier"] = cashier.Token
+
+	for seller, status := range map[string]int{"olga": 403, "cashier": 200} {
+		n.want(200, seller, post, "/v1/vouchers/CARD-0001/redemption", `{"order":{"source_id":"`+seller+`","items":[{"product_id":"cap","price":100,"quantity":2}]}}`)
+		n.want(status, "cashier", post, "/v1/orders/"+seller+"/returns", returnOfCap)
+		n.want(status, "cashier", post, "/v1/orders/"+seller+"/rollbacks", "")
+	}
 }

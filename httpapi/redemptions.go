@@ -287,8 +287,11 @@ func validateVoucher(x *exchange) error {
 	})
 }
 
+// reversal is an engine method that reverses the redemption or order with an ID.
+type reversal[Q, T any] func(context.Context, engine.Call, string, *Q) (*T, error)
+
 // rollbackBody parses a rollback request, including fields the SDK sends in the query.
-func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error) {
+func rollbackBody(x *exchange, authorize func(id string) error) (id string, req *wire.RollbackRequest, err error) {
 	if id, err = x.idParam(); err != nil {
 		return "", nil, err
 	}
@@ -299,7 +302,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return "", nil, err
 	}
-	if err := x.authorizeRollback(id); err != nil {
+	if err := authorize(id); err != nil {
 		return "", nil, err
 	}
 	req.Reason = cmp.Or(req.Reason, string(x.http.QueryArgs().Peek("reason")))
@@ -308,7 +311,7 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 
 // rollBackOne handles POST /v1/redemptions/{redemptionId}/rollback.
 func rollBackOne(x *exchange) error {
-	id, req, err := rollbackBody(x)
+	id, req, err := rollbackBody(x, x.authorizeRollback)
 	if err != nil {
 		return err
 	}
@@ -323,11 +326,13 @@ func rollBackOne(x *exchange) error {
 }
 
 // rollBackAll handles POST /v1/redemptions/{redemptionId}/rollbacks.
-func rollBackAll(x *exchange) error { return x.serveRollbacks(x.server.engine.Rollbacks) }
+func rollBackAll(x *exchange) error {
+	return x.serveRollbacks(x.authorizeRollback, x.server.engine.Rollbacks)
+}
 
 // serveRollbacks echoes the idempotency key on the parent, if any.
-func (x *exchange) serveRollbacks(rollBack func(context.Context, engine.Call, string, *wire.RollbackRequest) (*wire.RollbacksResponse, error)) error {
-	id, req, err := rollbackBody(x)
+func (x *exchange) serveRollbacks(authorize func(id string) error, rollBack reversal[wire.RollbackRequest, wire.RollbacksResponse]) error {
+	id, req, err := rollbackBody(x, authorize)
 	if err != nil {
 		return err
 	}
@@ -352,9 +357,11 @@ func (x *exchange) serveRollbacks(rollBack func(context.Context, engine.Call, st
 }
 
 // returnItems handles POST /v1/redemptions/{redemptionId}/returns.
-func returnItems(x *exchange) error { return x.serveReturn(x.server.engine.Return) }
+func returnItems(x *exchange) error {
+	return x.serveReturn(x.authorizeRollback, x.server.engine.Return)
+}
 
-func (x *exchange) serveReturn(record func(context.Context, engine.Call, string, *wire.ReturnRequest) (*wire.Return, error)) error {
+func (x *exchange) serveReturn(authorize func(id string) error, record reversal[wire.ReturnRequest, wire.Return]) error {
 	id, err := x.idParam()
 	if err != nil {
 		return err
@@ -363,7 +370,7 @@ func (x *exchange) serveReturn(record func(context.Context, engine.Call, string,
 	if err != nil {
 		return err
 	}
-	if err := x.authorizeRollback(id); err != nil {
+	if err := authorize(id); err != nil {
 		return err
 	}
 	q := x.query()

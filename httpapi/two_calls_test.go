@@ -58,7 +58,7 @@ func TestEveryKindOfRedemptionCanPay(t *testing.T) {
 		"over-limit": {"/v1/redemptions", `{"sold":true,"redeemables":[{"object":"voucher","id":"GONE","given":{"amount":150}}],` + order + `}`, "850"},
 	} {
 		for range 2 {
-			s.post(c.path, fmt.Sprintf(c.body, name), jsonFields{"outcome": ""})
+			s.admin(post, c.path, fmt.Sprintf(c.body, name))
 			s.get("/v1/orders/"+name, jsonFields{"source_id": name, "status": "PAID", "total_amount": c.total})
 			s.wantEvents(name, "order.paid", 1)
 		}

@@ -47,17 +47,17 @@ func TestTwoCallsEqualThree(t *testing.T) {
 			defer s.stopMachines()
 
 			s.startTwin()
-			server := s.startStandalone(s.newNode(simTwoCalls, vfs.NewMem()), shopsim.IDs{})
+			s.cluster = s.startStandalone(s.newNode(simTwoCalls, vfs.NewMem()), shopsim.IDs{})
 
 			for _, step := range slices.Concat(plan.workload.Setup, plan.workload.Traffic, plan.workload.Closing, plan.workload.Audit) {
 				for _, op := range append([]shopsim.Operation{step}, step.Extras...) {
 					s.activity = op.String()
-					s.advance(op.Delay, s.twin, server)
-					s.compare(s.choosePayment(op), 0, nil, server)
+					s.advance(op.Delay, s.twin, s.cluster)
+					s.compare(s.choosePayment(op), 0, nil, s.cluster)
 				}
 			}
 
-			s.compareOrderEvents(server)
+			s.compareOrderEvents(s.cluster)
 		})
 	}
 }

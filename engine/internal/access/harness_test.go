@@ -28,11 +28,13 @@ type config struct {
 	PublicURL  string
 	Mail       Mailer
 	ShowMails  bool
+	Defaults   string
 	Supports   uint32 // as with bootstraptest.Older
 }
 
 func (c *config) base(b *bootstrap.Config) {
 	b.Registerer, b.PublicURL, b.Supports = c.Registerer, c.PublicURL, cmp.Or(c.Supports, b.Supports)
+	b.Defaults = c.Defaults
 }
 
 func newWorld(t testing.TB, shards int, change ...func(*config)) *world {

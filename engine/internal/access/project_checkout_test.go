@@ -34,7 +34,7 @@ func TestRecommendedDefaultsYieldToSettings(t *testing.T) {
 }
 
 func TestCheckoutSettingsNeedFormat7(t *testing.T) {
-	w := newWorld(t, 1, bootstraptest.Older(catalog.Format6))
+	w := newWorld(t, 1, func(c *config) { c.Supports = catalog.Format6 })
 	w.setProject(`{"defaults":"scrip","session_ttl_max":900}`)
 
 	for body, key := range map[string]string{

@@ -52,6 +52,21 @@ func StatusWrite(o *ShopOrder, status string, customer coupon.ID) *OrderWrite {
 	return write
 }
 
+// UnrecordedDiscount returns the over-limit amounts of an order that has neither a redemption nor a discount.
+// Such an order's total follows its discount_amount alone.
+func (o *ShopOrder) UnrecordedDiscount() (discount wire.Opt[int64], err error) {
+	if len(o.Redemptions) > 0 || o.Sale == nil || o.Sale.Discount > 0 {
+		return discount, nil
+	}
+
+	l, err := o.Ledger()
+	if err != nil {
+		return discount, err
+	}
+
+	return wire.Some(l.RemainingOverLimit()), nil
+}
+
 // ComposeAmendment is ComposeSale for a write that Scrip derives from a redemption. It includes the payment,
 // so the caller must require format 5 or later.
 func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *OrderWrite, o *ShopOrder) (*shard.Sale, error) {

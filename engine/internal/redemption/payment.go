@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -129,6 +130,9 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 	}
 
 	write := orderstate.StatusWrite(order, r.req.Order.Status, r.Customer.ID)
+	if write.Req.DiscountAmount, err = order.UnrecordedDiscount(); err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
 
 	sale, err := r.composeAmendment(ctx, write, order)
 	if err != nil {
