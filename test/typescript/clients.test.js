@@ -10,7 +10,7 @@ function run(tool, ...args) {
 test("generated clients compile the guide's checkout", () => {
   const description = '../../docs/openapi.yaml'
 
-  run('openapi-typescript', description, '-o', 'generated/schema.d.ts')
-  run('openapi-ts', '-i', description, '-o', 'generated/hey-api', '--no-log-file')
+  run('openapi-typescript', description, '-o', 'node_modules/.generated/schema.d.ts')
+  run('openapi-ts', '-i', description, '-o', 'node_modules/.generated/hey-api', '--no-log-file')
   run('tsc')
 })

@@ -1,5 +1,5 @@
 // The checkout of docs/guides/checkout.md, with @hey-api/openapi-ts.
-import { redeem, returnFromOrder, validate, type RedeemRequest } from './generated/hey-api'
+import { redeem, returnFromOrder, validate, type RedeemRequest } from './node_modules/.generated/hey-api'
 
 const cart: RedeemRequest = {
   options: { automatic_promotions: true },

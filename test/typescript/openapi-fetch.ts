@@ -1,6 +1,6 @@
 // The checkout of docs/guides/checkout.md, with openapi-typescript.
 import createClient from 'openapi-fetch'
-import type { components, paths } from './generated/schema'
+import type { components, paths } from './node_modules/.generated/schema'
 
 const api = createClient<paths>()
 

@@ -1,1 +1,0 @@
-import{ki as e}from"./index-C5e09n82.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{gi as e}from"./index-C5e09n82.js";function t(){let{language:t}=e();return e=>e.display_names?.[t]||e.display_name||e.name}export{t};
