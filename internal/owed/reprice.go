@@ -10,6 +10,9 @@ type Offer struct {
 	IsOrderLevel  bool    // it applies to the whole order, not to certain items
 	ChangesTier   bool    // After comes from another tier than Booked
 	CombinesUnits bool    // the discount of a unit depends on the others
+
+	// ListsGifts is set if Booked has the offer's gifts as discounted lines, and the change is no return.
+	ListsGifts bool
 }
 
 // Change is the input of Reprice. The last line of its goods is the unitemized amount, with one unit.
@@ -60,9 +63,27 @@ func Reprice(c Change) []Grant {
 
 	for i, grant := range articles.grants() {
 		grants[i] = Grant{Lines: toLines(c.After, grant.Lines, c.Offers[i].After.Lines), Gifts: grant.Gifts}
+
+		if c.omitsListedGifts(c.Offers[i]) {
+			grants[i].Gifts = c.Offers[i].After.Gifts
+		}
 	}
 
 	return grants
+}
+
+// omitsListedGifts reports whether the new goods lack the lines that were the offer's gifts. A change need not
+// list gifts, so they are not returned, and the terms decide whether the order keeps them.
+func (c *Change) omitsListedGifts(offer Offer) bool {
+	var onGoods int64
+
+	for line, amount := range offer.Booked.Lines {
+		if c.Before[line].Value > 0 {
+			onGoods += amount
+		}
+	}
+
+	return offer.ListsGifts && onGoods > 0 && Sum(c.Carry(offer.Booked.Lines)) == 0
 }
 
 func (c *Change) grants() []Grant {

@@ -37,6 +37,7 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 
 		offer := a.offer(booked[a], byTerms[a], after)
 		offer.OnAdded = onAddedUnits(&r.Cart, priced[a.picked].step)
+		offer.ListsGifts = r.Input.Change.Terms.IsReported && !r.Input.Change.IgnoresLimits
 		change.Offers = append(change.Offers, offer)
 
 		// In a return, the rest of a redemption stays on the gifts that were charged only in part.

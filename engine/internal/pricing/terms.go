@@ -3,6 +3,7 @@ package pricing
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
@@ -59,6 +60,8 @@ func (r *Result) RecordTerms(siblings func() []*Offer) {
 	} else {
 		t.record(record, siblings())
 	}
+
+	record.IsReported = r.Input.isReport() && r.Input.Decoded.AllowsFormat(catalog.Format7)
 
 	r.termsBuf.encoded = record.Append(r.termsBuf.encoded[:0], r.Cart.Completed.Items)
 	r.SaleTerms = r.termsBuf.encoded

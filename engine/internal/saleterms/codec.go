@@ -25,7 +25,10 @@ import (
 // Answers are a count, and then two bits each.
 const recordVersion = 1
 
-const recordAsSold = 1
+const (
+	recordAsSold   = 1 << iota
+	recordReported // since format 7; older nodes ignore it
+)
 
 const (
 	offerAlternative = 1 << iota
@@ -79,7 +82,7 @@ func (r *Record) Append(dst []byte, items []wire.OrderItem) []byte {
 }
 
 func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
-	dst = append(dst, recordVersion, flag(r.AsSold, recordAsSold))
+	dst = append(dst, recordVersion, flag(r.AsSold, recordAsSold)|flag(r.IsReported, recordReported))
 	dst = appendNumbers(dst, uint64(r.At), r.Settings, uint64(len(r.Offers)))
 
 	for i := range r.Offers {
@@ -112,7 +115,8 @@ func decodeRecord(src []byte, items []wire.OrderItem) (*Record, error) {
 		return nil, fmt.Errorf("unknown version %d", version)
 	}
 
-	r := &Record{AsSold: in.U8()&recordAsSold != 0, At: int64(in.Uvarint()), Settings: in.Uvarint()}
+	flags := in.U8()
+	r := &Record{AsSold: flags&recordAsSold != 0, IsReported: flags&recordReported != 0, At: int64(in.Uvarint()), Settings: in.Uvarint()}
 
 	for range in.Count(in.Len()) {
 		r.Offers = append(r.Offers, in.offer(r.At))

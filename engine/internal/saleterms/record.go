@@ -19,6 +19,8 @@ type Record struct {
 	At       int64  // time of the sale in Unix milliseconds
 	Settings uint64 // a catalog index at which the project had the settings of the sale
 
+	IsReported bool // the request is a completed sale, whose lines include its gifts
+
 	Offers []OfferRef
 
 	Lines       []LineFacts // parallel to the request's lines, or empty

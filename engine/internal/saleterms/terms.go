@@ -43,6 +43,9 @@ type Terms struct {
 	AsSold bool
 	At     int64
 
+	// IsReported is set if any active request is; see Record.
+	IsReported bool
+
 	// Project has the stacking rules of that time.
 	Project *catalog.Project
 
@@ -141,6 +144,7 @@ func (t *Terms) add(sale Sale, isActive bool) error {
 	}
 
 	t.mentions.mentionAll(record)
+	t.IsReported = t.IsReported || record.IsReported
 
 	if !t.IsRecorded() {
 		t.AsSold, t.At, t.settings = record.AsSold, record.At, record.Settings
