@@ -27,11 +27,11 @@ need_packages() {
 
 has_php() {
 	command -v php phpcs phpmd | wc -l | grep -qx 3 &&
-		php -r 'exit(count(array_filter(["curl", "mbstring", "pcntl"], "extension_loaded")) === 3 ? 0 : 1);'
+		php -r 'exit(count(array_filter(["curl", "mbstring", "pcntl", "pdo_pgsql"], "extension_loaded")) === 4 ? 0 : 1);'
 }
 
 need_php() {
-	local packages=(php-cli php-curl php-mbstring php-xml php-codesniffer phpmd)
+	local packages=(php-cli php-curl php-mbstring php-pgsql php-xml php-codesniffer phpmd)
 	has_php && return
 	if [ "$(id -u)" = 0 ] && [ -f /etc/debian_version ]; then
 		echo "connectors: installing PHP"

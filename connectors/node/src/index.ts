@@ -8,6 +8,7 @@
 //   stale     bounds the age of quotes that need no quorum
 //   reasons   decline messages for shoppers
 //   outbox    order scheduling; store is its table, and delivery sends one order
+//   postgres-store  that table in PostgreSQL
 //   settle    an order's next request, from sale (its current state) and note (its acknowledged state)
 //   history   import of existing customers, products and orders
 //   check     the connection check
@@ -21,6 +22,7 @@ export type { Transport } from './http'
 export { keptQuote, totals } from './fallback'
 export { cardShares, digitsOf, rescale, split, toMajor, toMinor } from './money'
 export { type Drained, Outbox, type OutboxOptions, type Shop } from './outbox'
+export { PostgresStore, type Queryable } from './postgres-store'
 export { reason } from './reasons'
 export { type Asking, type Card, type Hold, type Options, optionsFromEnv, Scrip } from './scrip'
 export { describe, type Description, MemoryStore, type Page, type Row, type Store } from './store'

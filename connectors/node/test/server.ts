@@ -9,7 +9,7 @@ import { type Address, httpTransport, type Transport } from '../src/http'
 import { type Body, explain, type Request, succeeded } from '../src/wire'
 
 export const root = join(__dirname, '../../../..')
-const { freePort } = require(join(root, 'connectors/testing/ports.cjs')) as { freePort: () => Promise<number> }
+export const { freePort } = require(join(root, 'connectors/testing/ports.cjs')) as { freePort: () => Promise<number> }
 const program = process.env.SCRIP_PROGRAM ?? join(root, 'bin/scrip')
 // Only a test that fails waits so long.
 export const patientMs = 60_000

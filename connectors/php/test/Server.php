@@ -104,7 +104,7 @@ final class Server
     }
 
     /** Reserves an address until the process exits. internal/dev/ports explains the range and the lock. */
-    private static function freeAddress(): string
+    public static function freeAddress(): string
     {
         static $locks = [];
 

@@ -30,6 +30,7 @@ $tests += require __DIR__ . '/reservations.php';
 $tests += require __DIR__ . '/promotions.php';
 $tests += require __DIR__ . '/prices.php';
 $tests += require __DIR__ . '/stale.php';
+$tests += require __DIR__ . '/postgres.php';
 foreach ($tests as $name => $test) {
     try {
         $test();
