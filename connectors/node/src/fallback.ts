@@ -34,6 +34,11 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   return quote
 }
 
+/** The fallback for invalid input. */
+export function emptyQuote(basis: QuoteBasis = { currency: '', at: 0, lines: {}, reserved: [] }): Quote {
+  return { source: 'last', discounts: [], gifts: [], refused: [], basis }
+}
+
 export function promotionIds(discounts: readonly Discount[] = []): string[] {
   return discounts.filter(({ promotion }) => promotion).map(({ code }) => code)
 }

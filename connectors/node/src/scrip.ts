@@ -2,7 +2,7 @@
 
 import { checkConnection, type Connection } from './check'
 import { type Address, httpTransport, type Transport } from './http'
-import { basisOf, keptQuote, promotionIds } from './fallback'
+import { basisOf, emptyQuote, keptQuote, promotionIds } from './fallback'
 import { type GiftCheck, quoteAvailable } from './gift-stock'
 import { whole } from './money'
 import { listPrices, salePrices } from './prices'
@@ -20,6 +20,8 @@ import {
 } from './wire'
 
 export interface Options extends Address {
+  /** The default of `Cart.automaticPromotions`. It applies to a placed order only if its `last` quote has a promotion. */
+  automaticPromotions?: boolean
   /** The total timeout per shop request, once for browsing and once for checkout. Default: 300. */
   timeoutMs?: number
   /** The circuit breaker's longest pause: 30,000. It starts at one second after three consecutive failures, and doubles. */
@@ -46,6 +48,9 @@ export interface Asking {
   /** Such as `de`, or an Accept-Language header. */
   language?: string
 }
+
+type QuoteOptions = Asking & { last?: Quote | null; giftAvailable?: GiftCheck }
+type CartInput = Omit<Cart, 'codes'> & { codes?: string[] }
 
 export interface Card {
   code: string
@@ -78,6 +83,7 @@ export class Scrip {
   /** For prices and validations without a session. Scrip delays them under load, which must not pause checkouts. */
   private readonly browsing: CircuitBreaker
   private readonly allowsStale: boolean
+  private readonly automaticPromotions?: boolean
   private readonly unconfirmed?: UnconfirmedReservations
   private readonly connection: (shop: { currencies: string[] }) => Promise<Connection>
 
@@ -89,6 +95,7 @@ export class Scrip {
     this.breaker = new CircuitBreaker(this.send, settings)
     this.browsing = new CircuitBreaker(withMaxAge(this.send, options.staleMaxAgeMs ?? 0), settings)
     this.allowsStale = typeof options.staleMaxAgeMs === 'number'
+    this.automaticPromotions = options.automaticPromotions
     const { requireReservation = false, codesInUse } = options
     this.requiresReservation = typeof requireReservation === 'function' ? requireReservation : () => requireReservation
     this.unconfirmed = codesInUse && new UnconfirmedReservations(this.send, { ...settings, codesInUse })
@@ -99,7 +106,23 @@ export class Scrip {
    * Calculates the discounts and reserves the codes. Without `automaticPromotions`, a cart that never had codes sends no request.
    * With `giftAvailable`, a cart gets the next best offer in place of a promotion's gift that is out of stock.
    */
-  async quote(cart: Cart, callOptions: Asking & { last?: Quote | null; giftAvailable?: GiftCheck } = {}): Promise<Quote> {
+  async quote(cart: CartInput, callOptions: QuoteOptions = {}): Promise<Quote> {
+    const quote = await this.guarded('a cart', () => this.quoteInStock(this.withDefaults(cart, callOptions.last), callOptions))
+
+    // The last basis lets the next quote release the cart's reservations.
+    return quote ?? emptyQuote(callOptions?.last?.basis)
+  }
+
+  private withDefaults(cart: CartInput, last?: Quote | null): Cart {
+    const codes = cart.codes ?? []
+    if (!Array.isArray(codes) || codes.some((code) => typeof code !== 'string')) throw new TypeError('codes must be a list of strings')
+
+    const byDefault = this.automaticPromotions && (!cart.placed || promotionIds(last?.discounts).length > 0)
+
+    return { ...cart, codes, automaticPromotions: cart.automaticPromotions ?? byDefault }
+  }
+
+  private async quoteInStock(cart: Cart, callOptions: QuoteOptions): Promise<Quote> {
     const { giftAvailable, ...scoped } = { ...callOptions, scope: callOptions.scope ?? {} }
     if (!giftAvailable || !cart.automaticPromotions || cart.placed) return this.quoteOnce(cart, scoped)
 
@@ -125,7 +148,8 @@ export class Scrip {
   }
 
   /** Returns the sale price of each item, or list prices during an outage. It reserves nothing. */
-  async prices(listing: Listing, { scope = {} }: Pick<Asking, 'scope'> = {}): Promise<Prices> {
+  async prices(listing: Listing, callOptions: Pick<Asking, 'scope'> = {}): Promise<Prices> {
+    const scope = callOptions?.scope ?? {}
     const send = async (request: Request, subject: string): Promise<object | undefined> => {
       const response = await this.browsing.request(this.allowsStale ? allowStale(request) : request, subject, scope)
 
@@ -136,8 +160,12 @@ export class Scrip {
   }
 
   /** Releases the reservations of a merged, deleted or abandoned cart. */
-  async release(cart: { id: string; codes: string[]; automaticPromotions?: boolean }, callOptions: Asking = {}): Promise<void> {
-    if (cart.codes.length > 0 || cart.automaticPromotions) await this.guarded('a cart', () => this.breaker.request(endSession(cart.id), cart.id, callOptions.scope ?? {}))
+  async release(cart: { id: string; codes?: string[]; automaticPromotions?: boolean }, callOptions: Asking = {}): Promise<void> {
+    await this.guarded('a cart', async () => {
+      const reservesNothing = cart.codes?.length === 0 && !(cart.automaticPromotions ?? this.automaticPromotions)
+
+      if (!reservesNothing) await this.breaker.request(endSession(cart.id), cart.id, callOptions.scope ?? {})
+    })
   }
 
   /**
@@ -146,12 +174,14 @@ export class Scrip {
    */
   async holdCard(cart: Omit<Cart, 'codes'>, card: Card, callOptions: Asking = {}): Promise<Hold> {
     const hold = await this.guarded('a gift card', () => this.held(cart, card, { ...callOptions, scope: callOptions.scope ?? {} }))
-    return hold ?? { ok: false, refusal: refusal(card.code, { key: 'unchecked' }, callOptions.language) }
+    return hold ?? { ok: false, refusal: refusal(card?.code, { key: 'unchecked' }, callOptions?.language) }
   }
 
   /** Releases a hold that is not part of an order. */
   async releaseCard(payment: CardPayment, callOptions: Asking = {}): Promise<void> {
-    if (payment.session) await this.release({ id: payment.session, codes: [payment.code] }, callOptions)
+    await this.guarded('a gift card', async () => {
+      if (payment.session) await this.release({ id: payment.session }, callOptions)
+    })
   }
 
   /** Checks connectivity and configuration, for an admin page. */
@@ -256,7 +286,7 @@ export class Scrip {
     } catch (error) {
       this.log('error', `Scrip: the last quote for cart ${cart.id} cannot be used: ${messageOf(error)}.`)
       const unchecked = cart.codes.map((code) => refusal(code, { key: 'unchecked' }, language))
-      return { source: 'last', discounts: [], gifts: [], refused: unchecked, basis: { currency: '', at: 0, lines: {}, reserved: [] } }
+      return { ...emptyQuote(), refused: unchecked }
     }
   }
 
