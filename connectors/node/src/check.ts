@@ -1,5 +1,6 @@
 // The connection check for admin pages. Each finding includes its remedy.
 
+import { optionWarnings, type ShopSettings } from './check-options'
 import type { Address, Transport } from './http'
 import { type ApiResponse, type Body, explain, succeeded } from './wire'
 
@@ -26,7 +27,7 @@ const clockSkewMillisMax = 60_000
 const makeKey = 'Run `scrip keys shop` on the Scrip server, add the three variables to the shop environment, and restart the shop.'
 
 export async function checkConnection(
-  address: Address, send: Transport, shop: { currencies: string[] }, settings: { timeoutMs: number; now: () => number },
+  address: Address, send: Transport, shop: ShopSettings, settings: { timeoutMs: number; now: () => number },
 ): Promise<Connection> {
   const url = address.url.replace(/\/+$/, '').replace(/\/\/[^/]*@/, '//')
   const result = (findings: Finding[], more?: Partial<Connection>): Connection => (
@@ -42,7 +43,12 @@ export async function checkConnection(
   const { name, currency } = response.body
   if (!succeeded(response) || typeof name !== 'string' || typeof currency !== 'string') return result([failure(response, url)])
 
-  const findings = [...await rights(send), ...projectFindings(response.body, currency, shop.currencies)]
+  const findings = [...await rights(send), ...projectFindings(response.body, currency, shop.currencies ?? [])]
+
+  const get = (path: string) => send({ method: 'GET', path }, checkMillisMax)
+  const warnings = await optionWarnings(shop, response.body, get, settings.now())
+  findings.push(...Object.entries(warnings).map(([key, text]) => warning(key, text)))
+
   if (millis > settings.timeoutMs) {
     findings.push(warning('slow', `Scrip took ${millis} ms, but the checkout timeout is ${settings.timeoutMs} ms. Run Scrip closer to the shop or increase timeoutMs.`))
   }

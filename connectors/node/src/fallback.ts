@@ -1,5 +1,6 @@
 // The fallback quote for outages, and the quote calculations that need no server.
 
+import { snapshotOf } from './catalog'
 import { portion, sum } from './money'
 import { refusal } from './reasons'
 import type { Cart, Discount, Gift, Minor, Quote, QuoteBasis } from './shapes'
@@ -54,7 +55,9 @@ export function totals(discounts: readonly Discount[]): { amount: Minor; lines: 
 
 export function basisOf(cart: Cart, at: number): QuoteBasis {
   const lines = Object.fromEntries(cart.lines.map((line): [string, [number, Minor]] => [line.id, [line.quantity, line.amount]]))
-  return { currency: cart.currency.toUpperCase(), at, lines, reserved: [] }
+  const catalog = snapshotOf(cart)
+
+  return { currency: cart.currency.toUpperCase(), at, lines, reserved: [], ...catalog && { catalog } }
 }
 
 /** Discounts a code's gift lines in full, up to the granted quantity, and totals the discount. */

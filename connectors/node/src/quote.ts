@@ -1,6 +1,7 @@
 // Builds a cart's validation request, and converts the response to discounts per line.
 
 import { allocate } from './allocation'
+import { withoutCatalog } from './catalog'
 import { basisOf, withGifts } from './fallback'
 import { whole } from './money'
 import { refusal, tagOf } from './reasons'
@@ -59,6 +60,9 @@ export function needsSession(cart: Cart, codes: readonly string[], last?: Quote 
 
 /** Returns the cart without the option that a server rejected, if there is one. */
 export function withoutUnsupported(cart: Cart, { key, field }: Body): Cart | undefined {
+  const rejectsLineMetadata = /items\[\d+\]\.metadata/.test(field ?? '')
+  if (rejectsLineMetadata && cart.catalogMetadata) return withoutCatalog(cart)
+
   if (key !== 'not_supported' || !selectsPromotions(cart)) return undefined
   if (field === 'options.unavailable_gifts' && cart.unavailableGifts) return { ...cart, unavailableGifts: undefined }
 

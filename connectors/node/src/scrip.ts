@@ -1,6 +1,7 @@
 // The checkout API. No method rejects, so a failure never blocks a sale.
 
 import { checkConnection, type Connection } from './check'
+import type { ShopSettings } from './check-options'
 import { type Address, httpTransport, type Transport } from './http'
 import { basisOf, emptyQuote, keptQuote, promotionIds } from './fallback'
 import { type GiftCheck, quoteAvailable } from './gift-stock'
@@ -85,7 +86,7 @@ export class Scrip {
   private readonly allowsStale: boolean
   private readonly automaticPromotions?: boolean
   private readonly unconfirmed?: UnconfirmedReservations
-  private readonly connection: (shop: { currencies: string[] }) => Promise<Connection>
+  private readonly connection: (shop: ShopSettings) => Promise<Connection>
 
   constructor(options: Options) {
     this.log = options.log ?? ((level, text) => console[level](text))
@@ -185,8 +186,8 @@ export class Scrip {
   }
 
   /** Checks connectivity and configuration, for an admin page. */
-  check(shop: { currencies: string[] }): Promise<Connection> {
-    return this.connection(shop)
+  check(shop: ShopSettings = {}): Promise<Connection> {
+    return this.connection({ automaticPromotions: this.automaticPromotions, ...shop })
   }
 
   private async responded(cart: Cart, codes: string[], callOptions: Asking & { scope: object; last?: Quote | null }): Promise<Quote | undefined> {

@@ -1,5 +1,6 @@
 // Pure functions that derive the next request from an order's current and acknowledged states.
 
+import { reportForms } from './catalog'
 import { sum } from './money'
 import type { Basket, Note, Reported, Step, Taken } from './note'
 import { checkFigures, keptOf, needsRounding, redeemableOf, type Sale, saleOf, soldOf } from './sale'
@@ -26,9 +27,13 @@ const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 
 export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; problems: string[] } {
   const problems: string[] = []
   for (const step of stepsOf(order, note, policy)) {
-    const refusal = note.refusals[nameOf(step.request)]
-    if (refusal === undefined) return { step, problems }
-    problems.push(refusal)
+    const forms = order?.catalogMetadata ? reportForms(step.request) : [step.request]
+    const refusals = forms.map((form) => note.refusals[nameOf(form)])
+
+    const request = forms.find((_, at) => refusals[at] === undefined)
+    if (request) return { step: { ...step, request }, problems }
+
+    problems.push(refusals.pop() ?? '')
   }
   return { problems }
 }

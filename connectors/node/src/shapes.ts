@@ -45,6 +45,11 @@ export interface Basket {
   customer?: Customer
   /** Input for validation rules, such as the country. */
   metadata?: Record<string, unknown>
+  /**
+   * The lines' `metadata` only copies the shop's catalog. Quotes then store it for `withQuotedCatalog`, and it is omitted if a
+   * schema rejects it or a report would be too large.
+   */
+  catalogMetadata?: boolean
 }
 
 export interface Cart extends Basket {
@@ -161,7 +166,12 @@ export interface QuoteBasis {
   paymentStarted?: true
   /** The gifts that failed the shop's stock check. */
   unavailableGifts?: Gift[]
+  /** Set if the cart had `catalogMetadata`. */
+  catalog?: CatalogSnapshot
 }
+
+/** Line metadata by product and SKU. */
+export type CatalogSnapshot = Record<string, Record<string, unknown>>
 
 /** A payment by gift card, as `holdCard` returns it. The shop stores it where shoppers cannot read the code. */
 export interface CardPayment {

@@ -13,9 +13,10 @@ final class Connection
     /**
      * @param list<string> $currencies the currencies of the shop
      * @param int $timeoutMs the checkout timeout
+     * @param array{automaticPromotions?: bool, keepCodesOfCancelled?: bool} $options the shop's options; omitted ones are not checked
      * @return array{ok: bool, findings: list<array{level: 'error'|'warning', key: string, text: string}>} ok: no finding is an error
      */
-    public static function check(Transport $transport, array $currencies, int $timeoutMs = 300): array
+    public static function check(Transport $transport, array $currencies, int $timeoutMs = 300, array $options = []): array
     {
         $began = hrtime(true);
         $project = $transport->send(['method' => 'GET', 'path' => '/v1/project'], self::CHECK_MILLIS_MAX);
@@ -23,7 +24,7 @@ final class Connection
         if (!$project->succeeded() || !is_string($project->body['currency'] ?? null)) {
             return ['ok' => false, 'findings' => [self::failure($project)]];
         }
-        $findings = [...self::rights($transport), ...self::ofProject($project->body, $currencies)];
+        $findings = [...self::rights($transport), ...self::ofProject($project->body, $currencies), ...self::ofOptions($transport, $project->body, $options)];
         if ($millis > $timeoutMs) {
             $findings[] = self::finding('warning', 'slow', "Scrip took $millis ms, but the checkout timeout is $timeoutMs ms. Run Scrip closer to the shop or increase timeoutMs.");
         }
@@ -68,6 +69,38 @@ final class Connection
                 . 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/refunds.md#repricing',
         ]);
         return array_map(static fn (string $key): array => self::finding('warning', $key, $texts[$key]), array_keys($texts));
+    }
+
+    private static function ofOptions(Transport $transport, array $project, array $options): array
+    {
+        $findings = [];
+
+        $promotions = ($options['automaticPromotions'] ?? true) ? 0 : self::countPromotions($transport);
+        if ($promotions > 0) {
+            $text = "Running promotions that do not apply in this shop: $promotions. Set automaticPromotions on each cart.";
+            $findings[] = self::finding('warning', 'automatic_promotions', $text);
+        }
+
+        if (!empty($options['keepCodesOfCancelled']) && !empty($project['cancel_rolls_back'])) {
+            $text = 'The option keepCodesOfCancelled has no effect, because Scrip rolls back canceled orders. Set the project setting cancel_rolls_back to false.';
+            $findings[] = self::finding('warning', 'cancel_rolls_back', $text);
+        }
+
+        return $findings;
+    }
+
+    /** A server without automatic promotions rejects the filter, which counts as none. */
+    private static function countPromotions(Transport $transport): int
+    {
+        $query = http_build_query([
+            'filters[automatic][conditions][$is]' => 'true',
+            'filters[active][conditions][$is]' => 'true',
+            'valid_after' => gmdate(DATE_RFC3339),
+            'valid_before' => gmdate(DATE_RFC3339, time() + 1),
+            'limit' => 1,
+        ], arg_separator: '&');
+
+        return (int) ($transport->send(['method' => 'GET', 'path' => "/v1/campaigns?$query"], self::CHECK_MILLIS_MAX)->body['total'] ?? 0);
     }
 
     private static function finding(string $level, string $key, string $text): array

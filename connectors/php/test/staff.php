@@ -31,6 +31,21 @@ $check = static function (Server $server): void {
     Check::same($found($server->shop), [false, 'away']);
 };
 
+$checkOptions = static function (Server $server): void {
+    $keys = static fn (array $options): array => array_column(Connection::check($server->shop, [], Server::PATIENT_MILLIS, $options)['findings'], 'key');
+    $options = ['automaticPromotions' => false, 'keepCodesOfCancelled' => true];
+
+    $server->api('/v1/project', ['repricing' => 'as_sold', 'cancel_rolls_back' => false], 'PUT');
+    Check::same($keys($options), []);
+
+    $tiers = [['name' => 'Ten', 'action' => ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]]];
+    $server->api('/v1/campaigns', ['name' => 'Ten', 'campaign_type' => 'PROMOTION', 'automatic' => true, 'promotion' => ['tiers' => $tiers]]);
+    $server->api('/v1/project', ['cancel_rolls_back' => true], 'PUT');
+
+    Check::same($keys($options), ['automatic_promotions', 'cancel_rolls_back']);
+    Check::same($keys([]), []);
+};
+
 $bringAlong = static function (Server $server): void {
     $history = new class implements History {
         public bool $broken = true;
@@ -70,6 +85,7 @@ $bringAlong = static function (Server $server): void {
 };
 
 return [
+    'the check compares the options with the project' => Server::around($checkOptions),
     'the check of the connection says what is wrong' => Server::around($check),
     'customers, products and old orders come along once, wherever the work stops' => Server::around($bringAlong),
 ];
