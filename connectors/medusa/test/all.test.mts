@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { carts } from './carts.mts'
+import { catalog } from './catalog.mts'
 import { moved } from './moved.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
@@ -25,6 +26,7 @@ describe('carts', carts)
 describe('moved promotions', moved)
 describe('orders', orders)
 describe('payments', payments)
+describe('current catalog', catalog)
 describe('automatic promotions', promotions)
 describe('outages', outages)
 describe('pages', pages)

@@ -1,4 +1,5 @@
 // GraphQL extensions: the admin page's data, and decline notices for storefronts.
+import { Inject } from '@nestjs/common'
 import { Args, Mutation, Parent, Query, ResolveField, Resolver } from '@nestjs/graphql'
 import { DEFAULT_CHANNEL_CODE } from '@vendure/common/lib/shared-constants'
 import {
@@ -7,10 +8,13 @@ import {
 import { parse } from 'graphql'
 import { In } from 'typeorm'
 import { Baskets, hasCode } from './basket'
+import { Catalog } from './catalog'
 import type { Refusal } from './connector'
 import { Follower } from './follower'
 import { History } from './history'
 import { Link } from './link'
+import { OPTIONS, type ScripPluginOptions } from './options'
+import { pricesSchema } from './prices'
 import { ScripStore } from './store'
 
 export const manageScrip = new PermissionDefinition({
@@ -24,7 +28,7 @@ const notices = `
   extend type Order { scripNotices: [ScripNotice!]! }
 `
 
-export const shopSchema = parse(notices)
+export const shopSchema = parse(notices + pricesSchema)
 
 export const adminSchema = parse(`${notices}
   type ScripFinding { level: String!, key: String!, text: String! }
@@ -75,6 +79,8 @@ export class AdminResolver {
     private readonly baskets: Baskets,
     private readonly follower: Follower,
     private readonly history: History,
+    private readonly catalog: Catalog,
+    @Inject(OPTIONS) private readonly options: ScripPluginOptions,
   ) {}
 
   @Query()
@@ -83,7 +89,12 @@ export class AdminResolver {
     if (this.link.off) return { ok: false, findings: [{ level: 'error', key: 'switched_off', text: `The plugin is disabled. ${this.link.off}` }] }
     this.admit(ctx)
     const channels = await this.connection.getRepository(ctx, Channel).find()
-    return this.link.scrip.check({ currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))] })
+    return this.link.scrip.check({
+      currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))],
+      automaticPromotions: Boolean(this.options.automaticPromotions),
+      keepCodesOfCancelled: this.options.keepCodesOfCancelled,
+      catalogFields: this.options.catalogMetadata ? await this.catalog.fields(ctx) : undefined,
+    })
   }
 
   @Query()

@@ -25,6 +25,11 @@ export function promotionsOf(order: Order): Pick<Discount, 'code' | 'promotion'>
   return [...names].sort(([a], [b]) => (a < b ? -1 : 1)).map(([code, name]) => ({ code, promotion: { name } }))
 }
 
+/** Reports whether one of Vendure's own item promotions discounts the line. */
+export function isReduced(line: OrderLine): boolean {
+  return withoutScrip(line).adjustments.some(({ type, amount }) => type === AdjustmentType.PROMOTION && amount < 0)
+}
+
 export const skuOf = (variant: ProductVariant): string => variant.sku || `variant-${variant.id}`
 
 /** Guests have an ID too: Vendure keeps one customer per email address, even after registration. */
@@ -111,6 +116,10 @@ export class Baskets {
     }
   }
 
+  identify(variant: ProductVariant): Pick<Line, 'productId' | 'skuId' | 'name'> {
+    return { productId: String(variant.productId), skuId: skuOf(variant), name: this.nameOf(variant) }
+  }
+
   /** Vendure has one line per variant. For Scrip, gift units are separate lines with IDs such as `7/0` and `7/1`. */
   private parts(order: Order, state?: CartState): { line: OrderLine; parts: Line[] }[] {
     const codes = codesOf(order, state)
@@ -120,7 +129,7 @@ export class Baskets {
     return lines.map((line) => {
       const units = unitsOf(line, open)
       const amounts = split(this.toScrip(linePrice(withoutScrip(line)), order.currencyCode), units.map((unit) => unit.quantity))
-      const names = { productId: String(line.productVariant.productId), skuId: skuOf(line.productVariant), name: this.nameOf(line.productVariant) }
+      const names = this.identify(line.productVariant)
       return { line, parts: units.map((unit, i) => ({ ...unit, ...names, amount: amounts[i] })) }
     })
   }

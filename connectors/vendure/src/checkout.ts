@@ -83,7 +83,7 @@ export class Checkout {
       if ('errorCode' in result) return result
       // The total may drop below a card's payment, and the customer's other carts may take over the reservations again.
       await this.cards.cancelAll(ctx, order, state)
-      await this.pricing.quote(ctx, this.pricing.cart(Object.assign(order, { state: to }), state), state)
+      await this.pricing.quote(ctx, await this.pricing.cart(ctx, Object.assign(order, { state: to }), state), state)
       return result
     }
     if (ctx.apiType !== 'shop' && order.state !== 'Draft') return within({ frozen: true }, () => original(ctx, id, to))
@@ -137,7 +137,7 @@ export class Checkout {
   private async review(ctx: RequestContext, order: Order, state: CartState): Promise<Refusal[]> {
     const hasOffers = codesOf(order, state).length + promotionsOf(order).length > 0
     if (!hasOffers && !this.pricing.usesPromotions(order)) return []
-    const quote = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)
+    const quote = await this.pricing.quote(ctx, await this.pricing.cart(ctx, order, state), state)
     await this.store.changeCart(ctx, order, (newest) => (newest.quote = quote))
     const { refused, discounts } = quote
     for (const { code } of refused) await this.orders.removeCouponCode(ctx, order.id, code)

@@ -56,7 +56,7 @@ export class Codes {
     const had = order.couponCodes.find((one) => sameInScrip(one, code))
     if (had) return original(ctx, id, had)
     const state = (await this.store.cart(ctx, order)) ?? emptyCart(ctx)
-    const cart = this.pricing.cart(order, state)
+    const cart = await this.pricing.cart(ctx, order, state)
     const quote = await this.pricing.quote(ctx, { ...cart, codes: [...cart.codes, code] }, state)
     const refusal = quote.refused.find((one) => one.code === code)
     if (refusal) return errorOf(refusal)

@@ -48,7 +48,7 @@ export class GiftCards {
     // A retry after a rollback gets the same ID, and so replaces the earlier reservation.
     const id = `${order.code}-card-${Object.keys(state.cards).length + 1}`
     const due = this.baskets.toScrip(amount, order.currencyCode)
-    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id, code, pin, due }, callOptionsOf(ctx))
+    const held = await this.link.scrip.holdCard(await this.pricing.cart(ctx, order, state), { id, code, pin, due }, callOptionsOf(ctx))
     if (!held.ok) return declined(held.refusal.message)
     await this.store.changeCart(ctx, order, (newest) => (newest.cards[id] = { ...held.payment, pinAt: pin ? Date.now() : undefined }))
     // Vendure's total may include a fraction of a yen, which no other method could pay.
@@ -114,7 +114,7 @@ export class GiftCards {
     const isReserved = () => Date.now() < (card.reservedUntil ?? (card.pinAt ?? 0) + RESERVATION_MILLIS)
     // The PIN is not stored, so the reservation cannot be renewed. Once it expires, the customer enters the card again.
     if (card.pinAt) return isReserved() ? undefined : { key: 'pin_required' }
-    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id: card.id, code: card.code, due: card.amount }, callOptionsOf(ctx))
+    const held = await this.link.scrip.holdCard(await this.pricing.cart(ctx, order, state), { id: card.id, code: card.code, due: card.amount }, callOptionsOf(ctx))
     if (!held.ok) return held.refusal.key === 'unchecked' && isReserved() ? undefined : held.refusal
     if (held.payment.amount < card.amount) return { key: 'gift_amount_exceeded' }
     await this.store.changeCart(ctx, order, (newest) => (newest.cards[card.id] = held.payment))

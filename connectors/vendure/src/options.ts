@@ -9,6 +9,8 @@ export interface ScripPluginOptions {
   token?: string
   /** Applies Scrip's automatic promotions to every cart. By default only codes apply. */
   automaticPromotions?: boolean
+  /** Sends each line's current facets, collections and `sale` as its metadata. By default offers use the imported products. */
+  catalogMetadata?: boolean
   /** The total timeout per shop request. By default 300. */
   timeoutMs?: number
   /** The circuit breaker's longest pause. By default 30,000. */

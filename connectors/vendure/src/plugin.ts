@@ -3,6 +3,7 @@ import { Logger, PluginCommonModule, type Type, VENDURE_VERSION, VendurePlugin }
 import { AdminResolver, adminSchema, manageScrip, NoticeResolver, shopSchema } from './api'
 import { Baskets } from './basket'
 import { Cancellations } from './cancellations'
+import { Catalog } from './catalog'
 import { Checkout } from './checkout'
 import { Codes } from './codes'
 import { ScripCart, ScripOutboxRow, ScripValue } from './entities'
@@ -16,6 +17,7 @@ import { Link, whyNotFor } from './link'
 import { ScripTables1798243200000 } from './migration'
 import { LOG, OPTIONS, type ScripPluginOptions } from './options'
 import { PaymentIntents } from './payment-intents'
+import { PriceResolver } from './prices'
 import { Pricing } from './pricing'
 import { ShopReader } from './reader'
 import { ScripStore } from './store'
@@ -31,10 +33,10 @@ import { ScripStore } from './store'
   entities: [ScripCart, ScripOutboxRow, ScripValue],
   providers: [
     { provide: OPTIONS, useFactory: () => ScripPlugin.options },
-    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftStock, GiftCards, Checkout, PaymentIntents, Cancellations, ShopReader, Follower, History,
+    Link, ScripStore, Baskets, Catalog, Pricing, Codes, Gifts, GiftStock, GiftCards, Checkout, PaymentIntents, Cancellations, ShopReader, Follower, History,
   ],
   adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
-  shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },
+  shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver, PriceResolver] },
   dashboard: './dashboard/index.tsx',
   // Vendure does not start outside this range. On an untested version, the shop should run with the plugin disabled.
   compatibility: '>=3.0.0',

@@ -3,8 +3,10 @@ import { Inject, Injectable } from '@nestjs/common'
 import { OrderType } from '@vendure/common/lib/generated-types'
 import { type ID, type Order, OrderCalculator, OrderService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
-import { Baskets, codesOf, hasCode } from './basket'
+import { Baskets, codesOf, hasCode, isReduced } from './basket'
+import { Catalog } from './catalog'
 import type { Cart, Discount, Gift, Quote, Refusal } from './connector'
+import { withCatalog } from './connector/catalog'
 import { type CartState, emptyCart } from './entities'
 import { GiftStock } from './gift-stock'
 import { giftsAmongBought, lacks } from './gifts'
@@ -41,6 +43,7 @@ export class Pricing {
     private readonly calculator: OrderCalculator,
     private readonly orders: OrderService,
     private readonly baskets: Baskets,
+    private readonly catalog: Catalog,
     private readonly store: ScripStore,
     private readonly link: Link,
     private readonly stock: GiftStock,
@@ -85,11 +88,18 @@ export class Pricing {
     return order && within({ frozen: false }, () => this.orders.applyPriceAdjustments(ctx, order))
   }
 
-  cart(order: Order, state?: CartState): Cart {
+  cart(ctx: RequestContext, order: Order, state?: CartState): Promise<Cart> {
     const paying = step().paying ?? order.state === 'ArrangingPayment'
     const stage = order.orderPlacedAt ? { placed: true } : { paying }
     const offers = { codes: codesOf(order, state), automaticPromotions: this.usesPromotions(order, state) }
-    return { ...this.baskets.read(order, state), ...stage, ...offers, id: order.code, orderId: order.code }
+    const cart = { ...this.baskets.read(order, state), ...stage, ...offers, id: order.code, orderId: order.code }
+
+    return withCatalog(cart, { enabled: this.options.catalogMetadata, last: state?.quote }, async () => {
+      const metadataOf = await this.catalog.read(ctx, order.lines.map(({ productVariant }) => productVariant.id))
+      const byLine = new Map(order.lines.map((line) => [String(line.id), metadataOf(line.productVariant.id, isReduced(line))]))
+
+      return ({ id }) => byLine.get(id)
+    })
   }
 
   /** The setting applies to carts. A placed order uses promotions if it was sold with one. */
@@ -113,7 +123,7 @@ export class Pricing {
   }
 
   private async discount(ctx: RequestContext, order: Order, state: CartState, frozen?: Discount[]): Promise<Quote | undefined> {
-    const quote = frozen ? undefined : await (step().editing ? this.quoteEdit(ctx, order, state) : this.quote(ctx, this.cart(order, state), state))
+    const quote = frozen ? undefined : await (step().editing ? this.quoteEdit(ctx, order, state) : this.quote(ctx, await this.cart(ctx, order, state), state))
     const codes = codesOf(order, state)
     this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code, promotion }) => promotion || codes.includes(code)) ?? [])
     this.calculator.calculateOrderTotals(order)
@@ -123,7 +133,7 @@ export class Pricing {
   /** Throws errors meant for staff. Existing units that a new code grants are added to the gifts in `state`. */
   private async quoteEdit(ctx: RequestContext, order: Order, state: CartState): Promise<Quote> {
     const isNew = ({ code }: { code: string }) => hasCode(step().added ?? [], code)
-    const cart = this.cart(order, state)
+    const cart = await this.cart(ctx, order, state)
     const quote = await this.quote(ctx, cart, state)
     const refusal = quote.refused.find(isNew)
     if (refusal) throw new RefusedInEdit(refusal)

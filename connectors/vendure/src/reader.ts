@@ -6,6 +6,7 @@ import { Customer, type ID, Order, OrderCalculator, type OrderHistoryEntry, Prod
 import { And, type FindOptionsWhere, In, IsNull, LessThan, MoreThan, MoreThanOrEqual, Not } from 'typeorm'
 import { Baskets, customerOf, skuOf, sum } from './basket'
 import type * as library from './connector'
+import { withQuotedCatalog } from './connector/catalog'
 import { cardsOf } from './gift-cards'
 import { ScripStore } from './store'
 
@@ -50,7 +51,7 @@ export class ShopReader implements library.Shop, library.History {
     const state = await this.store.cart(undefined, order)
     const status = statusOf(order)
     if (status === 'cancelled') await this.uncancel(order)
-    const basket = this.baskets.read(order, state)
+    const basket = withQuotedCatalog(this.baskets.read(order, state), state?.quote)
     const cards = cardsOf(order.payments, state).map(({ payment, card }) => {
       // A refund with a destination, such as store credit, does not return to the card.
       const refunds = payment.refunds.filter((refund) => refund.state === 'Settled' && !refund.destination)

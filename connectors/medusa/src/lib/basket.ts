@@ -27,6 +27,7 @@ export interface Item extends Charge {
   title: string
   quantity: BigNumberInput
   unit_price: BigNumberInput
+  compare_at_unit_price?: BigNumberInput | null
   is_discountable: boolean
   product_id: string | null
   product_handle: string | null

@@ -7,6 +7,7 @@ import type { Refusal } from '../connector'
 import type { Held, HeldCard } from '../modules/scrip/tables'
 import { basketOf, type Exact, minor, upTo, without } from './basket'
 import type { Cart, CreditLine } from './cart'
+import { describeLines } from './catalog'
 import { callOptionsOf, scripOf } from './plugin'
 
 export const cardReference = 'scrip_gift_card'
@@ -26,9 +27,11 @@ export function totalBeforeCards(cart: Cart): Exact {
 export async function holdCards(
   container: MedusaContainer, cart: Cart, { cards, ...applied }: Held, { typed = [], paying = false }: { typed?: string[]; paying?: boolean },
 ): Promise<{ cards: HeldCard[]; refused: Refusal[] }> {
+  if (cards.length === 0) return { cards, refused: [] }
+
   const { client } = scripOf(container)
   const callOptions = callOptionsOf(container, cart.locale)
-  const query = { ...basketOf(without(cart, applied)), id: cart.id, paying }
+  const query = await describeLines(container, { ...basketOf(without(cart, applied)), id: cart.id, paying }, cart.items)
   const held: HeldCard[] = []
   const refused: Refusal[] = []
   let rest = minor(totalBeforeCards(cart), cart.currency_code)

@@ -6,6 +6,7 @@ import type { Discount, Gift, Quote } from '../connector'
 import type { Held } from '../modules/scrip/tables'
 import { basketOf, count, giftCodeOf, type Item, lineOf, type Priced, pricedFields, sum } from './basket'
 import { isInStock } from './cart-gifts'
+import { describeLines } from './catalog'
 import { callOptionsOf, find, scripOf } from './plugin'
 
 export interface CreditLine {
@@ -47,7 +48,7 @@ export async function readCart(container: MedusaContainer, id: string): Promise<
 export async function offerFor(
   container: MedusaContainer, cart: Priced, held: Held, options: { paying?: boolean; automaticPromotions?: boolean },
 ): Promise<Offer> {
-  const query = { ...basketOf(cart), id: cart.id, codes: held.codes, ...options }
+  const query = await describeLines(container, { ...basketOf(cart), id: cart.id, codes: held.codes, ...options }, cart.items)
   const giftAvailable = (gift: Gift) => isInStock(container, cart, gift)
   const quote = await scripOf(container).client.quote(query, { ...callOptionsOf(container, cart.locale), last: held.quote, giftAvailable })
   const discounts = quote.discounts.map((discount) => ({ ...discount, lines: { ...discount.lines } }))

@@ -63,7 +63,9 @@ async function revalidate(container: MedusaContainer, id: string, fits: (offered
   // A promotion that is new to the cart is compared with a discount of zero.
   if (!sameCards || !discountsIn(cart, withPromotions(held, discounts)).every(holds)) {
     // Repricing needs the new quote, or the cart's own reservation would count against its promotions.
-    if (automaticPromotions) await tables.replaceHeld(id, held, { ...held, quote })
+    // The catalog values stay with the cart's adjustments, which may already be paid.
+    const basis = { ...quote.basis, catalog: held.quote?.basis.catalog }
+    if (automaticPromotions) await tables.replaceHeld(id, held, { ...held, quote: { ...quote, basis } })
 
     return { id, language: callOptionsOf(container, cart.locale).language, refused: [...quote.refused, ...refused] }
   }

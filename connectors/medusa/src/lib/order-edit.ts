@@ -2,11 +2,12 @@
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { ChangeActionType, Modules } from '@medusajs/framework/utils'
-import type { Discount } from '../connector'
+import type { CatalogSnapshot, Discount, Quote } from '../connector'
 import { portion, scaleDiscounts } from '../connector/money'
 import { withSoldNames } from '../connector/quote'
-import type { Applied } from '../modules/scrip/tables'
+import type { Applied, Held } from '../modules/scrip/tables'
 import { asPrepared, basketOf, count, discountsIn, lineOf, offersOf, prepare, type Prepared, type Priced, without, withPromotions } from './basket'
+import { describeLines } from './catalog'
 import { heldIdOf, numberOf, readOrder, returnedOf, type ShopOrder } from './order'
 import { callOptionsOf, scripOf } from './plugin'
 import { placeholders } from './placeholders'
@@ -41,17 +42,19 @@ async function carryOver(step: Step<Input>): Promise<void> {
   const prepared = step.output<Prepared>()
   const preview = asPrepared(edit.preview, prepared)
   const kept = proratedDiscounts(edit.order, preview, edit.applied)
-  const discounts = await recalculate(container, edit.order, preview, kept)
-  await rememberPromotions(container, heldIdOf(edit.order), discounts)
+  const { discounts, catalog } = await recalculate(container, edit.order, preview, kept, edit.applied.quote)
+  await rememberAdditions(container, heldIdOf(edit.order), discounts, catalog)
   prepare(prepared, preview, discounts, await placeholders(container, edit.applied.codes))
 }
 
-/** Added items may get new promotions. The earlier ones stay stored, since the edit may be cancelled. */
-async function rememberPromotions(container: MedusaContainer, id: string, discounts: Discount[]): Promise<void> {
+/** Added items may get new promotions and catalog values. The earlier ones stay stored, since the edit may be cancelled. */
+async function rememberAdditions(container: MedusaContainer, id: string, discounts: Discount[], catalog?: CatalogSnapshot): Promise<void> {
   const { tables } = scripOf(container)
   const held = await tables.held(id)
+  if (!held) return
 
-  if (held?.promotions?.length) await tables.hold(id, withPromotions(held, discounts))
+  if (catalog && held.quote) held.quote.basis.catalog = { ...held.quote.basis.catalog, ...catalog }
+  if (catalog || held.promotions?.length) await tables.hold(id, withPromotions(held, discounts))
 }
 
 /** Prorates adjustments. Without carry-over, Medusa keeps a line's full adjustment when its quantity drops. */
@@ -78,7 +81,7 @@ async function shrink(step: Step<Input>): Promise<void> {
   })))
 }
 
-async function editOf({ container, input, output }: Step<Input>): Promise<{ order: ShopOrder; preview: Priced; applied: Applied } | undefined> {
+async function editOf({ container, input, output }: Step<Input>): Promise<{ order: ShopOrder; preview: Priced; applied: Held } | undefined> {
   const read = await readOrder(container, input.order.id)
   if (!read || offersOf(read.held).length === 0) return undefined
   const { items, shipping_methods } = output<Priced>('preview-order-change')
@@ -96,7 +99,9 @@ function proratedDiscounts(order: ShopOrder, preview: Priced, applied: Applied):
 }
 
 /** Quotes only the unreturned units. Medusa spreads an adjustment over all units, including returned ones. */
-async function recalculate(container: MedusaContainer, order: ShopOrder, preview: Priced, kept: Discount[]): Promise<Discount[]> {
+async function recalculate(
+  container: MedusaContainer, order: ShopOrder, preview: Priced, kept: Discount[], sold?: Quote,
+): Promise<{ discounts: Discount[]; catalog?: CatalogSnapshot }> {
   const basket = basketOf(preview)
   const leaving = new Map(preview.items.map((item) => [item.id, returnedOf(item) + count(item.detail?.return_requested_quantity)]))
   const lines = basket.lines.flatMap((line) => {
@@ -107,8 +112,8 @@ async function recalculate(container: MedusaContainer, order: ShopOrder, preview
   const codes = kept.filter(({ promotion }) => !promotion).map(({ code }) => code)
   const automaticPromotions = kept.some(({ promotion }) => promotion)
   const query = { ...basket, lines, id: order.id, orderId: numberOf(container, order), placed: true, codes, automaticPromotions }
-  const quote = await scripOf(container).client.quote(query, callOptionsOf(container))
-  if (quote.source === 'last' || quote.refused.length > 0) return kept
+  const quote = await scripOf(container).client.quote(await describeLines(container, query, preview.items, sold), callOptionsOf(container))
+  if (quote.source === 'last' || quote.refused.length > 0) return { discounts: kept }
 
   const quoted = new Map(lines.map((line) => [line.id, line]))
   const recalculated = scaleDiscounts(withSoldNames(quote.discounts, kept), (total, id) => {
@@ -119,5 +124,5 @@ async function recalculate(container: MedusaContainer, order: ShopOrder, preview
   // Gifts and returned lines were not quoted. They keep their discounts, even from a promotion that no longer applies to the rest.
   const unquoted = scaleDiscounts(kept.map((discount) => ({ ...discount, shipping: 0 })), (total, id) => (quoted.has(id) ? 0 : total))
 
-  return [...recalculated, ...unquoted]
+  return { discounts: [...recalculated, ...unquoted], catalog: quote.basis.catalog }
 }

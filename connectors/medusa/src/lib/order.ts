@@ -2,7 +2,7 @@
 
 import type { BigNumberInput, MedusaContainer } from '@medusajs/framework/types'
 import { MathBN, OrderStatus } from '@medusajs/framework/utils'
-import type { CardPayment, Minor, Order, OrderLine } from '../connector'
+import { type CardPayment, type Minor, type Order, type OrderLine, withQuotedCatalog } from '../connector'
 import { portion } from '../connector/money'
 import type { Held } from '../modules/scrip/tables'
 import { basketOf, count, discountsIn, giftCodeOf, type Item, left, lineOf, minor, payable, type Priced, pricedFields, sum, without } from './basket'
@@ -55,7 +55,7 @@ export function orderOf(number: string, order: ShopOrder, held: Held): Order {
     tax: minor(payable(item), currency) - minor(left(item), currency),
     returned: returnedOf(item),
   }))
-  return {
+  return withQuotedCatalog({
     ...basketOf(undiscounted),
     id: number,
     cartId: heldIdOf(order),
@@ -65,7 +65,7 @@ export function orderOf(number: string, order: ShopOrder, held: Held): Order {
     discounts: discountsIn(order, held),
     total: totalOf(order),
     cards: cardsOf(order, held),
-  }
+  }, held.quote)
 }
 
 /**

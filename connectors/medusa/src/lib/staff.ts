@@ -4,6 +4,7 @@ import type { MedusaContainer } from '@medusajs/framework/types'
 import { MedusaError, Modules } from '@medusajs/framework/utils'
 import { describe, toMajor } from '../connector'
 import { type Body, explain, type Request, succeeded } from '../connector/wire'
+import { catalogFields } from './catalog'
 import { progressOf } from './history'
 import { numberOf } from './order'
 import { find, scripOf, disabledReason } from './plugin'
@@ -15,9 +16,14 @@ const requestMillisMax = 5000
 export async function overview(container: MedusaContainer): Promise<Overview> {
   const off = await disabledReason(container)
   if (off) return { off }
-  const { client, tables } = scripOf(container)
+  const { client, tables, settings } = scripOf(container)
   const regions = await find<{ currency_code: string }>(container, 'region', ['currency_code'], {})
-  const connection = await client.check({ currencies: [...new Set(regions.map((region) => region.currency_code))] })
+  const connection = await client.check({
+    currencies: [...new Set(regions.map((region) => region.currency_code))],
+    automaticPromotions: settings.automaticPromotions,
+    keepCodesOfCancelled: settings.keepCodesOfCancelled,
+    catalogFields: settings.catalogMetadata ? catalogFields : undefined,
+  })
   const { rows, ...counts } = await tables.overview(listRows)
   const orders = await container.resolve(Modules.ORDER).listOrders({ id: rows.map(({ ref }) => ref) }, { select: ['id', 'display_id'] })
   const problems = rows.map((row) => {

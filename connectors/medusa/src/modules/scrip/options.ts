@@ -7,6 +7,7 @@ const schema = z.object({
   appId: z.string().optional(),
   token: z.string().optional(),
   automaticPromotions: z.boolean().default(false),
+  catalogMetadata: z.boolean().default(false),
   // Medusa's cart lock lasts ten seconds.
   timeoutMs: z.number().positive().max(5000).optional(),
   pauseMs: z.number().nonnegative().optional(),
