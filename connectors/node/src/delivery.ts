@@ -63,7 +63,7 @@ export class Delivery {
         await this.save({ done: this.row.marks, attempts: 0, notBefore: 0, problem })
         return problem ? 'refused' : 'settled'
       }
-      const stopped = await this.begin(step)
+      const stopped = await (step.refunds?.length ? this.previewReturn(step) : this.begin(step))
       if (stopped) return stopped
     }
     throw new Error(`it is still not synchronized after ${stepsMax} requests`)
@@ -78,6 +78,26 @@ export class Delivery {
       this.scrip.log('error', `Scrip: order ${this.row.ref}: ${problem}`)
       return { problems: [problem] }
     }
+  }
+
+  /**
+   * If a limit discounted two of four 100.00 shoes by half, the shop refunds 75.00 for one, and Scrip 100.00. Such a return is
+   * reported as an order change, which takes the shop's amounts.
+   */
+  private async previewReturn({ refunds = [], ...step }: Step): Promise<Outcome | undefined> {
+    const { method, path, body } = step.request
+    const preview = await this.scrip.send({ method, path, body: { ...body as object, dry: true } }, this.timeout())
+    if (refused(preview)) return this.begin(step)
+    if (!succeeded(preview)) return this.wait(preview)
+
+    const items = preview.body.items as typeof refunds
+    const agrees = refunds.every(({ line, amount }) => items.some((item) => item.line === line && item.amount === amount))
+    if (agrees) return this.begin(step)
+
+    // No order has this digest, so the next step is a change.
+    this.note = { ...this.note, basket: this.note.basket && { ...this.note.basket, digest: '' } }
+
+    return undefined
   }
 
   private async begin(step: Step): Promise<Outcome | undefined> {

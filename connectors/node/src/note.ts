@@ -77,6 +77,8 @@ export type Effect =
 export interface Step {
   request: Request
   effect: Effect
+  /** The shop's refunds for the lines of a return that Scrip might value differently. */
+  refunds?: { line: number; amount: Minor }[]
 }
 
 export function newNote(): Note {

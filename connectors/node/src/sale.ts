@@ -84,6 +84,16 @@ export function needsRounding(order: Order, line: OrderLine): boolean {
   return amount < sum(items.map((item) => item.amount ?? 0)) || (keptOf(line) > 0 && figures.some((figure) => figure % line.quantity !== 0))
 }
 
+/** The refund for one unit of a discounted line that is only partly returned. Undefined for other lines. */
+export function averageRefund(order: Order, lineId: string | undefined): Minor | undefined {
+  const line = order.lines.find(({ id }) => id === lineId)
+  if (!line || keptOf(line) === 0) return undefined
+
+  const discount = sum(order.discounts.map(({ lines }) => lines[line.id] ?? 0))
+
+  return discount > 0 ? portion(line.amount + (line.tax ?? 0) - discount, 1, line.quantity) : undefined
+}
+
 export function checkFigures(order: Order): void {
   const within = (value: number, most: number, what: string) => {
     if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, but must be from 0 to ${most}`)

@@ -3,7 +3,7 @@
 import { reportForms } from './catalog'
 import { sum } from './money'
 import type { Basket, Note, Reported, Step, Taken } from './note'
-import { checkFigures, keptOf, needsRounding, redeemableOf, type Sale, saleOf, soldOf } from './sale'
+import { averageRefund, checkFigures, keptOf, needsRounding, redeemableOf, type Sale, saleOf, soldOf } from './sale'
 import type { Minor, Order } from './shapes'
 import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
@@ -198,7 +198,14 @@ function* returns(order: Order, note: Note): Generator<Step> {
   if (rest && known.places > known.lineIds.length) items.push({ line: known.lineIds.length, quantity: 1 })
   if (items.length === 0 && !rest) return
   const request = post(`/v1/redemptions/${code.redemption}/returns`, { items, rest, policy: 'KEEP' }, note)
-  yield { request, effect: { kind: 'return', returned: basket.returned, restReturned: basket.restReturned } }
+
+  const refunds = items.flatMap(({ line, quantity }) => {
+    const perUnit = averageRefund(order, known.lineIds[line])
+
+    return perUnit === undefined ? [] : [{ line, amount: perUnit * quantity }]
+  })
+
+  yield { request, refunds, effect: { kind: 'return', returned: basket.returned, restReturned: basket.restReturned } }
 }
 
 function* write(order: Order, note: Note, policy: Policy): Generator<Step> {

@@ -77,7 +77,8 @@ export async function live(story: Story, server: Server): Promise<Story> {
     const exchanges: Exchange[] = []
     const got = await play(step, async (request) => {
       const answer = step.fault === 'away' ? null : await send(request, patientMs)
-      const heard = step.fault === 'lost' && request.method !== 'GET' ? null : answer
+      const writes = request.method !== 'GET' && !(request.body as { dry?: boolean } | undefined)?.dry
+      const heard = step.fault === 'lost' && writes ? null : answer
       const sold = typeof request.body === 'object' && request.body !== null && 'sold' in request.body
       exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body, !sold) as ApiResponse['body'] } })
       return heard ?? noResponse('No answer.')
@@ -123,7 +124,7 @@ const read = new Set([
   'redeemables', 'inapplicable_redeemables', 'skipped_redeemables', 'redemptions', 'beyond_limit', 'id', 'status', 'order', 'items', 'result',
   'discount', 'type', 'unit_type', 'units', 'gift', 'credits', 'balance', 'amount', 'error', 'details', 'key', 'message', 'shopper_message', 'outcome',
   'field', 'voucher', 'code', 'product_id', 'sku_id', 'source_id', 'product', 'sku', 'discount_quantity', 'total_applied_discount_amount',
-  'total_discount_amount', 'returned_amount', 'session', 'ttl', 'ttl_unit',
+  'total_discount_amount', 'returned_amount', 'session', 'ttl', 'ttl_unit', 'line',
 ])
 
 /** `shares`: the order behind each code is kept. Of a sale the shop knows the shares itself. */

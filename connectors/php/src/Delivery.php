@@ -76,7 +76,11 @@ final class Delivery
         }
         for ($steps = 0; $steps < self::STEPS_MAX; $steps++) {
             [$step, $problems] = $this->settle->next($order, $this->note);
-            $outcome = $step === null ? $this->finish([...$problems, ...$this->note->beyond]) : $this->begin($step);
+            $outcome = match (true) {
+                $step === null => $this->finish([...$problems, ...$this->note->beyond]),
+                !empty($step['refunds']) => $this->previewReturn($step),
+                default => $this->begin($step),
+            };
             if ($outcome !== null) {
                 return $outcome;
             }
@@ -88,6 +92,29 @@ final class Delivery
     {
         $fields = ['done' => $this->row->marks, 'attempts' => 0, 'notBefore' => 0, 'problem' => implode("\n", $problems) ?: null];
         return $this->save($fields) ?? ($problems === [] ? 'settled' : 'refused');
+    }
+
+    /**
+     * If a limit discounted two of four 100.00 shoes by half, the shop refunds 75.00 for one, and Scrip 100.00. Such a return is
+     * reported as an order change, which takes the shop's amounts.
+     */
+    private function previewReturn(array $step): ?string
+    {
+        ['path' => $path, 'body' => $body] = $step['request'];
+        $preview = $this->scrip->transport->send(Wire::post($path, $body + ['dry' => true]), self::REQUEST_MILLIS_MAX);
+        if (!$preview->succeeded()) {
+            return $preview->refused() ? $this->begin($step) : $this->wait($preview);
+        }
+
+        $agrees = array_diff_assoc($step['refunds'], array_column($preview->body['items'], 'amount', 'line')) === [];
+        if ($agrees) {
+            return $this->begin($step);
+        }
+
+        // No order has this digest, so the next step is a change.
+        $this->note->basket['digest'] = '';
+
+        return null;
     }
 
     private function begin(array $step): ?string

@@ -90,7 +90,8 @@ final class Redemptions
         if ($quantities !== [] || $rest) {
             $items = array_map(static fn (int $line, int $quantity): array => ['line' => $line, 'quantity' => $quantity], array_keys($quantities), $quantities);
             $request = $this->steps->keyed("/v1/redemptions/{$code['redemption']}/returns", ['items' => $items, 'rest' => $rest, 'policy' => 'KEEP']);
-            yield ['request' => $request, 'effect' => ['kind' => 'return', 'returned' => $this->basket['returned'], 'restReturned' => $this->basket['restReturned']]];
+            $effect = ['kind' => 'return', 'returned' => $this->basket['returned'], 'restReturned' => $this->basket['restReturned']];
+            yield ['request' => $request, 'effect' => $effect, 'refunds' => $this->averageRefunds()];
         }
     }
 
@@ -188,6 +189,24 @@ final class Redemptions
         $grown = array_map($this->newlyReturned(...), array_keys($this->basket['returned'] + $known['returned']));
         $grown[] = (int) $this->basket['restReturned'] - (int) $known['restReturned'];
         return min($grown) < 0 || ($withCards && max($grown) > 0);
+    }
+
+    /** @return array<int, int> the shop's refunds for discounted lines that are only partly returned, by item index */
+    private function averageRefunds(): array
+    {
+        $lines = array_column($this->order['lines'], null, 'id');
+        $discounts = Kept::totals($this->order['discounts'])['lines'];
+        $refunds = [];
+
+        foreach ($this->note->basket['lineIds'] as $at => $id) {
+            [$line, $units, $discount] = [$lines[$id], $this->newlyReturned($id), $discounts[$id] ?? 0];
+
+            if ($units > 0 && $discount > 0 && $line['returned'] < $line['quantity']) {
+                $refunds[$at] = Money::portion($line['amount'] + ($line['tax'] ?? 0) - $discount, $units, $line['quantity']);
+            }
+        }
+
+        return $refunds;
     }
 
     private function newlyReturned(int|string $lineId): int

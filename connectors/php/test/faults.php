@@ -19,7 +19,8 @@ $stories = static function (Server $server, array $cases): void {
         $player = new Player(strtotime($cases['now']) * 1000, static function (array $request, array $step) use ($server): Answer {
             $fault = $step['fault'] ?? null;
             $answer = $fault === 'away' ? null : $server->shop->send($request, Server::PATIENT_MILLIS);
-            return $answer === null || ($fault === 'lost' && $request['method'] !== 'GET') ? Answer::silence('No answer.') : $answer;
+            $writes = $request['method'] !== 'GET' && !isset($request['body']['dry']);
+            return $answer === null || ($fault === 'lost' && $writes) ? Answer::silence('No answer.') : $answer;
         });
         foreach ($story['steps'] as $at => $step) {
             $merchant = $step['merchant'] ?? null;

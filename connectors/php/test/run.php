@@ -31,6 +31,7 @@ $tests += require __DIR__ . '/promotions.php';
 $tests += require __DIR__ . '/prices.php';
 $tests += require __DIR__ . '/stale.php';
 $tests += require __DIR__ . '/postgres.php';
+$tests += require __DIR__ . '/returns.php';
 foreach ($tests as $name => $test) {
     try {
         $test();

@@ -1,0 +1,32 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector\Test;
+
+$partlyDiscounted = static function (Server $server): void {
+    $discount = ['type' => 'PERCENT', 'percent_off' => 50, 'effect' => 'APPLY_TO_ITEMS'];
+    $server->api('/v1/campaigns', [
+        'name' => 'Flash',
+        'campaign_type' => 'PROMOTION',
+        'automatic' => true,
+        'limits' => [['scope' => 'per_campaign', 'units' => 2]],
+        'promotion' => ['tiers' => [['name' => 'Flash', 'action' => ['discount' => $discount]]]],
+    ]);
+
+    $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));
+    $basket = ['currency' => 'USD', 'lines' => [['id' => '1', 'productId' => 'shoe', 'quantity' => 4, 'amount' => 40_000]]];
+    $quote = $shop->play(['quote' => ['id' => 'cart', 'automaticPromotions' => true, 'paying' => true] + $basket]);
+    $order = ['id' => '17', 'cartId' => 'cart', 'status' => 'paid', 'total' => 30_000, 'discounts' => $quote['discounts']] + $basket;
+
+    foreach (range(4, 0) as $kept) {
+        $order['lines'][0]['returned'] = 4 - $kept;
+        $shop->play(['settle' => $order]);
+
+        $stored = $server->api('/v1/orders/17');
+        $paid = $stored['total_amount'] - ($stored['returned_amount'] ?? 0);
+        Check::same([$paid, $stored['total_discount_amount']], [$kept * 7500, $kept * 2500], "$kept kept");
+    }
+};
+
+return ["each return of a partly discounted line takes the shop's average" => Server::around($partlyDiscounted)];
