@@ -9,7 +9,9 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
+import { DATED_DEFAULTS, DEFAULTS, OTHER_DEFAULTS, switchTo } from '../connectors/testing/defaults.cjs'
 import { flashSale, shops } from './flash-sale.mjs'
+import { sellSaleTiers } from './sale-tiers.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const require = createRequire(join(root, 'web/package.json'))
@@ -27,7 +29,12 @@ const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8'
 /** Returns the releases in the changelog that include the library. */
 function releases() {
   const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8')
-  const paths = ['connectors/node/src', 'connectors/node/test/server.ts', 'connectors/testing/ports.cjs']
+  const paths = [
+    'connectors/node/src',
+    'connectors/node/test/server.ts',
+    'connectors/testing/ports.cjs',
+    'connectors/testing/defaults.cjs',
+  ]
 
   return [...changelog.matchAll(/^## (v\S+) .*\n\nCommit `(\w+)`/gm)]
     .map(([, version, commit]) => ({
@@ -97,13 +104,14 @@ async function sellAndCancel({ MemoryStore, Outbox, totals }, scrip, server) {
 }
 
 /** Opens a server and connects the library of a release to it. */
-async function connect(t, release) {
+async function connect(t, release, defaults = DEFAULTS) {
   const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
   t.after(() => rmSync(dir, { recursive: true }))
   const { library, Server } = compile(release, dir)
 
   const server = await Server.open()
   t.after(() => server.close())
+  await server.api('/v1/project', switchTo(defaults), 'PUT')
 
   return { library, server, scrip: new library.Scrip({ ...server.shop, timeoutMs: 60_000 }) }
 }
@@ -112,17 +120,19 @@ const released = releases()
 assert.ok(released.length > 0, 'CHANGELOG.md names no release with the library')
 
 for (const release of released) {
-  test(`the library of ${release.version} connects, sells, refunds and cancels`, async (t) => {
-    const { library, server, scrip } = await connect(t, release)
+  for (const defaults of [DEFAULTS, OTHER_DEFAULTS]) {
+    test(`the library of ${release.version} connects, sells, refunds and cancels: ${defaults}`, async (t) => {
+      const { library, server, scrip } = await connect(t, release, defaults)
 
-    const { findings } = await scrip.check({ currencies: ['USD'] })
-    assert.deepEqual(
-      findings.map(({ key }) => key),
-      expectedFindings[release.version] ?? [],
-    )
+      const { findings } = await scrip.check({ currencies: ['USD'] })
+      assert.deepEqual(
+        findings.map(({ key }) => key),
+        (expectedFindings[release.version] ?? []).filter((key) => key !== 'repricing' || defaults !== DATED_DEFAULTS),
+      )
 
-    await sellAndCancel(library, scrip, server)
-  })
+      await sellAndCancel(library, scrip, server)
+    })
+  }
 }
 
 const withoutPromotions = ['v1.2.0', 'v1.3.0']
@@ -134,3 +144,7 @@ for (const release of released.filter(({ version }) => !withoutPromotions.includ
     })
   }
 }
+
+test(`the library of ${released[0].version} sells an order with 500 sale tiers`, async (t) => {
+  await sellSaleTiers(await connect(t, released[0]))
+})

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { carts } from './carts.mts'
 import { catalog } from './catalog.mts'
+import { defaults } from './defaults.mts'
 import { moved } from './moved.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
@@ -21,6 +22,7 @@ before(async () => {
 afterEach(() => scrip.start())
 after(stopServers)
 
+describe('project defaults', defaults)
 describe('situations', situations)
 describe('carts', carts)
 describe('moved promotions', moved)

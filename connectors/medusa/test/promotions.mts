@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
+import { DATED_DEFAULTS, DEFAULTS } from '../../testing/defaults.cjs'
 import { CAMPAIGNS, CART, GIFT_CAMPAIGN, SAVINGS } from '../../testing/promotions.mjs'
 import { back } from './outages.mts'
 import { type Json, postgres, scrip } from './servers.mts'
@@ -88,7 +89,9 @@ export function promotions(): void {
     const pots = lineOf(await order(id), 'POT')
     await edit(id, (path) => staff('POST', `${path}/items/item/${pots.id}`, { quantity: 3 }), { carryOver: true })
     await agreed(id)
-    assert.deepEqual(await redeemed(id), { ...sold, Pots: 1199 })
+
+    // As sold, the pot that was added during the outage keeps its full price.
+    assert.deepEqual(await redeemed(id), { ...sold, Pots: DEFAULTS === DATED_DEFAULTS ? 799 : 1199 })
   })
 
   it('a gift that is out of stock yields to a discount', async (t) => {

@@ -4,6 +4,7 @@
 //   D2  Each write compares the row's version, so only one of several processes continues.
 
 import { newNote, type Note, noted, type Reported, type Step } from './note'
+import type { Project } from './project'
 import type { Scrip } from './scrip'
 import { nameOf, nextStep, type Policy } from './settle'
 import type { BeyondLimit, Order } from './shapes'
@@ -14,6 +15,7 @@ import { type ApiResponse, type Body, explain, messageOf, refused, succeeded, wi
 export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
 
 export interface Settings extends Policy {
+  project: Project
   retryMs: number
   leaseMs: number
   onBeyondLimit?: (sale: BeyondLimit) => unknown
@@ -57,13 +59,15 @@ export class Delivery {
     if (order) this.note = { ...this.note, orderId: order.id, placed: this.note.placed || order.status !== 'open' }
     for (const warning of order?.warnings ?? []) this.warnOnce(warning)
     for (let steps = 0; steps < stepsMax; steps++) {
-      const { step, problems } = this.next(order)
+      const { step, paying, problems } = this.next(order)
       if (!step) {
         const problem = [...problems, ...this.note.beyond].join('\n') || null
         await this.save({ done: this.row.marks, attempts: 0, notBefore: 0, problem })
         return problem ? 'refused' : 'settled'
       }
-      const stopped = await (step.refunds?.length ? this.previewReturn(step) : this.begin(step))
+
+      const chosen = paying && await this.settings.project.paysInRedemption(this.timeout()) ? paying : step
+      const stopped = await (chosen.refunds?.length ? this.previewReturn(chosen) : this.begin(chosen))
       if (stopped) return stopped
     }
     throw new Error(`it is still not synchronized after ${stepsMax} requests`)

@@ -66,7 +66,11 @@ export interface Reported {
 }
 
 export type Effect =
-  | { kind: 'redeem' | 'change'; basket: Basket; given?: string; codes: Reported[]; cards: Reported[]; session?: string; named: boolean }
+  | {
+    kind: 'redeem' | 'change'; basket: Basket; given?: string; codes: Reported[]; cards: Reported[]; session?: string; named: boolean
+    /** The note's `written` if Scrip confirms that the request paid the order. */
+    writtenIfPaid?: string
+  }
   | { kind: 'refund'; code: string; left: Minor }
   | { kind: 'roll back'; redemption: string }
   | { kind: 'return'; returned: Record<string, number>; restReturned: boolean }
@@ -77,6 +81,8 @@ export type Effect =
 export interface Step {
   request: Request
   effect: Effect
+  /** The order has no further redemption to report. */
+  isLastRedemption?: boolean
   /** The shop's refunds for the lines of a return that Scrip might value differently. */
   refunds?: { line: number; amount: Minor }[]
 }
@@ -138,8 +144,10 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
   })
   // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
   const done = redemptions.length > 0
+  const written = done && body.paid === true ? effect.writtenIfPaid : undefined
   return {
     ...note,
+    written: written ?? note.written,
     basket: done ? effect.basket : note.basket,
     named: note.named || (done && effect.named),
     given: effect.given ?? note.given,

@@ -22,20 +22,39 @@ const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 
 
 /**
  * Returns the first step that Scrip has not rejected. No step means that the order is settled, apart from `problems`. `order` is
- * undefined if it was deleted. Throws if its amounts are inconsistent.
+ * undefined if it was deleted. Throws if its amounts are inconsistent. `paying` can replace the step if the project allows it.
  */
-export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; problems: string[] } {
+export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; paying?: Step; problems: string[] } {
   const problems: string[] = []
   for (const step of stepsOf(order, note, policy)) {
     const forms = order?.catalogMetadata ? reportForms(step.request) : [step.request]
     const refusals = forms.map((form) => note.refusals[nameOf(form)])
 
     const request = forms.find((_, at) => refusals[at] === undefined)
-    if (request) return { step: { ...step, request }, problems }
+    if (request) {
+      const next = { ...step, request }
+
+      return { step: next, paying: order && withPayment(next, order, note), problems }
+    }
 
     problems.push(refusals.pop() ?? '')
   }
   return { problems }
+}
+
+/** Returns the last redemption of a paid order in the form that also pays it, unless Scrip has rejected that form. */
+function withPayment({ request, effect, isLastRedemption }: Step, order: Order, note: Note): Step | undefined {
+  const isNewlyPaid = order.status === 'paid' && note.written === undefined
+  if (effect.kind !== 'redeem' || !isLastRedemption || !isNewlyPaid) return undefined
+
+  // An overstated total must be corrected before it is paid.
+  if (overpaid(order, saleOf(order)) > 0) return undefined
+
+  const body = request.body as { order: object }
+  const paying = { ...request, body: { ...body, order: { ...body.order, ...statusBody(order) } } }
+  if (nameOf(paying) in note.refusals) return undefined
+
+  return { request: paying, effect: { ...effect, writtenIfPaid: digest(JSON.stringify(statusBody(order))) } }
 }
 
 /** Excludes the idempotency key, which changes with every completed step. */
@@ -148,11 +167,14 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
     yield report('change', hasCodes ? [...codes, ...idle] : codes.filter(({ code }) => withCode(note.codes, code)), paying, topUp?.session)
     return
   }
-  // Cards first: their reservations could expire while a code is locked by other sessions.
-  for (const card of more) yield report('redeem', [], [card], card.session)
   // An over-limit code remains so for this order, even if the lines change.
   const fresh = codes.filter(({ code }) => !withCode(note.codes, code))
-  if (fresh.length > 0) yield report('redeem', fresh, [], order.cartId)
+
+  // Cards first: their reservations could expire while a code is locked by other sessions.
+  const reports = more.map((card) => report('redeem', [], [card], card.session))
+  if (fresh.length > 0) reports.push(report('redeem', fresh, [], order.cartId))
+
+  yield* reports.map((step) => ({ ...step, isLastRedemption: reports.length === 1 }))
 }
 
 /** A change replaces every amount, so it also lists what cards paid beyond their balance. It can raise only one redemption. */
@@ -213,7 +235,7 @@ function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
   // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
   const sale = saleOf(order)
   const corrects = hasRedemptions(note) && overpaid(order, sale) > 0
-  const body = hasRedemptions(note) ? { source_id: order.id, status: all.status, ...corrects ? orderBody(order, sale) : {} } : all
+  const body = hasRedemptions(note) ? { ...statusBody(order), ...corrects ? orderBody(order, sale) : {} } : all
   // Each change overstates the total again and assigns new redemption IDs.
   const written = digest(JSON.stringify(body) + (corrects ? live([...note.codes, ...note.cards]).map((taken) => taken.redemption).join() : ''))
   if (written === note.written) return
@@ -265,6 +287,10 @@ function basketOf(order: Order): Basket {
     returned: Object.fromEntries(order.lines.filter((line) => line.returned).map((line) => [line.id, line.quantity - keptOf(line)])),
     restReturned: order.restReturned === true,
   }
+}
+
+function statusBody(order: Order): object {
+  return { source_id: order.id, status: statuses[order.status] }
 }
 
 function orderBody(order: Order, sale: Sale): object {

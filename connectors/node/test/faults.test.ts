@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { bringAlong, broughtAlong, type Cart, describe, type History, MemoryStore, type Options, optionsFromEnv, type Order, Outbox, Scrip } from '../src'
 import { httpTransport } from '../src/http'
-import { patientMs, root, Server, until } from './server'
+import { DATED_DEFAULTS, DEFAULTS, patientMs, root, Server, until } from './server'
 
 let server: Server
 before(async () => { server = await Server.open() })
@@ -150,10 +150,12 @@ test('an order whose event was lost is found, and two processes send it once', a
   const second = new Outbox(s.scrip, s.store, { readOrder: async (ref) => s.orders.get(ref), changedSince: async () => ({ items: [] }) })
   assert.equal(await s.outbox.reconcile(), 10)
   const [a, b] = await Promise.all([s.outbox.drain(), second.drain()])
-  assert.deepEqual([a.settled + b.settled, s.waits.length, await server.uses('FOUND')], [10, 20, 10])
+  const projectLookups = [a, b].filter(({ settled }) => settled > 0).length
+  const requests = projectLookups + (DEFAULTS === DATED_DEFAULTS ? 10 : 20)
+  assert.deepEqual([a.settled + b.settled, s.waits.length, await server.uses('FOUND')], [10, requests, 10])
   await s.outbox.reconcile()
   await s.outbox.drain()
-  assert.equal(s.waits.length, 20, 'an order that has not changed sends nothing')
+  assert.equal(s.waits.length, requests, 'an order that has not changed sends nothing')
 })
 
 test('a look through the orders overlaps the last one, and one that broke off is repeated', async () => {
@@ -220,7 +222,7 @@ test('the example of the README prints what its comments say', async () => {
 test('the check names what is set up wrongly', async (t) => {
   const keys = async (options: Partial<Options>, currencies = ['usd']) => (
     (await shop({ timeoutMs: patientMs, ...options }).scrip.check({ currencies })).findings.map((f) => `${f.level} ${f.key}`))
-  assert.deepEqual(await keys({}), ['warning repricing'])
+  assert.deepEqual(await keys({}), DEFAULTS === DATED_DEFAULTS ? [] : ['warning repricing'])
 
   const setRepricing = (repricing: string) => server.api('/v1/project', { repricing }, 'PUT')
   await setRepricing('as_sold')

@@ -8,15 +8,17 @@ import { sum } from '../src/money'
 import type { Request } from '../src/wire'
 import { patientMs, Server } from './server'
 
-export async function openShop(t: TestContext) {
-  const server = await Server.open()
+export async function openShop(t: TestContext, defaults?: string) {
+  const server = await Server.open(defaults)
   t.after(() => server.close())
 
   const send = httpTransport(server.shop)
+  const opened = Date.now()
   const sent: Request[] = []
   const scrip = new Scrip({
     ...server.shop,
     timeoutMs: patientMs,
+    now: () => opened,
     log: () => undefined,
     transport: (request) => {
       sent.push(request)

@@ -121,6 +121,10 @@ final class Note
             $this->basket = $effect['basket'];
             $this->named = $this->named || $effect['named'];
             $this->sessions = array_values(array_unique(array_filter([...$this->sessions, $effect['session']])));
+
+            if (($body['paid'] ?? false) === true) {
+                $this->written = $effect['writtenIfPaid'] ?? $this->written;
+            }
         }
     }
 

@@ -67,14 +67,17 @@ final class Redemptions
             return;
         }
         // Cards first: their reservations could expire while a code is locked by other sessions.
-        foreach ($more as $card) {
-            yield $this->report('redeem', [], [$card], $card['session']);
-        }
+        $reports = array_map(fn (array $card): array => $this->report('redeem', [], [$card], $card['session']), $more);
         // An over-limit code remains so for this order, even if the lines change.
         $fresh = array_values(array_filter($codes, fn (array $given): bool => !Wire::withCode($this->note->codes, $given['code'])));
         if ($fresh !== []) {
-            yield $this->report('redeem', $fresh, [], $this->order['cartId'] ?? null);
+            $reports[] = $this->report('redeem', $fresh, [], $this->order['cartId'] ?? null);
         }
+
+        // Only the last redemption can pay the order, and an overstated total must be corrected first.
+        $canPay = count($reports) === 1 && $this->amount === $this->sale->amount;
+
+        yield from array_map(static fn (array $step): array => $step + ['canPay' => $canPay], $reports);
     }
 
     public function returns(): iterable

@@ -7,7 +7,7 @@ namespace Scrip\Connector;
 use RangeException;
 
 /**
- * Pure functions that derive the next request from an order's current and acknowledged states.
+ * Derives the next request from an order's current and acknowledged states.
  *
  * @internal
  */
@@ -19,7 +19,7 @@ final class Settle
      * @param int $historyBefore orders that were placed before it, in Unix milliseconds, are history
      * @param bool $keepCodesOfCancelled cancellation refunds gift cards but does not roll back codes
      */
-    public function __construct(private readonly int $historyBefore, private readonly bool $keepCodesOfCancelled)
+    public function __construct(private readonly int $historyBefore, private readonly bool $keepCodesOfCancelled, private readonly Project $project)
     {
     }
 
@@ -40,11 +40,27 @@ final class Settle
         foreach ($steps as $step) {
             $refusal = $note->refusals[self::nameOf($step['request'])] ?? null;
             if ($refusal === null) {
-                return [$step, $problems];
+                return [$this->withPayment($step, $order, $note) ?? $step, $problems];
             }
             $problems[] = $refusal;
         }
         return [null, $problems];
+    }
+
+    /** Returns the last redemption of a paid order in the form that also pays it, if the project accepts that form. */
+    private function withPayment(array $step, ?array $order, Note $note): ?array
+    {
+        $isNewlyPaid = ($order['status'] ?? null) === 'paid' && $note->written === null;
+        if (!$isNewlyPaid || empty($step['canPay'])) {
+            return null;
+        }
+
+        $step['request']['body']['order'] += self::statusBody($order, $note);
+        $step['effect']['writtenIfPaid'] = Wire::digest(self::statusBody($order, $note));
+
+        $wasRejected = isset($note->refusals[self::nameOf($step['request'])]);
+
+        return !$wasRejected && $this->project->paysInRedemption() ? $step : null;
     }
 
     /** Excludes the idempotency key, which changes with every completed step. */
@@ -124,7 +140,7 @@ final class Settle
     private function write(array $order, Redemptions $redemptions, Note $note): iterable
     {
         // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
-        $body = ['source_id' => $note->orderId, 'status' => self::STATUSES[$order['status']]]
+        $body = self::statusBody($order, $note)
             + ($note->hasRedemptions() ? [] : $redemptions->orderBody() + ['discount_amount' => $redemptions->sale->discount()] + $this->past($order, $note));
         $digest = Wire::digest($body);
         if ($redemptions->overstatesTotal()) {
@@ -137,6 +153,11 @@ final class Settle
             $request = Wire::post('/v1/orders', $body + ['customer' => $note->named ? null : $customer]);
             yield ['request' => $request, 'effect' => ['kind' => 'write', 'digest' => $digest, 'named' => $customer !== null]];
         }
+    }
+
+    private static function statusBody(array $order, Note $note): array
+    {
+        return ['source_id' => $note->orderId, 'status' => self::STATUSES[$order['status']]];
     }
 
     /** Returns the additional fields of a historical order. */

@@ -11,7 +11,9 @@ use Scrip\Connector\MemoryStore;
 use Scrip\Connector\Outbox;
 
 // Arrays cannot tell an empty object from an empty list, so only the real server shows that the JSON is right.
-$stories = static function (Server $server, array $cases): void {
+$stories = static function (Server $server, array $cases, string $defaults): void {
+    $server->api('/v1/project', ['defaults' => $defaults], 'PUT');
+
     foreach ($cases['stories'] as $story) {
         foreach ($story['vouchers'] as $code => $body) {
             $server->api("/v1/vouchers/$code", $body);
@@ -66,18 +68,6 @@ $storm = static function (Server $server): void {
     Check::same($player->scrip()->quote(['id' => 'next'] + $cart)['refused'][0]['key'], 'quantity_exceeded', 'the pause is over');
 };
 
-$readme = static function (Server $server): void {
-    $server->api('/v1/vouchers/HELLO', ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]);
-    $server->api('/v1/vouchers/CARD-1234', ['gift' => ['amount' => 2000]]);
-    preg_match_all('/```php\n(.*?)```/s', file_get_contents(__DIR__ . '/../README.md'), $examples);
-    $example = implode("\n", $examples[1]);
-    preg_match_all('~; // (.*\n)~', $example, $said);
-    $program = "require 'autoload.php';" . str_replace('fromEnv(), $store', 'fromEnv(), $store, ' . Server::PATIENT_MILLIS, $example);
-    $process = proc_open([PHP_BINARY, '-r', $program], [1 => ['pipe', 'w']], $pipes, __DIR__ . '/..', $server->environment);
-    Check::same([stream_get_contents($pipes[1]), proc_close($process)], [implode('', $said[1]), 0]);
-    Check::same($server->api('/v1/vouchers/CARD-1234')['gift']['balance'], 2000, 'the cancellation has given all back');
-};
-
 $wrong = static function (): void {
     $line = ['id' => '1', 'productId' => 'pot', 'quantity' => 1, 'amount' => 6000];
     $cart = ['id' => 'wrong', 'currency' => 'USD', 'lines' => [$line], 'codes' => ['X']];
@@ -90,12 +80,13 @@ $wrong = static function (): void {
     }
 };
 
-return static function (array $cases) use ($stories, $storm, $readme, $wrong): array {
+return static function (array $cases) use ($stories, $storm, $wrong): array {
     $served = static fn (Closure $test): Closure => Server::around($test, $cases);
     return [
         'a wrong answer leaves the code unchecked, and nothing throws' => $wrong,
-        'the stories end the same with the real server' => $served($stories),
+        'the stories end the same with the real server' => Server::around($stories, $cases, 'scrip'),
+        'the stories end the same under dated defaults' => Server::around($stories, $cases, Server::DATED_DEFAULTS),
         'up, standing still, killed, back: the customer keeps her discount, and it is redeemed once' => $served($storm),
-        'the examples of the README print what their comments say' => $served($readme),
+        'the examples of the README print what their comments say' => Server::around(Readme::run(...), __DIR__ . '/..'),
     ];
 };

@@ -13,6 +13,7 @@ use Throwable;
 require __DIR__ . '/../autoload.php';
 require __DIR__ . '/Check.php';
 require __DIR__ . '/Player.php';
+require __DIR__ . '/Readme.php';
 require __DIR__ . '/Server.php';
 
 // The library catches what is thrown, so a warning is also counted where it arises.
@@ -32,6 +33,7 @@ $tests += require __DIR__ . '/prices.php';
 $tests += require __DIR__ . '/stale.php';
 $tests += require __DIR__ . '/postgres.php';
 $tests += require __DIR__ . '/returns.php';
+$tests += require __DIR__ . '/released.php';
 foreach ($tests as $name => $test) {
     try {
         $test();

@@ -19,7 +19,7 @@ $check = static function (Server $server): void {
         return [$connection['ok'], ...array_column($connection['findings'], 'key')];
     };
     $url = $server->environment['SCRIP_SERVER'];
-    Check::same($found($server->shop), [true, 'repricing']);
+    Check::same($found($server->shop), Server::defaults() === Server::DATED_DEFAULTS ? [true] : [true, 'repricing']);
 
     $server->api('/v1/project', ['repricing' => 'as_sold'], 'PUT');
     Check::same($found($server->shop), [true]);

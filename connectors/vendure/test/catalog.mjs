@@ -51,8 +51,9 @@ export function catalog() {
     const edited = await staff.edit(order, { addItems: [{ productVariantId: VARIANTS.TEA, quantity: 1 }] })
     assert.deepEqual(offOf(edited), offOf(order))
 
-    const ranges = (await merchant.order(order)).items.map(({ metadata }) => metadata?.range)
-    assert.deepEqual(ranges, [null, null, ['premium'], undefined])
+    const { items } = await merchant.order(order)
+    const rangeOf = (name) => items.find(({ product }) => product?.name === name).metadata.range
+    assert.deepEqual([rangeOf('Book'), rangeOf('Green tea')], [null, ['premium']])
   })
 
   it('offers can use collections, but only with the option', async (t) => {

@@ -1,6 +1,7 @@
 // What happens to an order after the sale.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { DATED_DEFAULTS, DEFAULTS } from '../../testing/defaults.cjs'
 import { A_MUG, askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, SURCHARGE, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
@@ -117,14 +118,14 @@ export function orders() {
     assert.equal(await merchant.uses('RETURNED'), 1)
   })
 
-  it('an edit after a return computes the discount anew: a fixed amount comes back in full', async () => {
+  it('an edit after a return restores a fixed amount in full, unless the order is repriced as sold', async () => {
     await merchant.code('ANEW', TEN_EUROS)
     const order = await orderWith({ POT: 2, LAMP: 1 }, 'ANEW')
     const left = await staff.cancel(order, unitsOf(order, 'LAMP', 1))
     assert.deepEqual(offOf(left), { ANEW: 545 })
     await staff.refund(order.payments[0], order.totalWithTax - left.totalWithTax)
     await merchant.order(order)
-    assert.deepEqual(offOf(await staff.edit(left, { adjustOrderLines: unitsOf(order, 'POT', 1) })), { ANEW: 1000 })
+    assert.deepEqual(offOf(await staff.edit(left, { adjustOrderLines: unitsOf(order, 'POT', 1) })), { ANEW: DEFAULTS === DATED_DEFAULTS ? 545 : 1000 })
   })
 
   it('a card has all its money back, and equal refunds go to the other payment: each pot that is cancelled leaves once', async () => {
