@@ -152,10 +152,10 @@ test-host: build bin/scrip-wrongclock system-deps ## test with small disks, limi
 	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
 
 .PHONY: test-browser
-test-browser: build bin/scrip-wrongclock system-deps ## test the console in Chromium; PAGE_WALKS=off leaves out the tests that visit every page in each role
+test-browser: build bin/scrip-wrongclock system-deps ## test the console in Chromium; PAGE_WALKS=off leaves out the tests that repeat pages for each role or set of defaults
 	$(SYSTEM_TEST) -v -parallel $$(nproc) -run '^TestSystemConsole' $(SKIP_PAGE_WALKS) ./test | grep -v '^=== '
 
-SKIP_PAGE_WALKS = $(if $(filter off,$(PAGE_WALKS)),-skip '^TestSystemConsole(Roles|Keyboard)$$')
+SKIP_PAGE_WALKS = $(if $(filter off,$(PAGE_WALKS)),-skip '^TestSystemConsole(Roles|Keyboard|RecommendedDefaults)$$')
 SYSTEM_TEST := go test -vet=off -tags e2e,system -count=1 -timeout 45m
 
 # One target, so that parallel jobs do not compete for the package manager's lock.

@@ -5,15 +5,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# Without a base, anything since the last release may be untested.
-has_base=true
+# Without a base, any input of the server may have changed. The other targets run nightly on main.
 if ! changes=$(scripts/changed.sh); then
-	has_base=false
-
-	if ! release=$(scripts/last-release.sh) || ! changes=$(CI_BASE=$release scripts/changed.sh); then
-		echo test-host mutants test-browser test-medusa test-connectors test-measure
-		exit
-	fi
+	echo test-host test-browser test-connectors
+	exit
 fi
 
 # Every target tests bin/scrip. A file is an input of the server unless it is known not to be.
@@ -30,9 +25,8 @@ source_changes=$(sed '/\.md$/d' <<<"$changes")
 
 changed() { grep -qE "$1" <<<"$changes"; }
 source_changed() { grep -qE "$1" <<<"$source_changes"; }
-anything_changed() { ! $has_base || changed "$build"; }
-program_changed() { anything_changed || grep -qvE "$not_program" <<<"$changes"; }
-server_changed() { anything_changed || grep -qvE "$not_program|$console|$commands" <<<"$changes"; }
+program_changed() { changed "$build" || grep -qvE "$not_program" <<<"$changes"; }
+server_changed() { changed "$build" || grep -qvE "$not_program|$console|$commands" <<<"$changes"; }
 
 targets=()
 if program_changed || changed '^(test|docs|packaging|sinks)/'; then
@@ -40,7 +34,7 @@ if program_changed || changed '^(test|docs|packaging|sinks)/'; then
 fi
 if changed '^internal/dev/mutants/.*\.go$'; then
 	targets+=(mutants)
-elif $has_base; then
+else
 	targets+=(mutants-changed)
 fi
 if server_changed || changed '^(test|web)/|^docs/(openapi\.yaml|doc\.go)$'; then

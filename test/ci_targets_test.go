@@ -13,7 +13,6 @@ import (
 func TestCISelectsTargetsByChanges(t *testing.T) {
 	t.Parallel()
 	const (
-		all    = "test-host mutants test-browser test-medusa test-connectors test-measure"
 		server = "test-host mutants-changed test-browser test-connectors"
 		onMain = "test-host test-browser test-connectors"
 		setup  = `change() {
@@ -22,16 +21,15 @@ func TestCISelectsTargetsByChanges(t *testing.T) {
 			}
 			push() { git update-ref refs/remotes/origin/main HEAD; }
 			git init -q -b main && change shard/a.go
-			printf 'Commit \x60%s\x60\n' "$(git rev-parse HEAD)" >CHANGELOG.md
 			change README.md && push`
 	)
 	for _, c := range []struct{ name, script, want string }{
 		{"clone of main", "true", onMain},
-		{"server since the release", "change shard/a.go; push", onMain},
-		{"Medusa since the release", "change connectors/medusa/a.ts; change README.md; push", "test-host test-browser test-medusa test-connectors"},
-		{"harness since the release", "change bench/measure/a.go; push", onMain + " test-measure"},
-		{"mutation tool since the release", "change internal/dev/mutants/run.go; push", "test-host mutants test-browser test-connectors"},
-		{"unknown release", "echo >CHANGELOG.md", all},
+		{"server on main", "change shard/a.go; push", onMain},
+		{"Medusa on main", "change connectors/medusa/a.ts; push", onMain},
+		{"Medusa", "change connectors/medusa/a.ts", "mutants-changed test-medusa test-connectors"},
+		{"harness", "change bench/measure/a.go", "mutants-changed test-measure"},
+		{"mutation tool", "change internal/dev/mutants/run.go", "test-host mutants test-browser test-connectors"},
 		{"unknown base", "export CI_BASE=missing", onMain},
 		{"explicit base", "export CI_BASE=HEAD~", "mutants-changed"},
 		{"build file", "change Makefile", server},
