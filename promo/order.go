@@ -36,6 +36,9 @@ type Order struct {
 
 	tiesBySource bool // see BreakTiesBySource
 
+	// soldGifts are the lines that a step added at the sale, while a return evaluates that step again.
+	soldGifts []Item
+
 	Items []Item
 }
 

@@ -53,6 +53,7 @@ func (s *Sale) recomputed(sold *Result, returned *Refund, kept *owed.Ledger) ret
 		step, outcome, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)
+			order.soldGifts = gifts.linesAddedBy(step)
 			if recomputed.Purchase(&goods, given, step.Discount); s.Meets != nil && !s.Meets(i, &goods) {
 				recomputed.Nothing(step.Discount)
 				continue

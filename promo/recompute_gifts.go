@@ -30,6 +30,21 @@ func newKeptGifts(s *Sale, sold *Result, returned *Refund) *keptGifts {
 
 func addedUnits(line *Line) int64 { return line.Quantity - line.InitialQuantity }
 
+// linesAddedBy returns the lines beyond the ordered ones that have gifts of a step, without their units.
+func (g *keptGifts) linesAddedBy(step *Step) (lines []Item) {
+	ordered := len(g.sold.Lines) - len(g.sold.Added)
+
+	for _, u := range step.Units {
+		if u.Line >= ordered {
+			line := g.sold.Added[u.Line-ordered]
+			line.Quantity = 0
+			lines = append(lines, line)
+		}
+	}
+
+	return lines
+}
+
 // claim assigns kept units to the next step of the recomputed order. It returns the cost of the free
 // units, such as a gift or shipping, that the step would add again although they were returned.
 func (g *keptGifts) claim(recomputed *Stack, index int) (unwanted int64) {

@@ -54,6 +54,15 @@ func (u *FreeUnits) isUnitemizedShipping(o *Order, r *Result) bool {
 // new line. It returns false above coupon.AmountMax.
 func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	price, into := u.price(o, r)
+	item := u.item(price)
+
+	// An order change has kept this gift at its old price, beside a dearer line of its product.
+	for i := range o.soldGifts {
+		if sold := &o.soldGifts[i]; sold.Price < price && u.matches(sold) {
+			item, price, into = *sold, sold.Price, -1
+		}
+	}
+
 	cost, ok := coupon.MulAmount(price, count)
 	if !ok || r.Amount+cost > coupon.AmountMax {
 		return false
@@ -61,7 +70,7 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	if into < 0 {
 		into = len(r.Lines)
 		r.Lines = append(r.Lines, Line{})
-		r.Added = append(r.Added, u.item(price))
+		r.Added = append(r.Added, item)
 	}
 	if added := into - len(o.Items); added >= 0 {
 		r.Added[added].Quantity += count

@@ -1,6 +1,10 @@
 package owed
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // Grant is what one offer gives an order.
 type Grant struct {
@@ -13,6 +17,18 @@ type Gift struct {
 	ProductID, SKUID, SourceID string
 
 	Count, Cost int64
+}
+
+// WithCount returns another number of the gift's units, for at most coupon.AmountMax.
+func (g Gift) WithCount(count int64) Gift {
+	cost, ok := coupon.MulDivHalfUp(g.Cost, count, g.Count)
+	if !ok {
+		cost = coupon.AmountMax
+	}
+
+	g.Count, g.Cost = count, cost
+
+	return g
 }
 
 // Total returns what the grant costs the offer's budget.
@@ -50,6 +66,14 @@ func (g Grant) firstGifts(count int64) (gifts []Gift) {
 	}
 
 	return gifts
+}
+
+// AtMost returns the part of the grant that an amount pays for: whole gifts first, and then the lines.
+func (g Grant) AtMost(amount, coin int64) Grant {
+	fitted := Grant{Gifts: g.giftsWorth(amount)}
+	fitted.Lines = atMost(g.Lines, amount-fitted.Total(), coin)
+
+	return fitted
 }
 
 // giftsWorth returns as many of the added units as an amount pays for.
@@ -91,8 +115,7 @@ func Fund(grants []Grant, accounts []Account, coin int64) []Grant {
 			continue
 		}
 
-		fitted := Grant{Gifts: grant.giftsWorth(account.Held)}
-		fitted.Lines = atMost(grant.Lines, account.Held-fitted.Total(), coin)
+		fitted := grant.AtMost(account.Held, coin)
 
 		unfunded = plus(difference(grant.Lines, fitted.Lines), unfunded)
 		*grant = fitted

@@ -34,17 +34,22 @@ func (list unavailableGifts) addedBy(step *promo.Step, items []promo.Item) (unit
 		}
 
 		for _, gift := range giftsOf(step.Discount) {
-			alone := promo.Discount{Kind: promo.Unit, UnitType: gift.UnitType, Product: gift.Product, SKU: gift.SKU}
 			isListed := list.hasAny(gift.UnitType, gift.Product.ID, gift.Product.SourceID, gift.SKU.ID, gift.SKU.SourceID) ||
 				list.hasAny(item.ProductID, item.SKUID, item.SourceID)
 
-			if isListed && alone.Gives(item) {
+			if isListed && isGiftOf(&gift, item) {
 				unitTypes = append(unitTypes, gift.UnitType)
 			}
 		}
 	}
 
 	return unitTypes
+}
+
+func isGiftOf(gift *promo.FreeUnits, item *promo.Item) bool {
+	alone := promo.Discount{Kind: promo.Unit, UnitType: gift.UnitType, Product: gift.Product, SKU: gift.SKU}
+
+	return alone.Gives(item)
 }
 
 func giftsOf(d *promo.Discount) []promo.FreeUnits {

@@ -144,7 +144,7 @@ func (h heldPricer) keepsPrice(p *Verdict, limits limitState) bool {
 		p.granted.isUnfunded = true
 	case !h.change.isAsSold():
 		return p.isAlternative() // the decline leaves it out
-	case p.Held.Imported || h.cart.cartChange().isExtendedBy(h.cart.LastStep()):
+	case p.Held.Imported, h.cart.cartChange().isExtendedBy(h.cart.LastStep()), raisesGifts(h.cart, p):
 		return false
 	}
 
@@ -179,9 +179,10 @@ func (h heldPricer) applyWithoutGrowth(p *Verdict) {
 		return
 	}
 
-	limit := p.Held.ceiling()
+	discount, limit := limitToPreviousUnits(h.cart, p), p.Held.ceiling()
+	isApplied := !p.IsReported() && capGifts(h.cart, p, discount, limit)
 
-	if h.cart.Stack.DiscountAtMost(limitToPreviousUnits(h.cart, p), limit, previousLineDiscounts(h.cart, p)) != coupon.OK {
+	if !isApplied && h.cart.Stack.DiscountAtMost(discount, limit, previousLineDiscounts(h.cart, p)) != coupon.OK {
 		h.cart.Stack.Nothing(p.Discount)
 	}
 

@@ -65,3 +65,47 @@ func TestChargedGiftIsUnmarkedBeforeFormat7(t *testing.T) {
 
 	s.wantDue(-4000, orderOf("o", "1*large@2000"))
 }
+
+func giftOf(product string) string {
+	return `{"type":"UNIT","unit_off":1,"unit_type":"` + product + `","effect":"ADD_NEW_ITEMS"}`
+}
+
+func TestCappedOfferKeepsItsGiftFree(t *testing.T) {
+	t.Parallel()
+
+	const dearer = "select 1*coat@20000 1*cap@1000 1*mug@9000 = 9000"
+
+	for name, steps := range map[string][]string{
+		"over its budget": {dearer, "change 1*coat@20000 1*mug@9000 = -1000", "change 1*coat@20000 = -9000"},
+		"ended":           {"end gift", "change 1*coat@20000 1*mug@4500 = 3500"},
+		"then a return":   {dearer, "RECOMPUTE cap = -1000", "RECOMPUTE coat = -20000"},
+	} {
+		eachRepricing(t, name, func(s termsShop) {
+			s.Product(`{"source_id":"mug","price":4000}`)
+			s.promotion("gift", giftOf("mug"), campaignLimit("discount_amount", 5000))
+
+			s.wantSteps(s.sellPaid("1*coat@20000 1*cap@1000"), steps...)
+			s.wantUsed("gift", 4000)
+		})
+	}
+}
+
+func TestEndedOfferChargesForNoFurtherGift(t *testing.T) {
+	t.Parallel()
+
+	const bagPerShoe = `{"type":"UNIT","unit_off":1,"unit_type":"bag","effect":"ADD_NEW_ITEMS","buy":{"quantity":1,"repeat":5}}`
+
+	for name, steps := range map[string][]string{
+		"earned again": {"change 2*shoe@9000 = 9000"},
+		"returned":     {"KEEP bag = 0", "change 1*shoe@9000 = 0"},
+	} {
+		eachRepricing(t, name, func(s termsShop) {
+			s.Product(`{"source_id":"bag","price":4000}`)
+			code := s.offer(bagPerShoe)
+			sale := s.sellPaid("1*shoe@9000", withCodes(code))
+
+			s.disable(code)
+			s.wantSteps(sale, steps...)
+		})
+	}
+}
