@@ -60,6 +60,23 @@ func (l *Ledger) ReturnedCost() (cost int64) {
 	return cost
 }
 
+// ReturnedOfActive is ReturnedCost for an amount that includes only the gifts of active redemptions. The
+// return of another gift takes nothing from that amount, and a charge for it adds to it.
+func (l *Ledger) ReturnedOfActive() int64 {
+	cost := l.ReturnedCost()
+
+	for i := range l.Gifts {
+		gift := &l.Gifts[i]
+		listsGift := func(r Request) bool { return r.PricesOrder() && linesOfGifts(l.Gifts[i:i+1], r.Items)[0] != None }
+
+		if gift.isEnded && !slices.ContainsFunc(l.Requests, listsGift) {
+			cost -= gift.ReturnedCost + gift.ChargedCost
+		}
+	}
+
+	return cost
+}
+
 // returnWith returns the return that covers a redemption and its step there, or nil.
 func (l *Ledger) returnWith(redemption coupon.ID) (*Return, int) {
 	for _, last := range l.Returns {

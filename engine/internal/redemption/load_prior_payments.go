@@ -88,14 +88,15 @@ func (ld *loader) addPriorRequests(o *orderstate.ShopOrder, withSteps bool) erro
 		ld.loadPriorSteps(o, bought.Ledger)
 	}
 
-	ld.paid.subtractReturned(bought.Ledger.ReturnedCost())
+	ld.paid.subtractReturned(bought.Ledger)
 	ld.resolveIntendedOrder(o, &bought)
 
 	return nil
 }
 
-func (p *priorPayments) subtractReturned(cost int64) {
-	p.Amount, p.Initial = max(p.Amount-cost, 0), max(p.Initial-cost, 0)
+func (p *priorPayments) subtractReturned(l *ledger.Ledger) {
+	cost := l.ReturnedCost()
+	p.Amount, p.Initial = max(p.Amount-l.ReturnedOfActive(), 0), max(p.Initial-cost, 0)
 	if cost > 0 {
 		p.FreeItems = nil
 	}
