@@ -83,17 +83,62 @@ func (s *Sale) discountForRecompute(step int, retained []Item) *Discount {
 		}
 	}
 
-	// Spread over further units, a sale would make those sale items too, and a late promotion would
-	// reach goods that were bought before it.
-	keepsItsUnits := d.isSale && !d.limitsUnits || use.Late && d.IsPerUnit()
-	if own := &s.Steps[step]; keepsItsUnits && !own.isOrderLevel() {
-		won = append(won, own.notOnSale(retained)...)
-	}
-
-	use.Excluded = units.Union(won)
+	use.Excluded = units.Union(append(won, s.outOfReach(step, retained)...))
 	if use.Revised {
 		use = use.WithSavings(s.Steps[step].retainedSavings(retained))
 	}
 
 	return d.WithUse(use)
+}
+
+// outOfReach returns the retained units to which a competing promotion must not move.
+func (s *Sale) outOfReach(step int, retained []Item) []units.Span {
+	own := &s.Steps[step]
+	d := own.Discount
+
+	// Spread over further units, a sale would make those sale items too, and a late promotion would
+	// reach goods that were bought before it.
+	keepsItsUnits := d.isSale && !d.limitsUnits || d.Use().Late && d.IsPerUnit()
+
+	switch {
+	case own.isOrderLevel():
+		return nil
+	case keepsItsUnits:
+		return own.notOnSale(retained)
+	case !d.IsPerUnit():
+		return nil
+	}
+
+	// Matching units that nothing kept from it were added at full price, after it had ended.
+	isOpen := s.openLines(step)
+
+	return slices.DeleteFunc(own.notOnSale(retained), func(span units.Span) bool { return isOpen[span.Line] })
+}
+
+// openLines marks the lines of which a step may lack units because of its limit or a rival, and those
+// that are interchangeable with another of its lines.
+func (s *Sale) openLines(step int) map[int]bool {
+	own, isOpen := &s.Steps[step], map[int]bool{}
+
+	for _, span := range own.allocation.withheld {
+		isOpen[span.Line] = true
+	}
+
+	for i := range s.Steps {
+		if other := &s.Steps[i]; i != step && other.Discount.IsSale() == own.Discount.IsSale() {
+			for _, span := range other.Involved() {
+				isOpen[span.Line] = true
+			}
+		}
+	}
+
+	for _, span := range own.Involved() {
+		for line := range s.Order.Items {
+			if line != span.Line && s.isSameArticle(line, span.Line) {
+				isOpen[line] = true
+			}
+		}
+	}
+
+	return isOpen
 }

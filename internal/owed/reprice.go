@@ -1,5 +1,7 @@
 package owed
 
+import "slices"
+
 // Offer is one of the offers of a sale, in a return or change of its order.
 type Offer struct {
 	Booked        Grant // what the order has of it
@@ -129,10 +131,38 @@ func (c *Change) withinPeak(offer Offer) Offer {
 	}
 
 	onAdded := c.addedShare(offer)
-	offer.Before.Lines = c.lower(offer.Before.Lines, offer.Booked.Lines, offer.Peak)
+	byTerms := offer.Before.Lines
+	offer.Before.Lines = c.lower(byTerms, offer.Booked.Lines, offer.Peak)
+
+	if isPerUnit := !offer.IsOrderLevel && !offer.CombinesUnits; isPerUnit {
+		offer.After.Lines = c.keepCapped(offer, byTerms, onAdded)
+	}
+
 	offer.After.Lines = c.lower(offer.After.Lines, plus(c.Carry(offer.Booked.Lines), onAdded), offer.Peak+Sum(onAdded))
 
 	return offer
+}
+
+// keepCapped returns offer.After without any growth on the old units of the lines whose Before was lowered
+// from uncapped. Otherwise, the discount of a removed unit would move to one that was added at full price.
+func (c *Change) keepCapped(offer Offer, uncapped, onAdded []int64) []int64 {
+	limits, wasCapped := slices.Clone(onAdded), make([]bool, len(c.After))
+
+	for _, move := range c.Moves {
+		before := offer.Before.Lines[move.From]
+
+		limits[move.To] += before
+		wasCapped[move.To] = wasCapped[move.To] || before < uncapped[move.From]
+	}
+
+	amounts := slices.Clone(offer.After.Lines)
+	for line := range amounts {
+		if wasCapped[line] {
+			amounts[line] = min(amounts[line], limits[line])
+		}
+	}
+
+	return amounts
 }
 
 // addedShare returns what an offer's terms give the added units of each line.

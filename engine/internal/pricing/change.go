@@ -65,6 +65,8 @@ type cartChange struct {
 	added []int64 // units per line; they are the last of their line
 
 	addsAmount bool // an order without priced lines grows; set only if it is repriced as sold
+
+	promoted map[bool][]int64 // caches promotedUnits
 }
 
 func (c *Cart) cartChange() *cartChange {
@@ -73,7 +75,7 @@ func (c *Cart) cartChange() *cartChange {
 	}
 
 	items := c.Order.Items
-	c.change = &cartChange{Change: c.in.Change, items: items}
+	c.change = &cartChange{Change: c.in.Change, items: items, promoted: map[bool][]int64{}}
 
 	if !c.in.Change.isAsSold() {
 		c.change.added = c.addedUnits()

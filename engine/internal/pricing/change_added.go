@@ -115,8 +115,14 @@ func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Ve
 		if !p.Selection.isConfined && !use.Revised {
 			use.Excluded = units.Union(use.Excluded, change.lastUnits(change.laterUnits(p)))
 		}
-	case cart.in.selectsPromotions() && offered.IsPerUnit():
-		use = spendFreed(cart, p, offered.WithUse(use), rivals)
+	case offered.IsPerUnit():
+		if change.AsSold {
+			use.Excluded = units.Union(use.Excluded, change.atFullPrice(p))
+		}
+
+		if cart.in.selectsPromotions() {
+			use = spendFreed(cart, p, offered.WithUse(use), rivals)
+		}
 	}
 
 	return offered.WithUse(use)
@@ -127,6 +133,44 @@ func (c *cartChange) hasFreed(p *Verdict) bool {
 	losesUnits := slices.ContainsFunc(c.removedUnits(p.Held.Lines, c.items), func(r removedUnits) bool { return r.units > 0 })
 
 	return losesUnits || c.AsSold && p.Held.Peak.Total > p.Held.Remaining
+}
+
+// atFullPrice returns the old units of the lines that neither a promotion nor any of its rivals had.
+func (c *cartChange) atFullPrice(p *Verdict) units.Set {
+	if len(p.Held.Lines) == 0 || p.Held.WasLimited {
+		return nil // it was kept off them for another reason
+	}
+
+	counts := slices.Clone(c.added)
+
+	for line, count := range c.promotedUnits(p.isSale()) {
+		isOfLine := func(had LineDiscount) bool { return c.continues(&c.items[line], had.Of) }
+
+		if count > 0 || slices.ContainsFunc(p.Held.Lines, isOfLine) {
+			counts[line] = c.items[line].Quantity
+		}
+	}
+
+	return c.allButLast(counts)
+}
+
+// promotedUnits counts, per line, the units that took part in the order's sales, or in its other offers.
+func (c *cartChange) promotedUnits(ofSales bool) []int64 {
+	if counts, found := c.promoted[ofSales]; found {
+		return counts
+	}
+
+	counts := make([]int64, len(c.items))
+
+	for i := range c.Offers {
+		if offer := &c.Offers[i]; offer.Discount.IsSale() == ofSales {
+			counts = c.addHeld(counts, offer.Record.ID)
+		}
+	}
+
+	c.promoted[ofSales] = counts
+
+	return counts
 }
 
 // laterUnits counts, per line, the added units and those that later promotions got in earlier changes.

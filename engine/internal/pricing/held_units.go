@@ -24,7 +24,7 @@ type holding struct {
 // confineToHoldings keeps retained promotions off the order's other old units, if they joined late or
 // cannot grow. All tiers must be screened.
 func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
-	if change == nil || len(change.Offers) < 2 {
+	if change == nil {
 		return
 	}
 

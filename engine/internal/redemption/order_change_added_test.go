@@ -355,3 +355,27 @@ func TestSupportSelectsPromotionsOnlyAsSold(t *testing.T) {
 		}
 	}
 }
+
+func TestEndedOfferStaysOffUnitsAddedAtFullPrice(t *testing.T) {
+	t.Parallel()
+
+	for kind, fields := range map[string][]string{
+		"sale":         {onSale},
+		"limited sale": {onSale, campaignLimit("units", 500)},
+		"promotion":    nil,
+	} {
+		for name, steps := range map[string][]string{
+			"change":   {"change 1*boot@10000 = -5000", "select 1*boot@10000 = 0", "KEEP boot = -10000"},
+			"return":   {"RECOMPUTE shoe = -5000", "RECOMPUTE boot = -10000"},
+			"exchange": {"select 1*boot@10000 1*clog@10000 = 0", "KEEP boot = -10000"},
+		} {
+			eachRepricing(t, kind+", "+name, func(s termsShop) {
+				s.promotion("old", percentOffItems(50, "shoe boot clog"), fields...)
+				sale := s.sellPaid("1*shoe@10000")
+
+				s.wantSteps(sale, "end old", "select 1*shoe@10000 1*boot@10000 = 10000")
+				s.wantSteps(sale, steps...)
+			})
+		}
+	}
+}
