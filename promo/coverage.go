@@ -160,11 +160,13 @@ func (o *Order) Volumes() []Volume {
 // Coverage returns Step.Coverage for each step, net of the sale's returns. It returns false if the steps
 // do not match the order.
 func (s *Sale) Coverage() ([]Volume, bool) {
-	held := s.Held()
-	if held == nil {
+	var sold Result
+	if Replay(s.Order, s.Steps, &sold) != coupon.OK {
 		return nil, false
 	}
 
+	held := s.heldOf(&sold)
+	kept := keptVolumes(&sold, held)
 	ordered, all := s.Order.Volumes(), make([]Volume, len(s.Steps))
 
 	for i := range s.Steps {
@@ -172,15 +174,71 @@ func (s *Sale) Coverage() ([]Volume, bool) {
 		isUnpricedGift := step.Taken() == 0 && len(step.Units) > 0
 
 		if refunded < step.Taken() || isUnpricedGift {
-			lines := step.heldLines(ordered, held, i)
+			lines, covered := step.heldLines(ordered, held, i), make([]Volume, len(kept))
 
 			for _, group := range step.groupsOf(s.Order) {
-				step.addKeptCoverage(&all[i], ordered, lines, group)
+				step.addKeptCoverage(covered, ordered, lines, group)
 			}
+
+			onLines := step.Taken() - refunded - at(held.Unitemized.Steps, i)
+			all[i] = coverCost(covered, kept, held.LinesOf(i, len(kept)), onLines)
 		}
 	}
 
 	return all, true
+}
+
+// keptVolumes returns what a customer holds of each line, including the gifts of all steps.
+func keptVolumes(sold *Result, held *owed.Ledger) []Volume {
+	kept := make([]Volume, len(sold.Lines))
+	for _, entry := range held.Entries {
+		kept[entry.Line].Units += entry.Count
+	}
+
+	for i := range kept {
+		line := &sold.Lines[i]
+		kept[i] = Volume{unitsOf(line), line.Amount}.first(kept[i].Units)
+	}
+
+	return kept
+}
+
+// first returns up to a number of the volume's units.
+func (v Volume) first(units int64) Volume {
+	units = min(units, v.Units)
+
+	return Volume{units, owed.Prorate(v.Amount, units, v.Units)}
+}
+
+// coverCost returns the sum of the covered units, extended until they are worth a step's cost. A discount
+// that a return could not collect lies on units which its terms do not choose, such as another offer's gift.
+// The lines that have shares of it come first.
+func coverCost(covered, kept []Volume, shares []int64, cost int64) (total Volume) {
+	for _, volume := range covered {
+		total.Units += volume.Units
+		total.Amount += volume.Amount
+	}
+
+	extend := func(line int, amount int64) {
+		if total.Amount >= cost || amount <= covered[line].Amount || kept[line].Amount <= covered[line].Amount {
+			return
+		}
+
+		wider := kept[line].first(kept[line].unitsCosting(amount))
+		total.Units += wider.Units - covered[line].Units
+		total.Amount += wider.Amount - covered[line].Amount
+		covered[line] = wider
+	}
+
+	for line, share := range shares {
+		extend(line, share)
+	}
+
+	for line := range covered {
+		extend(line, covered[line].Amount+cost-total.Amount)
+	}
+
+	return total
 }
 
 // heldLine is what a customer holds of one line.
@@ -251,7 +309,7 @@ func (s *Step) groupsOf(o *Order) (groups [][]int) {
 // It takes the discounted units from the ledger, which has no required ones. Those are the
 // other units that the sale covered, up to its ratio: if one of two free teas remains, so do two of the
 // four paid ones.
-func (s *Step) addKeptCoverage(total *Volume, ordered []Volume, held []heldLine, group []int) {
+func (s *Step) addKeptCoverage(byLine []Volume, ordered []Volume, held []heldLine, group []int) {
 	var sold lineCoverage
 	var stillDiscounted int64
 
@@ -274,6 +332,6 @@ func (s *Step) addKeptCoverage(total *Volume, ordered []Volume, held []heldLine,
 		covered = lineCoverage{discounted: kept.discounted, required: min(max(others, 0), required)}
 		required -= covered.required
 
-		s.addVolume(total, ordered, line, covered)
+		s.addVolume(&byLine[line], ordered, line, covered)
 	}
 }

@@ -19,7 +19,11 @@ func (s *Sale) Held() *owed.Ledger {
 		return nil
 	}
 
-	return s.without(s.currentLedger(&sold), &sold, s.returnedBefore(&sold))
+	return s.heldOf(&sold)
+}
+
+func (s *Sale) heldOf(sold *Result) *owed.Ledger {
+	return s.without(s.currentLedger(sold), sold, s.returnedBefore(sold))
 }
 
 func (s *Sale) byUnit() bool { return s.Order != nil && s.Order.ByUnit }

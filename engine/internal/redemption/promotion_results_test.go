@@ -189,3 +189,26 @@ func (s storefront) runLifecycle(random *rand.Rand, name string) {
 		s.rollBack(sale)
 	}
 }
+
+func TestPromotionResultsCoverAnUncollectedDiscount(t *testing.T) {
+	t.Parallel()
+
+	t.Run("on another offer's gift", func(t *testing.T) {
+		s := newTermsShop(t, wire.RepricingFresh)
+		s.Product(`{"source_id":"bag","price":4000}`)
+		s.promotion("offer", percentOffOrder(90))
+
+		sale := s.sellPaid("1*shoe@9000", withCodes(s.offer(bagWithShoes)))
+		s.wantSteps(sale, "RECOMPUTE shoe = 0")
+		s.wantResults("offer", "1 1 4000 3100")
+	})
+
+	t.Run("on a unit outside the bundle", func(t *testing.T) {
+		s := newTermsShop(t, wire.RepricingAsSold)
+		s.promotion("offer", bundlePrice(2, 1800, "coat cap parka"), campaignLimit("units", 50))
+
+		sale := s.sellPaid("3*coat@6000 1*cap@900 2*parka@6000")
+		s.wantSteps(sale, "RECOMPUTE cap = 0")
+		s.wantResults("offer", "1 5 30000 24600")
+	})
+}
