@@ -27,6 +27,10 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 			return outcome
 		}
 
+		if s.order.AlreadyPaid > 0 {
+			s.limitToUnpaid(&g)
+		}
+
 		marks = allocation{required: g.required.Set(), withheld: bid.withheld(&g), discounted: sharesOf(g.discounted)}
 	}
 
@@ -51,6 +55,13 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	step.allocation = marks
 
 	return coupon.OK
+}
+
+// limitToUnpaid keeps a discount that adds units from also waiving what gift cards have paid for others.
+func (s *Stack) limitToUnpaid(g *grant) {
+	if addsUnits := owed.Sum(g.missing) > 0; addsUnits {
+		g.discounted = g.discounted.Scale(max(s.result.TotalAmount-s.order.AlreadyPaid, 0), s.coin())
+	}
 }
 
 // discountLines books an item discount on the lines. It returns false if added units would make an

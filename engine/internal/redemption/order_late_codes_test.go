@@ -271,3 +271,21 @@ func TestReturnAfterFreeUnitsExceedTheCashLeft(t *testing.T) {
 		}
 	}
 }
+
+func TestLateGiftCodeWaivesOnlyWhatIsUnpaid(t *testing.T) {
+	t.Parallel()
+
+	s := newStorefront(t)
+	s.Product(`{"source_id":"mug","price":4000}`)
+	s.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10700}}`)
+
+	code := s.offer(`{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[`+
+		`{"effect":"ADD_MISSING_ITEMS","unit_off":1,"unit_type":"cap"},{"effect":"ADD_NEW_ITEMS","unit_off":1,"unit_type":"mug"}]}`,
+		campaignLimit("discount_amount", 10000))
+
+	order := orderOf("o", "1*shoe@10000 1*cap@1000")
+	s.sell(300, withCodes("CARD"), order)
+	s.sell(0, withCodes(code), order)
+
+	s.wantUsed(code, 4300)
+}
