@@ -15,13 +15,11 @@ func (l *Ledger) followRefundedTax(kept *Kept) {
 
 	last := l.Returns[0]
 	correction := TotalTax(l.Items) - last.refundedTax() - TotalTax(kept.Items)
-	hasReturns := func(origin Origin) bool { return at(last.Refunded.Units, origin.Position) > 0 }
-
 	kept.taxCorrections = map[int]int64{}
 
-	for i, line := range kept.Lines {
+	for _, i := range l.splitFromReturned(kept, last) {
 		tax := &kept.Items[i].ExclusiveTaxAmount
-		if correction == 0 || !tax.Set || !slices.ContainsFunc(l.Lines[line].Origins, hasReturns) {
+		if correction == 0 || !tax.Set {
 			continue
 		}
 
@@ -29,6 +27,43 @@ func (l *Ledger) followRefundedTax(kept *Kept) {
 		tax.Value += kept.taxCorrections[i]
 		correction -= kept.taxCorrections[i]
 	}
+}
+
+// splitFromReturned returns the indexes of the kept items that may be parts of a line with returns. Those
+// with its position come first. The parts of equal lines are interchangeable, so the others follow.
+func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
+	sold := lotsOf(last.Items)
+	hasReturns := func(origin Origin) bool { return at(last.Refunded.Units, origin.Position) > 0 }
+
+	var returned []lot
+
+	for position := range sold {
+		if hasReturns(Origin{Position: position}) {
+			returned = append(returned, sold[position])
+		}
+	}
+
+	var own, equal []int
+
+	for i, line := range kept.Lines {
+		// An item that has the tax of its sold line needs no correction.
+		isOfEqualLine := func(origin Origin) bool {
+			if origin.Position >= len(sold) || last.Items[origin.Position].ExclusiveTaxAmount == kept.Items[i].ExclusiveTaxAmount {
+				return false
+			}
+
+			return slices.ContainsFunc(returned, func(other lot) bool { return samePrice(&other, &sold[origin.Position]) })
+		}
+
+		switch origins := l.Lines[line].Origins; {
+		case slices.ContainsFunc(origins, hasReturns):
+			own = append(own, i)
+		case slices.ContainsFunc(origins, isOfEqualLine):
+			equal = append(equal, i)
+		}
+	}
+
+	return append(own, equal...)
 }
 
 func (r *Return) refundedTax() (refunded int64) {

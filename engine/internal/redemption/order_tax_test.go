@@ -81,3 +81,22 @@ func TestTaxNeedsTheOrderAmountAndFormat4(t *testing.T) {
 	_, err := w.Try("", "CARD", `,"order":{"amount":12000,"items":[`+taxedLamps+`]}`)
 	w.Wants(err, wire.KeyUnavailable)
 }
+
+func taxedLine(product string, quantity, tax int) string {
+	return fmt.Sprintf(`{"source_id":%q,"price":5000,"quantity":%d,"exclusive_tax_amount":%d}`, product, quantity, tax)
+}
+
+func TestSplitLinesKeepTheTaxThatWasNotRefunded(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	pair, less, more := taxedLine("lamp", 2, 1899), taxedLine("lamp", 1, 949), taxedLine("lamp", 1, 950)
+
+	sale := s.sell(23798, automatically, `"order":{"source_id":"o","amount":23798,"items":[`+pair+`,`+pair+`]}`)
+	s.PutOrder(`{"source_id":"o","status":"PAID","amount":23798,"items":[` + less + `,` + less + `,` + more + `,` + more + `]}`)
+
+	firstPair := bootstraptest.Decode[wire.ReturnRequest](s, `{"items":[{"line":0,"quantity":2}]}`)
+	s.must(s.Orders.Return(s.Context(), s.Call, sale.Parent.ID, firstPair))
+
+	s.wantDue(0)
+}
