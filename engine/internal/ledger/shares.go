@@ -190,7 +190,7 @@ func (d *division) book(redemption *Redemption, granted []int64) Share {
 	left := redemption.Remaining() - share.FreeCost
 	booked := make([]int64, len(d.unpaid))
 
-	for _, weights := range [...][]int64{granted, d.unpaid} {
+	spread := func(weights []int64) {
 		for account, amount := range divide(min(left, sum(weights)), weights) {
 			amount = min(amount, d.unpaid[account])
 
@@ -201,6 +201,13 @@ func (d *division) book(redemption *Redemption, granted []int64) Share {
 	}
 
 	items, last := len(d.kept.Items), len(booked)-1
+
+	spread(granted)
+	if redemption.IsDiscount {
+		spread(d.unpaid[:last]) // before tax and other unitemized charges
+	}
+	spread(d.unpaid)
+
 	share.Lines, share.ChargedGifts, share.Unitemized = booked[:items:items], booked[items:last:last], booked[last]+left
 
 	return share

@@ -129,3 +129,20 @@ func TestEachLineHasItsDiscountApartFromPayments(t *testing.T) {
 		t.Errorf("%s", jsonOf(t, o))
 	}
 }
+
+func TestDiscountOfAnOverwrittenLineStaysOffTheTax(t *testing.T) {
+	t.Parallel()
+
+	order := func(product string) string {
+		return `{"source_id":"o","amount":6000,"items":[` + taxedLine(product, 1, 1000) + `]}`
+	}
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	s.promotion("lamps", percentOffItems(12, "lamp"))
+
+	s.sell(5400, automatically, `"order":`+order("lamp"))
+	s.PutOrder(order("vase"))
+
+	// The lamp gets its discount again, and no part of it remains elsewhere.
+	s.change("lamps:600", `"order":`+order("lamp"))
+}
