@@ -47,7 +47,7 @@ func (rep *replaced) reprice(ctx context.Context, change pricing.Change, req *wi
 		Group:        rep.Group,
 		Key:          rep.key,
 		TierIDs:      rep.automaticTiers(),
-		WasAutomatic: hasPromotions || selection != nil,
+		WasAutomatic: hasPromotions || selection != nil || rep.hasLosingCampaign(),
 		IsDry:        req.Dry,
 		Settle:       rep.settle,
 	})

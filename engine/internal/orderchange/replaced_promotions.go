@@ -60,6 +60,16 @@ func (rep *replaced) automaticTiers() (ids []string) {
 	return ids
 }
 
+// hasLosingCampaign reports whether an alternative is of a campaign that the order did not get. A report that
+// lists only codes has no other sign that its quote selected promotions.
+func (rep *replaced) hasLosingCampaign() bool {
+	return slices.ContainsFunc(rep.Alternatives, func(alternative pricing.HeldOffer) bool {
+		isOfCampaign := func(w pricing.HeldOffer) bool { return w.Record.Campaign == alternative.Record.Campaign }
+
+		return !slices.ContainsFunc(rep.Offers, isOfCampaign)
+	})
+}
+
 // loadAlternatives sets rep.Alternatives and the entitlement of each offer.
 func (rep *replaced) loadAlternatives() {
 	for _, offer := range rep.Terms.Alternatives {

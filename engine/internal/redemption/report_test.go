@@ -256,3 +256,17 @@ func TestReportBeforeFormat7(t *testing.T) {
 	s.report("1*cap@600 4*shoe@11500", tierGiving(tier, 0, 10000))
 	s.wantUsed("flash", 2)
 }
+
+func TestReportedCodeYieldsToThePromotionsOfItsQuote(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	s.promotion("shoes", percentOffItems(30, "shoe"))
+	code := s.offer(amountOffOrder(8000), s.minimum(20000), `"exclusive":true`)
+
+	s.price(12000, payingSession, automatically, withCodes(code), orderOf("o", "2*shoe@10000"))
+	sale := s.report("2*shoe@10000", `{"object":"voucher","id":"`+code+`","given":{"amount":8000}}`)
+
+	s.wantDue(-5000, `"dry":true`, orderOf("o", "1*shoe@10000"))
+	s.takeBack(5000, sale, "shoe", wire.PolicyRecompute)
+}
