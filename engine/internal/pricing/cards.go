@@ -12,7 +12,11 @@ import (
 // applyGiftCard pays from a gift card's unreserved balance. The shard decides whether that suffices.
 func applyGiftCard(cart *Cart, p *Verdict, applied []*Verdict) coupon.Outcome {
 	v, f := &p.Look.View, &p.Facts
-	if currency := p.Requested.Gift.Currency; currency != "" && currency != coupon.Currency(v.Currency).String() || mismatchesBudgetCurrency(cart.in, p) {
+
+	currency := p.Requested.Gift.Currency
+	asksOtherCurrency := currency != "" && currency != coupon.Currency(v.Currency).String()
+
+	if asksOtherCurrency || mismatchesBudgetCurrency(cart.in, p) {
 		return coupon.CurrencyMismatch
 	}
 	if cart.ForbidsCardPayment() {

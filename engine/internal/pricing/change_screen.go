@@ -79,7 +79,9 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 
 // continues reports whether a line of the changed order has the goods of a sold one.
 func (c *cartChange) continues(line, sold *promo.Item) bool {
-	return line.IsSame(sold) || c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
+	isOtherSize := c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
+
+	return isOtherSize || line.IsSame(sold)
 }
 
 // mayGrow reports whether a retained promotion is still running and has budget left.

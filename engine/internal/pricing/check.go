@@ -119,14 +119,21 @@ func skipsNoEffect(cart *Cart, p *Verdict) bool {
 		return false // an offline sale has already used it
 	}
 	d, ok := cart.DiscountOf(p)
-	return !ok || d.Kind != promo.Unit || cart.LacksShipping(p, cart.LastStep()) && !cart.in.isQuote()
+	if givesUnits := ok && d.Kind == promo.Unit; !givesUnits {
+		return true
+	}
+
+	return cart.LacksShipping(p, cart.LastStep()) && !cart.in.isQuote()
 }
 
 // waivePINIfReserved lets a server redeem up to its session's reservation without the PIN, so that shops
 // need not store it.
 func waivePINIfReserved(in *Input, p *Verdict) {
 	v := &p.Look.View
-	if !in.isQuote() && !in.IsPublicKey && v.OwnReserved > 0 && max(p.Use.GiftMax, p.Use.Gift) <= v.OwnReservedBalance {
+	isServerRedemption := !in.isQuote() && !in.IsPublicKey
+	isReserved := v.OwnReserved > 0 && max(p.Use.GiftMax, p.Use.Gift) <= v.OwnReservedBalance
+
+	if isServerRedemption && isReserved {
 		p.Facts.PIN = coupon.OK
 	}
 }

@@ -33,6 +33,7 @@ func (h heldPricer) price(p *Verdict) {
 	p.Violation, p.IsRestored = RuleViolation{}, false
 	steps := len(h.cart.Stack.Steps())
 	p.Use.Foreign = h.cart.IsForeign()
+
 	switch {
 	case p.Held.InPoints():
 		p.Facts.Evaluated = reapplyPoints(h.cart, p)
@@ -41,19 +42,32 @@ func (h heldPricer) price(p *Verdict) {
 	default:
 		h.reapplyDiscount(p)
 	}
-	if o := p.Facts.Evaluated; len(h.cart.Stack.Steps()) == steps && (DependsOnOrder(o) || p.IsReported() && o == coupon.InvalidAmount || h.cart.Outcome != coupon.OK) {
-		p.Check = shard.Check{Outcome: o, Refuses: true} // the order cannot be priced
+
+	addedNoStep := len(h.cart.Stack.Steps()) == steps
+	if addedNoStep && h.cannotPriceOrder(p) {
+		p.Check = shard.Check{Outcome: p.Facts.Evaluated, Refuses: true}
 		return
 	}
-	if p.isAlternative() && p.granted == nil && p.Selection.offer.Discount == nil {
+
+	isLapsedAlternative := p.isAlternative() && p.granted == nil && p.Selection.offer.Discount == nil
+	if isLapsedAlternative {
 		p.Check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
 		return
 	}
+
 	countOrder(h.cart, p)
 	p.choosePeriods()
 	countOrderOnce(p, h.applied)
 	h.checkRetainedUsage(p, steps)
 	h.limiter.count(p, p.Use.Takes)
+}
+
+// cannotPriceOrder reports whether the evaluation of an offer failed because of the changed order itself.
+func (h heldPricer) cannotPriceOrder(p *Verdict) bool {
+	outcome := p.Facts.Evaluated
+	reportExceedsOrder := p.IsReported() && outcome == coupon.InvalidAmount
+
+	return DependsOnOrder(outcome) || reportExceedsOrder || h.cart.Outcome != coupon.OK
 }
 
 func (h heldPricer) reapplyDiscount(p *Verdict) {

@@ -21,9 +21,15 @@ func followExchanges(cart *Cart, p *Verdict) {
 
 	for i := 0; p.Held.Discount != nil && i < len(cart.Order.Items); i++ {
 		it := &cart.Order.Items[i]
-		if slices.ContainsFunc(p.Held.Lines, func(had LineDiscount) bool {
-			return had.Of.SKUID != it.SKUID && isVariantOf(it, had.Of) && had.Of.IsAtPriceOf(it) && UnitsOf(had.Of, cart.Order.Items) < had.Of.Quantity
-		}) && !slices.ContainsFunc(cart.in.Change.History, func(s *OrderRequest) bool { return s.IsActive && UnitsOf(it, s.Items) > 0 }) {
+
+		isReplaced := func(had LineDiscount) bool {
+			isOtherSize := had.Of.SKUID != it.SKUID && isVariantOf(it, had.Of) && had.Of.IsAtPriceOf(it)
+
+			return isOtherSize && UnitsOf(had.Of, cart.Order.Items) < had.Of.Quantity
+		}
+		hasItem := func(s *OrderRequest) bool { return s.IsActive && UnitsOf(it, s.Items) > 0 }
+
+		if slices.ContainsFunc(p.Held.Lines, isReplaced) && !slices.ContainsFunc(cart.in.Change.History, hasItem) {
 			p.Discount = p.Discount.AlsoFor(it)
 		}
 	}

@@ -11,7 +11,9 @@ import (
 // usual checks. steps is the number of preceding steps; a declined card adds none.
 func (h heldPricer) checkRetainedUsage(p *Verdict, steps int) {
 	hasStep := len(h.cart.Stack.Steps()) > steps
-	if h.change.IgnoresLimits || hasStep && p.takesNoMore() && !p.recountsOrder() {
+	fitsUsage := hasStep && p.takesNoMore() && !p.recountsOrder()
+
+	if h.change.IgnoresLimits || fitsUsage {
 		keepUsage(p)
 
 		return

@@ -166,5 +166,11 @@ func (in *Input) isOmitted(p *Verdict) bool {
 // rules decide about those.
 func (in *Input) isOnOrder(p *Verdict) bool {
 	named := in.Earlier.RepeatedOffers
-	return p.Held != nil || slices.Contains(named, p.Index) && (len(named) == len(in.Offers) || p.Look.View.IsGift || in.hasGiftCard())
+	if p.Held != nil || !slices.Contains(named, p.Index) {
+		return p.Held != nil
+	}
+
+	repeatsRequest := len(named) == len(in.Offers)
+
+	return repeatsRequest || p.Look.View.IsGift || in.hasGiftCard()
 }

@@ -63,8 +63,9 @@ func measureNearMisses(r *Result, tiers []*Verdict) {
 // That happens to free shipping until the cart has a shipping line.
 func mayLackAmount(p *Verdict) bool {
 	awaitsShipping := p.Selection.Lost == wire.LostNoEffect && p.stage() == promo.StageShipping
+	hasUncheckedRules := awaitsShipping && p.isOptional() && len(p.Rules) > 0
 
-	return p.Selection.MissingAmount > 0 || awaitsShipping && p.isOptional() && len(p.Rules) > 0
+	return p.Selection.MissingAmount > 0 || hasUncheckedRules
 }
 
 // sequenceWith returns the discounts that the cart would have with tier, in order of application.

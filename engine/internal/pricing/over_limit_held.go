@@ -14,7 +14,8 @@ import (
 // retainedOverLimit returns the amounts that a change takes over, on its own lines. A reported change
 // lists all of its amounts, so it takes over none.
 func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
-	if cart.in.Change == nil || cart.in.isReport() || len(cart.in.Change.Held.OverLimit) == 0 || cart.Outcome != coupon.OK {
+	hasOverLimit := cart.in.Change != nil && len(cart.in.Change.Held.OverLimit) > 0
+	if !hasOverLimit || cart.in.isReport() || cart.Outcome != coupon.OK {
 		return nil
 	}
 

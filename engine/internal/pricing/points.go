@@ -22,7 +22,11 @@ type Reward struct {
 
 // PointsFit reports whether the request names points exactly if the code is a loyalty card.
 func (p *Offer) PointsFit() bool {
-	return p.Look.View.InPoints() == (p.Points() > 0 || p.PaysWithPoints()) && (p.Reward != nil || p.Requested.Reward.ID == "")
+	if spendsPoints := p.Points() > 0 || p.PaysWithPoints(); spendsPoints != p.Look.View.InPoints() {
+		return false
+	}
+
+	return p.Reward != nil || p.Requested.Reward.ID == ""
 }
 
 // Points returns the reward's price, or else the requested points.
