@@ -95,7 +95,8 @@ func (s *simulation) resultsIn(books *ledger.Ledger, red *shard.Record) views.Re
 	}
 
 	if len(request.Items) > 0 && redemption.Remaining() > items.Amount {
-		s.t.Errorf("redemption %v costs %d, more than its items %+v", id, redemption.Remaining(), items)
+		history := s.accountant.History(string(red.OrderName()))
+		s.t.Errorf("redemption %v costs %d, more than its items %+v\n\t%s", id, redemption.Remaining(), items, history)
 	}
 
 	return views.Results{Uses: 1, Cost: redemption.Remaining(), Items: items}

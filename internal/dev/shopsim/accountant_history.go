@@ -75,3 +75,13 @@ func (b *orderBook) isErasedBy(staff *exchange) bool {
 		return x.sequence < staff.sequence && x.sent.Customer.ID == path.Base(path.Dir(staff.Path))
 	})
 }
+
+// History describes the requests that have led to an order's prices.
+func (a *Accountant) History(order string) string {
+	book := a.orders[order]
+	if book == nil {
+		return "the books have no order " + order
+	}
+
+	return history{a.catalog, book}.String()
+}
