@@ -160,6 +160,7 @@ func (a *Accountant) recordOrderOperation(x *exchange) {
 		a.checkPricing()
 	}
 
+	a.checkSaleUses(book, x)
 	a.checkRepeatedChange(book, x)
 	a.maybeProbe(book, x)
 }

@@ -18,8 +18,8 @@ type catalogBook struct {
 	ended        map[string]*exchange // the request that ended, paused or deleted each campaign or tier
 	editedLimits map[string]bool      // by campaign
 
-	// These have the campaigns that have ever been so.
-	sales, exclusive map[string]bool
+	// These have the campaigns that have ever been so. An unmarked one had its sale flag cleared.
+	sales, unmarked, exclusive map[string]bool
 
 	limits map[string][]campaignLimit // the current ones, by campaign
 }
@@ -30,6 +30,7 @@ func newCatalogBook() *catalogBook {
 		ended:        map[string]*exchange{},
 		editedLimits: map[string]bool{},
 		sales:        map[string]bool{},
+		unmarked:     map[string]bool{},
 		exclusive:    map[string]bool{},
 		limits:       map[string][]campaignLimit{},
 	}

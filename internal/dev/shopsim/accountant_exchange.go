@@ -13,6 +13,10 @@ func (c *catalogBook) recordFlags(x *exchange) {
 		c.sales[campaign] = true
 	}
 
+	if strings.Contains(x.Body, `"sale":false`) {
+		c.unmarked[campaign] = true
+	}
+
 	if strings.Contains(x.Body, `"exclusive":true`) {
 		c.exclusive[campaign] = true
 	}

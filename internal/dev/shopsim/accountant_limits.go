@@ -13,6 +13,7 @@ import (
 type campaignLimit struct {
 	Scope, Period string
 
+	Redemptions int
 	Units       int
 	Discount    int `json:"discount_amount"`
 	Credits     int `json:"gift_amount"`

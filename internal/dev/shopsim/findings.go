@@ -30,6 +30,7 @@ const (
 	editsAlterNothing invariant = "catalog edits alter no refund"
 	repeatKeepsGoods  invariant = "repeating a change's lines keeps the goods"
 	addedAtPagePrice  invariant = "an added unit costs at most its page price"
+	saleCountsOnce    invariant = "a sale counts once per order against its limits"
 	overLimitIsUnpaid invariant = "over-limit amounts are never refunded"
 
 	reportIsRedemption invariant = "reporting a quote and redeeming it leave equal books"
@@ -50,7 +51,7 @@ var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
-	addedAtPagePrice,
+	addedAtPagePrice, saleCountsOnce,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
@@ -64,6 +65,8 @@ type Findings struct {
 	broken    map[invariant]int
 	hasSales  bool // a shop has had sale prices
 	hasAsSold bool // a shop had that setting
+
+	hasCountedSales bool // an order got a sale with a limit on redemptions
 }
 
 // NewFindings returns empty findings.
@@ -76,6 +79,7 @@ func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
 	f.hasAsSold = f.hasAsSold || other.hasAsSold
 	f.hasSales = f.hasSales || other.hasSales
+	f.hasCountedSales = f.hasCountedSales || other.hasCountedSales
 
 	for _, rule := range invariants() {
 		f.checked[rule] += other.checked[rule]
@@ -88,8 +92,12 @@ func (f *Findings) Unchecked() []string {
 	var unchecked []string
 	for _, rule := range invariants() {
 		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
-		if rule == addedAtPagePrice {
+
+		switch rule {
+		case addedAtPagePrice:
 			applies = f.hasSales
+		case saleCountsOnce:
+			applies = f.hasCountedSales
 		}
 
 		if applies && f.checked[rule] == 0 {
