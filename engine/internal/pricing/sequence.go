@@ -42,6 +42,47 @@ func (r *Result) sortCodes() {
 	if slices.ContainsFunc(r.Sequence, (*Verdict).isSale) {
 		slices.SortStableFunc(r.Sequence, salesFirst)
 	}
+
+	r.Input.Change.deferCards(r.Sequence)
+}
+
+// deferCards moves each held card behind the discounts that preceded its last payment. A change joins the
+// payments of a card, and their sum would leave too little for those discounts. c may be nil.
+func (c *Change) deferCards(sequence []*Verdict) {
+	if c == nil || c.ListsCodes {
+		return
+	}
+
+	for position, card := range slices.Backward(sequence) {
+		if card.Held == nil || !card.Held.IsCard() {
+			continue
+		}
+
+		earlier, target := c.beforeLastUse(card.Held), position
+
+		for i := position + 1; i < len(sequence); i++ {
+			other := sequence[i].Held
+			isOther := func(w HeldOffer) bool { return w.Record.ID == other.Record.ID }
+
+			if other != nil && !other.IsCard() && slices.ContainsFunc(earlier, isOther) {
+				target = i
+			}
+		}
+
+		copy(sequence[position:target], sequence[position+1:])
+		sequence[target] = card
+	}
+}
+
+// beforeLastUse returns the order's redemptions before the last one of a code.
+func (c *Change) beforeLastUse(code *HeldOffer) []HeldOffer {
+	for i := len(c.Offers) - 1; i > 0; i-- {
+		if c.Offers[i].IsOf(code.Record.ID.Slot, code.Record.Ordinal) {
+			return c.Offers[:i]
+		}
+	}
+
+	return nil
 }
 
 // categoryRank returns a category's sort key: the project's hierarchy first, then stored categories by

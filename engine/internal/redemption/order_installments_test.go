@@ -3,6 +3,9 @@ package redemption_test
 import (
 	"fmt"
 	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestCardsTogetherPayAtMostTheOrder(t *testing.T) {
@@ -37,4 +40,22 @@ func TestCardsTogetherPayAtMostTheOrder(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestChangeKeepsALaterInstallmentAfterTheDiscount(t *testing.T) {
+	t.Parallel()
+
+	eachRepricing(t, "cards in request order", func(s termsShop) {
+		s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(wire.CardsRequested)})
+		s.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
+
+		order := `"order":{"source_id":"o","amount":6000,"items":[` + taxedLine("lamp", 1, 1000) + `]}`
+		deposit := `{"object":"voucher","id":"CARD","gift":{"credits":%d}}`
+		code := `{"object":"voucher","id":"` + s.offer(amountOffOrder(600)) + `"}`
+
+		s.sell(4400, order, `"redeemables":[`+fmt.Sprintf(deposit, 1000)+`,`+code+`]`)
+		s.sell(0, order, `"redeemables":[`+fmt.Sprintf(deposit, 4400)+`]`)
+
+		s.wantDue(0)
+	})
 }
