@@ -140,7 +140,7 @@ func (h heldPricer) keepsPrice(p *Verdict, limits limitState) bool {
 	case p.Held.IsCard():
 		return false
 	case p.takesNoMore(): // only the order amount is counted again
-	case restore(p, limits):
+	case restore(p, limits, h.restorable(p)):
 		return true
 	case p.granted != nil:
 		p.granted.isUnfunded = true
@@ -155,9 +155,21 @@ func (h heldPricer) keepsPrice(p *Verdict, limits limitState) bool {
 	return true
 }
 
-// restore lets an offer that has ended give the order up to its peak, if its limits have room.
-func restore(p *Verdict, limits limitState) bool {
-	if p.Held.Imported || p.Held.Peak.Total == 0 || p.Use.Applied > p.Held.Peak.Total {
+// restorable returns what an offer may give the order after it has ended. Without a peak, it may spread its
+// current amount over more of the old units, as it could while it ran.
+func (h heldPricer) restorable(p *Verdict) int64 {
+	hasFormat6 := h.change.Terms.IsRecorded()
+
+	if p.Held.Peak.Total > 0 || !hasFormat6 || p.IsReported() || h.cart.cartChange().addsUnits() {
+		return p.Held.Peak.Total
+	}
+
+	return p.Held.Remaining
+}
+
+// restore lets an offer that has ended give the order up to an amount, if its limits have room.
+func restore(p *Verdict, limits limitState, amount int64) bool {
+	if p.Held.Imported || amount == 0 || p.Use.Applied > amount {
 		return false
 	}
 

@@ -379,3 +379,17 @@ func TestEndedOfferStaysOffUnitsAddedAtFullPrice(t *testing.T) {
 		}
 	}
 }
+
+func TestEndedOfferMayCoverMoreOfTheOldUnits(t *testing.T) {
+	t.Parallel()
+
+	eachRepricing(t, "unit limit", func(s termsShop) {
+		s.Product(`{"source_id":"coat"}`)
+		code := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_MOST_EXPENSIVE"}`, campaignLimit("units", 5))
+		sale := s.sellPaid("1*coat@10000 2*cap@1000", withCodes(code))
+
+		s.disable(code)
+		s.wantSteps(sale, "change 2*cap@1000 = -9200")
+		s.wantUsed(code, 2)
+	})
+}
