@@ -30,7 +30,8 @@ func (l *Ledger) followRefundedTax(kept *Kept) {
 }
 
 // splitFromReturned returns the indexes of the kept items that may be parts of a line with returns. Those
-// with its position come first. The parts of equal lines are interchangeable, so the others follow.
+// with its position come first. The parts of equal lines are interchangeable, so the others follow. Lines
+// that the shop has left whole round as a return does, and come last.
 func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
 	sold := lotsOf(last.Items)
 	hasReturns := func(origin Origin) bool { return at(last.Refunded.Units, origin.Position) > 0 }
@@ -43,7 +44,13 @@ func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
 		}
 	}
 
-	var own, equal []int
+	isWhole := func(origins []Origin) bool {
+		first := origins[0]
+
+		return len(origins) == 1 && first.Position < len(sold) && first.Units == sold[first.Position].units
+	}
+
+	var own, equal, whole []int
 
 	for i, line := range kept.Lines {
 		// An item that has the tax of its sold line needs no correction.
@@ -56,6 +63,8 @@ func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
 		}
 
 		switch origins := l.Lines[line].Origins; {
+		case slices.ContainsFunc(origins, hasReturns) && isWhole(origins):
+			whole = append(whole, i)
 		case slices.ContainsFunc(origins, hasReturns):
 			own = append(own, i)
 		case slices.ContainsFunc(origins, isOfEqualLine):
@@ -63,7 +72,7 @@ func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
 		}
 	}
 
-	return append(own, equal...)
+	return slices.Concat(own, equal, whole)
 }
 
 func (r *Return) refundedTax() (refunded int64) {

@@ -100,3 +100,16 @@ func TestSplitLinesKeepTheTaxThatWasNotRefunded(t *testing.T) {
 
 	s.wantDue(0)
 }
+
+func TestRoundedTaxStaysOnTheSplitLine(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	vases, less, more := taxedLine("vase", 2, 1000), taxedLine("lamp", 1, 949), taxedLine("lamp", 1, 950)
+
+	sale := s.sell(22899, automatically, `"order":{"source_id":"o","amount":22899,"items":[`+vases+`,`+taxedLine("lamp", 2, 1899)+`]}`)
+	s.PutOrder(`{"source_id":"o","status":"PAID","amount":22899,"items":[` + vases + `,` + less + `,` + more + `]}`)
+	s.wantSteps(sale, "KEEP vase = -5500", "KEEP lamp = -5950")
+
+	s.wantDue(-5500, `"order":{"items":[`+more+`]}`)
+}
