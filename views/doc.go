@@ -19,7 +19,7 @@
 //   - V5 One follower per shard reads its journal in order. Apply only calls Notify, which neither
 //     blocks nor allocates, so a lagging view does not slow writes.
 //   - V6 The directory is disposable. A corrupt, incompatible or divergent store is logged, deleted
-//     and rebuilt.
+//     and rebuilt. An unreadable journal record only stalls the follower, which retries it.
 //   - V7 Gift card liability at any time before the watermark is immutable, and the movements
 //     between two times equal the difference exactly.
 //   - V8 The index, which checkouts read, and the reports have separate versions. An outdated store

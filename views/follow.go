@@ -52,6 +52,8 @@ type follower struct {
 	bufferedSince time.Time // arrival of the oldest uncommitted record
 	startSeq      uint64    // journal length when the store was opened
 
+	stall stall
+
 	successor *projector // replaces p at the next step; guarded by Views.mu
 
 	exists atomic.Pointer[existenceFilter] // that of p
@@ -93,6 +95,7 @@ func (f *follower) follow() {
 			f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
 		}
 		if more {
+			f.backOff()
 			runtime.Gosched() // yield to redemptions
 			continue
 		}
@@ -150,7 +153,6 @@ func (f *follower) interruptPause() {
 }
 
 // step projects some records, loads part of the existence filter, and reports whether work remains.
-// An error triggers a rebuild.
 func (f *follower) step() (more bool) {
 	f.v.mu.RLock()
 	defer f.v.mu.RUnlock()
@@ -165,10 +167,9 @@ func (f *follower) step() (more bool) {
 		err = f.p.exists.scan(f.v.db)
 	}
 	if err != nil {
-		f.generation = -1 // the buffer may hold a partial record
-		f.v.damaged(f.v.generation, err)
-		return false
+		return f.fail(err)
 	}
+	f.endStall(last)
 	return more || f.loadingFilter()
 }
 
@@ -236,16 +237,27 @@ func (f *follower) verify() error {
 		return nil
 	}
 	f.journal = journalReader{src: f.src} // buffered records may be from a replaced journal
-	if !f.p.mark.matches(f.src, &f.rec) {
-		return errDiverged
+	if err := f.p.mark.verify(f.src, &f.rec); err != nil {
+		return err
 	}
 	f.publish(true)
 	return nil
 }
 
-// matches reports whether the watermark belongs to a journal. It overwrites rec.
-func (w *watermark) matches(src Source, rec *shard.Record) bool {
-	return w.seq == 0 || src.Record(w.seq, rec) && recordChecksum(rec) == w.check
+// verify returns errDiverged if the watermark belongs to another journal. It overwrites rec.
+func (w *watermark) verify(src Source, rec *shard.Record) error {
+	switch {
+	case w.seq == 0:
+		return nil
+	case w.seq > src.LastSeq():
+		return errDiverged
+	case !src.Record(w.seq, rec):
+		return unreadable("the last indexed record")
+	case recordChecksum(rec) != w.check:
+		return errDiverged
+	}
+
+	return nil
 }
 
 // recordChecksum hashes a record to detect divergent histories.
@@ -273,10 +285,11 @@ func (f *follower) project(last uint64) (more bool, err error) {
 			runtime.Gosched()
 		}
 		seq := f.p.mark.seq + 1
+		if alone = seq == f.stall.seq.Load(); alone && f.p.records > 0 {
+			break // another failure must not drop the records before it
+		}
 		if !f.journal.read(seq, &f.rec) {
-			f.v.log.Error("views: a journal record cannot be read", "shard", f.shard, "seq", seq)
-			last = seq - 1
-			break
+			return false, errJournalRead
 		}
 		if alone = startsBatch(&f.rec); alone && f.p.records > 0 {
 			break

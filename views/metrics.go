@@ -12,7 +12,7 @@ import (
 type collector struct {
 	v                                     *Views
 	lagRecords, lagSeconds, seq, bytes, n *prometheus.Desc
-	upgrade                               *prometheus.Desc
+	upgrade, readErrors                   *prometheus.Desc
 }
 
 func newCollector(v *Views) *collector {
@@ -27,12 +27,13 @@ func newCollector(v *Views) *collector {
 		bytes:      desc("disk_bytes", "Size of the views on disk in bytes."),
 		n:          desc("rebuilds_total", "Rebuilds of the views."),
 		upgrade:    desc("upgrade_remaining_records", "Journal records that a background upgrade of the views has yet to index."),
+		readErrors: desc("read_errors_total", "Errors in reading the journal, which the views retry.", "shard"),
 	}
 }
 
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{c.lagRecords, c.lagSeconds, c.seq, c.bytes, c.n, c.upgrade} {
+	for _, d := range []*prometheus.Desc{c.lagRecords, c.lagSeconds, c.seq, c.bytes, c.n, c.upgrade, c.readErrors} {
 		ch <- d
 	}
 }
@@ -54,6 +55,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 		gauge(c.lagRecords, float64(records), label)
 		gauge(c.lagSeconds, float64(millis)/1000, label)
 		gauge(c.seq, float64(seq), label)
+		ch <- prometheus.MustNewConstMetric(c.readErrors, prometheus.CounterValue, float64(f.stall.failures.Load()), label)
 	}
 	gauge(c.upgrade, float64(c.v.recordsToUpgrade()))
 	gauge(c.bytes, float64(c.v.db.Metrics().DiskSpaceUsage()))

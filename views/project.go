@@ -2,7 +2,6 @@ package views
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
@@ -196,7 +195,7 @@ func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64,
 	var before shard.Record
 	switch {
 	case !p.src.Event(from, &before):
-		return 0, 0, fmt.Errorf("views: redemption %d replaces one that is not in the journal", rec.Seq)
+		return 0, 0, unreadable("the replaced redemption")
 	case before.IsPast():
 		return 1, 0, nil
 	}
@@ -207,7 +206,7 @@ func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64,
 func (p *projector) rollback(rec *shard.Record) error {
 	var red shard.Record
 	if !p.src.Event(rec.Ref, &red) {
-		return fmt.Errorf("views: rollback %d of a redemption that the journal does not have", rec.Seq)
+		return unreadable("the rolled back redemption")
 	}
 	end := rec.Flags&shard.RecordEnd != 0
 	p.scopes = scopesOf(p.scopes[:0], &red)
@@ -316,7 +315,7 @@ func (p *projector) erase(rec *shard.Record) error { return p.unlist(rec, rec.Cu
 func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 	var creation shard.Record
 	if !p.src.Event(id, &creation) {
-		return fmt.Errorf("views: record %d deletes a customer who is not in the journal", rec.Seq)
+		return unreadable("the deleted customer")
 	}
 	if _, err := p.append(customerScope(creation.Project, id), classOther, entryOf(rec)); err != nil {
 		return err

@@ -2,7 +2,6 @@ package views
 
 import (
 	"encoding/binary"
-	"fmt"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -108,7 +107,7 @@ func (p *projector) cardSold(rec *shard.Record) error {
 	}
 	var creation shard.Record
 	if !p.src.Event(rec.Ref, &creation) {
-		return fmt.Errorf("views: record %d sells a card that the journal does not have", rec.Seq)
+		return unreadable("the sold card")
 	}
 	return p.move(&creation, p.fundOf(&creation), Moved{IssuedSold: creation.Gift})
 }

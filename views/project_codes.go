@@ -267,7 +267,7 @@ func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err er
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &look)
 	if !look.View.Found || !p.src.Record(look.View.IssueSeq, &issue) {
-		return 0, 0, fmt.Errorf("views: record %d is about a code that no record issued", rec.Seq)
+		return 0, 0, unreadable("the creation of the code")
 	}
 	if issue.Kind != shard.KindImport {
 		return issue.Seq, 0, nil

@@ -2,7 +2,6 @@ package views
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -120,7 +119,7 @@ func (e repeatedEdit) loadEarlier() error {
 
 	for _, ref := range refs {
 		if !p.src.Record(ref.Seq, rec) {
-			return fmt.Errorf("views: an order was redeemed by record %d, which the journal does not have", ref.Seq)
+			return unreadable("a redemption of the order")
 		}
 		if !p.canRepeat(rec) || e.state.indexOf(rec.OrderID()) >= 0 {
 			continue

@@ -2,7 +2,6 @@ package views
 
 import (
 	"encoding/binary"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
@@ -75,14 +74,14 @@ type sibling struct {
 func (p *projector) siblings(red *shard.Record, visit func(i int, other sibling) bool) error {
 	f := &p.family
 	if !f.load(p.src, red.Ref) {
-		return fmt.Errorf("views: redemption %d of an order that the journal does not have", red.Seq)
+		return unreadable("the parent redemption")
 	}
 
 	for i, id := range f.children {
 		if i == len(f.campaigns) {
 			var child shard.Record
 			if !p.src.Event(id, &child) {
-				return fmt.Errorf("views: the order of redemption %d names one that the journal does not have", red.Seq)
+				return unreadable("a child redemption")
 			}
 			f.campaigns = append(f.campaigns, child.Campaign)
 		}

@@ -127,7 +127,7 @@ func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, er
 		}
 
 		if !p.src.Record(ref.Seq, rec) {
-			return nil, fmt.Errorf("views: an order was redeemed by record %d, which the journal does not have", ref.Seq)
+			return nil, unreadable("a redemption of the order")
 		}
 
 		if id := rec.OrderID(); !seen[id] {
@@ -141,7 +141,7 @@ func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, er
 
 	found, err := readOrigin(p.src, sale, rec)
 	if err != nil {
-		return nil, fmt.Errorf("views: read the first record of an order: %w", err)
+		return nil, fmt.Errorf("%w: the first record of the order: %w", errJournalRead, err)
 	}
 
 	if found && rec.Kind != shard.KindSale {
@@ -189,14 +189,14 @@ func (p *projector) redemptionsOf(order scope) ([]Ref, error) {
 func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
 	first := &p.other
 	if !p.src.Event(id, first) {
-		return customer, fmt.Errorf("views: an order began with a record that the journal does not have")
+		return customer, unreadable("a redemption of the order")
 	}
 	parts := first.Members()
 	if len(parts) == 0 {
 		return customer, nil
 	}
 	if parts[0] != id && !p.src.Event(parts[0], first) {
-		return customer, errors.New("views: an order names a redemption that the journal does not have")
+		return customer, unreadable("a child redemption")
 	}
 	if first.Customer == (coupon.ID{}) || !hasOrder(first) {
 		return customer, nil
@@ -227,7 +227,7 @@ func (p *projector) areRolledBack(red *shard.Record, siblings []coupon.ID) (bool
 
 		red = new(shard.Record)
 		if !p.src.Event(siblings[0], red) {
-			return false, errors.New("views: an order names a redemption that the journal does not have")
+			return false, unreadable("a child redemption")
 		}
 	}
 }
@@ -278,7 +278,7 @@ func (p *projector) newestSale(order scope, sale *shard.Record) error {
 		return err
 	}
 	if !p.src.Record(r.seq, sale) {
-		return fmt.Errorf("views: an order whose record %d the journal does not have", r.seq)
+		return unreadable("the latest state of the order")
 	}
 	return nil
 }

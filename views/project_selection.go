@@ -1,8 +1,6 @@
 package views
 
 import (
-	"fmt"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -59,7 +57,7 @@ func (p *projector) endOfEmptySelection(rec *shard.Record) error {
 
 	var selection shard.Record
 	if !p.src.Event(rec.Ref, &selection) {
-		return fmt.Errorf("views: rollback %d of an order that the journal does not have", rec.Seq)
+		return unreadable("the rolled back selection")
 	}
 
 	p.scopes = scopesOfSelection(p.scopes[:0], &selection)

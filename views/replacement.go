@@ -10,9 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// errJournalRead reports a fault of the journal, which leaves a replacement intact.
-var errJournalRead = errors.New("views: a journal record cannot be read")
-
 // replacement is a store of the current layout that is built while an outdated one serves.
 type replacement struct {
 	db         *pebble.DB
@@ -42,8 +39,8 @@ func (v *Views) openReplacement() (*replacement, error) {
 		b := &backfill{journal: journalReader{src: src}}
 
 		b.p, err = v.resumeProjector(r.db, dir, i)
-		if err == nil && !b.p.mark.matches(src, &b.rec) {
-			err = errDiverged
+		if err == nil {
+			err = b.p.mark.verify(src, &b.rec)
 		}
 		if err != nil {
 			return nil, errors.Join(err, r.db.Close())

@@ -76,7 +76,7 @@ func (p *projector) useAsSold(red *shard.Record) (Results, error) {
 
 	if red.Flags&shard.RecordChild != 0 {
 		if !p.family.load(p.src, red.Ref) {
-			return Results{}, fmt.Errorf("views: redemption %d of an order that the journal does not have", red.Seq)
+			return Results{}, unreadable("the parent redemption")
 		}
 
 		parent = p.family.details
@@ -155,7 +155,17 @@ func (p *projector) addReturnResults(rec *shard.Record) error {
 		return nil
 	}
 
-	return p.items.Kept(rec, p.setKeptItems)
+	var projectionErr error
+
+	err := p.items.Kept(rec, func(red *shard.Record, kept promo.Volume) error {
+		projectionErr = p.setKeptItems(red, kept)
+		return projectionErr
+	})
+	if err != nil && projectionErr == nil {
+		return fmt.Errorf("%w: the returned sale: %w", errJournalRead, err)
+	}
+
+	return err
 }
 
 func (p *projector) setKeptItems(red *shard.Record, kept promo.Volume) error {

@@ -223,8 +223,11 @@ func (v *Views) switchTo(r *replacement) error {
 		if err := b.advance(target); err != nil {
 			return err
 		}
-		if b.p.mark.seq != target || !b.p.mark.matches(f.src, &b.rec) {
+		if b.p.mark.seq != target {
 			return errDiverged
+		}
+		if err := b.p.mark.verify(f.src, &b.rec); err != nil {
+			return err
 		}
 	}
 

@@ -139,7 +139,7 @@ func Open(cfg Config) (*Views, error) {
 	}
 	for _, f := range v.followers {
 		if _, err := f.ready(); err != nil {
-			v.damaged(v.generation, err)
+			f.fail(err)
 		}
 	}
 	v.work.Add(1 + len(v.followers))

@@ -19,6 +19,13 @@ func (svc *Service) ViewsBuilt() bool {
 	return opened != nil && opened.WaitFor(svc.noWait, 0, 0) == nil
 }
 
+// ViewsStalled reports whether an unreadable record holds up the views. It is safe to call during startup.
+func (svc *Service) ViewsStalled() bool {
+	opened := svc.Follow.Load()
+
+	return opened != nil && opened.Stalled()
+}
+
 func canceledContext() context.Context {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()

@@ -32,7 +32,7 @@ type Node struct {
 	Declines *refusals.Recorder
 
 	// Services of higher layers, set before the node opens.
-	Views      interface{ ViewsBuilt() bool }
+	Views      viewsProgress
 	Rollbacks  interface{ BlocksArchiving(now time.Time) bool }
 	Encryption interface{ EnableMetadataEncryption(context.Context) } // runs before each purge
 	Mail       interface{ SendsMail() bool }                          // if true, addresses need purging
