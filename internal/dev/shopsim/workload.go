@@ -72,6 +72,7 @@ func Generate(seed uint64, operations int) Workload {
 
 	if seed >= FirstGrocerSeed {
 		g.addReportedOrders(&w)
+		g.addStockFeeds(&w)
 	}
 
 	return w
