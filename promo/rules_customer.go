@@ -2,6 +2,7 @@ package promo
 
 import (
 	"encoding/json"
+	"math"
 	"strings"
 	"time"
 
@@ -69,12 +70,42 @@ type roughHistory interface {
 	RoughPast() Past
 }
 
+// boundedHistory is a context that tracks which changes to the history can affect a result.
+type boundedHistory interface {
+	// PastUpTo is Past for a caller that treats all totals from bound upward alike.
+	PastUpTo(bound Past) Past
+}
+
 func (c *condition) past(q *RuleRequest) Past {
 	if rough, ok := q.Context.(roughHistory); ok && c.property == historyFirstOrder {
 		return rough.RoughPast()
 	}
 
+	if bounded, ok := q.Context.(boundedHistory); ok {
+		return bounded.PastUpTo(c.historyBound())
+	}
+
 	return q.Context.Past()
+}
+
+// historyBound returns the smallest history that exceeds every operand of the condition.
+func (c *condition) historyBound() Past {
+	var bound int64
+
+	for i := range c.tests {
+		for _, operand := range c.tests[i].numbers {
+			bound = max(bound, min(operand, math.MaxInt64-1)+1)
+		}
+	}
+
+	switch c.property {
+	case historySpent:
+		return Past{Spent: bound}
+	case historyRedemptions:
+		return Past{Redemptions: bound}
+	}
+
+	return Past{Orders: bound}
 }
 
 // historyValue returns the tested history value. An unidentifiable customer is unknown, not new.

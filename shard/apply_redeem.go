@@ -177,7 +177,7 @@ func (s *Shard) evaluationCurrent(h *Header, o *redemption) bool {
 			return false // created concurrently
 		}
 	}
-	if h.Flags&FlagPast != 0 && !o.createsCustomer && !s.orderHistoryUnchanged(h.Seen, o.customer) {
+	if h.Flags&FlagPast != 0 && !o.createsCustomer && !s.orderHistoryHolds(h, o.customer) {
 		return false
 	}
 	if h.Flags&FlagPaid != 0 && !s.paymentsUnchanged(h.Seen, o.Project, o.orderDetails()) {

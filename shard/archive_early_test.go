@@ -48,7 +48,7 @@ func TestEarlyArchiveOutdatesOrderGuards(t *testing.T) {
 	reindexed.s.Reindex(&Record{Kind: KindRedeem, Seq: last, Project: 1, Customer: customer, Details: details})
 	for i, s := range []*Shard{w.s, w.restored().s, reindexed.s} {
 		for seen, want := range map[uint64]bool{last - 1: false, last: true} {
-			got := [...]bool{s.paymentsUnchanged(seen, 1, details), s.orderHistoryUnchanged(seen, customer), s.orderUnchanged(seen, 1, name), !s.changedSince(seen, 1, name)}
+			got := [...]bool{s.paymentsUnchanged(seen, 1, details), s.orderHistoryHolds(&Header{Seen: seen}, customer), s.orderUnchanged(seen, 1, name), !s.changedSince(seen, 1, name)}
 			if got != [...]bool{want, want, want, want} {
 				t.Errorf("replica %d, seen %d: %v", i, seen, got)
 			}

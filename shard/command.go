@@ -127,6 +127,8 @@ const (
 	versionWithLocation = 2
 	// versionAfterBarrier is added to the command version for Header.AfterBarrier, since no flag is free.
 	versionAfterBarrier = 1 << 7
+	// versionHistoryMayGrow is added likewise for Header.HistoryMayGrow.
+	versionHistoryMayGrow = 1 << 2
 )
 
 // AlwaysFrom and AlwaysUntil are the ends of an unbounded interval.
@@ -176,6 +178,9 @@ type Header struct {
 	// AfterBarrier exempts the command from the soft fence: its evaluation saw every write that was
 	// acknowledged before its request. It needs format 6.
 	AfterBarrier bool
+	// HistoryMayGrow narrows FlagPast to records that may reduce the customer's order history. It
+	// needs format 7.
+	HistoryMayGrow bool
 }
 
 // ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
@@ -194,6 +199,9 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	}
 	if h.AfterBarrier {
 		version |= versionAfterBarrier
+	}
+	if h.HistoryMayGrow {
+		version |= versionHistoryMayGrow
 	}
 	dst = append(dst, EntryFormat, version)
 	dst = le.AppendUint16(dst, uint16(h.Kind))
@@ -219,7 +227,7 @@ func AppendHeader(dst []byte, h *Header) []byte {
 const headerKeyAt = 52
 
 // layoutOf returns the version that determines the length of a command's header.
-func layoutOf(cmd []byte) byte { return cmd[1] &^ versionAfterBarrier }
+func layoutOf(cmd []byte) byte { return cmd[1] &^ (versionAfterBarrier | versionHistoryMayGrow) }
 
 // DecodeHeader decodes a header and returns the command body, which aliases b.
 func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
@@ -247,6 +255,7 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 		Actor:              le.Uint32(b[77:]),
 		Seen:               le.Uint64(b[81:]),
 		AfterBarrier:       b[1]&versionAfterBarrier != 0,
+		HistoryMayGrow:     b[1]&versionHistoryMayGrow != 0,
 	}
 	if h.Slot >= coupon.Slots {
 		return nil, fmt.Errorf("slot %d: %w", h.Slot, ErrFormat)

@@ -21,6 +21,7 @@ func (sc *script) head(kind Kind, slot uint16, a args) []byte {
 		CatalogIndex: uint64(a.num("at", 100)), ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil,
 		Key: sc.key(a.opts["key"]), FingerprintVersion: 1, Fingerprint: uint64(a.num("request", 1))}
 	h.AfterBarrier = a.has("after-barrier")
+	h.HistoryMayGrow = a.has("may-grow")
 	if a.has("valid-from") {
 		h.ValidFrom = sc.now + a.num("valid-from", 0)
 	}

@@ -50,8 +50,9 @@ type Shard struct {
 	nextExpiry        atomic.Int64                   // of a reservation
 	nextPointsDue     atomic.Int64                   // of points, see NextEnd
 	newest            [conflictBuckets]atomic.Uint64 // see table_newest.go
-	paid              atomic.Pointer[paidTable]      // see table_paid.go
-	written           atomic.Pointer[paidTable]      // the same for order records; Apply does not read it
+	reductions        reductionTable
+	paid              atomic.Pointer[paidTable] // see table_paid.go
+	written           atomic.Pointer[paidTable] // the same for order records; Apply does not read it
 	cancelled         cancelledBuckets
 	// seqlock counter: odd during an entry
 	entries atomic.Uint64
@@ -169,6 +170,7 @@ func (s *Shard) reset() {
 	s.time.Store(0)
 	s.nextPointsDue.Store(AlwaysUntil)
 	clear(s.newest[:])
+	clear(s.reductions[:])
 	s.paid.Store(new(paidTable)) // a fresh table leaves unused pages untouched
 	s.written.Store(nil)
 	s.cancelled.reset()

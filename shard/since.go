@@ -16,7 +16,7 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat6:
+	case kind > lastKindOfFormat6 || cmd[1]&versionHistoryMayGrow != 0:
 		return 7
 	case cmd[1]&versionAfterBarrier != 0:
 		return 6

@@ -36,6 +36,7 @@ func (s *Shard) raiseNewest(place, seq uint64) {
 // indexRecent updates the tables that are not part of snapshots. Records may come in any order.
 func (s *Shard) indexRecent(rec *Record) {
 	s.notePaid(rec)
+	s.reductions.note(rec)
 	if rec.Kind == KindSale {
 		s.noteWritten(rec)
 		s.raiseNewest(orderBucket(rec.Project, rec.OrderName()), rec.Seq)
@@ -88,9 +89,17 @@ func (s *Shard) Newest(customer coupon.ID) (seq uint64) {
 	return seq
 }
 
-// orderHistoryUnchanged reports whether the order history is known to be unchanged since seen.
-func (s *Shard) orderHistoryUnchanged(seen uint64, customer coupon.ID) bool {
-	return seen >= s.journal.archived && s.Newest(customer) <= seen
+// orderHistoryHolds reports whether the order history is known to support a command's evaluation.
+func (s *Shard) orderHistoryHolds(h *Header, customer coupon.ID) bool {
+	if h.Seen < s.journal.archived {
+		return false
+	}
+
+	if h.HistoryMayGrow {
+		return s.NewestReduction(customer) <= h.Seen
+	}
+
+	return s.Newest(customer) <= h.Seen
 }
 
 func orderBucket(project uint32, name []byte) uint64 {

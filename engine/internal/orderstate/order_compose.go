@@ -88,6 +88,9 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
 	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, now.Items)
+	if err == nil {
+		err = svc.markReduced(p, sale, was)
+	}
 	return sale, domain.WireError(c, err)
 }
 

@@ -1,0 +1,67 @@
+package shard
+
+import (
+	"sync/atomic"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// reductionBuckets is below conflictBuckets, because most records only add to a history.
+const reductionBuckets = 1 << 12
+
+// reductionTable holds, by hash of the customer, the sequence of the newest record that may have
+// lowered their order count, order amount or redemption count. It is derived like Shard.newest.
+type reductionTable [reductionBuckets]atomic.Uint64
+
+func (t *reductionTable) bucket(customer coupon.ID) *atomic.Uint64 {
+	return &t[customerBucket(customer)%reductionBuckets]
+}
+
+func (t *reductionTable) note(rec *Record) {
+	if rec.reducesOrderHistory() {
+		t.raise(rec.Customer, rec.Seq)
+		t.raise(rec.Before().Customer, rec.Seq)
+	}
+}
+
+func (t *reductionTable) raise(customer coupon.ID, seq uint64) {
+	if bucket := t.bucket(customer); customer != (coupon.ID{}) && seq > bucket.Load() {
+		bucket.Store(seq)
+	}
+}
+
+func (r *Record) reducesOrderHistory() bool {
+	switch r.Kind {
+	case KindRedeem, KindOrder:
+		return false // an unpaid order counts with its largest request
+	case KindSale:
+		return r.reducesOrder()
+	}
+
+	// Rollbacks, and merges, which can reveal that two orders are the same.
+	return r.changesOrderHistory()
+}
+
+// reducesOrder reports whether a sale may count for less than its order did before.
+func (r *Record) reducesOrder() bool {
+	before, after := r.Before(), r.Counted()
+
+	changesCustomer := before.Customer != (coupon.ID{}) && before.Customer != after.Customer
+	countsLess := after.Orders < before.Orders || after.Amount < before.Amount
+
+	return changesCustomer || countsLess || r.IsCancelled() || HasField(r.Details, TagReduced)
+}
+
+// NewestReduction is like Newest, but ignores changes that can only add to the order history.
+func (s *Shard) NewestReduction(customer coupon.ID) (seq uint64) {
+	if customer == (coupon.ID{}) {
+		return 0
+	}
+
+	for _, id := range s.customerIDs(customer) {
+		seq = max(seq, s.reductions.bucket(id).Load())
+	}
+
+	// Both are upper bounds, and the larger table has fewer collisions.
+	return min(seq, s.Newest(customer))
+}
