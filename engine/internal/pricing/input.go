@@ -108,6 +108,8 @@ type Facts interface {
 	// History returns the customer's orders. RoughHistory need only show whether there are any.
 	History() promo.Past
 	RoughHistory() promo.Past
+	// HistoryUpTo is History for a rule that treats all totals from bound upward alike.
+	HistoryUpTo(bound promo.Past) promo.Past
 
 	InSegment(segment string) (member, known bool)
 

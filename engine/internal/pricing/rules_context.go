@@ -34,6 +34,10 @@ func (k *ruleContext) Past() promo.Past { return k.input().Facts.History() }
 
 func (k *ruleContext) RoughPast() promo.Past { return k.input().Facts.RoughHistory() }
 
+func (k *ruleContext) PastUpTo(bound promo.Past) promo.Past {
+	return k.input().Facts.HistoryUpTo(bound)
+}
+
 func (k *ruleContext) InSegment(segment string) (in, known bool) {
 	return k.input().Facts.InSegment(segment)
 }

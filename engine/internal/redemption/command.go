@@ -54,6 +54,7 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	h := co.Service.core.Header(co.Call, shard.KindOrder, co.anchor.slot, id, co.View.Index())
 	h.Seen, h.At = co.journalPos, co.location
 	h.Flags |= co.historyFlag() | co.customerFlag()
+	h.HistoryMayGrow = co.historyMayGrow()
 	h.AfterBarrier = co.Confirmed && co.Service.core.HasSoftFences()
 	co.markReconciled(&h)
 	if co.result.Cart.IsForeign() {

@@ -77,7 +77,8 @@ func (co *checkout) encode(ctx context.Context, op operation) ([]byte, error) {
 func (co *checkout) format() uint32 {
 	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
 	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
-	if hasNewTerms || hasNewParts || co.payment.isRequested || co.exceedsOlderSize() {
+	hasNewFields := co.payment.isRequested || co.wantsGrowingHistory()
+	if hasNewTerms || hasNewParts || hasNewFields || co.exceedsOlderSize() {
 		return catalog.Format7
 	}
 	if co.result.Cart.Order.ByUnit {

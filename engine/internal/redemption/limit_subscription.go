@@ -83,6 +83,7 @@ func (ld *loader) waiveSignUpTerms(p *loadedCode) {
 	// Depending on the customer's history makes the shard reject it in that case.
 	if exempted {
 		ld.orderHistory.needed = true
+		ld.orderHistory.raiseBound(unboundedHistory())
 	}
 }
 

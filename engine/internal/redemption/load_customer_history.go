@@ -2,7 +2,10 @@ package redemption
 
 import (
 	"context"
+	"math"
+	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -15,6 +18,9 @@ import (
 // latest record and puts its journal position in the command. The shard rejects the command if the
 // history has changed since, and the request is retried. Of two concurrent first orders, exactly
 // one is therefore the first.
+//
+// Once the totals exceed every number in the rules, further orders cannot change a result, and only
+// a reduction causes a retry. Checkouts on a shared account therefore do not conflict.
 
 // customerHistory is loaded when the first rule reads it.
 type customerHistory struct {
@@ -24,7 +30,25 @@ type customerHistory struct {
 	rough bool
 	promo.Past
 
+	// bound has the totals from which the rules so far give the same results.
+	bound promo.Past
+	// marksReductions means that format 7 was active before the load; see shard.TagReduced.
+	marksReductions bool
+
 	source historySource
+}
+
+// unboundedHistory is the bound of a result that any change can affect.
+func unboundedHistory() promo.Past { return promo.Past{Orders: math.MaxInt64} }
+
+func (h *customerHistory) raiseBound(to promo.Past) {
+	h.bound.Orders = max(h.bound.Orders, to.Orders)
+	h.bound.Spent = max(h.bound.Spent, to.Spent)
+	h.bound.Redemptions = max(h.bound.Redemptions, to.Redemptions)
+}
+
+func (h *customerHistory) reachesBound() bool {
+	return h.Orders >= h.bound.Orders && h.Spent >= h.bound.Spent && h.Redemptions >= h.bound.Redemptions
 }
 
 // historySource lets an evaluation load the history. The zero value loads nothing.
@@ -36,7 +60,12 @@ type historySource struct {
 
 // Past returns the customer's order history, and whether it is loaded. If it is not, or loading fails,
 // checkHistory rejects the result of the evaluation.
-func (in *requestState) Past() (promo.Past, bool) {
+func (in *requestState) Past() (promo.Past, bool) { return in.pastUpTo(unboundedHistory()) }
+
+// pastUpTo is Past for a rule that treats all totals from bound upward alike.
+func (in *requestState) pastUpTo(bound promo.Past) (promo.Past, bool) {
+	in.orderHistory.raiseBound(bound)
+
 	if history := &in.orderHistory; history.rough {
 		history.rough, history.loaded = false, false
 	}
@@ -47,6 +76,7 @@ func (in *requestState) Past() (promo.Past, bool) {
 // roughPast is Past for a rule that asks only whether the customer has an earlier order.
 func (in *requestState) roughPast() promo.Past {
 	history := &in.orderHistory
+	history.raiseBound(promo.Past{Orders: 1})
 
 	// Without a source, a later rule could not ask for more.
 	if isFirstUse := !history.needed && !history.loaded; isFirstUse && history.source.loader != nil {
@@ -75,6 +105,7 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 		return nil
 	}
 	ld.orderHistory.loaded, ld.orderHistory.Past = true, promo.Past{}
+	ld.orderHistory.marksReductions = ld.Service.core.CatLog.ActiveVersion() >= catalog.Format7
 	past := &ld.orderHistory.Past
 	ids := ld.customerIDs()
 	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
@@ -172,10 +203,35 @@ func (ld *loader) checkHistory() error {
 	if err := ld.orderHistory.source.err; err != nil {
 		return err
 	}
-	if ld.orderHistory.needed && (!ld.orderHistory.loaded || ld.Group != nil && ld.newestOf(ld.customerIDs()) > ld.journalPos) {
+	if ld.orderHistory.needed && (!ld.orderHistory.loaded || ld.isHistoryOutdated()) {
 		return errReload
 	}
 	return nil
+}
+
+// isHistoryOutdated reports whether a record since the load may affect a rule's result.
+func (ld *loader) isHistoryOutdated() bool {
+	if ld.Group == nil {
+		return false
+	}
+
+	if !ld.historyMayGrow() {
+		return ld.newestOf(ld.customerIDs()) > ld.journalPos
+	}
+
+	return slices.ContainsFunc(ld.customerIDs(), func(id coupon.ID) bool {
+		return ld.verified().NewestReduction(id) > ld.journalPos
+	})
+}
+
+// historyMayGrow reports whether the evaluation stays valid after further orders of the customer.
+func (ld *loader) historyMayGrow() bool {
+	return ld.orderHistory.marksReductions && ld.wantsGrowingHistory()
+}
+
+// wantsGrowingHistory is historyMayGrow for a single server that has yet to switch to format 7.
+func (ld *loader) wantsGrowingHistory() bool {
+	return ld.historyFlag() != 0 && ld.orderHistory.reachesBound() && ld.Service.core.AllowsVersion(catalog.Format7)
 }
 
 // historyFlag makes the shard verify the history too.

@@ -28,6 +28,12 @@ func (f customerFacts) History() promo.Past {
 
 func (f customerFacts) RoughHistory() promo.Past { return f.request.roughPast() }
 
+func (f customerFacts) HistoryUpTo(bound promo.Past) promo.Past {
+	past, _ := f.request.pastUpTo(bound) // see History
+
+	return past
+}
+
 func (f customerFacts) InSegment(segment string) (member, known bool) {
 	return f.request.inSegment(segment)
 }

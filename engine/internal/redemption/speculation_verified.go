@@ -39,6 +39,7 @@ type verifiedState interface {
 	Written(project uint32, name []byte) uint64
 	Paid(project uint32, name []byte) uint64
 	Newest(customer coupon.ID) uint64
+	NewestReduction(customer coupon.ID) uint64
 	HasCancelled() bool
 	MaybeCancelled(project uint32, name []byte) (seq uint64, maybe bool)
 }
