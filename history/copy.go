@@ -116,20 +116,21 @@ func verifySegment(fsys vfs.FS, dir, name string) (g *segment, err error) {
 }
 
 func (g *segment) verifyRecords() error {
-	buf := make([]byte, 0, initialReadBytes)
-	at := uint64(headerBytes)
-	for seq := g.first; seq <= g.last; seq++ {
-		if at >= g.dataEnd {
-			return damaged("missing records")
-		}
-		record, err := g.read(buf[:0], uint32(at), func([]byte) uint64 { return seq })
-		if err != nil {
-			return err
-		}
-		at, buf = at+frameBytes+uint64(len(record)), record
-	}
-	if at != g.dataEnd {
+	end := uint64(headerBytes)
+
+	err := g.scan(g.first, g.last, func(record []byte) error {
+		end += frameBytes + uint64(len(record))
+		return nil
+	})
+
+	switch {
+	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF):
+		return damaged("missing records")
+	case err != nil:
+		return err
+	case end != g.dataEnd:
 		return damaged("trailing bytes after the records")
 	}
+
 	return nil
 }
