@@ -77,15 +77,15 @@ func (s *indexStamp) decode(b []byte) error {
 }
 
 // readLayout returns the layout of a store, or errIncompatibleStore if its index cannot serve. A new
-// store has the current layout.
-func readLayout(db *pebble.DB, shards int) (layout, error) {
+// store has the layout initial.
+func readLayout(db *pebble.DB, shards int, initial layout) (layout, error) {
 	var meta storeMeta
 	if err := get(db, metaKey(), &meta); err != nil {
 		return layout{}, fmt.Errorf("read format of views: %w", err)
 	}
 
 	if meta == (storeMeta{}) {
-		return currentLayout(), nil
+		return initial, nil
 	}
 	if meta.shards != uint64(shards) {
 		return layout{}, errIncompatibleStore

@@ -63,7 +63,9 @@ func (v *Views) openStore() (*pebble.DB, error) {
 	if err := fs.RemoveAll(dir); err != nil {
 		return nil, fmt.Errorf("remove views: %w", err)
 	}
-	db, _, err = v.tryStore(dir, v.generation, canServe)
+	if db, found, err = v.tryStore(dir, v.generation, canServe); err == nil {
+		v.layout = found
+	}
 	return db, err
 }
 
@@ -81,7 +83,12 @@ func (v *Views) tryStore(dir string, generation int, accept func(layout) bool) (
 		return nil, layout{}, fmt.Errorf("open views: %w", err)
 	}
 
-	found, err := readLayout(db, len(v.cfg.Sources))
+	initial := layout{index: indexVersion, reports: noReports}
+	if !v.cfg.IndexFirst || !accept(initial) {
+		initial = currentLayout()
+	}
+
+	found, err := readLayout(db, len(v.cfg.Sources), initial)
 	if err == nil && !accept(found) {
 		err = errIncompatibleStore
 	}

@@ -204,6 +204,43 @@ func TestIndexServesThroughoutAnUpgrade(t *testing.T) {
 	}
 }
 
+func TestNewStoreServesItsIndexFirst(t *testing.T) {
+	t.Parallel()
+
+	w, fs := newWorld(t, 1, seeded(t)), vfs.NewMem()
+	defer w.close()
+	w.acts(200)
+
+	complete := open(t, vfs.NewMem(), w)
+	defer closeViews(t, complete)
+	catchUp(t, complete, w)
+
+	held, release := context.WithCancel(t.Context())
+	defer release()
+
+	hasRoom := func(uint64) bool {
+		<-held.Done()
+		return true
+	}
+
+	v, err := Open(Config{FS: fs, Dir: "views", Sources: w.sources(), DeferReports: true, IndexFirst: true, HasRoom: hasRoom})
+	must(t, err)
+	catchUp(t, v, w)
+
+	wantReports(t, v, ErrNotReady)
+	if !reflect.DeepEqual(checkoutReads(v, w), checkoutReads(complete, w)) {
+		t.Error("checkouts read other results than from a complete store")
+	}
+
+	release()
+	must(t, v.WaitForReports(t.Context(), 0, 0))
+	closeViews(t, v)
+
+	if !bytes.Equal(content(t, fs), rebuilt(t, w)) {
+		t.Error("the store differs from one built at once")
+	}
+}
+
 func TestUnknownIndexIsDiscarded(t *testing.T) {
 	for name, change := range map[string]func(upgradeTest){
 		"older": func(u upgradeTest) {

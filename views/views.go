@@ -61,6 +61,9 @@ type Config struct {
 	// WaitFor succeeds, but Rollup, Spans, ByCampaign, EachCampaign, Liability, Takings and EachResult
 	// return ErrNotReady; see WaitForReports. By default, such a store is discarded.
 	DeferReports bool
+	// IndexFirst defers the reports of a new store likewise. Its index is then complete sooner, but the
+	// journals are projected twice. It requires DeferReports.
+	IndexFirst bool
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil

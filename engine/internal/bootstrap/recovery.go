@@ -11,10 +11,28 @@ import (
 // indexStallSeconds is how long the end of recovery waits for views that make no progress.
 const indexStallSeconds = 60
 
+// indexFirstRecords is the journal length from which the reports would noticeably delay the end of
+// recovery. They take about a third of the time to build the views.
+const indexFirstRecords = 100_000
+
 var errIndexStalled = errors.New("the views make no progress")
 
 // staysInRecovery reports whether the directory was restored, and this start leaves it read-only.
 func (b *Base) staysInRecovery() bool { return b.Node.Recovery != nil && !b.cfg.EndRecovery }
+
+// endsLongRecovery reports whether this start must index many restored records before it can sell.
+func (b *Base) endsLongRecovery() bool {
+	if b.Node.Recovery == nil || b.staysInRecovery() {
+		return false
+	}
+
+	var records uint64
+	for _, g := range b.Core.Shards {
+		records += g.State.LastSeq()
+	}
+
+	return records >= indexFirstRecords
+}
 
 // endRecovery leaves recovery mode, if requested, once the restored records are indexed. Backups have
 // no views, and most checkouts fail without them.

@@ -13,6 +13,7 @@ func (b *Base) openViews() error {
 	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
 		HasRoom:       b.hasRoomForViews,
 		DeferReports:  true,
+		IndexFirst:    b.endsLongRecovery(),
 		NewItemReader: b.OrderState.NewItemReader,
 		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
 	if err != nil {
