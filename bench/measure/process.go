@@ -54,9 +54,13 @@ func launch(log string, cmd *exec.Cmd) (*process, error) {
 
 // await polls until ready succeeds, the timeout elapses or the process exits.
 func (p *process) await(ctx context.Context, wait time.Duration, ready func(context.Context) error) error {
+	return p.awaitEvery(ctx, wait, pollInterval, ready)
+}
+
+func (p *process) awaitEvery(ctx context.Context, wait, interval time.Duration, ready func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
-	ticker := time.NewTicker(pollInterval)
+	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
 	for {
 		last := ready(ctx)

@@ -15,8 +15,9 @@ import (
 )
 
 const (
-	partRetailer = "retailer"
-	stageBuild   = "build"
+	partRetailer  = "retailer"
+	stageBuild    = "build"
+	stageCheckout = "checkout"
 )
 
 // retailerRun compares the reference retailer after years of sales with its own first week.
@@ -50,7 +51,7 @@ var retailerStages = []retailerStage{
 	{"capacity", (*retailerRun).compareCapacity},
 	{"plan", (*retailerRun).measurePlan},
 	{"restart", (*retailerRun).measureRestarts},
-	{"checkout", (*retailerRun).measureFirstCheckouts},
+	{stageCheckout, (*retailerRun).measureFirstCheckouts},
 }
 
 func retailerStageNames() []string {
@@ -136,8 +137,11 @@ func (r *retailerRun) measureCopies(ctx context.Context, stages []retailerStage)
 	r.firstWeek = r.newServer(filepath.Join(r.scratch, firstWeekName))
 	defer func() { err = errors.Join(err, r.aged.kill(), r.firstWeek.kill(), os.RemoveAll(r.scratch)) }()
 
-	if err := r.serveCopy(ctx, r.aged, r.config.Weeks); err != nil {
-		return err
+	// That stage comes last, and has a copy of its own.
+	if stages[0].name != stageCheckout {
+		if err := r.serveCopy(ctx, r.aged, r.config.Weeks); err != nil {
+			return err
+		}
 	}
 
 	for _, stage := range stages {

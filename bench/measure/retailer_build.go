@@ -92,6 +92,15 @@ func (r *retailerRun) serveCopy(ctx context.Context, s *shopServer, weeks int) e
 		return err
 	}
 
+	if err := r.checkPromotions(ctx, s, weeks); err != nil {
+		return err
+	}
+
+	return s.awaitIndexes(ctx)
+}
+
+// checkPromotions fails if the current week's promotions have expired since the build.
+func (r *retailerRun) checkPromotions(ctx context.Context, s *shopServer, weeks int) error {
 	newest, err := s.api.Campaign(ctx, r.retailer.WeeklyPromotion(weeks, r.retailer.Size().Promotions()-1))
 	if err != nil && !client.IsNotFound(err) {
 		return err
@@ -100,5 +109,5 @@ func (r *retailerRun) serveCopy(ctx context.Context, s *shopServer, weeks int) e
 		return fmt.Errorf("the promotions of week %d are not running; run the stage %s", weeks+1, stageBuild)
 	}
 
-	return s.awaitIndexes(ctx)
+	return nil
 }

@@ -22,10 +22,20 @@ const (
 	goalRestartRatio = 1.25
 	goalUpgradeRatio = 1.5
 	goalRestoreRatio = 0.7
+
+	// checkoutRetryInterval keeps rejected checkouts from slowing a server that is still indexing.
+	checkoutRetryInterval = 100 * time.Millisecond
 )
 
 // startTimes are the seconds from a start until /readyz succeeds, and until a checkout has.
-type startTimes struct{ ready, checkout float64 }
+type startTimes struct {
+	ready, checkout float64
+	cpu             float64 // of all of Scrip's processes, until the checkout
+}
+
+func (t startTimes) String() string {
+	return fmt.Sprintf("ready %.2f s, checkout %.2f s, CPU %.2f s", t.ready, t.checkout, t.cpu)
+}
 
 // startRun measures starts on one copy of the aged shop.
 type startRun struct {
@@ -65,10 +75,15 @@ func (r *retailerRun) measureFirstCheckouts(ctx context.Context) (err error) {
 	}
 
 	restart := current.restart.checkout
-	r.report.add("first checkout after a restart, new reports and a restore", "%.2f s, %.2f s, %.2f s", restart, newReports.checkout, current.restore.checkout)
+	r.report.add("after a restart", "%s", current.restart)
+	r.report.add("with new reports", "%s", newReports)
+	r.report.add("after a restore", "%s", current.restore)
 	r.report.addBounded("first checkout with new reports ÷ restart", newReports.checkout/restart, goalUpgradeRatio, "")
 
 	if r.previous != "" {
+		r.report.add("after an upgrade", "%s", current.first)
+		r.report.add("previous release, after a restart", "%s", previous.restart)
+		r.report.add("previous release, after a restore", "%s", previous.restore)
 		r.report.addBounded("first checkout after a restart ÷ previous release until ready", restart/previous.restart.ready, goalRestartRatio, "")
 		r.report.addBounded("first checkout after an upgrade ÷ restart", current.first.checkout/restart, goalUpgradeRatio, "")
 		r.report.addBounded("first checkout after a restore ÷ previous release", current.restore.checkout/previous.restore.checkout, goalRestoreRatio, "")
@@ -85,6 +100,9 @@ func (r *startRun) measureRelease(ctx context.Context, binary string) (times rel
 	r.server.binary = binary
 
 	if times.first, err = r.timeStart(ctx, time.Now()); err != nil {
+		return times, err
+	}
+	if err := r.checkPromotions(ctx, r.server, r.config.Weeks); err != nil {
 		return times, err
 	}
 	if err := r.stopWhenIdle(ctx); err != nil {
@@ -110,7 +128,7 @@ func (r *startRun) timeRestore(ctx context.Context) (startTimes, error) {
 	s := r.server
 	backup := s.data + ".backup"
 
-	if err := s.command(ctx, "backup", "--ops", s.node.opsURL, "--data", s.data, "--to", backup); err != nil {
+	if _, err := s.command(ctx, "backup", "--ops", s.node.opsURL, "--data", s.data, "--to", backup); err != nil {
 		return startTimes{}, err
 	}
 	if err := errors.Join(s.kill(), os.RemoveAll(s.data)); err != nil {
@@ -118,21 +136,26 @@ func (r *startRun) timeRestore(ctx context.Context) (startTimes, error) {
 	}
 
 	began := time.Now()
-	if err := s.command(ctx, "restore", "--from", backup, "--data", s.data); err != nil {
+	cpu, err := s.command(ctx, "restore", "--from", backup, "--data", s.data)
+	if err != nil {
 		return startTimes{}, err
 	}
+	logf("scrip restore: %.2f s, CPU %.2f s", time.Since(began).Seconds(), cpu.Seconds())
 
 	times, err := r.timeStart(ctx, began, "--end-recovery")
+	times.cpu += cpu.Seconds()
 
 	return times, errors.Join(err, os.RemoveAll(backup))
 }
 
-func (s *shopServer) command(ctx context.Context, args ...string) error {
-	if out, err := exec.CommandContext(ctx, s.binary, args...).CombinedOutput(); err != nil {
-		return fmt.Errorf("scrip %s: %w: %s", args[0], err, out)
+// command runs the server's binary, and returns its CPU time.
+func (s *shopServer) command(ctx context.Context, args ...string) (time.Duration, error) {
+	cmd := exec.CommandContext(ctx, s.binary, args...)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return 0, fmt.Errorf("scrip %s: %w: %s", args[0], err, out)
 	}
 
-	return nil
+	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
 }
 
 // timeStart starts the server, and retries a checkout until it succeeds.
@@ -143,9 +166,13 @@ func (r *startRun) timeStart(ctx context.Context, began time.Time, flags ...stri
 	ready := time.Since(began)
 
 	r.checkouts++
-	err := r.server.node.await(ctx, startWait, r.checkOut)
+	if err := r.server.node.awaitEvery(ctx, startWait, checkoutRetryInterval, r.checkOut); err != nil {
+		return startTimes{}, err
+	}
 
-	return startTimes{ready: ready.Seconds(), checkout: time.Since(began).Seconds()}, err
+	cpu, err := cpuTimeOf(r.server.pids)
+
+	return startTimes{ready: ready.Seconds(), checkout: time.Since(began).Seconds(), cpu: cpu.Seconds()}, err
 }
 
 // checkOut scans a barcode, and redeems the promotions and a gift card on a regular's new order.

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/ports"
@@ -107,7 +108,23 @@ func (s *shopServer) awaitIndexes(ctx context.Context) error {
 		}
 	}
 
+	if err := s.node.awaitEvery(ctx, startWait, time.Second, s.checkViewsUpgraded); err != nil {
+		return err
+	}
+
 	_, err := s.usageWhenIdle(ctx)
+
+	return err
+}
+
+// checkViewsUpgraded fails during an upgrade of the views, which can outlast idleWait.
+func (s *shopServer) checkViewsUpgraded(ctx context.Context) error {
+	const metric = "\nscrip_views_upgrade_remaining_records " // earlier releases lack it
+
+	text, err := s.node.ops(ctx, "/metrics")
+	if strings.Contains(text, metric) && !strings.Contains(text, metric+"0\n") {
+		return errors.New("the views are being upgraded")
+	}
 
 	return err
 }
