@@ -95,7 +95,8 @@ func (r *retailerRun) measureFirstCheckouts(ctx context.Context) (err error) {
 // releaseTimes are the starts of one binary. The first is an upgrade if another has served the data.
 type releaseTimes struct{ first, restart, restore startTimes }
 
-// measureRelease leaves the server stopped, with complete views.
+// measureRelease leaves the server stopped, with complete views. The restart follows the restore, or
+// only the first of two releases would have the build's log to replay.
 func (r *startRun) measureRelease(ctx context.Context, binary string) (times releaseTimes, err error) {
 	r.server.binary = binary
 
@@ -105,14 +106,15 @@ func (r *startRun) measureRelease(ctx context.Context, binary string) (times rel
 	if err := r.checkPromotions(ctx, r.server, r.config.Weeks); err != nil {
 		return times, err
 	}
+
+	if times.restore, err = r.timeRestore(ctx); err != nil {
+		return times, err
+	}
 	if err := r.stopWhenIdle(ctx); err != nil {
 		return times, err
 	}
 
 	if times.restart, err = r.timeStart(ctx, time.Now()); err != nil {
-		return times, err
-	}
-	if times.restore, err = r.timeRestore(ctx); err != nil {
 		return times, err
 	}
 
