@@ -70,6 +70,9 @@ func deferredReferral() []Operation {
 	disable, enable := post("/v1/campaigns/Thanks/disable", object{}), post("/v1/campaigns/Thanks/enable", object{})
 	earnings, referrals := earningsBarrier(), referralBarrier()
 
+	// Enabling the campaign releases the reward, which the code count in its response may already include.
+	campaign := new(get("/v1/campaigns/Thanks"))
+
 	return []Operation{
 		// The first pause keeps the referral worker from issuing the reward before the cancellation.
 		{Kind: kindEdit, Request: disable},
@@ -81,7 +84,7 @@ func deferredReferral() []Operation {
 		{Kind: kindReopen, Request: put("/v1/orders/"+id, object{"status": "PAID"}), Barriers: []Barrier{earnings}},
 
 		// The worker settles deferred referrals after new ones, so only its next round shows that it has.
-		{Kind: kindEdit, Request: enable, Barriers: []Barrier{referrals, referrals}},
+		{Kind: kindEdit, Request: enable, Completion: campaign, Barriers: []Barrier{referrals, referrals}},
 		report("/v1/liability?campaign=Thanks"),
 		report("/v1/liability?campaign=Wallet"),
 	}
