@@ -30,11 +30,12 @@ const (
 // startTimes are the seconds from a start until /readyz succeeds, and until a checkout has.
 type startTimes struct {
 	ready, checkout float64
-	cpu             float64 // of all of Scrip's processes, until the checkout
+	// CPU seconds of all of Scrip's processes.
+	readyCPU, checkoutCPU float64
 }
 
 func (t startTimes) String() string {
-	return fmt.Sprintf("ready %.2f s, checkout %.2f s, CPU %.2f s", t.ready, t.checkout, t.cpu)
+	return fmt.Sprintf("ready %.2f s (CPU %.2f), checkout %.2f s (CPU %.2f)", t.ready, t.readyCPU, t.checkout, t.checkoutCPU)
 }
 
 // startRun measures starts on one copy of the aged shop.
@@ -145,7 +146,8 @@ func (r *startRun) timeRestore(ctx context.Context) (startTimes, error) {
 	logf("scrip restore: %.2f s, CPU %.2f s", time.Since(began).Seconds(), cpu.Seconds())
 
 	times, err := r.timeStart(ctx, began, "--end-recovery")
-	times.cpu += cpu.Seconds()
+	times.readyCPU += cpu.Seconds()
+	times.checkoutCPU += cpu.Seconds()
 
 	return times, errors.Join(err, os.RemoveAll(backup))
 }
@@ -167,6 +169,11 @@ func (r *startRun) timeStart(ctx context.Context, began time.Time, flags ...stri
 	}
 	ready := time.Since(began)
 
+	readyCPU, err := cpuTimeOf(r.server.pids)
+	if err != nil {
+		return startTimes{}, err
+	}
+
 	r.checkouts++
 	if err := r.server.node.awaitEvery(ctx, startWait, checkoutRetryInterval, r.checkOut); err != nil {
 		return startTimes{}, err
@@ -174,7 +181,7 @@ func (r *startRun) timeStart(ctx context.Context, began time.Time, flags ...stri
 
 	cpu, err := cpuTimeOf(r.server.pids)
 
-	return startTimes{ready: ready.Seconds(), checkout: time.Since(began).Seconds(), cpu: cpu.Seconds()}, err
+	return startTimes{ready: ready.Seconds(), checkout: time.Since(began).Seconds(), readyCPU: readyCPU.Seconds(), checkoutCPU: cpu.Seconds()}, err
 }
 
 // checkOut scans a barcode, and redeems the promotions and a gift card on a regular's new order.
