@@ -15,7 +15,7 @@ func TestRecommendedDefaultsRejectUnknownFields(t *testing.T) {
 	for _, c := range []struct{ path, body, field, suggestion string }{
 		{"/v1/redemptions", withFields(cart, `"expectedTotal":1`), "expectedTotal", `"expected_total"`},
 		{"/v1/redemptions", withFields(cart, `"codes":["TEN"]`), "codes", "redeemables"},
-		{"/v1/redemptions", withFields(cart, `"paid":true`), "paid", "is not known"},
+		{"/v1/redemptions", withFields(cart, `"paid":true`), "paid", "valid fields"},
 		{"/v1/validations", strings.Replace(cart, "promotions", "promotion", 1), "options.automatic_promotion", `"automatic_promotions"`},
 		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"productId":"cap"`, 1), "order.items[1].productId", `"product_id"`},
 		{"/v1/qualifications", `{"scenario":"ALL","options":{"limit":5,"sorting":"BEST_DEAL"}}`, "options.sorting", `"sorting_rule"`},

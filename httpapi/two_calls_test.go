@@ -91,7 +91,11 @@ func TestPaidStatusNeedsPermissionAndDefaults(t *testing.T) {
 	unpaid := jsonFields{"paid": "", "order.total_amount": "8100"}
 
 	s.has(s.call("CHECKOUT", post, "/v1/redemptions", sneakerCart("weak-key", "PAID", "TEN")), unpaid)
+	s.has(s.admin(put, "/v1/orders/weak-key", `{"metadata":{"seen":true}}`), jsonFields{"status": "CREATED"})
 	s.wantEvents("weak-key", "order.paid", 0)
+
+	s.has(s.call("olga", post, "/v1/redemptions", sneakerCart("register", "PAID", "TEN")), unpaid)
+	s.wantEvents("register", "order.paid", 0)
 
 	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
 	s.post("/v1/redemptions", sneakerCart("released", "PAID", "TEN"), unpaid)
@@ -102,10 +106,14 @@ func TestPaidRedemptionSellsCardsOrRedeemsNothing(t *testing.T) {
 	s := startRecommendedShop(t)
 	s.admin(post, "/v1/products", `{"source_id":"cap","gift_card":{"campaign":"Gifts","min_amount":1,"max_amount":5000}}`)
 
+	quote := withFields(sneakerCart("o", "CREATED", "TEN"), payingSession)
+
+	s.post("/v1/validations", quote, jsonFields{"key": wire.KeyForbidden})
 	s.post("/v1/redemptions", sneakerCart("o", "PAID", "TEN"), jsonFields{"key": wire.KeyForbidden})
 	s.get("/v1/vouchers/TEN", jsonFields{"redemption.redeemed_quantity": "0"})
 
 	s.admin(put, "/v1/project", `{"card_sales_a_day":3000}`)
+	s.post("/v1/validations", quote, jsonFields{"valid": "true"})
 
 	for range 2 {
 		s.post("/v1/redemptions", sneakerCart("o", "PAID", "TEN"), jsonFields{"paid": "true", "order.total_amount": "8300"})

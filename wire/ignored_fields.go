@@ -20,7 +20,11 @@ type IgnoredField struct {
 
 // Reject returns the error for a project that accepts no unknown fields.
 func (f IgnoredField) Reject() *FieldError {
-	if nearest := Nearest(f.name, f.valid); nearest != "" {
+	nearest := Nearest(f.name, f.valid)
+	got, meant := foldName(f.name), foldName(nearest)
+
+	// A loose match can suggest a field with another meaning, such as "past" for "paid".
+	if nearest != "" && (strings.HasPrefix(meant, got) || editDistance(got, meant) <= len(meant)/3) {
 		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", nearest)
 	}
 
@@ -54,13 +58,14 @@ func (b *BatchRequest) IgnoredFields() []IgnoredField { return b.ignored }
 
 // echoedFields has the response fields of the objects that many requests share, by request type.
 var echoedFields = map[string]fieldNames{
-	"Order":       jsonNames[OrderCalculated](),
-	"OrderItem":   jsonNames[OrderItemCalculated](),
-	"ReturnItem":  jsonNames[OrderItemCalculated](),
-	"ItemProduct": slices.Concat(jsonNames[Product](), jsonNames[SKU]()),
-	"Customer":    jsonNames[CustomerAnswer](),
-	"Session":     jsonNames[SessionGranted](),
-	"Redeemable":  jsonNames[RedeemableResult](),
+	"RedeemRequest": jsonNames[ValidationResponse](),
+	"Order":         jsonNames[OrderCalculated](),
+	"OrderItem":     jsonNames[OrderItemCalculated](),
+	"ReturnItem":    jsonNames[OrderItemCalculated](),
+	"ItemProduct":   slices.Concat(jsonNames[Product](), jsonNames[SKU]()),
+	"Customer":      jsonNames[CustomerAnswer](),
+	"Session":       jsonNames[SessionGranted](),
+	"Redeemable":    jsonNames[RedeemableResult](),
 
 	"qualificationTerms": requestFields, // the cart's decoder reads them
 }

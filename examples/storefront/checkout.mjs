@@ -97,7 +97,7 @@ async function reportAsQuoted(api, paid, quoted) {
     quantity: line.quantity,
     price: line.price,
   }))
-  const order = { ...paid.order, items } // with any gifts
+  const order = { ...paid.order, items } // with any gifts; also copy tax, variants and metadata if your lines have them
 
   const redeemables = (quoted.offers ?? []).map(({ id, object, level, amount }) =>
     level === 'PAYMENT' ? { id, object, gift: { credits: amount } } : { id, object, given: { amount } },

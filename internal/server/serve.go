@@ -29,7 +29,6 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/webhooks"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Process connects a server to its command line and terminal.
@@ -203,10 +202,6 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 	}
 	if err != nil {
 		return nil, key, err
-	}
-	if _, isNew := e.FirstKey(); isNew && s.Defaults == "" {
-		log.Info("for a new shop, the defaults " + wire.Defaults202701 + " are recommended: select them under Settings, " +
-			"or start an empty directory with --defaults " + wire.Defaults202701)
 	}
 	if drawn, ok := e.FirstKey(); ok && key.AppID == "" {
 		// Stray files kept firstCredentials from treating the directory as new.

@@ -30,5 +30,5 @@ test('the storefront reports a sale that is declined after its payment', async (
 
   const order = await api('/v1/orders/late', { method: 'GET' })
   assert.deepEqual([order.status, order.total_amount], ['PAID', 5600])
-  assert.equal((await returnUnit(api, 'late', 'cap')) + (await returnUnit(api, 'late', 'sneaker')), 5600)
+  assert.deepEqual([await returnUnit(api, 'late', 'cap'), await returnUnit(api, 'late', 'sneaker')], [1244, 4356])
 })

@@ -67,7 +67,7 @@ func TestPublicKeyNeverMarksAnOrderAsPaid(t *testing.T) {
 	var out wire.RedeemResponse
 	w.OK(p.access.PublicRedeem(t.Context(), p.call, p.who, bootstraptest.Request(t, "TEN", paidOrder), &out))
 
-	if out.Paid || w.isPaid("o") {
+	if out.Paid || out.Order.Status != wire.OrderCreated || w.isPaid("o") {
 		t.Error("a public key marked the order as paid")
 	}
 }

@@ -2,6 +2,7 @@ package orderstate
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -13,16 +14,46 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// MarksPaid reports whether a redemption also marks its order as paid. That earns points and issues
-// gift cards, so it needs the permission of an order write.
-func MarksPaid(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) bool {
-	if req.Order == nil || !isPaid(req.Order.Status) || !domain.DefaultsOf(p).RedemptionPays {
-		return false
+// PaidStatus is the effect of a paid status in a redemption.
+type PaidStatus uint8
+
+const (
+	StatusIsStored  PaidStatus = iota // with the redemption, and nothing else happens
+	StatusPays                        // the order is marked as paid
+	StatusIsDropped                   // or the order's next write would inherit it
+)
+
+// EffectOfPaidStatus returns what a paid status does in a caller's redemptions. A paid order earns points and
+// issues gift cards, so that needs the permission of an order write. Team members never pay this way: the
+// point of sale undoes a sale with a rollback, which would leave its order paid.
+func EffectOfPaidStatus(c *core.Call, p *catalog.Project) PaidStatus {
+	isHistory := IsJobCall(c) || core.CallerState(&c.Caller).Reconciled != nil
+
+	switch {
+	case !domain.DefaultsOf(p).RedemptionPays, isHistory, c.Caller.Staff != 0:
+		return StatusIsStored
+	case core.AsShopper(c) == nil && c.Caller.May(staff.Redemptions, staff.Change):
+		return StatusPays
 	}
 
-	isHistory := req.Past || IsJobCall(c) || core.CallerState(&c.Caller).Reconciled != nil
+	return StatusIsDropped
+}
 
-	return !isHistory && core.AsShopper(c) == nil && c.Caller.May(staff.Redemptions, staff.Change)
+// ReportsPayment reports whether a redemption has a paid status, and is no import.
+func ReportsPayment(req *wire.RedeemRequest) bool {
+	return req.Order != nil && isPaid(req.Order.Status) && !req.Past
+}
+
+// CheckCardSale returns the error with which the gift cards of a quoted order would fail once it is paid.
+func (svc *Service) CheckCardSale(ctx context.Context, c *core.Call, p *catalog.Project, quoted *wire.Order) error {
+	write, order := &OrderWrite{Req: &wire.OrderPut{Order: *quoted}}, &ShopOrder{Name: []byte(quoted.SourceID)}
+	write.Req.Status = wire.OrderPaid
+
+	if _, err := svc.ComposeSale(c, p, write, order); err != nil {
+		return err
+	}
+
+	return svc.ChargeSalesLimit(ctx, c, p, write, order, true)
 }
 
 // IsPaid reports whether the order's latest write has a paid status.

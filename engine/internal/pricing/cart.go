@@ -124,18 +124,19 @@ func (c *Cart) DiscountOf(p *Verdict) (*promo.Discount, bool) {
 	return c.excludingGiftCards(p.Discount), true
 }
 
-func (c *Cart) sellsCards() bool {
+// SellsCards reports whether a line is a gift card.
+func (c *Cart) SellsCards() bool {
 	return slices.ContainsFunc(c.lines, func(k resolvedLine) bool { return k.IsCard() })
 }
 
 func (c *Cart) ForbidsCardPayment() bool {
-	return !c.in.IsReconciled && (c.sellsCards() || c.in.HasStoredCards)
+	return !c.in.IsReconciled && (c.SellsCards() || c.in.HasStoredCards)
 }
 
 // excludingGiftCards restricts a discount to merchandise if the order sells gift cards, so that they are
 // never sold below face value.
 func (c *Cart) excludingGiftCards(d *promo.Discount) *promo.Discount {
-	if d.OfGoods || !c.sellsCards() {
+	if d.OfGoods || !c.SellsCards() {
 		return d
 	}
 	ofGoods := *d
@@ -145,7 +146,7 @@ func (c *Cart) excludingGiftCards(d *promo.Discount) *promo.Discount {
 
 // isPurchasedOnly also covers any discount on an order that sells gift cards; see excludingGiftCards.
 func (c *Cart) isPurchasedOnly(p *Verdict) bool {
-	return p.IsPurchasedOnly(c.in.Project) || p.Discount != nil && c.sellsCards()
+	return p.IsPurchasedOnly(c.in.Project) || p.Discount != nil && c.SellsCards()
 }
 
 // IsPurchasedOnly reports whether a code applies to purchased items only. Cards follow the project.

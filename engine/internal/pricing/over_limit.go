@@ -113,12 +113,30 @@ func overLimitWeights(cart *Cart, p *Verdict, redeemed *promo.Step) []int64 {
 	onMerchandise := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: p.Report.Amount, OfGoods: true}
 
 	for _, discount := range []*promo.Discount{own, onMerchandise} {
-		if weights := sharesAlone(cart, discount); owed.Sum(weights) > 0 {
+		weights := sharesAlone(cart, discount)
+		if weights != nil && discount.StageIn(cart.Order.Items) == promo.StageOrder {
+			weights = payableOn(cart, weights) // it followed the item discounts
+		}
+
+		if owed.Sum(weights) > 0 {
 			return weights
 		}
 	}
 
 	return payable(cart)
+}
+
+// payableOn is payable for only the lines that have a share.
+func payableOn(cart *Cart, shares []int64) []int64 {
+	amounts := payable(cart)
+
+	for line, share := range shares {
+		if share == 0 {
+			amounts[line] = 0
+		}
+	}
+
+	return amounts
 }
 
 // sharesAlone returns what a discount, which may be nil, takes off each line of the undiscounted order.

@@ -56,7 +56,7 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 		}
 		t = shard.AppendDetail(t, shard.TagOrderID, []byte(b.shownOrderID(o)))
 		status := o.Status
-		if status == "" {
+		if status == "" || b.payment.isDenied {
 			status = orderstate.OrderCreated
 		}
 		t = shard.AppendDetail(t, shard.TagOrderStatus, []byte(status))

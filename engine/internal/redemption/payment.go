@@ -16,6 +16,7 @@ import (
 // write is normally part of the redemption's command. Otherwise markPaid adds it, on a retry too.
 type payment struct {
 	isRequested bool
+	isDenied    bool // the caller may not pay, so the order stays unpaid
 	isRecorded  bool // the order is paid, provided that the last command succeeded
 
 	// These are nil unless the command includes the write.
@@ -24,7 +25,13 @@ type payment struct {
 }
 
 func (r *Redemption) checkPayment() error {
-	r.payment.isRequested = orderstate.MarksPaid(r.Call, r.Project, r.req)
+	if !orderstate.ReportsPayment(r.req) {
+		return nil
+	}
+
+	effect := orderstate.EffectOfPaidStatus(r.Call, r.Project)
+
+	r.payment = payment{isRequested: effect == orderstate.StatusPays, isDenied: effect == orderstate.StatusIsDropped}
 	if !r.payment.isRequested {
 		return nil
 	}
@@ -34,6 +41,22 @@ func (r *Redemption) checkPayment() error {
 	}
 
 	return r.requireBarrier()
+}
+
+// checkCardSale rejects a quote whose paid redemption would fail for its gift cards, before the customer pays.
+func (val validation) checkCardSale(ctx context.Context) error {
+	isPaying := val.req.Session != nil && val.req.Session.Paying
+	if !isPaying || orderstate.EffectOfPaidStatus(val.Call, val.Project) != orderstate.StatusPays || !val.result.Cart.SellsCards() {
+		return nil
+	}
+
+	val.endSpeculation()
+
+	if stored := val.priorOrder.order; stored != nil && stored.IsPaid() {
+		return nil
+	}
+
+	return val.Service.orderState.CheckCardSale(ctx, val.Call, val.Project, val.result.Cart.Completed)
 }
 
 // loadPayment reads the order that the next command marks as paid. The command's guard covers this read.

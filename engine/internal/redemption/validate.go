@@ -188,7 +188,11 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 	}
 
 	action, err := val.quoteInput(ctx)
-	if err != nil || action != actionDecline || !val.pricesRemainder() || val.result.SessionLimit != nil {
+	if err == nil && action != actionDecline {
+		return action, val.checkCardSale(ctx)
+	}
+
+	if err != nil || !val.pricesRemainder() || val.result.SessionLimit != nil {
 		return action, err
 	}
 
