@@ -3,6 +3,7 @@ package test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
@@ -130,4 +131,33 @@ func TestRejectedOwnerIsNotCreated(t *testing.T) {
 	f(`"redemption":{"quantity":0}`, wire.KeyInvalidVoucher)
 	f(`"updated_at":"2001-01-01T00:00:00Z"`, wire.KeyOutdatedCopy)
 	f(`"active":true`, "")
+}
+
+func TestRetryEnablesATierThatWasLeftDisabled(t *testing.T) {
+	w := newWorld(t, 1)
+	w.promotion("Autumn", "")
+
+	body := bootstraptest.Decode[wire.PromotionTierCreate](t, off(100, `,"validation_rules":["`+w.rule(from50).ID+`"]`))
+	create := func() *wire.PromotionTier {
+		tier, err := w.campaigns.CreatePromotionTier(t.Context(), w.shop().Keyed("t"), "Autumn", body)
+		w.ok(err)
+
+		return tier
+	}
+
+	// While the clock stands still, this is the state of an attempt that ended before its last step.
+	tier, err := w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, create().ID, false)
+	w.ok(err)
+
+	if !create().Active {
+		t.Error("the retry succeeded, but the tier is disabled")
+	}
+
+	w.shop().Advance(time.Second)
+	_, err = w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, tier.ID, false)
+	w.ok(err)
+
+	if create().Active {
+		t.Error("a late retry enabled a tier that had been disabled")
+	}
 }

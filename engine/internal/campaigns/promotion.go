@@ -102,10 +102,22 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	if err := svc.redemption.MakeTierCode(ctx, c, domain.ProjectOf(c, svc.core.Catalog.View()), d); err != nil {
 		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its usage counter was not created yet: "+err.Error())
 	}
-	if rule == "" || svc.render.TermsOf(svc.core.Catalog.View(), domain.ProjectOf(c, svc.core.Catalog.View()), []byte(d.ID)) != nil {
-		return d, nil // no rule, or an earlier attempt assigned it
+	return svc.completeTier(ctx, c, d, rule, live)
+}
+
+// completeTier takes the steps of a tier's creation that no earlier attempt has taken.
+func (svc *Service) completeTier(ctx context.Context, c *core.Call, d *catalog.Document, rule string, live bool) (*catalog.Document, error) {
+	if rule == "" {
+		return d, nil
 	}
-	return svc.AssignTierRule(ctx, c, d, rule, live)
+
+	v := svc.core.Catalog.View()
+	if isAssigned := svc.render.TermsOf(v, domain.ProjectOf(c, v), []byte(d.ID)) != nil; !isAssigned {
+		return svc.AssignTierRule(ctx, c, d, rule, live)
+	}
+
+	// A tier that has been edited since may have been disabled on purpose.
+	return svc.enableNewTier(ctx, c, d, live && domain.ChangedAt(d) == 0)
 }
 
 // AssignTierRule assigns a validation rule to a new tier, then enables it if live is set.
@@ -122,6 +134,10 @@ func (svc *Service) AssignTierRule(ctx context.Context, c *core.Call, d *catalog
 	if err != nil {
 		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its rule is not assigned yet: "+err.Error())
 	}
+	return svc.enableNewTier(ctx, c, d, live)
+}
+
+func (svc *Service) enableNewTier(ctx context.Context, c *core.Call, d *catalog.Document, live bool) (*catalog.Document, error) {
 	if live {
 		quiet := *c
 		quiet.Key = ""
