@@ -9,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -197,7 +198,8 @@ func (a *Accountant) remember(x *exchange, response []byte) {
 
 func (a *Accountant) recordStaffAction(x *exchange) {
 	if !x.succeeded() {
-		mayFail := slices.Contains(staffKinds, x.Kind)
+		undoesNothing := x.Kind == kindPlan && strings.Contains(x.reply.Details, "nothing to undo") // see G1
+		mayFail := slices.Contains(staffKinds, x.Kind) || undoesNothing
 		a.newTrail(x).require(validResponses, mayFail, "the request failed")
 
 		return
