@@ -105,11 +105,27 @@ func (s *Step) coverageOf(ordered []Volume, line int) lineCoverage {
 	}
 
 	// A change can book more on a line than the units that the step's terms choose there are worth.
-	if whole := orderedAt(ordered, line); len(s.Units) == 0 && covered.discounted > 0 && covered.discounted < whole.Units {
-		covered.discounted = max(covered.discounted, whole.unitsCosting(at(s.Lines, line))-covered.required)
+	added := s.addedTo(line)
+	onOrdered := at(s.Lines, line) - added.Amount
+
+	if hasOnlyGifts := len(s.Units) > 0 && onOrdered <= 0; covered.discounted > 0 && !hasOnlyGifts {
+		needed := added.Units + orderedAt(ordered, line).unitsCosting(onOrdered)
+		covered.discounted = max(covered.discounted, needed-covered.required)
 	}
 
 	return covered
+}
+
+// addedTo returns the units that the step added to a line.
+func (s *Step) addedTo(line int) (added Volume) {
+	for i := range s.Units {
+		if free := &s.Units[i]; free.Line == line {
+			added.Units += free.Added
+			added.Amount += free.Cost
+		}
+	}
+
+	return added
 }
 
 // orderedAt returns nothing for a line that a step added. A line without a quantity is one unit.
