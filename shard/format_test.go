@@ -94,7 +94,7 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
 			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
 			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false, false}}, details, false, 0, 0, false},
-		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0}}
+		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0, nil}}
 }
 
 func formatReversal(kind Kind, details []byte) *command {

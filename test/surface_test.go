@@ -564,6 +564,23 @@ func tellReturns(s *surface) {
 	if read.Return == nil || read.Return.Amount != 1800 || read.Return.Reason != "too small" {
 		s.Errorf("%+v", read)
 	}
+	tellReversalsByOrder(s, order, req)
+}
+
+func tellReversalsByOrder(s *surface, order *wire.Order, req *wire.ReturnRequest) {
+	s.voucher("BY-ORDER", nil)
+	order.SourceID = "mugs"
+
+	_, err := s.c.RedeemCode(s.ctx, "BY-ORDER", "", order)
+	s.ok(err)
+	part, err := s.c.ReturnFromOrder(s.ctx, "mugs", req)
+	s.ok(err)
+	undone, err := s.c.RollBackOrder(s.ctx, "mugs", nil)
+	s.ok(err)
+
+	if part.Amount != 1800 || len(undone.Rollbacks) != 1 {
+		s.Errorf("refund = %d with %d rollbacks, want 1800 with 1", part.Amount, len(undone.Rollbacks))
+	}
 }
 
 func tellRollbacks(s *surface) {

@@ -48,10 +48,10 @@ func Test(t *Type, project string, now time.Time) wire.Event {
 // Field lists shared by several types.
 var (
 	// Promotions have a tier instead of a code. Only cards have a balance.
-	codeFields        = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
-	orderFields       = []string{"order_id", "customer_id", "past"}
-	storedOrderFields = []string{"order_id", "order_source_id", "customer_id", "past"}
-	cardSaleFields    = []string{"order_id", "card_number", "amount", "currency"}
+	codeFields     = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
+	orderFields    = []string{"order_id", "order_source_id", "customer_id", "past"}
+	orderNumber    = []string{"order_source_id"}
+	cardSaleFields = []string{"order_id", "card_number", "amount", "currency"}
 	// Optional because the code may be deleted and the buyer erased.
 	soldCodeFields = []string{"voucher_id", "code", "campaign_id", "customer_id", "order_source_id"}
 	// Automated customer messages.
@@ -76,9 +76,9 @@ var table = []Type{
 	{Name: wire.EventRedemptionSucceeded, When: "a redemption succeeded. Sent once per code and, if there are several codes, once for the order without voucher_id",
 		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("", 1000)},
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, storedOrderFields), Example: redemptionExample("example", 1000)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("example", 1000)},
 	{Name: wire.EventGoodsReturned, When: "items were returned. Sent once for the order and once per affected code",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, storedOrderFields, []string{"refund_amount"}), Example: redemptionExample("example", 500)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount"}), Example: redemptionExample("example", 500)},
 
 	{Name: wire.EventVoucherCreated, When: "a voucher was created", Sometimes: codeFields, Example: code},
 	{Name: wire.EventVoucherUpdated, When: "a voucher was updated", Sometimes: codeFields, Example: code},
@@ -90,8 +90,8 @@ var table = []Type{
 	{Name: wire.EventPublicationSucceeded, When: "several codes were assigned to a customer", Always: []string{"publication_id", "codes", "count"}, Sometimes: codeFields,
 		Example: wire.EventData{Codes: []string{exampleCode, "EXAMPLE-20"}, Count: wire.Some[int64](2), CampaignID: exampleCampaign, CustomerID: exampleCustomer, PublicationID: coupon.PrefixPublication + "example"}},
 
-	{Name: wire.EventGiftTransaction, When: "a gift card balance was adjusted manually or expired", Always: []string{"amount"}, Sometimes: codeFields, Example: balanceExample(2500, exampleCurrency)},
-	{Name: wire.EventLoyaltyTransaction, When: "loyalty points were adjusted manually or expired", Always: []string{"amount"}, Sometimes: codeFields, Example: balanceExample(100, "")},
+	{Name: wire.EventGiftTransaction, When: "a gift card balance was adjusted manually or expired", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderNumber), Example: balanceExample(2500, exampleCurrency)},
+	{Name: wire.EventLoyaltyTransaction, When: "loyalty points were adjusted manually or expired", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderNumber), Example: balanceExample(100, "")},
 	{Name: wire.EventPendingAdded, When: "pending points were added", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(100, "")},
 	{Name: wire.EventPendingUpdated, When: "pending points were adjusted", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(50, "")},
 	{Name: wire.EventPendingActivated, When: "pending points were activated", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(100, "")},
@@ -111,10 +111,10 @@ var table = []Type{
 	{Name: wire.EventCustom, When: "a custom event was tracked with POST /v1/events", Always: []string{"customer_id", "event"}, Sometimes: []string{"campaign_id", "metadata"},
 		Example: wire.EventData{CustomerID: exampleCustomer, Event: "newsletter.subscribed", Metadata: wire.Raw(`{"page":"/example"}`)}},
 
-	{Name: wire.EventOrderCreated, When: "an order was created", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
-	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(codeFields, storedOrderFields, []string{"redemption_id", "difference_due"}), Example: order},
-	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
-	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
+	{Name: wire.EventOrderCreated, When: "an order was created", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
+	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"redemption_id", "difference_due"}), Example: order},
+	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
+	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
 	{Name: wire.EventSoldBeyondLimit, When: "a shop reported a sale that a code or gift card did not cover; amount is the excess and error is the reason",
 		Always: []string{"order_source_id", "amount", "currency", "error"}, Sometimes: []string{"voucher_id", "code", "campaign_id"},
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, OrderSourceID: "17", Amount: wire.Some[int64](600), Currency: exampleCurrency, Error: wire.KeyQuantityExceeded}},
@@ -138,7 +138,7 @@ var table = []Type{
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, CampaignID: exampleCampaign, CustomerID: exampleCustomer}},
 
 	{Name: wire.EventBirthday, When: "a customer received a birthday code", Always: messageFields, Sometimes: messageCodeFields, Example: messageExample(nil)},
-	{Name: wire.EventAfterOrder, When: "a customer received a code after an order", Always: slices.Concat(messageFields, []string{"order_id"}), Sometimes: messageCodeFields,
+	{Name: wire.EventAfterOrder, When: "a customer received a code after an order", Always: slices.Concat(messageFields, []string{"order_id"}), Sometimes: slices.Concat(messageCodeFields, orderNumber),
 		Example: messageExample(func(d *wire.EventData) { d.OrderID = exampleOrder })},
 	{Name: wire.EventAbsence, When: "a customer received a code after a period without orders", Always: messageFields, Sometimes: messageCodeFields, Example: messageExample(nil)},
 	{Name: wire.EventBalanceEnds, When: "a customer's gift card expires soon; amount is its balance", Always: slices.Concat(messageFields, []string{"ends_at", "amount"}), Sometimes: messageCodeFields,

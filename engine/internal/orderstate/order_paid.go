@@ -18,7 +18,7 @@ import (
 type PaidStatus uint8
 
 const (
-	StatusIsStored  PaidStatus = iota // with the redemption, and nothing else happens
+	statusIsStored  PaidStatus = iota // with the redemption, and nothing else happens
 	StatusPays                        // the order is marked as paid
 	StatusIsDropped                   // or the order's next write would inherit it
 )
@@ -31,7 +31,7 @@ func EffectOfPaidStatus(c *core.Call, p *catalog.Project) PaidStatus {
 
 	switch {
 	case !domain.DefaultsOf(p).RedemptionPays, isHistory, c.Caller.Staff != 0:
-		return StatusIsStored
+		return statusIsStored
 	case core.AsShopper(c) == nil && c.Caller.May(staff.Redemptions, staff.Change):
 		return StatusPays
 	}

@@ -18,7 +18,7 @@ import (
 func generatedRequests() string {
 	var lines []string
 	for seed := range uint64(60) {
-		w := Generate(seed, 40)
+		w := Generate(seed, 40).WithRecommendedDefaults()
 		for _, op := range slices.Concat(w.Setup, w.Traffic) {
 			lines = append(lines, op.String())
 		}
