@@ -206,6 +206,9 @@ func (r *reader) raw(dst *Raw, space *[]byte) *FieldError {
 	if got := r.d.Next(); got != jx.Object {
 		return r.wrongType("an object", got)
 	}
+	if r.plainRaw(dst, space) {
+		return nil
+	}
 	src, err := r.d.Raw()
 	if err != nil {
 		return syntaxErr()

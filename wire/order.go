@@ -2,7 +2,6 @@ package wire
 
 import (
 	"bytes"
-	"slices"
 
 	"github.com/go-faster/jx"
 )
@@ -140,7 +139,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
 	f.object, f.loose = "OrderItem", true // shops add custom fields to lines
-	t.decodePlainFields(&f)
+	decodePlainFields(&f, t.decodePlainField)
 	var units, price, returned jx.Raw
 	for f.next() {
 		switch f.index {
@@ -219,6 +218,7 @@ func (r *reader) decodeDeferred(value jx.Raw, read func(*reader) *FieldError) *F
 func (p *ItemProduct) decode(r *reader, space *[]byte, price int) *FieldError {
 	f := r.object(productFields)
 	f.object, f.loose = "ItemProduct", true
+	decodePlainFields(&f, p.decodePlainField)
 	for f.next() {
 		switch f.index {
 		case 0:
@@ -270,31 +270,4 @@ func checkCurrency(s string) *FieldError {
 		return fieldErr(KeyInvalidPayload, "", "must be a currency code like EUR")
 	}
 	return nil
-}
-
-// Journal records store orders permanently as request JSON. The functions below define that format.
-
-// AppendItems appends the lines of an order as a JSON array.
-func AppendItems(dst []byte, items []OrderItem) []byte {
-	w := writer{buf: append(dst, '[')}
-	for i := range items {
-		w.comma()
-		items[i].append(&w)
-	}
-	w.closeList()
-	return w.buf
-}
-
-// DecodeItems decodes the output of AppendItems. It does not retain stored.
-func DecodeItems(stored []byte) ([]OrderItem, error) {
-	var r reader
-	if err := r.start(slices.Concat([]byte(`{"items":`), stored, []byte("}"))); err != nil {
-		return nil, err
-	}
-	o := Order{Items: make([]OrderItem, 0, min(bytes.Count(stored, []byte("},{"))+1, OrderItemsMax))}
-	var space []byte
-	if err := r.finish(o.decode(&r, &space)); err != nil {
-		return nil, err
-	}
-	return o.Items, nil
 }

@@ -6,8 +6,8 @@ import "strings"
 // integers without white space. This file reads those directly. It stops at anything else, valid or
 // not, so the general decoder alone defines the rules and errors.
 
-// decodePlainFields reads the leading plain fields of a line, whose opening brace f has consumed.
-func (t *OrderItem) decodePlainFields(f *fields) {
+// decodePlainFields reads the leading plain fields of an object, whose opening brace f has consumed.
+func decodePlainFields(f *fields, decodeField func(text string) (index uint, size int)) {
 	if f.err != nil {
 		return
 	}
@@ -15,7 +15,7 @@ func (t *OrderItem) decodePlainFields(f *fields) {
 	s := &f.r.d
 
 	for rest := alias(s.buf[s.pos:]); ; rest = rest[1:] {
-		index, size := t.decodePlainField(rest)
+		index, size := decodeField(rest)
 		if size == 0 || f.seen&(1<<index) != 0 {
 			return
 		}
@@ -63,6 +63,29 @@ func (t *OrderItem) decodePlainField(text string) (index uint, size int) {
 	case strings.HasPrefix(text, isSKU):
 		t.RelatedObject = "sku"
 		return 3, len(isSKU)
+	}
+
+	return 0, 0
+}
+
+// decodePlainField is OrderItem.decodePlainField for productFields.
+func (p *ItemProduct) decodePlainField(text string) (index uint, size int) {
+	const (
+		id       = `"id":"`
+		sourceID = `"source_id":"`
+		name     = `"name":"`
+		sku      = `"sku":"`
+	)
+
+	switch {
+	case strings.HasPrefix(text, id):
+		return 0, plainID(&p.ID, text, len(id))
+	case strings.HasPrefix(text, sourceID):
+		return 1, plainID(&p.SourceID, text, len(sourceID))
+	case strings.HasPrefix(text, name):
+		return 2, plainID(&p.Name, text, len(name))
+	case strings.HasPrefix(text, sku):
+		return 3, plainID(&p.SKU, text, len(sku))
 	}
 
 	return 0, 0

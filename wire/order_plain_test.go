@@ -60,3 +60,62 @@ func TestAppendIntMatchesStrconv(t *testing.T) {
 		}
 	}
 }
+
+func TestPlainProductFieldsDecodeLikeOthers(t *testing.T) {
+	t.Parallel()
+
+	values := []string{`1`, `""`, `"é"`, `"a\n"`, `"a"x`, `"a`, `null`, `{}`, strconv.Quote(strings.Repeat("x", IDBytesMax+1))}
+
+	for _, first := range []string{``, `"id":"a",`, `"source_id":"a","name":"b","sku":"c",`} {
+		for _, name := range productFields {
+			for _, value := range values {
+				checkPlainObject(t, "product", first+strconv.Quote(name)+":"+value)
+			}
+		}
+	}
+}
+
+// checkPlainObject is checkPlainFields for an object in a line.
+func checkPlainObject(t *testing.T, name, fields string) {
+	t.Helper()
+
+	plain := []byte(`[{"` + name + `": {` + fields + "}}]")
+	got, gotErr := DecodeItems(plain)
+	want, wantErr := DecodeItems([]byte(`[{"` + name + `":{ ` + fields + "}}]"))
+
+	if !reflect.DeepEqual(got, want) || !reflect.DeepEqual(gotErr, wantErr) {
+		t.Fatalf("%s = %v, %v; want %v, %v", plain, got, gotErr, want, wantErr)
+	}
+
+	if wantErr != nil {
+		return
+	}
+	if stored, err := DecodeRecordItems(AppendItems(nil, want), nil); err != nil || !reflect.DeepEqual(stored, want) {
+		t.Fatalf("%s from a record = %v, %v; want %v", plain, stored, err, want)
+	}
+}
+
+func TestPlainMetadataDecodesLikeOther(t *testing.T) {
+	t.Parallel()
+
+	keys := []string{`"a"`, `"ab"`, `"a "`, `"b"`, `"c"`, `"d"`, `"e"`, `"f"`, `"g"`, `"h"`, `"i"`, `""`, `"é"`, `"\u0061"`, `a`}
+	values := []string{`"x"`, `"<,}"`, `true`, `false`, `12`, `0`, `01`, `-1`, `1.0`, `truer`, `null`, `"\n"`, "\"\u2028\"", `[1]`, `{}`, `"x`, ``}
+	random := rand.New(rand.NewPCG(1, 2))
+
+	for range 5000 {
+		members := make([]string, random.IntN(plainMembersMax+3))
+		keyCount, valueCount := 1+random.IntN(len(keys)), 1+random.IntN(len(values))
+		order := random.Perm(keyCount)
+
+		for i := range members {
+			members[i] = keys[order[i%keyCount]] + ":" + values[random.IntN(valueCount)]
+		}
+
+		checkPlainObject(t, "metadata", strings.Join(members, ","))
+	}
+}
+
+func FuzzPlainMetadata(f *testing.F) {
+	f.Add(`"line_id":"a","brand":"b","sale":true,"size":42`)
+	f.Fuzz(func(t *testing.T, fields string) { checkPlainObject(t, "metadata", fields) })
+}

@@ -14,6 +14,8 @@ type reader struct {
 	d    scanner
 	body []byte
 
+	ownsBody bool // metadata may alias the body, as strings always do
+
 	line    int          // current order line
 	amounts []lineAmount // deferred line amounts
 
