@@ -4,37 +4,71 @@ import (
 	"bytes"
 	"encoding/json"
 
+	"github.com/go-faster/jx"
+
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // WithoutTexts returns the metadata that survives customer erasure: numbers, booleans and strings
 // enumerated by the schema (eq). Other strings may be personal data. A nil schema enumerates none.
 func (s *Schema) WithoutTexts(metadata wire.Raw, named func(objectType string) *Schema) wire.Raw {
-	left := s.withoutTexts(json.RawMessage(metadata), named)
+	left := s.withoutTexts(metadata, named)
 	if left == nil {
 		return wire.Raw("{}")
 	}
-	return wire.Raw(left)
+
+	return left
 }
 
-// withoutTexts returns nil for a non-object.
-func (s *Schema) withoutTexts(object json.RawMessage, named func(string) *Schema) json.RawMessage {
-	var members map[string]json.RawMessage
-	if json.Unmarshal(object, &members) != nil {
+// unlistedProperty describes a member that the schema lacks.
+var unlistedProperty schemaProperty
+
+func (s *Schema) propertyOf(name []byte) *schemaProperty {
+	if s != nil {
+		if p := s.properties[string(name)]; p != nil && !p.Deleted {
+			return p
+		}
+	}
+
+	return &unlistedProperty
+}
+
+// withoutTexts returns nil for a non-object. The members of the result are sorted by key.
+func (s *Schema) withoutTexts(object []byte, named func(string) *Schema) []byte {
+	decoder := jx.DecodeBytes(object)
+
+	members, err := decoder.ObjIter()
+	if err != nil {
 		return nil
 	}
-	for name, value := range members { // order: members are independent
-		p := new(schemaProperty)
-		if s != nil && s.properties[name] != nil && !s.properties[name].Deleted {
-			p = s.properties[name]
+
+	var kept map[string]json.RawMessage
+
+	for members.Next() {
+		value, err := decoder.Raw()
+		if err != nil {
+			return nil
 		}
-		if left := p.withoutTexts(value, named); left != nil {
-			members[name] = left
-		} else {
-			delete(members, name)
+
+		left := s.propertyOf(members.Key()).withoutTexts(bytes.TrimSpace(value), named)
+		if left == nil {
+			continue
 		}
+
+		if kept == nil {
+			kept = map[string]json.RawMessage{}
+		}
+		kept[string(members.Key())] = left
 	}
-	return encoded(members)
+
+	switch {
+	case members.Err() != nil:
+		return nil
+	case kept == nil:
+		return []byte("{}")
+	}
+
+	return encoded(kept)
 }
 
 // withoutTexts returns nil for an erased string.
