@@ -232,8 +232,8 @@ func (l *Line) overridesFilteredField() (overrides bool) {
 		return false
 	}
 
-	compare := func(field string, value []byte) {
-		overrides = overrides || !bytes.Equal(value, l.Item.Field(field))
+	compare := func(key, value []byte) {
+		overrides = overrides || !bytes.Equal(value, l.Item.Field(MetadataField+string(key)))
 	}
 
 	for _, metadata := range l.ownMetadata() {

@@ -117,7 +117,7 @@ func (l *Line) ownMetadata() [3]wire.Raw {
 // AppendMetadataKeys appends the keys of the line's and its product's metadata, for the fields in
 // tested. Rules and filters differ in which metadata overrides which, so all of it counts.
 func (l *Line) AppendMetadataKeys(dst []postings.Key, tested *postings.Table) []postings.Key {
-	add := func(field string, value []byte) { dst = postings.AppendValueKeys(dst, field, value) }
+	add := func(key, value []byte) { dst = postings.AppendValueKeys(dst, MetadataField+string(key), value) }
 
 	for _, metadata := range l.ownMetadata() {
 		eachTestedMember(metadata, tested, add)
@@ -132,7 +132,7 @@ func (l *Line) AppendMetadataKeys(dst []postings.Key, tested *postings.Table) []
 	return dst
 }
 
-func eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(field string, value []byte)) {
+func eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(key, value []byte)) {
 	if len(metadata) == 0 {
 		return
 	}
@@ -148,7 +148,7 @@ func eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(fiel
 		field := MetadataField + string(members.Key())
 
 		if value, err := decoder.Raw(); err == nil && tested.Has(postings.NameKey(field)) {
-			visit(field, bytes.TrimSpace(value))
+			visit(members.Key(), bytes.TrimSpace(value))
 		}
 	}
 }
