@@ -90,7 +90,7 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 	scanned := 0
 	limit = lists.SizeOf(lists.Page{Limit: limit})
 	for len(out.Data) < limit && scanned < eventScanMax {
-		ev, journal, err := e.nextEvent(&c, at, &scanned)
+		ev, journal, err := e.nextEvent(&c, at, &scanned, everyType)
 		if err != nil {
 			return nil, domain.HistoryError(&c, err)
 		}
@@ -120,7 +120,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 		more, done := e.core.Applied.Wait()
 		for {
 			scanned := 0
-			ev, journal, err := e.nextEvent(&c, at, &scanned)
+			ev, journal, err := e.nextEvent(&c, at, &scanned, everyType)
 			if err != nil {
 				err = domain.HistoryError(&c, err)
 			} else {
@@ -163,11 +163,11 @@ const noJournal = -1
 
 // nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
 // advances at. It adds to the scan count and stops at eventScanMax. Errors are history read
-// errors.
-func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int) (event wire.Event, journal int, err error) {
+// errors. It does not render the shards' records of other types, but may return any catalog event.
+func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int, types []string) (event wire.Event, journal int, err error) {
 	journal = noJournal
 	for i := range at {
-		ev, err := e.peekEvent(c, at, i, scanned)
+		ev, err := e.peekEvent(c, at, i, scanned, types)
 		if err != nil && !errors.Is(err, errNoEvent) {
 			return event, noJournal, err
 		}
@@ -187,7 +187,7 @@ func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int) (
 func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
 	at, scanned := make(reports.EventCursor, 1+len(e.core.Shards)), 0
 	at[journal] = seq - 1
-	event, err = e.peekEvent(c, at, journal, &scanned)
+	event, err = e.peekEvent(c, at, journal, &scanned, everyType)
 	if errors.Is(err, errNoEvent) || err == nil && at[journal] != seq-1 {
 		return event, "", false, nil
 	}
@@ -199,7 +199,7 @@ func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Even
 }
 
 // peekEvent returns the next event of one journal, skipping records not visible to the caller.
-func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scanned *int) (wire.Event, error) {
+func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scanned *int, types []string) (wire.Event, error) {
 	if i == 0 {
 		return e.peekCatalog(c, at)
 	}
@@ -209,14 +209,14 @@ func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scanned 
 		if *scanned >= eventScanMax {
 			return wire.Event{}, errNoEvent
 		}
-		switch ok, err := domain.Record(g, at[i]+1, &rec); {
+		switch ok, err := domain.StoredRecord(g, at[i]+1, &rec); {
 		case err != nil:
 			return wire.Event{}, err
 		case !ok:
 			return wire.Event{}, errNoEvent
 		}
 		*scanned++
-		if rec.Project == c.Caller.Project {
+		if rec.Project == c.Caller.Project && includesType(types, reports.TypeOfEvent(&rec)) {
 			if ev, ok := e.reports.EventOf(c, g, &rec); ok {
 				return ev, nil
 			}

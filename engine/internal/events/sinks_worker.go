@@ -183,7 +183,7 @@ func (l *sinkWorker) readPage() *sinkPage {
 	p := &sinkPage{end: slices.Clone(l.at)}
 	c, scanned := core.SystemCall(l.d.Project), 0
 	for len(p.messages) < sinkBatch && scanned < eventScanMax && l.e.hasEventsAfter(p.end) {
-		event, journal, err := l.e.nextEvent(&c, p.end, &scanned)
+		event, journal, err := l.e.nextEvent(&c, p.end, &scanned, everyType) // any event can end a replay
 		if err != nil || journal == noJournal {
 			p.more = err == nil && scanned >= eventScanMax // a failed read is retried, and shows as lag
 			break

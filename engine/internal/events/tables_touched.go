@@ -53,7 +53,7 @@ func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touche
 		read := 0
 		for i, g := range e.core.Shards {
 			rec := new(shard.Record)
-			ok, err := domain.Record(g, at[i+1]+1, rec)
+			ok, err := domain.StoredRecord(g, at[i+1]+1, rec) // no row has the metadata of these records
 			if err != nil {
 				return nil, nil, err
 			}

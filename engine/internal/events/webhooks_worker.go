@@ -138,7 +138,7 @@ func (l *webhookWorker) read(ctx context.Context) {
 	}
 	for first < webhookReadAhead && scanned < eventScanMax && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
 		before := l.e.reports.EventCursorText(l.at)
-		event, journal, err := l.e.nextEvent(&c, l.at, &scanned)
+		event, journal, err := l.e.nextEvent(&c, l.at, &scanned, l.body.Events)
 		if err != nil || journal == noJournal {
 			return // read errors are retried later
 		}

@@ -19,7 +19,13 @@ const allEvents = "*"
 
 // matchesTypes reports whether an event has one of the types. Historical events match only if past is set.
 func matchesTypes(types []string, past bool, event *wire.Event) bool {
-	return (past || !event.Data.Past) && (slices.Contains(types, event.Type) || slices.Contains(types, allEvents))
+	return (past || !event.Data.Past) && includesType(types, event.Type)
+}
+
+var everyType = []string{allEvents}
+
+func includesType(types []string, eventType string) bool {
+	return slices.Contains(types, eventType) || slices.Contains(types, allEvents)
 }
 
 func sortedUnique(texts []string) []string {

@@ -53,7 +53,7 @@ func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 	return ev, true
 }
 
-// EventData returns the IDs and amounts of a record's event.
+// EventData returns the IDs and amounts of a record's event. The record need not be decrypted.
 func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
@@ -83,7 +83,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.OrderID, d.Amount = svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
 	case shard.KindHappening:
 		d.Event = string(shard.DetailOf(rec.Details, shard.TagEvent))
-		d.Metadata = append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
+		d.Metadata = eventMetadata(g, *rec)
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
 			if err := svc.actionEventData(rec, &deed, &d); err != nil {
@@ -167,6 +167,22 @@ func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.
 		return
 	}
 	d.VoucherID, d.Code = svc.render.VoucherOf(g, rec)
+}
+
+// eventMetadata decrypts or redacts the metadata of a custom event. No other event has any.
+func eventMetadata(g *core.ShardGroup, rec shard.Record) wire.Raw {
+	g.Show(&rec)
+
+	return append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
+}
+
+// TypeOfEvent returns the type of a record's event, or "" if it has none.
+func TypeOfEvent(rec *shard.Record) string {
+	if name, isEvent := eventType(rec); isEvent {
+		return name
+	}
+
+	return ""
 }
 
 func eventType(rec *shard.Record) (string, bool) {
