@@ -35,6 +35,10 @@ type Record struct {
 	Ref                            coupon.ID // a rollback's redemption
 	Lines                          []int64
 	Details                        []byte // see AppendDetail
+
+	// Decrypted is the plaintext of TagTexts, encoded like Details. It is never stored: a reader that has
+	// the customer's key sets it.
+	Decrypted []byte
 }
 
 // Money returns Gift, or 0 if it is in points.

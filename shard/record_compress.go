@@ -47,6 +47,7 @@ func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 
 // WithField returns a copy of details in which the encoded field replaces the one with its tag.
 func WithField(details, field []byte) (out []byte) {
+	out = slices.Grow(out, len(details))
 	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
 		from := len(details) - c.Len()
 		tag := Tag(c.U8())

@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
-	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -22,7 +20,8 @@ import (
 // history and backups (ADR 0018).
 //
 // shard.TagTexts holds a 12-byte nonce, then the ciphertext of the original metadata encoded as
-// detail fields. For order lines, the field is a JSON array of each line's metadata.
+// detail fields. For order lines, the field is a JSON array of each line's metadata. Reading a record
+// leaves its lines as stored: render.ReadLines adds that array when it decodes them.
 //
 // Older records hold these strings in plaintext. They are redacted on read once the customer is
 // erased.
@@ -58,13 +57,15 @@ type MetadataCipher struct {
 	Project uint32
 	Kind    shard.Kind
 
-	// SkipsLines saves decoding the order lines, if they have no strings to encrypt.
-	SkipsLines bool
+	// Lines are the decoded order lines of the details to encrypt. Details that have lines require them.
+	Lines []wire.OrderItem
 }
 
 func isMetadata(tag shard.Tag) bool {
-	return tag == shard.TagMetadata || tag == shard.TagOrderMetadata || tag == shard.TagItems
+	return tag == shard.TagMetadata || tag == shard.TagOrderMetadata
 }
+
+func isMetadataOrLines(tag shard.Tag) bool { return isMetadata(tag) || tag == shard.TagItems }
 
 func (t *MetadataCipher) schema(object string) *promo.Schema {
 	return t.E.schemaOf(t.V, t.Project, object)
@@ -80,23 +81,7 @@ func (t *MetadataCipher) redact(tag shard.Tag, requested []byte) []byte {
 	case tag == shard.TagMetadata:
 		return (*promo.Schema)(nil).WithoutTexts(requested, t.schema)
 	}
-	return changeItems(requested, func(_ int, it *wire.OrderItem) {
-		if len(it.Metadata) > 0 {
-			it.Metadata = t.schema(schemaOrderItem).WithoutTexts(it.Metadata, t.schema)
-		}
-	})
-}
-
-// changeItems edits encoded order lines. It returns nil if they cannot be decoded.
-func changeItems(requested []byte, change func(int, *wire.OrderItem)) []byte {
-	items, err := wire.DecodeItems(requested)
-	if err != nil {
-		return nil
-	}
-	for i := range items {
-		change(i, &items[i])
-	}
-	return wire.AppendItems(nil, items)
+	return t.redactLines(requested)
 }
 
 // PlaceholderKey marks the metadata that replaces a line's own for callers who may not read it.
@@ -126,18 +111,7 @@ func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
 }
 
 func OrderHasStrings(o *wire.Order) bool {
-	return o != nil && HasStrings(o.Metadata) || LinesHaveStrings(o)
-}
-
-// LinesHaveStrings is HasStrings for the lines of an order, which may be nil.
-func LinesHaveStrings(o *wire.Order) bool {
-	for i := 0; o != nil && i < len(o.Items); i++ {
-		if metadata := o.Items[i].Metadata; len(metadata) > 0 && HasStrings(metadata) {
-			return true
-		}
-	}
-
-	return false
+	return o != nil && (HasStrings(o.Metadata) || linesHaveStrings(o.Items))
 }
 
 // Cipher returns the cipher for a kind of record.
@@ -167,19 +141,7 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 	if !t.E.EncryptsMetadata() {
 		return details
 	}
-	var original []byte
-	mayChange := func(tag shard.Tag) bool { return isMetadata(tag) && (tag != shard.TagItems || !t.SkipsLines) }
-	stored := shard.ChangeDetails(details, mayChange, func(tag shard.Tag, requested []byte) []byte {
-		left := t.redact(tag, requested)
-		if len(left) == len(requested) {
-			return requested
-		}
-		if tag == shard.TagItems {
-			requested = metadataOfItems(requested)
-		}
-		original = shard.AppendLong(original, tag, requested)
-		return left
-	})
+	stored, original := t.split(details)
 	gcm, err := newGCM(key)
 	if len(original) == 0 || err != nil {
 		return details
@@ -192,49 +154,51 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 	return stored
 }
 
-func metadataOfItems(requested []byte) []byte {
-	var all [][]byte
-	changeItems(requested, func(_ int, it *wire.OrderItem) {
-		itemMetadata := []byte(it.Metadata)
-		if len(itemMetadata) == 0 {
-			itemMetadata = []byte("null")
+// split returns details without their free-form strings, and the fields to encrypt.
+func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
+	stored = shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, requested []byte) []byte {
+		left := t.redact(tag, requested)
+		if !bytes.Equal(left, requested) {
+			original = shard.AppendLong(original, tag, requested)
 		}
-		all = append(all, itemMetadata)
+
+		return left
 	})
-	return slices.Concat([]byte("["), bytes.Join(all, []byte(",")), []byte("]")) // json.Marshal would escape <
+
+	if redacted, metadata := t.splitLines(t.Lines); redacted != nil {
+		return shard.WithField(stored, redacted), append(original, metadata...)
+	}
+
+	return stored, original
 }
 
-// decrypt restores the strings in details, falling back to the keys of merged customers.
-func (t *MetadataCipher) decrypt(details, encrypted []byte, owner *shard.CustomerView) ([]byte, error) {
+// decryptFor decrypts the strings of a record, falling back to the keys of merged customers.
+func decryptFor(owner *shard.CustomerView, encrypted []byte) ([]byte, error) {
 	original, err := decryptMetadata(encrypted, &owner.DataKey)
-	if err != nil {
-		former, unread := DecryptProfileAndKeys(owner, new(wire.Customer))
-		for i := 0; i < len(former) && err != nil; i++ {
-			original, err = decryptMetadata(encrypted, &former[i])
-		}
-		if err != nil {
-			return nil, errors.Join(err, unread)
+	if err == nil {
+		return original, nil
+	}
+
+	former, unread := DecryptProfileAndKeys(owner, new(wire.Customer))
+	for i := range former {
+		if original, err := decryptMetadata(encrypted, &former[i]); err == nil {
+			return original, nil
 		}
 	}
-	wasEncrypted := func(tag shard.Tag) bool { return isMetadata(tag) && shard.HasField(original, tag) }
-	return shard.ChangeDetails(details, wasEncrypted, func(tag shard.Tag, stored []byte) []byte {
-		requested := shard.DetailOf(original, tag)
-		if requested == nil {
-			return stored
-		}
-		if tag != shard.TagItems {
-			return requested
-		}
-		var all []json.RawMessage
-		if json.Unmarshal(requested, &all) != nil {
-			return stored
-		}
-		return changeItems(stored, func(i int, it *wire.OrderItem) {
-			if i < len(all) && string(all[i]) != "null" {
-				it.Metadata = wire.Raw(all[i])
-			}
-		})
-	}), nil
+
+	return nil, errors.Join(err, unread)
+}
+
+// withMetadata restores the metadata of the order and of the record itself.
+func withMetadata(details, decrypted []byte) []byte {
+	wasEncrypted := func(tag shard.Tag) bool { return isMetadata(tag) && shard.HasField(decrypted, tag) }
+	if !wasEncrypted(shard.TagMetadata) && !wasEncrypted(shard.TagOrderMetadata) {
+		return details
+	}
+
+	return shard.ChangeDetails(details, wasEncrypted, func(tag shard.Tag, _ []byte) []byte {
+		return shard.DetailOf(decrypted, tag)
+	})
 }
 
 func decryptMetadata(encrypted []byte, key *[shard.DataKeyBytes]byte) ([]byte, error) {
@@ -263,7 +227,7 @@ func (svc *Service) decryptOrRedact(rec *shard.Record) {
 	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
 		return
 	}
-	t, encrypted := svc.Cipher(rec.Kind, rec.Project), shard.DetailOf(rec.Details, shard.TagTexts)
+	encrypted := shard.DetailOf(rec.Details, shard.TagTexts)
 	if encrypted == nil {
 		if _, exists := svc.core.ShardOf(rec.Customer.Slot).State.CustomerProject(rec.Customer); exists {
 			return
@@ -271,13 +235,13 @@ func (svc *Service) decryptOrRedact(rec *shard.Record) {
 	}
 	owner, exists := svc.ownerOf(rec.Project, rec.Customer)
 	if !exists {
-		rec.Details = shard.ChangeDetails(rec.Details, isMetadata, t.redact)
+		rec.Details, rec.Decrypted = shard.ChangeDetails(rec.Details, isMetadataOrLines, svc.Cipher(rec.Kind, rec.Project).redact), nil
 		return
 	}
-	decrypted, err := t.decrypt(rec.Details, encrypted, &owner)
+	decrypted, err := decryptFor(&owner, encrypted)
 	if err != nil {
 		svc.core.Log.Error("failed to decrypt metadata; omitting its strings", "record", rec.Seq, "error", err)
 		return
 	}
-	rec.Details = decrypted
+	rec.Details, rec.Decrypted = withMetadata(rec.Details, decrypted), decrypted
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -194,5 +195,39 @@ func TestConcurrentCardIsPartOfALaterPayment(t *testing.T) {
 		if payment.Cash() != cash || paid.TotalAmount != cash {
 			t.Errorf("%s: cash = %d, total = %d, want %d", order, payment.Cash(), paid.TotalAmount, cash)
 		}
+	}
+}
+
+// The stored lines of the two writes are equal, since they lack the strings.
+func TestOrderWriteThatChangesOnlyLineStrings(t *testing.T) {
+	w := newCheckoutWorld(t)
+	w.redeem("o", "ITEMS", "TEN")
+
+	write := &wire.OrderPut{Order: *w.checkout("o", "TEN").Order}
+	write.Items[0].Metadata = wire.Raw(`{"engraving":"For Bob"}`)
+	w.json(w.Orders.UpdateOrder(t.Context(), w.Call, "o", write))
+
+	if paid := w.json(w.markPaid("o")); strings.Count(paid, "For Bob") != 1 || strings.Count(paid, engraving) != 9 {
+		t.Errorf("order = %s, want one new engraving and nine old ones", paid)
+	}
+
+	order := w.find("o")
+	for _, rec := range []*shard.Record{order.Sale, &order.Redemptions[0].Rec} {
+		if lines := string(shard.DetailOf(rec.Details, shard.TagItems)); lines == "" || strings.Contains(lines, "For ") {
+			t.Errorf("stored lines = %q, want lines without strings", lines)
+		}
+	}
+}
+
+func TestDryRunKeepsLineStrings(t *testing.T) {
+	w := newCheckoutWorld(t)
+	w.redeem("earlier", "TEN")
+
+	req, out := w.checkout("o", "ITEMS", "TEN"), new(wire.RedeemResponse)
+	req.Dry = true
+	w.OK(w.Redemption.Redeem(t.Context(), w.Call, req, out))
+
+	if got := w.json(out.Order, nil); strings.Count(got, engraving) != 10 {
+		t.Errorf("order = %s, want ten engravings", got)
 	}
 }

@@ -81,7 +81,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	}
 	if domain.OrderHasStrings(now) {
 		cipher := svc.domain.Cipher(shard.KindSale, p.Ordinal)
-		cipher.SkipsLines = !domain.LinesHaveStrings(now)
+		cipher.Lines = now.Items
 		sale.Details = cipher.EncryptFor(customer, sale.Details, domain.EncryptedDetailsBytesMax)
 	}
 	if was.Sale != nil {
@@ -219,14 +219,10 @@ func (o *ShopOrder) encodeLines(items []wire.OrderItem) (field []byte, size int)
 	}
 
 	if stored := o.findLines(func(l *render.Lines) bool { return l.Are(items) }); stored != nil {
-		return stored.Field(), stored.Size
+		return stored.Field()
 	}
 
-	const lineBytes = 96 // typically
-
-	encoded := wire.AppendItems(make([]byte, 0, lineBytes*len(items)), items)
-
-	return shard.AppendLong(nil, shard.TagItems, encoded), len(encoded)
+	return domain.EncodeLines(items)
 }
 
 // Each POST or PUT of an order appends its full state to the journal. The shard rejects a write

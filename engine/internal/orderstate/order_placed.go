@@ -80,6 +80,7 @@ func (o *ShopOrder) AsPlaced(l *ledger.Ledger) wire.Order {
 	head, _ := render.OrderHead(nil, o.headRecord(l))
 	order := wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Metadata: head.Metadata, Amount: wire.Some(l.Amount)}
 
+	order.Items = slices.Grow(order.Items, len(l.Items))
 	for i := range l.Items {
 		order.Items = append(order.Items, l.Lines[i].AsOrdered())
 	}

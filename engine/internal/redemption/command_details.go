@@ -136,7 +136,7 @@ func (b *commandBuilder) lineShares(result *promo.Result) []int64 {
 }
 
 func (b *commandBuilder) encryptMetadata(q *shard.Order) {
-	if !b.hasMetadataStrings() {
+	if b.readOnly || !b.hasMetadataStrings() { // a dry run renders its command
 		return
 	}
 	details := &q.Details
@@ -144,7 +144,7 @@ func (b *commandBuilder) encryptMetadata(q *shard.Order) {
 		details = &q.Parts[0].Details
 	}
 	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
-	t.SkipsLines = !domain.LinesHaveStrings(b.cart.Completed)
+	t.Lines = b.storedLines
 	if q.NewCustomer == nil {
 		*details = t.EncryptFor(q.Customer, *details, domain.EncryptedDetailsBytesMax)
 		return

@@ -204,14 +204,6 @@ func OrderHead(b *Buffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 	}, status != nil
 }
 
-func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
-	raw := shard.DetailOf(rec.Details, shard.TagItems)
-	if raw == nil {
-		return nil, nil
-	}
-	return wire.DecodeItems(raw)
-}
-
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
 func GiftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
 	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin(), CardsInCoins: true}

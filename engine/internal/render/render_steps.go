@@ -132,16 +132,23 @@ func (s *OrderSteps) RenderDiscounts(out *wire.OrderCalculated, res *promo.Resul
 }
 
 // ReadSteps decodes an order from its parent and child records.
-func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s OrderSteps, err error) {
-	s.buffer = b
+func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (OrderSteps, error) {
+	items, err := b.orderLines(parent)
+	if err != nil {
+		return OrderSteps{}, err
+	}
+
+	return readStepsWith(b, parent, children, items)
+}
+
+// readStepsWith is ReadSteps for a record whose lines are already decoded.
+func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem) (s OrderSteps, err error) {
+	s.buffer, s.Items = b, items
 	if s.Steps, err = b.stepsOf(children); err != nil {
 		return s, err
 	}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
-	if s.Items, err = b.orderLines(parent); err != nil {
-		return s, err
-	}
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
 	s.Order.Items = b.cartOf(s.Items)
 	return s, nil

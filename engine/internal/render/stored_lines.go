@@ -3,6 +3,7 @@ package render
 import (
 	"bytes"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -11,34 +12,59 @@ import (
 // lines, which a request then decodes once and never encodes.
 type Lines struct {
 	Items []wire.OrderItem // shared; do not modify
-	Size  int              // as JSON, in bytes
 
-	details []byte // of the record
+	size               int    // as stored JSON, in bytes
+	details, decrypted []byte // of the record
 }
 
-// ReadLines decodes the lines of a record.
-func ReadLines(rec *shard.Record) (lines *Lines, err error) {
-	raw := shard.DetailOf(rec.Details, shard.TagItems)
-	lines = &Lines{Size: len(raw), details: rec.Details}
+// ReadLines decodes the lines of a record, with the strings that domain.Record has decrypted.
+func ReadLines(rec *shard.Record) (*Lines, error) {
+	items, size, err := decodeLines(rec)
 
-	if raw != nil {
-		lines.Items, err = wire.DecodeItems(raw)
+	return &Lines{Items: items, size: size, details: rec.Details, decrypted: rec.Decrypted}, err
+}
+
+// StoredItems is ReadLines for a caller that may modify the lines.
+func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
+	items, _, err := decodeLines(rec)
+
+	return items, err
+}
+
+func decodeLines(rec *shard.Record) (items []wire.OrderItem, size int, err error) {
+	stored := shard.CopyDetail(nil, rec.Details, shard.TagItems) // the details may be in a pooled buffer
+	if len(stored) == 0 {
+		return nil, 0, nil
 	}
 
-	return lines, err
+	items, err = wire.DecodeRecordItems(stored, shard.DetailOf(rec.Decrypted, shard.TagItems))
+
+	return items, len(stored), err
 }
 
 // AreStoredIn reports whether rec has the same lines, byte for byte. l may be nil.
 func (l *Lines) AreStoredIn(rec *shard.Record) bool {
-	if l == nil {
-		return false
-	}
+	return l != nil && l.size > 0 && haveEqualLines(l.details, rec.Details) && haveEqualLines(l.decrypted, rec.Decrypted)
+}
 
-	return shard.AnyField(l.details, func(tag shard.Tag, own []byte, ownPacked bool) bool {
-		return tag == shard.TagItems && shard.AnyField(rec.Details, func(tag shard.Tag, other []byte, packed bool) bool {
-			return tag == shard.TagItems && packed == ownPacked && bytes.Equal(own, other)
-		})
+// haveEqualLines compares the lines of two encoded details without decompressing them.
+func haveEqualLines(a, b []byte) bool {
+	first, isFirstPacked := packedLines(a)
+	second, isSecondPacked := packedLines(b)
+
+	return isFirstPacked == isSecondPacked && bytes.Equal(first, second)
+}
+
+func packedLines(details []byte) (lines []byte, isPacked bool) {
+	shard.AnyField(details, func(tag shard.Tag, value []byte, packed bool) bool {
+		if tag == shard.TagItems {
+			lines, isPacked = value, packed
+		}
+
+		return tag == shard.TagItems
 	})
+
+	return lines, isPacked
 }
 
 // Are reports whether items is l.Items itself, not a copy or a part. l may be nil.
@@ -46,19 +72,20 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 	return l != nil && len(items) > 0 && len(items) == len(l.Items) && &items[0] == &l.Items[0]
 }
 
-// Field returns the lines as an encoded field of a record's details.
-func (l *Lines) Field() []byte {
+// Field is domain.EncodeLines, but reuses the stored field if that is complete.
+func (l *Lines) Field() (field []byte, size int) {
+	if shard.HasField(l.decrypted, shard.TagItems) {
+		return domain.EncodeLines(l.Items)
+	}
+
 	isOther := func(tag shard.Tag) bool { return tag != shard.TagItems }
 
-	return shard.ChangeDetails(l.details, isOther, func(shard.Tag, []byte) []byte { return nil })
+	return shard.ChangeDetails(l.details, isOther, func(shard.Tag, []byte) []byte { return nil }), l.size
 }
 
 // Steps is ReadSteps for the parent record that has these lines.
 func (l *Lines) Steps(parent *shard.Record, children []shard.Record) (OrderSteps, error) {
-	steps, err := ReadSteps(&Buffer{Lines: l.Items}, parent, children)
-	steps.buffer = nil
-
-	return steps, err
+	return readStepsWith(nil, parent, children, l.Items)
 }
 
 // Order is OrderFor for the parent or single redemption that has these lines.

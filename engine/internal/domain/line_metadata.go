@@ -1,0 +1,131 @@
+package domain
+
+import (
+	"bytes"
+	"sync"
+
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// lineBuffers is the scratch space for encoding the lines of one order.
+type lineBuffers struct {
+	lines, metadata, field []byte
+}
+
+var lineBufferPool = sync.Pool{New: func() any { return new(lineBuffers) }}
+
+// pooledLineBytesMax bounds the lines that pooled buffers have room for (P10).
+const pooledLineBytesMax = 64 << 10
+
+func newLineBuffers() *lineBuffers { return lineBufferPool.Get().(*lineBuffers) }
+
+func (b *lineBuffers) release() {
+	if cap(b.lines)+cap(b.metadata) <= pooledLineBytesMax {
+		lineBufferPool.Put(b)
+	}
+}
+
+// encodeField returns a new, compressed field of a record's details.
+func (b *lineBuffers) encodeField(tag shard.Tag, value []byte) []byte {
+	b.field = shard.AppendLong(b.field[:0], tag, value)
+
+	return bytes.Clone(b.field)
+}
+
+// EncodeLines returns lines as a field of a record's details, and their size as JSON.
+func EncodeLines(items []wire.OrderItem) (field []byte, size int) {
+	b := newLineBuffers()
+	defer b.release()
+
+	b.lines = wire.AppendItems(b.lines[:0], items)
+
+	return b.encodeField(shard.TagItems, b.lines), len(b.lines)
+}
+
+// splitLines returns two encoded fields: the lines without their free-form strings, and the array of
+// their complete metadata. Both are nil if the lines have no such string.
+func (t *MetadataCipher) splitLines(items []wire.OrderItem) (redacted, metadata []byte) {
+	if !linesHaveStrings(items) {
+		return nil, nil
+	}
+
+	b := newLineBuffers()
+	defer b.release()
+
+	var isChanged bool
+	if b.lines, isChanged = t.appendRedactedLines(b.lines[:0], items); !isChanged {
+		return nil, nil
+	}
+
+	b.metadata = appendLineMetadata(b.metadata[:0], items)
+
+	return b.encodeField(shard.TagItems, b.lines), b.encodeField(shard.TagItems, b.metadata)
+}
+
+// appendRedactedLines is wire.AppendItems without the free-form strings of the lines' metadata.
+func (t *MetadataCipher) appendRedactedLines(dst []byte, items []wire.OrderItem) (_ []byte, isChanged bool) {
+	if len(items) == 0 {
+		return append(dst, "[]"...), false
+	}
+
+	schema := t.schema(schemaOrderItem)
+	separator := byte('[')
+
+	for i := range items {
+		line := [1]wire.OrderItem{items[i]}
+		if requested := items[i].Metadata; len(requested) > 0 {
+			line[0].Metadata = schema.WithoutTexts(requested, t.schema)
+			isChanged = isChanged || !bytes.Equal(line[0].Metadata, requested)
+		}
+
+		// Each line is encoded as an array of one, whose brackets give way to a separator.
+		start := len(dst)
+		dst = wire.AppendItems(dst, line[:])
+		dst[start] = separator
+		dst = dst[:len(dst)-1]
+		separator = ','
+	}
+
+	return append(dst, ']'), isChanged
+}
+
+// appendLineMetadata appends the array that wire.DecodeRecordItems reads.
+func appendLineMetadata(dst []byte, items []wire.OrderItem) []byte {
+	dst = append(dst, '[')
+
+	for i := range items {
+		if i > 0 {
+			dst = append(dst, ',')
+		}
+
+		if len(items[i].Metadata) == 0 {
+			dst = append(dst, "null"...)
+		}
+		dst = append(dst, items[i].Metadata...)
+	}
+
+	return append(dst, ']')
+}
+
+// redactLines removes the free-form strings from encoded lines. It returns nil if they cannot be decoded.
+func (t *MetadataCipher) redactLines(stored []byte) []byte {
+	items, err := wire.DecodeRecordItems(stored, nil)
+	if err != nil {
+		return nil
+	}
+
+	redacted, _ := t.appendRedactedLines(make([]byte, 0, len(stored)), items)
+
+	return redacted
+}
+
+func linesHaveStrings(items []wire.OrderItem) bool {
+	for i := range items {
+		if metadata := items[i].Metadata; len(metadata) > 0 && HasStrings(metadata) {
+			return true
+		}
+	}
+
+	return false
+}
