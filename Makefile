@@ -270,12 +270,8 @@ bench-check: ## compare allocations and instructions with the recorded values (B
 	@scripts/bench-check-deps.sh
 	go run ./internal/dev/benchcheck $(BENCH_FLAGS)
 
-# BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure peers -h`. Run benchmarks
+# BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure headline -h`. Run benchmarks
 # on an idle machine.
-.PHONY: bench-peers
-bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a bare handler (quarter of an hour)
-	bin/measure peers $(BENCH_FLAGS)
-
 .PHONY: bench-headline
 bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (five minutes)
 	bin/measure headline $(BENCH_FLAGS)

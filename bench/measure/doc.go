@@ -6,7 +6,6 @@
 //	make bench-archive     the calls of a checkout with millions of archived orders
 //	make bench-zones       pricing, checkouts and failover on three nodes with a delay between them
 //	make bench-retailer    the full reference retailer in its third year, against its first week
-//	make bench-peers       minimal redemptions on Scrip, PostgreSQL and a bare HTTP handler
 //	make bench-scale       Scrip with many codes
 //
 // It is a separate module, so that importing Scrip does not pull in its database drivers.
@@ -15,7 +14,7 @@
 //     rounds. Ratios are computed within a round, because a machine's speed drifts.
 //   - M2 Every system syncs a redemption to disk before it responds. In-memory file systems are
 //     rejected.
-//   - M3 A run fails unless the stored redemptions match the acknowledged ones. The floor and the
-//     bare handler cannot be queried and are not audited.
+//   - M3 A run fails unless the stored redemptions match the acknowledged ones. The floor cannot be
+//     queried and is not audited.
 //   - M4 It installs nothing, and stops only the processes that it started.
 package main

@@ -14,8 +14,6 @@ import (
 	"strings"
 	"syscall"
 	"time"
-
-	"github.com/scrip-engine/scrip/bench"
 )
 
 const (
@@ -42,7 +40,6 @@ func command(ctx context.Context, args []string) error {
 		partRetailer: retailerCommand,
 		partZones:    zonesCommand,
 		partBacktest: backtestCommand,
-		partPeers:    peersCommand,
 		partScale:    scaleCommand,
 	}
 
@@ -55,7 +52,7 @@ func command(ctx context.Context, args []string) error {
 		return writeChart(args[1])
 	}
 
-	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|peers|scale [flags]; -h after one lists its flags")
+	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|scale [flags]; -h after one lists its flags")
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
@@ -99,64 +96,6 @@ func (c *commonFlags) resolve(f *flag.FlagSet) (err error) {
 
 func logf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05 ")+format+"\n", args...)
-}
-
-func peersCommand(ctx context.Context, args []string) error {
-	var c commonFlags
-	f := flag.NewFlagSet("measure peers", flag.ContinueOnError)
-	c.add(f, "peers")
-	rounds := f.Int("rounds", 3, "how often all take their turn")
-	duration := f.Duration("duration", 3*time.Second, "measured time of a run")
-	only := f.String("only", "", "one system, by its name in the report")
-	if err := f.Parse(args); err != nil {
-		return err
-	}
-	if err := c.resolve(f); err != nil {
-		return err
-	}
-	s := peersSettings{Binary: c.binary, Dir: c.dir, Rounds: *rounds, Duration: *duration, WarmUp: time.Second,
-		Connections: []int{1, 64, 256}, BatchTime: time.Second, BatchCodes: 800_000, Quick: c.quick, Only: *only}
-	if c.quick {
-		s.Duration, s.WarmUp, s.BatchTime, s.BatchCodes = 600*time.Millisecond, 200*time.Millisecond, 300*time.Millisecond, 150_000
-	}
-	r, err := measurePeers(ctx, s, commandLine("make bench-peers", args))
-	if err != nil {
-		return err
-	}
-	if !c.quick && *only == "" {
-		if r.Stages, err = measureStages(ctx, "."); err != nil {
-			return err
-		}
-		fmt.Println(stagesMarkdown(r.Stages))
-		if c.page != "" {
-			if err := rewrite(c.page, partStages, stagesMarkdown(r.Stages)); err != nil {
-				return err
-			}
-		}
-	}
-	return c.publish(r, partPeers, r.markdown(), r.Goals, r.Failures)
-}
-
-func measurePeers(ctx context.Context, s peersSettings, command string) (*peersReport, error) {
-	p, err := newPeersRun(ctx, s, command)
-	if err != nil {
-		return nil, err
-	}
-	if err := p.run(ctx); err != nil {
-		return nil, err
-	}
-	p.report.conclude()
-	return p.report, nil
-}
-
-func newPeersRun(ctx context.Context, s peersSettings, command string) (*peersRun, error) {
-	v, err := programVersion(ctx, s.Binary)
-	if err != nil {
-		return nil, err
-	}
-	r := &peersReport{Began: time.Now().UTC().Truncate(time.Second), Machine: bench.ThisMachine(), Commit: commit(ctx), Command: command,
-		Versions: map[string]string{systemScrip: v}, Settings: s}
-	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), logf: logf}, nil
 }
 
 // publish writes the JSON report, updates the page and prints the results. The page omits goals.

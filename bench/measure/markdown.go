@@ -12,7 +12,6 @@ import (
 
 // The parts of docs/concepts/benchmarks.md that are written by measurements.
 const (
-	partPeers    = "peers"
 	partScale    = "scale"
 	partHeadline = "headline" // of README.md, too
 	partFeatures = "features"
@@ -42,60 +41,6 @@ func rewrite(path, part, text string) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	return os.WriteFile(path, page, 0o644)
-}
-
-func (r *peersReport) markdown() string {
-	var b strings.Builder
-	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
-	writeHead(line, r.Began.Format("2006-01-02 15:04 MST"), &r.Machine, r.Commit, r.Command)
-	if v := r.Versions[systemPostgres]; v != "" {
-		line("- %s: %s", systemPostgres, v)
-	}
-	line("- fdatasync of 4 KiB appended, p50 / p99 in ms, before each round and after the last: %s", deviceText(r.Device))
-	line("- %d rounds; %v measured after %v of warm-up per run (batches: %v); closed loop, one request in flight per connection%s",
-		r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, r.Settings.BatchTime, quickText(r.Settings.Quick))
-	line("\nMedian redemptions per second (responses, for declines and the bare handler). Ranges and latencies are Scrip's. " +
-		"In concurrent runs, PostgreSQL uses the faster of 32 and 64 connections.\n")
-	line("| load | connections | Scrip | min–max | p50 ms | p99 ms | PostgreSQL | bare handler |\n" +
-		"| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |")
-	for _, c := range r.Cells {
-		if c.System != systemScrip && c.System != systemEngine {
-			continue
-		}
-		load := c.Load
-		if c.System == systemEngine {
-			load += ", in process"
-		}
-		rate := c.over(throughputOf)
-		p50, p99 := c.over(func(s *sample) float64 { return s.P50 }), c.over(func(s *sample) float64 { return s.P99 })
-		line("| %s | %d | %s | %s–%s | %s | %s | %s | %s |", load, c.Connections,
-			thousands(rate.Median), thousands(rate.Min), thousands(rate.Max), latency(p50), latency(p99),
-			r.peer(c, systemPostgres), r.peer(c, systemBare))
-	}
-	writeList(line, "Not measured", r.NotMeasured)
-	writeList(line, "Failed runs", r.Failures)
-	if len(r.Failures) == 0 {
-		line("\nEvery audit of every run was clean.")
-	}
-	return b.String()
-}
-
-// peer formats another system's best rate for c's load, or "" if it was not measured.
-func (r *peersReport) peer(c *cell, system string) string {
-	var cells []*cell
-	switch {
-	case system == systemPostgres && c.Connections == 1:
-		cells = r.find(systemPostgres, c.Load, 1)
-	case system == systemPostgres:
-		cells = r.find(systemPostgres, c.Load, 32, 64)
-	case system == systemBare:
-		cells = r.find(systemBare, loadAny, c.Connections)
-	}
-	rates := values(r.byRound(throughputOf, cells...))
-	if len(rates) == 0 {
-		return ""
-	}
-	return thousands(bench.SpreadOf(rates).Median)
 }
 
 func writeHead(line func(string, ...any), when string, m *bench.Machine, commit, command string) {

@@ -26,7 +26,7 @@ type scaleSettings struct {
 	Steady time.Duration
 	WarmUp time.Duration
 	Quick  bool
-	// Requests is that of peersSettings.
+	// Requests ends a run by count, so tests do not depend on machine speed.
 	Requests int64 `json:"-"`
 }
 

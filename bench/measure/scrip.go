@@ -11,12 +11,10 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"syscall"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 type scrip struct {
@@ -146,45 +144,6 @@ func (s *scrip) peer() (*bench.Peer, error) {
 	return &bench.Peer{Address: t.Address, Protocol: func(shape *bench.Shape) bench.Protocol {
 		return bench.NewHTTP(t.Address, t.Key, shape)
 	}}, nil
-}
-
-// perCustomer is a limit that is counted and never reached.
-const perCustomer = 1_000_000
-
-// limitedAdmin adds a per-customer limit to each campaign, to match the other systems.
-type limitedAdmin struct{ bench.Admin }
-
-// CreateCampaign adds the limit.
-func (a limitedAdmin) CreateCampaign(ctx context.Context, req *wire.CampaignCreate) error {
-	req.Voucher.Redemption.PerCustomer = wire.Some[int64](perCustomer)
-	return a.Admin.CreateCampaign(ctx, req)
-}
-
-func startBare(ctx context.Context, binary, dir string) (_ *process, addr string, err error) {
-	if addr, err = freeAddress(); err != nil {
-		return nil, "", err
-	}
-	cmd := exec.Command(binary, "bench-bare", "--addr", addr)
-	cmd.SysProcAttr = childProcAttr()
-	p, err := launch(filepath.Join(dir, "log"), cmd)
-	if err != nil {
-		return nil, "", err
-	}
-	err = p.await(ctx, startWait, func(ctx context.Context) error {
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+addr+"/", nil)
-		if err != nil {
-			return err
-		}
-		res, err := http.DefaultClient.Do(req)
-		if err != nil {
-			return err
-		}
-		return res.Body.Close()
-	})
-	if err != nil {
-		return nil, "", errors.Join(err, p.stop(syscall.SIGTERM))
-	}
-	return p, addr, nil
 }
 
 func programVersion(ctx context.Context, binary string) (string, error) {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -19,24 +18,6 @@ func built(t *testing.T) string {
 		t.Fatalf("%v: run `make build` first", err)
 	}
 	return path
-}
-
-// Without this the report could lack one of Scrip's own loads on the day of the
-// measurement.
-func TestScripTurn(t *testing.T) {
-	p := tiny(t)
-	p.Binary = built(t)
-	for name, turn := range map[string]func(context.Context, string) error{systemScrip: p.scrip, systemBare: p.bare} { // order: neither knows of the other
-		if err := p.inDirectory(t.Context(), name, turn); err != nil {
-			t.Fatal(err)
-		}
-	}
-	// Four loads at each of two numbers of connections, batches, two kinds of
-	// refusals at the larger one; the bare handler at both.
-	p.clean(t, 4*2+1+2+2)
-	if len(p.report.Flood) != 1 {
-		t.Errorf("the effect of a flood: %v", p.report.Flood)
-	}
 }
 
 // Without this the long measurement could fail at its last step, a quarter of an
