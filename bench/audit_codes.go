@@ -71,7 +71,7 @@ func (s *Shape) retry(op *Op) (*wire.RedeemRequest, error) {
 	case s.shop != nil:
 		var visit shopload.Visit
 		s.fillVisit(&visit, op)
-		return r, r.Decode(s.shop.AppendBody(nil, shopload.Redeem, &visit))
+		return r, r.Decode(s.shop.AppendBody(nil, s.callOf(Redeem), &visit))
 	case s.orders != nil:
 		return r, r.Decode(s.orders.appendBody(nil, s, op))
 	}

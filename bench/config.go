@@ -58,6 +58,10 @@ type Config struct {
 	// defaults.
 	People int64
 	Within time.Duration
+	// Reserve, if positive, makes flash sale customers reserve for this long before they redeem.
+	Reserve time.Duration
+	// Abandon is the share of those customers who leave without redeeming or releasing.
+	Abandon float64
 	// Zipf is the skew exponent for code popularity; 0 is uniform.
 	Zipf float64
 	// Customers is the number of customer IDs to cycle through; 0 omits the customer.
@@ -70,6 +74,13 @@ type Config struct {
 	Promotions int
 	// Retailer makes the shop scenario use the reference retailer, and ignore Promotions.
 	Retailer bool
+	// Production implies Retailer. It adds the two-call checkout, line metadata, loyalty points and a
+	// webhook, and requires a project without campaigns and orders.
+	Production bool
+	// WebhookAddr is where the production shop receives webhooks. The default is any loopback port.
+	WebhookAddr string
+	// Sinks are the URLs, with any credentials, of the production shop's queues and databases.
+	Sinks []string
 	// Scale is the retailer's fraction of its full size; 0 selects 0.18.
 	Scale float64
 	// Weeks is the length of the retailer's history.
@@ -105,7 +116,7 @@ func (c *Config) check() error {
 	if c.Codes > CodesMax {
 		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
 	}
-	errs = append(errs, c.checkCarts(), c.checkRetailer())
+	errs = append(errs, c.checkCarts(), c.checkRetailer(), c.checkReservations())
 	if c.Units < 0 || c.Units > 0 && (c.Scenario != "flash-sale" || c.Codes > 1 || c.Units > c.Limit) {
 		errs = append(errs, errors.New("units: must be from 1 to the limit, in a flash-sale with one code"))
 	}
@@ -118,13 +129,17 @@ func (c *Config) check() error {
 	return errors.Join(errs...)
 }
 
+func (c *Config) usesRetailer() bool { return c.Retailer || c.Production }
+
 func (c *Config) checkRetailer() error {
 	switch {
-	case !c.Retailer && (c.Scale != 0 || c.Weeks != 0):
+	case !c.Production && (c.WebhookAddr != "" || len(c.Sinks) > 0):
+		return errors.New("webhook address and sinks: require the production shop")
+	case !c.usesRetailer() && (c.Scale != 0 || c.Weeks != 0):
 		return errors.New("scale and weeks: require the retailer")
-	case c.Retailer && c.Scenario != scenarioShop:
+	case c.usesRetailer() && c.Scenario != scenarioShop:
 		return errors.New("retailer: requires the shop scenario")
-	case c.Retailer && (c.OrdersFile != "" || c.Customers > 0):
+	case c.usesRetailer() && (c.OrdersFile != "" || c.Customers > 0):
 		return errors.New("retailer: has its own carts and customers; omit the orders file and the number of customers")
 	}
 

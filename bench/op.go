@@ -24,13 +24,15 @@ const (
 	kindReserve
 	kindReserveForPayment
 	kindMarkPaid
+	kindRelease
+	kindReturn
 	allKinds
 )
 
 // kindNames are the names in reports and flags.
 var kindNames = [allKinds]string{
 	"redeem", "validate", "rollback", "batch", "guess", "list-first", "list-deep", "qualify",
-	"price", "reserve", "reserve-for-payment", "mark-paid",
+	"price", "reserve", "reserve-for-payment", "mark-paid", "release", "return",
 }
 
 // String returns the name in reports.
@@ -39,7 +41,7 @@ func (k Kind) String() string { return kindNames[k] }
 // Changes reports whether k is a write, whose outcome is unknown without a response (P5).
 func (k Kind) Changes() bool {
 	switch k {
-	case Redeem, Rollback, Batch, Guess, kindReserve, kindReserveForPayment, kindMarkPaid:
+	case Redeem, Rollback, Batch, Guess, kindReserve, kindReserveForPayment, kindMarkPaid, kindRelease, kindReturn:
 		return true
 	}
 
@@ -107,7 +109,8 @@ type Verdict struct {
 	// Amount is the amount debited from a gift card.
 	Amount int64
 
-	total int64 // of the order, in the shop scenario
+	total  int64 // of the order, in the shop scenario
+	refund int64 // of a return
 }
 
 func (v *Verdict) reset() {

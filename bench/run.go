@@ -74,6 +74,9 @@ func (b *bench) measure(ctx context.Context, s scenario) (err error) {
 	if b.report.Device.Before, err = probeDevice(ctx, b.Target.Dir); err != nil {
 		return err
 	}
+	if open, ok := s.(interface{ close(context.Context) error }); ok {
+		defer func() { err = errors.Join(err, open.close(ctx)) }()
+	}
 	if err := s.prepare(ctx, b); err != nil {
 		return fmt.Errorf("set up: %w", err)
 	}

@@ -17,6 +17,8 @@ type flashSale struct {
 	people int64
 	within time.Duration
 	sets   []*Set
+
+	reserved []reservedRun // empty without reservations
 }
 
 const (
@@ -60,6 +62,12 @@ func (s *flashSale) prepare(ctx context.Context, b *bench) error {
 		}
 		s.sets = append(s.sets, set)
 	}
+	if b.Reserve > 0 {
+		settings.Answers = "full"
+		if b.Target.Admin == nil || b.Target.Address == "" {
+			return errNeedsAdmin
+		}
+	}
 	return b.fill(ctx, s.sets...)
 }
 
@@ -72,6 +80,9 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 	// Arrivals are random, so allow slack. The request count ends the run.
 	load.Duration = 2*s.within + time.Second
 	shape := b.shape()
+	if b.Reserve > 0 {
+		return s.runWithReservations(ctx, b, &phase{label: "flash-sale", load: load, shape: shape, sets: []*Set{set}}, run)
+	}
 	shape.Customers = true
 	if s.units.total > 0 {
 		shape.orders = s.units.orders()
@@ -101,13 +112,13 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 
 func (s *flashSale) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures,
-		Figure{Name: "winners a run", Value: float64(min(s.uses, s.people))}, Figure{Name: "customers a run", Value: float64(s.people)})
+		Figure{Name: "winners a run", Value: float64(s.outcome().paid)}, Figure{Name: "customers a run", Value: float64(s.people)})
 	if s.units.total > 0 {
 		b.report.Figures = append(b.report.Figures,
 			Figure{Name: "units a run", Value: float64(s.units.total)}, Figure{Name: "units a customer", Value: float64(s.units.perCustomer)})
 	}
 	if p := b.report.phase("flash-sale"); p != nil {
-		b.report.Answer = s.summary(p)
+		b.report.Answer = s.summary(p) + s.abandonmentNote(b.Reserve)
 	}
 }
 
@@ -116,19 +127,23 @@ func (s *flashSale) summary(p *Phase) string {
 	slowest, lost := 0.0, int64(0)
 	for _, r := range p.Runs {
 		none := r.Dropped + r.Unfinished
-		if k := r.Kind("redeem"); k != nil {
+		for _, k := range r.Kinds {
 			slowest = max(slowest, k.At["p99"])
 			none += k.Unknown + k.Failed + k.Shed
 		}
 		lost = max(lost, none)
 	}
-	won := min(s.uses, s.people)
+	won, abandoned := s.outcome().paid, s.outcome().abandoned
+	outcome := formatThousands(won) + " succeeded"
+	if abandoned > 0 {
+		outcome += ", " + formatThousands(abandoned) + " abandoned their reservation"
+	}
 	stock := formatThousands(s.uses) + " uses"
 	if s.units.total > 0 {
 		stock = fmt.Sprintf("%s units (at most %s each)", formatThousands(s.units.total), formatThousands(s.units.perCustomer))
 	}
-	text := fmt.Sprintf("%s customers arrived within %v for %s: %s succeeded, %s were declined, and p99 latency was %s ms.",
-		formatThousands(s.people), Spoken(s.within), stock, formatThousands(won), formatThousands(max(0, s.people-won-lost)), number(slowest))
+	text := fmt.Sprintf("%s customers arrived within %v for %s: %s, %s were declined, and p99 latency was %s ms.",
+		formatThousands(s.people), Spoken(s.within), stock, outcome, formatThousands(max(0, s.people-won-abandoned-lost)), number(slowest))
 	switch {
 	case lost > 0:
 		return text + " " + formatThousands(lost) + " got no response. This machine is too slow."

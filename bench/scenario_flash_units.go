@@ -40,7 +40,12 @@ func (a *auditor) checkUnits(set *Set) {
 		discount += f.discount
 		allowed += set.units.perCustomer
 	}
-	if want := min(allowed, set.units.total); discount != want*unitDiscount {
+
+	want := min(allowed, set.units.total)
+	// An order can get the remainder of the stock while reservations hold the rest.
+	mayFallShort := a.shape.reservation > 0 && set.units.total%set.units.perCustomer != 0
+
+	if discount > want*unitDiscount || discount < want*unitDiscount && !mayFallShort {
 		a.addViolation("P2: %s discounted %d units instead of %d", set.Campaign, discount/unitDiscount, want)
 	}
 }

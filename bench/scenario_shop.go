@@ -24,11 +24,13 @@ type shopScenario struct {
 	shop    *shopload.Shop
 	sets    []*Set // one per run
 	audited int64  // paid orders that match their quote
+
+	production *production // nil for other shops
 }
 
 func (s *shopScenario) prepare(ctx context.Context, b *bench) error {
 	b.report.Settings.Answers = "full"
-	if b.Retailer {
+	if b.usesRetailer() {
 		return s.prepareRetailer(ctx, b)
 	}
 
@@ -65,7 +67,7 @@ func (s *shopScenario) reserveCodes(b *bench) {
 
 	for run := range b.Runs {
 		set := b.newSet(fmt.Sprintf("shop-%d", run+1), max(1, b.Codes/uint64(b.Runs)))
-		set.oncePerCustomer = b.Customers == 0 && !b.Retailer
+		set.oncePerCustomer = b.Customers == 0 && !b.usesRetailer()
 		s.sets = append(s.sets, set)
 	}
 }
@@ -90,7 +92,7 @@ func (s *shopScenario) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	p := &phase{label: scenarioShop, load: b.Load, shape: b.shape(), sets: []*Set{set}}
 	p.load.RetryAfter = retryAfter
-	p.shape.shop = s.shop
+	p.shape.shop, p.shape.paysInRedemption = s.shop, b.Production
 
 	var scripts []*visitScript
 	var foreign atomic.Bool
@@ -98,31 +100,68 @@ func (s *shopScenario) run(ctx context.Context, b *bench, run int) error {
 		script := &visitScript{foreign: &foreign}
 		script.redeemScript = redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers}
 		scripts = append(scripts, script)
-		return script
-	}
-	p.audit = func(ctx context.Context, a *Audit) error {
-		var sales []sale
-		for _, script := range scripts {
-			script.sales.each(func(one sale) { sales = append(sales, one) })
+
+		if b.Production {
+			return &checkoutScript{visitScript: script, pages: firstCheckoutStep, endingOf: productionEnding}
 		}
 
-		correct, err := auditSales(ctx, &b.Target, &p.shape, sales, a)
-		s.audited += correct
-		return err
+		return script
 	}
 
-	_, err := b.runPhase(ctx, p, run)
+	done, err := b.drivePhase(ctx, p, run)
+	if err == nil {
+		err = s.audit(ctx, b, done, scripts)
+	}
 
 	switch {
 	case !foreign.Load():
 		return err
-	case b.Retailer:
+	case b.usesRetailer():
 		return errors.Join(retailer.ErrForeignPromotion, err)
 	}
 
 	return errors.Join(errForeignPromotion, err)
 }
 
+// audit verifies a run whose load has just ended.
+func (s *shopScenario) audit(ctx context.Context, b *bench, done *phaseRun, scripts []*visitScript) error {
+	var sales []sale
+	for _, script := range scripts {
+		script.sales.each(func(one sale) { sales = append(sales, one) })
+	}
+
+	if s.production != nil {
+		if err := s.production.measureBacklogs(ctx, sales); err != nil {
+			return err
+		}
+	}
+
+	done.audit = func(ctx context.Context, a *Audit) error {
+		paid, err := auditSales(ctx, &b.Target, &done.shape, sales, a)
+		s.audited += int64(len(paid))
+
+		if err != nil || s.production == nil {
+			return err
+		}
+
+		return s.production.audit(ctx, paid, a)
+	}
+
+	return b.auditPhase(ctx, done)
+}
+
 func (s *shopScenario) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures, Figure{Name: "orders paid as quoted", Value: float64(s.audited)})
+
+	if s.production != nil {
+		s.production.conclude(b)
+	}
+}
+
+func (s *shopScenario) close(ctx context.Context) error {
+	if s.production == nil {
+		return nil
+	}
+
+	return s.production.close(ctx)
 }

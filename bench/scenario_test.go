@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,7 +34,8 @@ func newWorld(t testing.TB) *world {
 	suite.Parallel(t)
 	log := slog.New(slog.DiscardHandler)
 	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), HeartbeatTimeout: 50 * time.Millisecond, Logger: log,
-		AppID: "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
+		Webhooks: webhooks.NewSender([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}),
+		AppID:    "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,10 @@
 package bench
 
-import "github.com/scrip-engine/scrip/internal/shopload"
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/shopload"
+)
 
 // Shape describes a run's requests independently of the protocol.
 type Shape struct {
@@ -21,6 +25,9 @@ type Shape struct {
 
 	orders *orders        // renders redemption bodies if set
 	shop   *shopload.Shop // renders all requests if set
+
+	paysInRedemption bool          // the shop uses the two-call checkout
+	reservation      time.Duration // of its quotes; 0 for the default
 }
 
 const (

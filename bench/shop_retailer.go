@@ -11,7 +11,9 @@ import (
 // with the terms of the retailer's shared code.
 func (s *shopScenario) prepareRetailer(ctx context.Context, b *bench) error {
 	// The store unlocks the order-level offers, so it must not follow from the seed.
-	r, err := retailer.New(retailer.Config{Prefix: b.prefix, Store: rand.Text(), Seed: b.Seed, Scale: b.Scale, Weeks: b.Weeks})
+	r, err := retailer.New(retailer.Config{
+		Prefix: b.prefix, Store: rand.Text(), Seed: b.Seed, Scale: b.Scale, Weeks: b.Weeks, Production: b.Production,
+	})
 	if err != nil {
 		return err
 	}
@@ -22,6 +24,9 @@ func (s *shopScenario) prepareRetailer(ctx context.Context, b *bench) error {
 
 	size := r.Size()
 	b.besideSets = Plan{Campaigns: size.Campaigns(), Codes: uint64(size.Codes()), Balance: size.GiftBalance(), Products: size.Products}
+	if b.Production {
+		b.besideSets.Campaigns += retailer.ProductionCampaigns
+	}
 	if b.Target.Admin == nil || b.Target.Address == "" {
 		return errNeedsAdmin
 	}
@@ -40,5 +45,11 @@ func (s *shopScenario) prepareRetailer(ctx context.Context, b *bench) error {
 		set.terms = &terms
 	}
 
-	return b.fill(ctx, s.sets...)
+	if err := b.fill(ctx, s.sets...); err != nil || !b.Production {
+		return err
+	}
+
+	s.production = &production{retailer: r}
+
+	return s.production.connect(ctx, b.Config)
 }

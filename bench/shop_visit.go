@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"encoding/json"
 	"net/http"
 	"sync/atomic"
 
@@ -9,17 +10,24 @@ import (
 )
 
 // visitSteps are the requests of a visit, indexed by Op.Step.
-var visitSteps = [...]struct {
-	kind Kind
-	call shopload.Call
-}{
-	{kindPrice, shopload.Price},
-	{kindPrice, shopload.Price},
-	{kindPrice, shopload.Price},
-	firstCheckoutStep: {kindReserve, shopload.Reserve},
-	{kindReserveForPayment, shopload.ReserveForPayment},
-	{Redeem, shopload.Redeem},
-	{kindMarkPaid, shopload.MarkPaid},
+var visitSteps = [...]Kind{kindPrice, kindPrice, kindPrice, firstCheckoutStep: kindReserve, kindReserveForPayment, Redeem, kindMarkPaid}
+
+var visitCalls = [allKinds]shopload.Call{
+	kindPrice:             shopload.Price,
+	kindReserve:           shopload.Reserve,
+	kindReserveForPayment: shopload.ReserveForPayment,
+	Redeem:                shopload.Redeem,
+	kindMarkPaid:          shopload.MarkPaid,
+	kindRelease:           shopload.Release,
+	kindReturn:            shopload.Return,
+}
+
+func (s *Shape) callOf(kind Kind) shopload.Call {
+	if kind == Redeem && s.paysInRedemption {
+		return shopload.RedeemPaid
+	}
+
+	return visitCalls[kind]
 }
 
 const (
@@ -41,7 +49,7 @@ func (s *visitScript) Next(op *Op) bool {
 		return false
 	}
 
-	op.Kind = visitSteps[0].kind
+	op.Kind = visitSteps[0]
 	if s.customers == 0 {
 		op.Customer = op.Key
 	}
@@ -66,7 +74,7 @@ func (s *visitScript) Done(op *Op, v *Verdict) bool {
 	if op.Kind == kindReserveForPayment {
 		op.quote = v.total
 	}
-	op.Kind = visitSteps[op.Step].kind
+	op.Kind = visitSteps[op.Step]
 
 	return true
 }
@@ -90,7 +98,7 @@ func (s *visitScript) record(op *Op, v *Verdict) {
 
 // fillVisit describes op in v, reusing its buffers.
 func (s *Shape) fillVisit(v *shopload.Visit, op *Op) {
-	v.Number, v.Quote = op.Key, op.quote
+	v.Number, v.Quote, v.Reservation = op.Key, op.quote, s.reservation
 	v.ID = s.AppendKey(v.ID[:0], op.Key)
 	v.Customer = s.AppendCustomer(v.Customer[:0], op.Customer)
 	v.Code = s.Codes.Append(v.Code[:0], op.Code)
@@ -106,17 +114,34 @@ type shopProtocol struct {
 // AppendRequest renders op.
 func (p *shopProtocol) AppendRequest(dst []byte, op *Op) []byte {
 	p.shape.fillVisit(&p.visit, op)
-	return p.encoder.Append(dst, visitSteps[op.Step].call, &p.visit)
+	return p.encoder.Append(dst, p.shape.callOf(op.Kind), &p.visit)
 }
 
 // Judge classifies a response and reads its total.
 func (p *shopProtocol) Judge(op *Op, r *Reply, v *Verdict) {
-	if r.Status != http.StatusOK || op.Kind == Redeem {
+	switch {
+	case op.Kind == kindRelease && r.Status < http.StatusMultipleChoices:
+	case r.Status != http.StatusOK || op.Kind == Redeem:
 		p.HTTP.Judge(op, r, v)
+	case op.Kind == kindReturn:
+		judgeReturn(r, v)
+	default:
+		p.judgeTotal(op, r, v)
+	}
+}
+
+func judgeReturn(r *Reply, v *Verdict) {
+	var returned struct{ Amount int64 }
+	if json.Unmarshal(r.Body, &returned) != nil {
+		v.markUnknown(kindReturn, string(reasonUnreadable))
 		return
 	}
 
-	succeeded := visitSteps[op.Step].call.Succeeded(r.Body)
+	v.refund = returned.Amount
+}
+
+func (p *shopProtocol) judgeTotal(op *Op, r *Reply, v *Verdict) {
+	succeeded := p.shape.callOf(op.Kind).Succeeded(r.Body)
 	total, hasTotal := p.shape.shop.FinalTotal(r.Body)
 	reserves := op.Kind == kindReserve || op.Kind == kindReserveForPayment
 

@@ -5,13 +5,25 @@ cd "$(dirname "$0")/.."
 
 seconds=${PGO_SECONDS:-45} # in total
 dir=$(mktemp -d)
-: >"$dir/startup"
+server=
 
 # A copy keeps the path of the working tree out of the profile.
 cp bin/scrip "$dir/scrip"
-"$dir/scrip" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn >"$dir/startup" &
-server=$!
-trap 'kill "$server" && wait "$server"; rm -rf "$dir"' EXIT
+
+stop_server() { [ -z "$server" ] || { kill "$server" && wait "$server"; }; }
+trap 'stop_server; rm -rf "$dir"' EXIT
+
+# start_server replaces the running server with an empty one.
+start_server() {
+	stop_server
+	rm -rf "$dir/data"
+	: >"$dir/startup"
+
+	"$dir/scrip" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn \
+		--webhook-networks 127.0.0.0/8 >"$dir/startup" &
+	server=$!
+	await "$server" "$dir/startup" ops_url
+}
 
 # await PID FILE TEXT waits until the process has written TEXT to FILE.
 await() {
@@ -41,12 +53,13 @@ profile() {
 # share PERCENT prints that part of the total time in seconds, rounded up.
 share() { echo $(((seconds * $1 + 99) / 100)); }
 
-await "$server" "$dir/startup" ops_url
+start_server
 profile redemptions "$(share 24)" orders -c 256
 profile one-code "$(share 12)" shop --promotions 0
 profile promotions "$(share 24)" shop
-# The retailer is last, because its order offers would be candidates for the other loads' carts.
-profile retailer "$(share 40)" shop --retailer --scale 0.02 --seed 1
+
+start_server # the production shop needs an unused project
+profile production "$(share 40)" shop --production --scale 0.02 --seed 1
 
 go tool pprof -proto -symbolize=none -output "$dir/profile" "$dir"/*.pprof
 mv "$dir/profile" cmd/scrip/checkout.pgo

@@ -46,6 +46,8 @@ type benchCmd struct {
 	Crowd      int64              `help:"Customers per available use in flash-sale." default:"10"`
 	People     int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
 	Within     time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
+	Reserve    time.Duration      `help:"Make flash-sale customers get a quote that reserves for this long, up to 15m, before they redeem." placeholder:"TIME"`
+	Abandon    float64            `help:"Share of the customers with a reservation who leave without paying, such as 0.3." placeholder:"FRACTION"`
 	Times      float64            `help:"Multiple of the peak load that overload sends." default:"3"`
 	Impatient  bool               `help:"Make overload retry immediately instead of backing off."`
 	Zipf       float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
@@ -60,6 +62,10 @@ type benchCmd struct {
 	Balance    int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
 	Share      map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
 	Full       bool               `help:"Request full responses instead of minimal ones. Always on for orders and shop."`
+
+	Production  bool     `help:"Run shop on the retailer with the recommended defaults, the two-call checkout, line metadata, loyalty points and a webhook. Fails if points or events fall behind."`
+	Sink        []string `help:"URL of a queue or PostgreSQL database that --production sends its events or tables to. Repeatable." placeholder:"URL" sep:"none"`
+	WebhookAddr string   `help:"Address on which --production receives webhooks. Defaults to any loopback port." placeholder:"HOST:PORT"`
 
 	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
 	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
@@ -140,14 +146,24 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 		},
 		OrdersFile: c.Orders, OrdersMap: c.Map, Promotions: c.Promotions, Say: a.notef,
 		Retailer: c.Retailer, Scale: c.Scale, Weeks: c.Weeks,
+		Production: c.Production, Sinks: c.Sink, WebhookAddr: c.WebhookAddr, Reserve: c.Reserve, Abandon: c.Abandon,
 	}
 
-	hasRetailerFlags := c.Retailer || c.Scale != 0 || c.Weeks != 0
-	if c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop" || hasRetailerFlags { // report invalid carts before starting a server
+	if c.describesShop() { // report invalid carts before starting a server
 		_, err := bench.Planned(config)
 		return config, err
 	}
 	return config, config.Load.Check()
+}
+
+// describesShop reports whether any flag selects carts or a checkout.
+func (c *benchCmd) describesShop() bool {
+	hasCarts := c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop"
+	hasRetailer := c.Retailer || c.Scale != 0 || c.Weeks != 0
+	hasProduction := c.Production || len(c.Sink) > 0 || c.WebhookAddr != ""
+	hasReservations := c.Reserve != 0 || c.Abandon != 0
+
+	return hasCarts || hasRetailer || hasProduction || hasReservations
 }
 
 // writeReport writes the report in each requested format, even for a failed run.

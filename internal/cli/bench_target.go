@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // syncedLog describes Scrip's durability in reports.
@@ -136,8 +137,7 @@ func (c *benchCmd) spawn(version string) (_ *bench.Target, _ func() error, err e
 		return nil, nil, err
 	}
 	data := filepath.Join(dir, "data")
-	child, first, err := startSelf(filepath.Join(dir, "log"), "serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
-		"--shards", strconv.Itoa(c.Shards), "--log-level", "warn")
+	child, first, err := startSelf(filepath.Join(dir, "log"), c.serveArgs(data, filepath.Join(dir, "backup"))...)
 	if err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
@@ -156,6 +156,21 @@ func (c *benchCmd) spawn(version string) (_ *bench.Target, _ func() error, err e
 		return nil, nil, errors.Join(err, end())
 	}
 	return t, func() error { return errors.Join(release(), end()) }, nil
+}
+
+// serveArgs returns the arguments of a spawned server.
+func (c *benchCmd) serveArgs(data, backup string) []string {
+	args := []string{"serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
+		"--shards", strconv.Itoa(c.Shards), "--log-level", "warn"}
+
+	if c.Reserve > 0 {
+		args = append(args, "--defaults", wire.Defaults202701)
+	}
+	if c.Production {
+		args = append(args, "--backup-to", backup, "--webhook-networks", "127.0.0.0/8")
+	}
+
+	return args
 }
 
 // spawnBare runs the baseline handler in its own process, like a real server.

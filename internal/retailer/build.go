@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/wire"
@@ -45,6 +46,11 @@ func (r *Retailer) Build(ctx context.Context, api *client.Client, progress func(
 	for week := range r.size.Weeks + 1 {
 		run := func(ctx context.Context) error { return b.buildWeek(ctx, week) }
 		steps = append(steps, step{fmt.Sprintf("building week %d of %d", week+1, r.size.Weeks+1), run})
+	}
+
+	if r.config.Production {
+		steps = slices.Insert(steps, 0, step{"setting the recommended defaults", b.claimProject})
+		steps = append(steps, step{"creating the offer on past spend", b.createSpendOffer}, step{"creating the loyalty program", b.createLoyaltyProgram})
 	}
 
 	for _, s := range steps {

@@ -30,12 +30,12 @@ func (r *Retailer) cartLines(rng *rand.Rand) string {
 	var lines strings.Builder
 
 	count := cartProductsMin + rng.IntN(cartProductsMax-cartProductsMin+1)
-	for _, number := range distinct(count, func() int { return r.popularProduct(rng) }) {
+	for i, number := range distinct(count, func() int { return r.popularProduct(rng) }) {
 		variant := rng.IntN(skusPerProduct)
 		quantity := 1 + min(rng.IntN(4), rng.IntN(4))
 
-		fmt.Fprintf(&lines, `{"source_id":%q,"related_object":"sku","quantity":%d,"price":%d},`,
-			r.SKUID(number, variant), quantity, r.product(number).skuPrice(variant))
+		fmt.Fprintf(&lines, `{"source_id":%q,"related_object":"sku","quantity":%d,"price":%d%s},`,
+			r.SKUID(number, variant), quantity, r.product(number).skuPrice(variant), r.lineDescription(i, number))
 	}
 	fmt.Fprintf(&lines, `{"product_id":%q,"quantity":1,"price":%d}`, promo.ShippingUnit, shippingPrice)
 

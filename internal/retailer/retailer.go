@@ -23,6 +23,9 @@ type Config struct {
 	Weeks int
 	// SalePrices makes sales of the member prices and of the weekly promotions that are no multibuys.
 	SalePrices bool
+	// Production adds the recommended defaults, sale prices, described lines, a loyalty program and an offer
+	// on past spend. It needs an unused project, so its build cannot be resumed.
+	Production bool
 	// OwnsProject is set if the project has no other promotions, so that sales need not check for them.
 	OwnsProject bool
 }
@@ -42,6 +45,7 @@ func New(c Config) (*Retailer, error) {
 
 	c.Prefix = cmp.Or(c.Prefix, "retailer-")
 	c.Store = cmp.Or(c.Store, c.Prefix)
+	c.SalePrices, c.OwnsProject = c.SalePrices || c.Production, c.OwnsProject || c.Production
 	c.Scale = cmp.Or(c.Scale, scaleDefault)
 	if inRange := c.Scale >= ScaleMin && c.Scale <= 1; !inRange {
 		return nil, fmt.Errorf("scale: %g is not between %g and 1", c.Scale, ScaleMin)

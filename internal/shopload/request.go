@@ -1,11 +1,15 @@
 package shopload
 
-import "strconv"
+import (
+	"strconv"
+	"time"
+)
 
 // Call is a type of request.
 type Call uint8
 
-// Reserve to MarkPaid are the four calls of docs/guides/checkout.md.
+// ReserveForPayment and RedeemPaid are the two calls of docs/guides/checkout.md. Reserve to MarkPaid are the
+// longest checkout: it reserves on the cart page, and captures later.
 const (
 	Price Call = iota
 	Reserve
@@ -15,15 +19,21 @@ const (
 	RedeemCart // without a reservation
 	Qualify
 	PricePage // the sale prices of a product list
+	RedeemPaid
+	Release // the reservation, after a failed payment
+	Return  // one unit of the first line
 )
 
 // String returns the name in reports.
 func (c Call) String() string {
-	return [...]string{"price", "reserve", "reserve-for-payment", "redeem", "mark-paid", "redeem-cart", "qualify", "price-page"}[c]
+	return [...]string{
+		"price", "reserve", "reserve-for-payment", "redeem", "mark-paid", "redeem-cart", "qualify", "price-page",
+		"redeem-paid", "release", "return",
+	}[c]
 }
 
 // Redeems reports whether the call creates a redemption.
-func (c Call) Redeems() bool { return c == Redeem || c == RedeemCart }
+func (c Call) Redeems() bool { return c == Redeem || c == RedeemCart || c == RedeemPaid }
 
 // isList reports whether the call names no code, and returns a list instead of a total.
 func (c Call) isList() bool { return c == Qualify || c == PricePage }
@@ -39,19 +49,30 @@ type Visit struct {
 	ID       []byte
 	Customer []byte
 	Code     []byte
-	// Quote is sent as the expected total of Redeem, unless it is 0.
+	// Quote is sent as the expected total of a reserved redemption, unless it is 0.
 	Quote int64
+	// Reservation is the duration of the session, in whole seconds. Zero selects the default.
+	Reservation time.Duration
 }
 
 // AppendBody appends a request's JSON. It requests automatic promotions if the shop has any.
 func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
-	if call == MarkPaid {
+	switch call {
+	case MarkPaid:
 		return append(dst, `{"status":"PAID"}`...)
+	case Release:
+		return dst
+	case Return:
+		return append(dst, `{"items":[{"line":0,"quantity":1}]}`...)
 	}
 
 	dst = s.appendCart(append(dst, '{'), v)
 	if call.isList() {
 		return append(dst, '}')
+	}
+
+	if call == RedeemPaid {
+		dst = append(dst[:len(dst)-1], `,"status":"PAID"}`...)
 	}
 
 	dst = append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...)
@@ -63,11 +84,14 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 		return append(dst, '}')
 	}
 
-	if call == Redeem && v.Quote != 0 {
+	if call.Redeems() && v.Quote != 0 {
 		dst = strconv.AppendInt(append(dst, `,"expected_total":`...), v.Quote, 10)
 	}
 	dst = append(append(dst, `,"session":{"type":"LOCK","key":"`...), v.ID...)
 	dst = strconv.AppendBool(append(dst, `","paying":`...), call == ReserveForPayment)
+	if v.Reservation > 0 {
+		dst = strconv.AppendInt(append(dst, `,"ttl_unit":"SECONDS","ttl":`...), int64(v.Reservation/time.Second), 10)
+	}
 
 	return append(dst, `}}`...)
 }
@@ -103,6 +127,10 @@ func (e *Encoder) Append(dst []byte, call Call, v *Visit) []byte {
 	switch {
 	case call == MarkPaid:
 		dst = append(append(dst, "PUT /v1/orders/"...), v.ID...)
+	case call == Release:
+		dst = append(append(dst, "DELETE /v1/sessions/"...), v.ID...)
+	case call == Return:
+		dst = append(append(append(dst, "POST /v1/orders/"...), v.ID...), "/returns"...)
 	case call == PricePage:
 		dst = append(dst, "POST /v1/prices"...)
 	case call == Qualify:
@@ -116,6 +144,9 @@ func (e *Encoder) Append(dst []byte, call Call, v *Visit) []byte {
 	dst = append(append(dst, " HTTP/1.1\r\n"...), e.headers...)
 	if call.Redeems() {
 		dst = append(append(dst, "\r\nIdempotency-Key: "...), v.ID...)
+	}
+	if call == Return {
+		dst = append(append(dst, "\r\nIdempotency-Key: return-"...), v.ID...)
 	}
 
 	e.body = e.shop.AppendBody(e.body[:0], call, v)

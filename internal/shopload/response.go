@@ -14,6 +14,8 @@ func (c Call) Succeeded(body []byte) bool {
 	switch {
 	case c == MarkPaid:
 		return bytes.Contains(body, []byte(`"status":"PAID"`))
+	case c == RedeemPaid:
+		return bytes.Contains(body, []byte(`"paid":true`))
 	case c.isList():
 		return bytes.Contains(body, []byte(`"object":"list"`))
 	case c.Redeems():

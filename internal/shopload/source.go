@@ -2,7 +2,7 @@ package shopload
 
 // Source supplies the carts of a shop whose offers are created elsewhere. It is safe for concurrent use.
 type Source interface {
-	// AppendCart appends the JSON members customer and order, which depend only on v.
+	// AppendCart appends the JSON members customer and order, in that order. They depend only on v.
 	AppendCart(dst []byte, v *Visit) []byte
 	// String describes the shop.
 	String() string
