@@ -310,6 +310,14 @@ groups:
           summary: A webhook was disabled or abandoned an event
           action: Fix the endpoint and read the missed events from the event log
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhookundelivered
+      - alert: ScripConsumerLagging
+        expr: scrip_engine_consumer_lag_seconds > 60
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: Points, rewards, sold cards or automations are over a minute behind
+          action: Search the leader's log for the consumer's error
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerlagging
       - alert: ScripEmailLagging
         expr: scrip_engine_mail_lag_seconds > 600
         for: 15m

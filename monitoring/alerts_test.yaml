@@ -285,6 +285,20 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripwebhooklagging
   - interval: 1m
     input_series:
+      - {series: 'scrip_engine_consumer_lag_seconds{instance="a", consumer="earnings"}', values: '61x30'}
+      - {series: 'scrip_engine_consumer_lag_seconds{instance="a", consumer="referrals"}', values: '61x10 60x20'}
+      - {series: 'scrip_engine_consumer_lag_seconds{instance="a", consumer="automations"}', values: '0x15 3600x15'}
+    alert_rule_test:
+      - alertname: ScripConsumerLagging
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, consumer: earnings, severity: ticket}
+            exp_annotations:
+              summary: Points, rewards, sold cards or automations are over a minute behind
+              action: Search the leader's log for the consumer's error
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerlagging
+  - interval: 1m
+    input_series:
       - {series: 'scrip_engine_webhooks_total{instance="a", outcome="ended"}', values: '0 1x30'}
       - {series: 'scrip_engine_webhooks_total{instance="retried", outcome="failed"}', values: '0 1x30'}
     alert_rule_test:

@@ -100,3 +100,19 @@ func TestSystemEmailFaultsFireAlerts(t *testing.T) {
 	}
 	monitor.fires("ScripEmailLagging")
 }
+
+func TestSystemDisabledRewardCampaignFiresAlert(t *testing.T) {
+	t.Parallel()
+	s, monitor := monitored(t)
+
+	const codes = `"type":"AUTO_UPDATE","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`
+	s.post("/v1/campaigns", `{"name":"Thanks",`+codes+`}`)
+	s.post("/v1/campaigns", `{"name":"Friends","campaign_type":"REFERRAL_PROGRAM","referral_program":{"referrer_reward":{"campaign":"Thanks"}},`+codes+`}`)
+	s.post("/v1/campaigns/Friends/vouchers/ANN", `{}`)
+	s.post("/v1/publications", `{"customer":{"source_id":"ann"},"voucher":"ANN"}`)
+
+	s.post("/v1/campaigns/Thanks/disable", `{}`)
+	s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"ANN"}],"customer":{"source_id":"bob"},"order":{"amount":1000}}`)
+
+	monitor.fires("ScripConsumerLagging")
+}

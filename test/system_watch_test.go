@@ -71,6 +71,7 @@ func impatient(t *testing.T) string {
 		"backup_behind_seconds > 300":     "backup_behind_seconds > 15",
 		"sink_lag_seconds > 300":          "sink_lag_seconds > 3",
 		"webhook_lag_seconds > 900":       "webhook_lag_seconds > 3",
+		"consumer_lag_seconds > 60":       "consumer_lag_seconds > 3",
 		"mail_lag_seconds > 600":          "mail_lag_seconds > 1",
 		"> 50 * 3600":                     "> 1",
 		"unknown_codes_total[5m])) > 10":  "unknown_codes_total[5m])) > 0.1",

@@ -29,7 +29,7 @@ var layers = [][]string{
 	{"engine/internal/ledger", "engine/internal/saleterms"},
 	{"engine/internal/pricing"},
 	{"engine/internal/domain"},
-	{"engine/internal/render", "engine/internal/offerindex"},
+	{"engine/internal/render", "engine/internal/offerindex", "engine/internal/follower"},
 	{"engine/internal/lists"},
 	{"engine/internal/customers"},
 	{"engine/internal/orderstate"},

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
@@ -213,7 +214,7 @@ func (p *project) prepare(ctx context.Context, started []string) error {
 	}
 	if slices.Contains(started, wire.AutomationAfterOrder) {
 		old, _ := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, paidCursor)
-		if err := p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, paidCursor, old, p.journalEnd()); err != nil && !core.IsWriteConflict(err) {
+		if err := p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, paidCursor, old, follower.JournalEnd(p.core)); err != nil && !core.IsWriteConflict(err) {
 			return err
 		}
 	}

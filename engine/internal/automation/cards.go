@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -22,28 +22,6 @@ import (
 // SellsCards starts processing a project's orders for gift card sales.
 func (s *Service) SellsCards(ctx context.Context, project uint32) error {
 	return s.ensureCursors(ctx, project, mailsCursor, ordersCursor)
-}
-
-// followOrders processes card sales, returns and rollbacks.
-func (p *project) followOrders(ctx context.Context) error {
-	return p.follow(ctx, ordersCursor, []shard.Kind{shard.KindSale, shard.KindReturn, shard.KindRollback}, func(rec *shard.Record) error {
-		if rec.Kind == shard.KindRollback {
-			return p.reportRefund(ctx, rec)
-		}
-		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) {
-			return nil
-		}
-		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
-			ref := rec.Ref
-			if ok, err := domain.Event(p.core.ShardOf(ref.Slot), ref, rec); !ok {
-				return errors.Join(node.ErrHistory, err)
-			}
-		}
-		if rec.Kind != shard.KindSale && !shard.HasField(rec.Details, shard.TagOrderStatus) {
-			return nil // redeemed without an order
-		}
-		return p.settleOrder(ctx, p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
-	})
 }
 
 // card is a sold gift card with its action history.
@@ -131,6 +109,16 @@ func (p *project) settleOrder(ctx context.Context, ref string) error {
 	if err != nil || len(cards) == 0 {
 		return err
 	}
+
+	// The order may have gained a physical card since its lane was chosen.
+	var physical []follower.Key
+	for _, k := range cards {
+		physical = appendPhysicalCard(physical, &k.SoldCard)
+	}
+
+	unlock := p.locks.Lock(physical...)
+	defer unlock()
+
 	// cancel first: the order may resell a physical card for another amount
 	for _, ends := range [...]bool{true, false} {
 		if err := p.transitionAll(ctx, cards, ends); err != nil {

@@ -31,12 +31,6 @@ func (s *Service) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
 
 // reportRefund emits one event if a rollback put money on a card whose sale was cancelled.
 func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) error {
-	if rollback.Money() <= 0 {
-		return nil
-	}
-	if err := p.customers.AwaitViews(ctx); err != nil {
-		return err
-	}
 	action, err := p.canceledRefund(rollback)
 	if action == nil || err != nil {
 		return err

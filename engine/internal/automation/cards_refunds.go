@@ -2,8 +2,10 @@ package automation
 
 import (
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -12,14 +14,35 @@ import (
 // A refund goes to the card that paid, even if it was lost, and is then forwarded along its
 // replacements. Each step moves the whole balance, so it is idempotent without an action name.
 
-// followRefunds forwards refunds made to replaced cards.
-func (p *project) followRefunds(ctx context.Context) error {
-	return p.follow(ctx, refundsCursor, []shard.Kind{shard.KindRollback}, func(rec *shard.Record) error {
-		if rec.Money() <= 0 {
-			return nil
-		}
-		return p.forwardBalance(ctx, p.cardAt(rec.ID.Slot, rec.Ordinal))
+// refundsFollower forwards refunds made to replaced cards.
+func (p *project) refundsFollower() *follower.Follower {
+	return follower.New(p.core, p.cursor(refundsCursor, shard.KindRollback), follower.Consumer{
+		Wants: func(rec *shard.Record) bool { return rec.Project == p.ordinal && rec.Money() > 0 },
+		Keys:  p.refundKeys,
+		Handle: p.inLane(func(lane *project, ctx context.Context, rec *shard.Record) error {
+			return lane.forwardBalance(ctx, lane.cardAt(rec.ID.Slot, rec.Ordinal))
+		}),
 	})
+}
+
+// refundKeys returns the cards that a refund may pass through.
+func (p *project) refundKeys(rollback *shard.Record) (keys []follower.Key, err error) {
+	for at := p.cardAt(rollback.ID.Slot, rollback.Ordinal); at.Found; {
+		key := follower.CardKey(at.Slot, at.Ordinal)
+		if slices.Contains(keys, key) {
+			break
+		}
+		keys = append(keys, key)
+
+		all, err := p.successorsOf(at)
+		if err != nil || len(all) == 0 {
+			return keys, err
+		}
+
+		at = all[len(all)-1].CodeView
+	}
+
+	return keys, nil
 }
 
 // consolidateBalance forwards a sold card's refunds, so that a buyer cannot keep one that is in transit at

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -109,6 +110,9 @@ const (
 )
 
 func (p *project) recordFailure(ctx context.Context, kind, reason string) error {
+	unlock := p.locks.Lock(follower.ProjectKey(p.ordinal))
+	defer unlock()
+
 	all := failures{}
 	d, err := p.state(failuresKey, &all)
 	if err != nil {
@@ -146,18 +150,21 @@ func (p *project) underHourlyLimit(a *automations) bool {
 
 // countMessage counts a message before it is sent, so overlapping leaders cannot exceed the limit.
 func (p *project) countMessage(ctx context.Context, a *automations, name string) error {
+	unlock := p.locks.Lock(follower.ProjectKey(p.ordinal))
+	defer unlock()
+
 	mark := p.core.SystemMessage(p.ordinal, name).Key.Lo
 	d, n, err := p.thisHour()
 	switch {
 	case err != nil:
 		return err
 	case p.loadAutomations(p.ordinal) != a: // the settings changed during this round
-		return errLater
+		return follower.ErrLater
 	case slices.Contains(n.Last, mark):
 		return nil
 	case n.Count >= a.PerHour:
 		p.core.WarnThrottled("due-hour", "messages deferred to the next hour", "messages_an_hour", a.PerHour)
-		return errLater
+		return follower.ErrLater
 	}
 	n.Count++
 	n.Last = append(n.Last[max(0, len(n.Last)+1-recentMessagesMax):], mark)

@@ -2,12 +2,12 @@ package automation
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,54 +17,80 @@ import (
 // mailBatchSize keeps the command within catalog.CommandBytesMax at maximum message length.
 const mailBatchSize = 32
 
-// queueMails queues the next emails as capacity allows.
-func (p *project) queueMails(ctx context.Context) error {
-	for {
-		at, err := p.cursorFor(mailsCursor)
-		if at == nil {
-			return err
-		}
-		letters, err := p.nextMails(at)
-		if len(letters) == 0 {
-			return errors.Join(err, p.maybeCheckpoint(ctx, at))
-		}
-		delete(p.cursors, mailsCursor) // reload the cursor whatever the outcome
-		if err = errors.Join(err, p.commitMails(ctx, at, letters)); err != nil || len(letters) < mailBatchSize {
+// outbox collects the emails of a batch. As the batch's cursor, it commits them with the checkpoint.
+type outbox struct {
+	*follower.JournalCursor
+
+	project  *project
+	letters  []catalog.DocumentEntry
+	capacity int // of the queue, before letters
+}
+
+func (p *project) outboxWorker() follower.Worker {
+	box := &outbox{JournalCursor: p.cursor(mailsCursor, shard.KindMessage), project: p}
+
+	f := follower.New(p.core, box, follower.Consumer{
+		Wants: func(rec *shard.Record) bool {
+			action, ok := rec.Deed()
+
+			return rec.Project == p.ordinal && ok && action.Channel == wire.ChannelMail
+		},
+		// With one lane, the checkpoint covers exactly the collected emails.
+		Keys: func(*shard.Record) ([]follower.Key, error) {
+			return []follower.Key{follower.ProjectKey(p.ordinal)}, nil
+		},
+		Handle:    box.collect,
+		BatchSize: mailBatchSize,
+	})
+
+	return follower.Worker{Round: f.Round, Followers: []*follower.Follower{f}}
+}
+
+// collect adds all of an action's emails, or none.
+func (o *outbox) collect(_ context.Context, rec *shard.Record) error {
+	p := o.project
+
+	if len(o.letters) == 0 {
+		o.capacity = p.mail.MailCapacity(p.ordinal)
+	}
+	if len(o.letters) >= min(o.capacity, mailBatchSize) {
+		return follower.ErrLater
+	}
+
+	action, _ := rec.Deed() // the filter has decoded it
+
+	written, err := p.mailsFor(&recordedAction{*rec, action})
+	if err != nil {
+		return err
+	}
+
+	entries := make([]catalog.DocumentEntry, len(written))
+	for i, email := range written {
+		if entries[i], err = p.mail.Envelope(email); err != nil {
 			return err
 		}
 	}
+
+	o.letters = append(o.letters, entries...)
+
+	return nil
 }
 
-// nextMails advances the cursor past the actions whose emails it returns, even on error.
-func (p *project) nextMails(at *cursor) (letters []catalog.DocumentEntry, err error) {
-	capacity := -1 // computed lazily
-	err = p.read(at, []shard.Kind{shard.KindMessage}, func(rec *shard.Record) error {
-		action, ok := rec.Deed()
-		if !ok || action.Channel != wire.ChannelMail {
-			return nil
-		}
-		if capacity < 0 {
-			capacity = max(0, min(p.mail.MailCapacity(p.ordinal), mailBatchSize))
-		}
-		if len(letters) >= capacity {
-			return errLater
-		}
-		written, err := p.mailsFor(&recordedAction{*rec, action})
-		if err != nil {
-			return err
-		}
-		all := letters // all of an action's emails, or none
-		for _, l := range written {
-			entry, err := p.mail.Envelope(l)
-			if err != nil {
-				return err
-			}
-			all = append(all, entry)
-		}
-		letters = all
-		return nil
-	})
-	return letters, err
+// Advance implements follower.Cursor.
+func (o *outbox) Advance(ctx context.Context, pass func(views.Ref) bool) error {
+	if len(o.letters) == 0 {
+		return o.JournalCursor.Advance(ctx, pass)
+	}
+
+	letters := o.letters
+	o.letters = nil
+
+	checkpoint, err := o.Stage(pass)
+	if err != nil {
+		return err
+	}
+
+	return o.project.commitMails(ctx, checkpoint, letters)
 }
 
 // mailsFor returns the emails for an action.
@@ -78,16 +104,13 @@ func (p *project) mailsFor(d *recordedAction) ([]*core.Email, error) {
 	return p.customerMail(d)
 }
 
-func (p *project) commitMails(ctx context.Context, at *cursor, letters []catalog.DocumentEntry) error {
-	text, err := json.Marshal(&at.storedCursor)
-	if err != nil {
-		return err
-	}
+func (p *project) commitMails(ctx context.Context, checkpoint catalog.DocumentEntry, letters []catalog.DocumentEntry) error {
 	if err := p.core.CheckWritable(&p.call); err != nil {
 		return err
 	}
-	read := catalog.DocumentEntry{Kind: at.checkpoint.Kind, Document: at.checkpoint.Ordinal, Basis: at.checkpoint.Version, Key: at.checkpoint.Key, Body: text}
-	_, err = p.core.Change(ctx, catalog.Header{NotAfter: p.core.NotAfter()},
-		&catalog.PutDocuments{Project: p.ordinal, Documents: append([]catalog.DocumentEntry{read}, letters...)})
+
+	documents := append([]catalog.DocumentEntry{checkpoint}, letters...)
+	_, err := p.core.Change(ctx, catalog.Header{NotAfter: p.core.NotAfter()}, &catalog.PutDocuments{Project: p.ordinal, Documents: documents})
+
 	return err
 }

@@ -80,13 +80,7 @@ func (ly *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
 // collectDebts repays the debts of a merged customer's loyalty cards from their other cards in the
 // same program, after a record that merged the customer or credited one of the cards.
 func (ly *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
-	var holder coupon.ID
-	switch {
-	case rec.Kind == shard.KindCustomer && shard.HasField(rec.Details, shard.TagMerged):
-		holder = shard.MergedInto(nil, rec)[0]
-	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == coupon.Points.Numeric() && rec.Gift > 0:
-		holder = ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
-	}
+	holder := ly.creditedHolder(rec)
 	if len(ly.identities(holder)) < 2 {
 		return nil
 	}
@@ -103,6 +97,18 @@ func (ly *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
 		}
 	}
 	return nil
+}
+
+// creditedHolder returns the customer whom a record merged or credited with points, if any.
+func (ly *Loyalty) creditedHolder(rec *shard.Record) (holder coupon.ID) {
+	switch {
+	case rec.Kind == shard.KindCustomer && shard.HasField(rec.Details, shard.TagMerged):
+		holder = shard.MergedInto(nil, rec)[0]
+	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == coupon.Points.Numeric() && rec.Gift > 0:
+		holder = ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
+	}
+
+	return holder
 }
 
 // identities returns the IDs of a customer and of all customers merged with them.

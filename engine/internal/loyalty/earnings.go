@@ -63,9 +63,18 @@ type ruleEarnings struct {
 // settleOrder reconciles the ledgers with an order after one of its records. The initial points
 // come from its last trigger and the retained share from its current state, so the result is
 // independent of which intermediate states were seen.
-func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
-	ly.rewarding.RLock()
-	defer ly.rewarding.RUnlock()
+func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *shard.Record) error {
+	unlock, err := ly.lockOrder(stored)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+
+	rec, err := ly.record(stored.ID)
+	if err != nil {
+		return err
+	}
+
 	return ly.retryOnConflict(ctx, c, func() error { return ly.settleOnce(ctx, c, g, rec) })
 }
 

@@ -1,9 +1,13 @@
 package loyalty
 
 import (
+	"cmp"
+	"context"
 	"testing"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -63,4 +67,42 @@ func newCluster(t testing.TB, nodes int) *cluster {
 		c.nodes = append(c.nodes, begin(n))
 	}
 	return c
+}
+
+// earningsRun is the memory of one leader's earnings workers. The zero value resumes at the checkpoints.
+type earningsRun map[uint32]*follower.JournalCursor
+
+// settleOrders runs the earnings workers until they have also read their own writes.
+func (ly *Loyalty) settleOrders(ctx context.Context, run *earningsRun) error {
+	if *run == nil {
+		*run = earningsRun{}
+	}
+
+	for _, project := range ly.earningProjects(ly.core.Catalog.View()) {
+		cursor := cmp.Or((*run)[project], ly.earningsCursor(project))
+		cursor.Core, (*run)[project] = ly.core, cursor
+
+		if err := drain(ctx, cursor, follower.New(ly.core, cursor, ly.earningsConsumer(project))); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
+func drain(ctx context.Context, cursor follower.Cursor, f *follower.Follower) error {
+	for {
+		if err := f.Round(ctx); err != nil {
+			return err
+		}
+
+		if refs, more, err := cursor.Next(); err != nil || len(refs) == 0 && !more {
+			return err
+		}
+	}
+}
+
+// settleReferrals runs a round of a program's worker, from its checkpoint.
+func (ly *Loyalty) settleReferrals(ctx context.Context, program *catalog.Campaign) error {
+	return ly.referralWorker(program).Round(ctx)
 }

@@ -17,6 +17,12 @@ const joinChannel = "AUTO_JOIN"
 // orders are not blocked.
 func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
 	c := core.SystemCall(program.Project)
+
+	ctx, err := ly.core.BeginRequest(ctx, &c) // one barrier instead of one for each lookup
+	if err != nil {
+		return nil, err
+	}
+
 	given, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
 		Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
 	var card *shard.Look

@@ -1,8 +1,6 @@
 package loyalty
 
 import (
-	"sync"
-
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
@@ -10,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
@@ -37,19 +36,19 @@ type Loyalty struct {
 	reports      *reports.Service
 	publications *publications.Service
 
-	referrals    sync.Mutex // held while rewards are given
+	earnings     *follower.Group
+	referrals    *follower.Group
+	locks        follower.Locks // see lockOrder and lockReferrer
 	ordersEarned prometheus.Counter
-
-	// rewarding keeps a cancellation from being settled between the check that a referral's order is
-	// valid and its rewards, which would then never be revoked.
-	rewarding   sync.RWMutex
-	withholding sync.Mutex // serializes withholdRewards
 }
 
 // New returns the loyalty service.
 func New(b *bootstrap.Base, h *publications.Service) *Loyalty {
-	return &Loyalty{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
+	ly := &Loyalty{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
 		ordersEarned: newOrdersEarned(b.Core.Registerer)}
+	ly.earnings, ly.referrals = ly.newEarningsGroup(), ly.newReferralsGroup()
+
+	return ly
 }

@@ -13,7 +13,7 @@ import (
 
 // A referrer who used the reward of a reversed referral repays it from other rewards of the same
 // campaign. A card carries the debt itself. A discount code cannot be repaid in part, so one unused
-// reward is withheld (disabled) for each one owed.
+// reward is withheld (disabled) for each one owed. Callers hold lockReferrer.
 
 // settleReferrerDebt records or cancels the debt for the reward of red, after the reward was
 // disabled or enabled.
@@ -77,8 +77,6 @@ func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward 
 // withholdRewards keeps as many unused rewards of a code's holder disabled as they owe. mayOweLess
 // is set if the debt may have shrunk.
 func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard.CodeView, mayOweLess bool) error {
-	ly.withholding.Lock()
-	defer ly.withholding.Unlock()
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return err
 	}

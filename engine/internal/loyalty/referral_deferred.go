@@ -15,7 +15,7 @@ import (
 // It defers such a referral to the program's worker, in a document whose key is the redemption's ID.
 // Older nodes read only the checkpoint, whose key is the program's ID.
 
-// deferReferral records that a referral's rewards are still due. The caller holds ly.rewarding.
+// deferReferral records that a referral's rewards are still due. The caller holds the order's lock.
 func (ly *Loyalty) deferReferral(ctx context.Context, c *core.Call, program *catalog.Campaign, referral *shard.Record) error {
 	key := ly.domain.RedemptionID(referral.ID)
 	if _, isDeferred := ly.core.Catalog.View().DocumentByRef(program.Project, catalog.DocumentReferral, key); isDeferred {
@@ -44,13 +44,16 @@ func (ly *Loyalty) settleDeferredReferrals(ctx context.Context, c *core.Call, pr
 }
 
 func (ly *Loyalty) settleDeferredReferral(ctx context.Context, c *core.Call, program *catalog.Campaign, id coupon.ID) error {
-	ly.rewarding.Lock()
-	defer ly.rewarding.Unlock()
-
 	referral, err := ly.record(id)
 	if err != nil {
 		return err
 	}
+
+	unlock, err := ly.lockOrder(referral)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 
 	err = ly.rewardAndIndex(ctx, c, program, referral)
 	if domain.IsPermanentError(err) {

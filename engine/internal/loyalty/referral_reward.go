@@ -46,11 +46,13 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 		return ly.creditReferee(ctx, c, program, rec, name)
 	case byEvent:
 		return nil
-	case rec.IsPast(): // historical redemptions are not rewarded
-		return nil
 	case rec.Kind == shard.KindRedeem:
-		ly.rewarding.Lock()
-		defer ly.rewarding.Unlock()
+		unlock, err := ly.lockOrder(rec)
+		if err != nil {
+			return err
+		}
+		defer unlock()
+
 		return ly.rewardAndIndex(ctx, c, campaign, rec)
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
 		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
@@ -58,8 +60,8 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 	return nil
 }
 
-// rewardAndIndex issues a redemption's rewards, and waits until the next holder of ly.rewarding can read
-// them.
+// rewardAndIndex issues a redemption's rewards, and waits until the next holder of the order's lock
+// can read them.
 func (ly *Loyalty) rewardAndIndex(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *shard.Record) error {
 	err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, referral) })
 
@@ -109,6 +111,10 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	if err != nil {
 		return err
 	}
+
+	unlock := ly.lockReferrer(ly.rewardCode(c.Caller.Project, program.ReferrerReward.Campaign, name))
+	defer unlock()
+
 	return ly.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
 }
 
@@ -235,6 +241,10 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 		return domain.HistoryError(c, err)
 	}
 	campaign := program.ReferrerReward.Campaign
+
+	unlock := ly.lockReferrer(ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID)))
+	defer unlock()
+
 	if err := ly.setRewardEnabled(ctx, c, campaign, ly.domain.RedemptionID(red.ID), on); err != nil {
 		return err
 	}

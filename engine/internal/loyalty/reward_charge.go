@@ -242,6 +242,9 @@ func (ly *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) 
 	case channel == rewardChannel:
 		return ly.settleCharge(ctx, &c, func() (*charge, error) { return ly.chargeForPointsReward(ctx, red) })
 	case channel == referralChannel && !code.IsGift:
+		unlock := ly.lockReferrer(code)
+		defer unlock()
+
 		return ly.withholdRewards(ctx, &c, code, true)
 	}
 	return nil

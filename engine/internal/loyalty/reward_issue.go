@@ -52,7 +52,7 @@ func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, membe
 
 // settleReward issues the reward bought by a redemption, or revokes it after a rollback.
 func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *shard.Record) error {
-	if rec.Flags&shard.RecordIsGift == 0 || rec.Currency != coupon.Points.Numeric() {
+	if !movesPoints(rec) {
 		return nil
 	}
 	switch rec.Kind {

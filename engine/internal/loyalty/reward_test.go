@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
@@ -128,8 +127,7 @@ func TestUnissuableRewards(t *testing.T) {
 	w.OK(w.loyalty.settleOrders(ctx, &run))
 	left(80) // and no second code or points for what was given before the reward changed
 
-	run.notedAt = time.Time{} // a minute later
-	w.OK(w.loyalty.settleOrders(ctx, &run))
+	w.OK(run[w.Call.Caller.Project].Save(ctx)) // a minute later
 	for _, code := range []string{"FEW-A", "FEW-B"} {
 		w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, code))
 	}

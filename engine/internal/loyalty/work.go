@@ -6,5 +6,5 @@ import (
 
 // Lead returns the leader's background tasks.
 func (ly *Loyalty) Lead() []func(context.Context) {
-	return []func(context.Context){ly.runReferrals, ly.runEarnings, ly.runPointsExpiry}
+	return []func(context.Context){ly.referrals.Run, ly.earnings.Run, ly.runPointsExpiry}
 }

@@ -11,6 +11,7 @@ var allowedLabels = map[string]string{
 	"campaign":  "ids of at most 20 campaigns, and empty where there is none",
 	"class":     "classes of HTTP status, 1xx to 5xx",
 	"cluster":   "the cluster's id",
+	"consumer":  "`earnings`, `referrals`, `card_sales`, `automations`, `emails`",
 	"error":     "[error keys](../errors/README.md)",
 	"group":     "`catalog` and `shard-0` to the last shard",
 	"key":       "ids of at most 20 API keys, and empty where there is none",
