@@ -30,6 +30,10 @@ func claimOn(card *shard.CodeView, amount int64) claim {
 
 // Debts lists the spent points and rewards that a journal record reverses.
 func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error) {
+	if isPlain, err := ly.paysPlainOrder(ctx, g, seq); isPlain || err != nil {
+		return nil, err
+	}
+
 	var rec shard.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, err

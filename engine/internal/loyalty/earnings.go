@@ -70,12 +70,18 @@ func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardG
 	}
 	defer unlock()
 
-	rec, err := ly.record(stored.ID)
-	if err != nil {
-		return err
-	}
+	return ly.retryOnConflict(ctx, c, func() error {
+		if settled, err := ly.settlePlain(ctx, c, g, stored); settled || err != nil {
+			return err
+		}
 
-	return ly.retryOnConflict(ctx, c, func() error { return ly.settleOnce(ctx, c, g, rec) })
+		rec, err := ly.record(stored.ID)
+		if err != nil {
+			return err
+		}
+
+		return ly.settleOnce(ctx, c, g, rec)
+	})
 }
 
 func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {

@@ -1,0 +1,91 @@
+package loyalty
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// settlePlain settles a stored record of a plain order, and reports whether it could. Such an order is
+// built once for its request, and not for its payment unless a further rule may apply.
+func (ly *Loyalty) settlePlain(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *shard.Record) (settled bool, err error) {
+	seen, _ := ly.domain.Views.Watermark(g.Index) // before the earnings are read
+
+	found, err := ly.domain.Views.Order(stored.Project, stored.OrderName())
+	if err != nil {
+		return false, err
+	}
+
+	o, err := ly.readPlainOrder(stored, found)
+	if o == nil || err != nil || slices.ContainsFunc(o.campaigns, ly.isReferralProgram) {
+		return false, err
+	}
+
+	if mayEarn, err := ly.mayEarnMore(o, stored); !mayEarn {
+		return true, err
+	}
+
+	if stored.ID != o.request.ID || len(o.rules) > 0 {
+		return false, nil
+	}
+
+	return true, ly.earnForRequest(ctx, c, g, stored.ID, seen)
+}
+
+func (ly *Loyalty) isReferralProgram(ordinal uint32) bool {
+	campaign := ly.core.Catalog.View().Campaign(ordinal)
+
+	return campaign != nil && len(campaign.Referral) > 0
+}
+
+// mayEarnMore reports whether a rule that has not credited the order is open to its customer at a trigger.
+func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *shard.Record) (bool, error) {
+	if trigger.Customer == (coupon.ID{}) {
+		return false, nil
+	}
+
+	v := ly.core.Catalog.View()
+
+	for _, rule := range ly.rulesAt(v, trigger, "") {
+		if slices.Contains(o.rules, rule.Ordinal) {
+			continue
+		}
+
+		program := v.Campaign(rule.Campaign)
+		if program.AutoJoin {
+			return true, nil
+		}
+
+		if card, err := ly.memberOf(trigger.Project, trigger.Customer, program, trigger.Stamp); card != nil || err != nil {
+			return card != nil, err
+		}
+	}
+
+	return false, nil
+}
+
+// earnForRequest credits a plain order that had no earnings up to seen. It ignores the payment, like a
+// worker that runs before it (L1).
+func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, id coupon.ID, seen uint64) error {
+	request, err := ly.record(id)
+	if err != nil {
+		return err
+	}
+
+	records := &orderstate.ShopOrder{Name: request.OrderName(), ID: id, Redemptions: []orderstate.RedeemedOn{{Group: g, Rec: *request}}}
+	o := &earningOrder{ShopOrder: records, seen: []uint64{seen}}
+
+	if err := ly.summarizeOrder(c, o); err != nil {
+		return err
+	}
+
+	if o.state.HasRollbacks() || len(o.state.Returns) > 0 { // it has just ceased to be plain
+		return errEarningsConflict
+	}
+
+	return ly.earn(ctx, c, o, o, earnTrigger{rec: request, purchase: request, placed: true})
+}
