@@ -66,8 +66,9 @@ func Reprice(c Change) []Grant {
 	for i, grant := range articles.grants() {
 		grants[i] = Grant{Lines: toLines(c.After, grant.Lines, c.Offers[i].After.Lines), Gifts: grant.Gifts}
 
-		if c.omitsListedGifts(c.Offers[i]) {
-			grants[i].Gifts = c.Offers[i].After.Gifts
+		// The gift's former amount must not also stay on the paid units of its article.
+		if after := c.Offers[i].After; len(after.Gifts) > 0 && c.omitsListedGifts(c.Offers[i]) {
+			grants[i] = Grant{Lines: difference(grants[i].Lines, excess(grants[i].Lines, after.Lines)), Gifts: after.Gifts}
 		}
 	}
 

@@ -31,3 +31,28 @@ func TestChangeKeepsAReportedGift(t *testing.T) {
 		}
 	}
 }
+
+func TestOmittedGiftAltersNoOtherDiscount(t *testing.T) {
+	t.Parallel()
+
+	for name, tc := range map[string]struct {
+		bought, changed string
+		due             int64
+	}{
+		"unchanged":          {"2*pot@2000 1*tea@700", "2*pot@2000 1*tea@700", 0},
+		"another pot":        {"2*pot@2000 1*tea@700", "3*pot@2000 1*tea@700", 1800},
+		"one pot less":       {"2*pot@2000 1*tea@700", "1*pot@2000 1*tea@700", -1800},
+		"beside a paid unit": {"2*pot@2000 1*mug@700", "3*pot@2000 1*mug@700", 1800},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTermsShop(t, wire.RepricingAsSold)
+			s.Product(`{"source_id":"mug","price":700}`)
+
+			s.report(tc.bought+" 1*mug@700",
+				`{"object":"voucher","id":"`+s.offer(percentOffOrder(10))+`","given":{"amount":470,"items":[400,70,0]}}`,
+				`{"object":"voucher","id":"`+s.offer(giftOf("mug"))+`","given":{"amount":700,"items":[0,0,700]}}`)
+
+			s.wantDue(tc.due, orderOf("o", tc.changed))
+		})
+	}
+}
