@@ -44,6 +44,11 @@ func (s *Sale) ledgerWithLateDiscounts(sold *Result) *owed.Ledger {
 	l := s.heldLedger(sold)
 	l.FoldCards(s.kinds())
 
+	// The later discounts were priced without the one that they replace, and need its room on each line.
+	if s.ReplacesDiscount {
+		l.Release(s.books(sold))
+	}
+
 	for index := len(s.Refunded.Steps); index < len(s.Steps); index++ {
 		step := &s.Steps[index]
 		if step.Discount == nil {
