@@ -90,7 +90,7 @@ func (s *simulation) resultsIn(books *ledger.Ledger, red *shard.Record) views.Re
 				s.t.Fatalf("the steps of redemption %v do not fit its return", id)
 			}
 
-			items = kept[joinedStep]
+			items = ledger.WithOmittedGifts(kept[joinedStep], &request.Steps[step], &last.Steps[joinedStep])
 		}
 	}
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 )
 
 // coverGifts returns the gifts that a return's sale has, and sets their positions.
@@ -102,4 +103,19 @@ func (g *Gift) charge(limit int64) int64 {
 	}
 
 	return g.ChargedCost
+}
+
+// WithOmittedGifts adds to kept the units that a redeemed step added, if its step in a joined sale lacks
+// them. No return affects those.
+func WithOmittedGifts(kept promo.Volume, redeemed, joined *promo.Step) promo.Volume {
+	if joined.Taken() >= redeemed.Taken() || !AddsNothing(joined) {
+		return kept
+	}
+
+	for _, free := range redeemed.Units {
+		kept.Units += free.Added
+		kept.Amount += free.Cost
+	}
+
+	return kept
 }

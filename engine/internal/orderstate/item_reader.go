@@ -109,7 +109,30 @@ func (r *itemReader) readKept(rec *shard.Record) (*render.StoredOrder, []promo.V
 		return nil, nil, render.ErrSteps
 	}
 
-	return sold, kept, nil
+	return sold, kept, r.addOmittedGifts(sold, kept)
+}
+
+// addOmittedGifts applies ledger.WithOmittedGifts to the kept items of each step.
+func (r *itemReader) addOmittedGifts(joined *render.StoredOrder, kept []promo.Volume) error {
+	for i := range kept {
+		red, step := &joined.Children[i], &joined.Steps[i]
+		if !joined.IsJoined || step.Taken() >= red.Applied {
+			continue
+		}
+
+		request, err := SaleOf(r.group, red.ID, red.Project)
+		if err != nil {
+			return err
+		}
+
+		if request == nil || request.IndexOf(red.ID) < 0 {
+			return render.ErrSteps
+		}
+
+		kept[i] = ledger.WithOmittedGifts(kept[i], &request.Steps[request.IndexOf(red.ID)], step)
+	}
+
+	return nil
 }
 
 // isUndecodable distinguishes the content of a record from a failure to read it, which a retry can fix.

@@ -212,3 +212,20 @@ func TestPromotionResultsCoverAnUncollectedDiscount(t *testing.T) {
 		s.wantResults("offer", "1 5 30000 24600")
 	})
 }
+
+func TestPromotionResultsKeepAGiftAddedAfterAReturn(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingFresh)
+	s.Product(`{"source_id":"bag","price":4000}`)
+
+	sale := s.sellPaid("1*coat@6000 1*cap@1000 1*shoe@9000", withCodes(s.offer(percentOffItems(10, "shoe"))))
+	s.wantSteps(sale, "KEEP coat = -6000")
+
+	tier := s.promotion("gifts", `{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[
+		{"effect":"ADD_MISSING_ITEMS","unit_off":1,"unit_type":"cap"},{"effect":"ADD_NEW_ITEMS","unit_off":1,"unit_type":"bag"}]}`)
+	s.sell(8100, `"redeemables":[{"object":"promotion_tier","id":"`+tier.ID+`"}]`, `"order":{"source_id":"o"}`)
+
+	s.wantSteps(sale, "KEEP shoe = -8100")
+	s.wantResults("gifts", "1 2 5000 5000")
+}
