@@ -1,6 +1,8 @@
 package pricing
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/promo"
@@ -111,7 +113,21 @@ func (h heldPricer) discountByTerms(p *Verdict) {
 		h.cart.Stack.Nothing(p.Discount)
 		ok = false
 	}
-	p.hasLapsed = !ok || !h.cart.LastStep().StillApplies(p.Held.Remaining)
+	p.hasLapsed = !ok || !h.cart.LastStep().StillApplies(p.Held.Remaining) || matchesOnlyEmptyLines(h.cart, d)
+}
+
+// matchesOnlyEmptyLines reports whether the last step, of discount d, would be declined without the lines
+// that echoed gifts have left empty.
+func matchesOnlyEmptyLines(cart *Cart, d *promo.Discount) bool {
+	needsItems := d.Kind != promo.Unit && len(d.ApplicableTo) > 0
+	if !needsItems || !cart.Order.ByUnit || cart.LastStep().Taken() > 0 {
+		return false
+	}
+
+	lines := cart.Stack.Result().Lines
+	hasGoods := func(i int) bool { return lines[i].Quantity > 0 || lines[i].Amount > 0 }
+
+	return !slices.ContainsFunc(cart.Stack.Bid(d).Lines(), hasGoods)
 }
 
 // reapplyGiftCard repeats a card's payment, or recomputes it if the request names the card.

@@ -3,7 +3,9 @@ package pricing
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -137,7 +139,17 @@ func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []Appli
 	codes := r.Input
 	codes.Offers, codes.Candidates, codes.Sales = named, 0, sales
 
-	sets := []codeSet{codeSetOf(priceCodes(&codes, r.ws))}
+	alone := priceCodes(&codes, r.ws)
+
+	// The request may still succeed, so the stacking rules must count its other codes.
+	if isDeclinedBeforeGifts(alone, r.Verdicts) {
+		alone.Release()
+
+		codes.Partial = true
+		alone = priceCodes(&codes, r.ws)
+	}
+
+	sets := []codeSet{codeSetOf(alone)}
 
 	addWithout := func(leaveOut func(selection.Class) bool) {
 		skips := make([]string, len(named))
@@ -166,6 +178,24 @@ func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []Appli
 	}
 
 	return sets
+}
+
+// isDeclinedBeforeGifts reports whether the codes fail for lack of an item, which one of all offers may add.
+func isDeclinedBeforeGifts(codes *Result, all []Verdict) bool {
+	check, code := codes.Declined()
+
+	lacksItem := check != nil && check.Outcome == coupon.OrderRules && code.Violation.Outcome == coupon.OK
+	if !lacksItem || codes.Input.Partial {
+		return false
+	}
+
+	for i := range all {
+		if d := all[i].Discount; d != nil && d.Kind == promo.Unit {
+			return true
+		}
+	}
+
+	return false
 }
 
 // mayGiveWay reports whether promotions may displace a named code.
