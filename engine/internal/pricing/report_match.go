@@ -213,7 +213,8 @@ func (m *reportMatch) convertSteps(order *promo.ReportedOrder, earlier []promo.S
 			return false
 		}
 
-		if step.Discount.Kind == promo.Unit { // the shop may have left out a gift
+		// The shop may have left out a gift. Free shipping needs no line.
+		if step.Discount.Kind == promo.Unit && step.Discount.Stage() != promo.StageShipping {
 			offer.code.units = min(offer.code.units, discountedUnits(&step))
 		}
 
