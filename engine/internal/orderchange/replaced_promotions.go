@@ -95,7 +95,12 @@ func (rep *replaced) loadAlternatives() {
 
 	for _, offers := range [...][]pricing.HeldOffer{rep.Offers, rep.Alternatives} {
 		for i := range offers {
-			offers[i].Peak = rep.peakOf(&offers[i])
+			offer := &offers[i]
+			offer.Peak = rep.peakOf(offer.Covers)
+
+			if offer.Discount.IsSale() {
+				offer.CampaignPeak = rep.peakOf(func(rec *shard.Record) bool { return rec.Campaign == offer.Record.Campaign }).Total
+			}
 		}
 	}
 }
@@ -120,8 +125,8 @@ func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.
 	return rep.AsSold && !wasRemoved
 }
 
-// peakOf returns the peak of a code or, for an automatic tier, of its campaign.
-func (rep *replaced) peakOf(offer *pricing.HeldOffer) pricing.Peak {
+// peakOf returns the peak of the redemptions that covers accepts.
+func (rep *replaced) peakOf(covers func(*shard.Record) bool) pricing.Peak {
 	var highest, current pricing.Peak
 
 	for _, request := range rep.Requests {
@@ -134,7 +139,7 @@ func (rep *replaced) peakOf(offer *pricing.HeldOffer) pricing.Peak {
 		}
 
 		for i := range request.Children {
-			if !offer.Covers(&request.Children[i]) {
+			if !covers(&request.Children[i]) {
 				continue
 			}
 

@@ -27,8 +27,9 @@ type HeldOffer struct {
 	Automatic bool // it is one of the order's automatic promotions
 
 	Peak          Peak
-	IsAlternative bool // the order has no such redemption; rec only identifies the tier
-	WasLimited    bool // a unit limit kept the discount off some units
+	CampaignPeak  int64 // of a sale: the most that all of its tiers have given at once
+	IsAlternative bool  // the order has no such redemption; rec only identifies the tier
+	WasLimited    bool  // a unit limit kept the discount off some units
 }
 
 type LineDiscount struct {

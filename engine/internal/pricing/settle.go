@@ -54,13 +54,22 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 
 	grants := owed.Reprice(change)
 
+	fundGrants(r, accounts, grants, priced)
+
+	if narrowEndedSales(accounts) {
+		fundGrants(r, accounts, grants, priced)
+	}
+
+	return nil
+}
+
+// fundGrants applies as much of the grants as their accounts can be redeemed for.
+func fundGrants(r *Result, accounts []*account, grants []owed.Grant, priced map[*Verdict]pricedOffer) {
 	applyGrants(r, accounts, grants, priced)
 
 	for narrowUnfunded(accounts, hasTooManyPromotions(r)) {
 		applyGrants(r, accounts, grants, priced)
 	}
-
-	return nil
 }
 
 // onAddedUnits returns owed.Offer.OnAdded. Per-unit promotions divide the units of a line among them.
