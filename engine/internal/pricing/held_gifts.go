@@ -115,3 +115,22 @@ func raisesGifts(cart *Cart, p *Verdict) bool {
 
 	return owed.Grant{Gifts: slices.Concat(kept, further)}.Total() < earned.Total()
 }
+
+// namedAsHeld returns the gifts of discount d with the IDs that the order has for them now. An earlier state
+// of the order may have had others.
+func namedAsHeld(d *promo.Discount, gifts, held []owed.Gift) []owed.Gift {
+	named := slices.Clone(gifts)
+
+	for i, gift := range gifts {
+		hasSameIDs := func(other owed.Gift) bool {
+			return gift.ProductID == other.ProductID && gift.SKUID == other.SKUID && gift.SourceID == other.SourceID
+		}
+
+		same := slices.IndexFunc(held, func(other owed.Gift) bool { return isSameGift(d, gift, other) })
+		if same >= 0 && !slices.ContainsFunc(held, hasSameIDs) {
+			named[i] = held[same].WithCount(gift.Count)
+		}
+	}
+
+	return named
+}

@@ -158,7 +158,11 @@ type KeptDiscount struct {
 // followed by the unitemized amount.
 func (r *Result) KeptDiscounts() map[coupon.ID]KeptDiscount {
 	discounts := map[coupon.ID]KeptDiscount{}
-	for _, offer := range pricedOffers(r) {
+	for p, offer := range pricedOffers(r) {
+		if len(offer.Gifts) > 0 && p.Discount != nil {
+			offer.Gifts = namedAsHeld(p.Discount, offer.Gifts, r.Input.Change.heldGifts(p.Held))
+		}
+
 		r.Input.Change.divideAmongRedemptions(offer, discounts)
 	}
 

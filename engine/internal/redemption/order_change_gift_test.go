@@ -109,3 +109,20 @@ func TestEndedOfferChargesForNoFurtherGift(t *testing.T) {
 		})
 	}
 }
+
+// A gift has the shop's IDs while it shares a line, and otherwise those of the catalog.
+func TestReturnToAnEarlierStateKeepsItsGift(t *testing.T) {
+	t.Parallel()
+
+	const coat = `{"source_id":"coat","quantity":1,"price":6000}`
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	s.Product(`{"source_id":"mug","price":2000}`)
+
+	sale := s.sell(8000, withCodes(s.offer(giftOf("mug"))),
+		`"order":{"source_id":"o","items":[`+coat+`,{"product_id":"mug","quantity":1,"price":2000}]}`)
+
+	s.wantDue(-2000, orderOf("o", "1*coat@6000"))
+	s.wantDue(1000, orderOf("o", "1*coat@6000 1*cap@1000"))
+	s.takeBack(1000, sale, "cap", wire.PolicyRecompute)
+}
