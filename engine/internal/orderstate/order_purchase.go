@@ -55,7 +55,7 @@ func (o *ShopOrder) sharedPurchase() (PurchasedOrder, error) {
 		kept := l.Kept()
 		b.Order.Items, b.Order.Amount.Value = kept.Items, kept.Amount
 
-		if len(l.Items) > 0 && b.HasFreeUnits() {
+		if len(l.Items) > 0 {
 			b.chargedGifts = kept.ChargedItems()
 		}
 	}

@@ -31,3 +31,20 @@ func TestCodeAfterTheReturnOfARolledBackGift(t *testing.T) {
 		})
 	}
 }
+
+func TestCodeAfterTheChargeForAGiftOfARolledBackRequest(t *testing.T) {
+	t.Parallel()
+
+	const sameOrder = `"order":{"source_id":"o"}`
+
+	s := newTermsShop(t, wire.RepricingFresh)
+	s.Product(`{"source_id":"mug","price":4000}`)
+
+	sale := s.sellPaid("1*coat@20000 1*shoe@10000", withCodes(s.offer(giftOf("mug"), s.minimum(20000))))
+	s.sell(29000, withCodes(s.offer(percentOffItems(10, "shoe"))), sameOrder)
+
+	s.rollBack(sale)
+	s.wantSteps(sale, "RECOMPUTE coat = -16000")
+
+	s.sell(12900, withCodes(s.offer(amountOffOrder(100))), sameOrder)
+}
