@@ -49,6 +49,7 @@ func auditSales(ctx context.Context, t *Target, shape *Shape, sales []sale, a *A
 
 	for i, s := range sales {
 		if a.checkSale(shape.Key(s.key), s, stored[i]) {
+			s.refund = s.quote - stored[i].total // in case it was unknown
 			correct = append(correct, s)
 		}
 	}

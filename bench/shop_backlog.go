@@ -40,7 +40,7 @@ func awaitConsumers(ctx context.Context, consumers []*consumer, want effects, pa
 			}
 
 			all[i].remaining = remaining
-			isBehind = isBehind || remaining > 0
+			isBehind = isBehind || remaining != 0 // a return may still remove a surplus
 		}
 
 		if !isBehind || time.Since(advanced) >= patience {

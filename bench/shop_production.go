@@ -112,7 +112,7 @@ func (p *production) missingPoints(ctx context.Context, want effects) (int64, er
 		return 0, err
 	}
 
-	return want.points - summary.Loyalty.Issued, nil
+	return want.points - summary.Loyalty.Outstanding, nil
 }
 
 func (p *production) missingWebhooks(_ context.Context, want effects) (int64, error) {
@@ -142,7 +142,7 @@ func (p *production) effectsAfter(sales []sale) effects {
 
 	for _, s := range sales {
 		total.orders++
-		total.points += retailer.Points(s.quote)
+		total.points += retailer.Points(s.quote - s.refund)
 	}
 
 	return total
@@ -150,7 +150,7 @@ func (p *production) effectsAfter(sales []sale) effects {
 
 // measureBacklogs waits for the effects of a run's acknowledged sales. The load must just have ended.
 func (p *production) measureBacklogs(ctx context.Context, sales []sale) error {
-	acknowledged := slices.DeleteFunc(slices.Clone(sales), func(s sale) bool { return s.state == saleUnknown })
+	acknowledged := slices.DeleteFunc(slices.Clone(sales), func(s sale) bool { return s.state != saleFinished })
 
 	all, err := awaitConsumers(ctx, p.consumers, p.effectsAfter(acknowledged), settleTimeout)
 	for i, progress := range all {
