@@ -4,6 +4,7 @@ import { checkConnection, type Connection } from './check'
 import type { ShopSettings } from './check-options'
 import { type Address, httpTransport, type Transport } from './http'
 import { basisOf, emptyQuote, keptQuote, promotionIds } from './fallback'
+import { mistakenGifts, withKeptGifts, withListedGifts } from './listed-gifts'
 import { type GiftCheck, quoteAvailable } from './gift-stock'
 import { whole } from './money'
 import { listPrices, salePrices } from './prices'
@@ -214,6 +215,14 @@ export class Scrip {
       }
 
       quote = readQuote(cart, codes, response.body, callOptions.language, this.now())
+
+      const mistaken = response.body.repricing === 'as_sold' ? mistakenGifts(cart, quote) : []
+      if (mistaken.length > 0) {
+        const listed = await this.responded(withListedGifts(cart, mistaken), codes, callOptions)
+
+        return listed && withKeptGifts(listed, mistaken, callOptions.last)
+      }
+
       quote.basis.reservedUntil = reservationEnd(response.body, sentAt)
       if (response.dataAgeMs) quote.dataAgeMs = response.dataAgeMs
     }

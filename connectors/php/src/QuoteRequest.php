@@ -98,6 +98,12 @@ final class QuoteRequest
         return $this->placed() ? null : $this->withoutPromotions();
     }
 
+    /** Returns the gifts with which an order change must be quoted again, if any. */
+    public function giftsToList(array $response, array $quote): ?ListedGifts
+    {
+        return ListedGifts::mistakenIn($this, $response, $quote);
+    }
+
     public function reservesPromotions(): bool
     {
         return ($this->cart['paying'] ?? false) && !$this->placed() && $this->selectsPromotions();

@@ -126,6 +126,12 @@ final class Scrip
         }
 
         $quote = $query->read($body, ($this->now)());
+
+        $listed = $query->giftsToList($body, $quote);
+        if ($listed !== null) {
+            return $listed->keepIn($this->freshQuote($listed->request, $last), $last);
+        }
+
         $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
         if ($response->dataAgeMs > 0) {
             $quote['dataAgeMs'] = $response->dataAgeMs;

@@ -29,6 +29,7 @@ $cases = json_decode(file_get_contents(__DIR__ . '/../../cases.json'), true, fla
 $tests = (require __DIR__ . '/cases.php')($cases) + (require __DIR__ . '/faults.php')($cases) + (require __DIR__ . '/input.php') + (require __DIR__ . '/staff.php');
 $tests += require __DIR__ . '/reservations.php';
 $tests += require __DIR__ . '/promotions.php';
+$tests += require __DIR__ . '/gifts.php';
 $tests += require __DIR__ . '/prices.php';
 $tests += require __DIR__ . '/stale.php';
 $tests += require __DIR__ . '/postgres.php';
