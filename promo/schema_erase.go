@@ -20,9 +20,7 @@ func (s *Schema) WithoutTexts(metadata wire.Raw, named func(objectType string) *
 	return left
 }
 
-// unlistedProperty describes a member that the schema lacks.
-var unlistedProperty schemaProperty
-
+// propertyOf returns nil for a member that the schema lacks.
 func (s *Schema) propertyOf(name []byte) *schemaProperty {
 	if s != nil {
 		if p := s.properties[string(name)]; p != nil && !p.Deleted {
@@ -30,7 +28,7 @@ func (s *Schema) propertyOf(name []byte) *schemaProperty {
 		}
 	}
 
-	return &unlistedProperty
+	return nil
 }
 
 // withoutTexts returns nil for a non-object. The members of the result are sorted by key.
@@ -71,16 +69,16 @@ func (s *Schema) withoutTexts(object []byte, named func(string) *Schema) []byte 
 	return encoded(kept)
 }
 
-// withoutTexts returns nil for an erased string.
+// withoutTexts returns nil for an erased string. p may be nil.
 func (p *schemaProperty) withoutTexts(value json.RawMessage, named func(string) *Schema) json.RawMessage {
 	switch value[0] {
 	case '"':
-		if len(p.Eq) == 0 || p.checkListed("", value) != nil {
+		if p == nil || len(p.Eq) == 0 || p.checkListed("", value) != nil {
 			return nil
 		}
 	case '{':
 		var inner *Schema
-		if p.ObjectType != "" {
+		if p != nil && p.ObjectType != "" {
 			inner = named(p.ObjectType)
 		}
 		return inner.withoutTexts(value, func(string) *Schema { return nil }) // one level, as in Check

@@ -45,9 +45,12 @@ func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 	return appendBytes(append(dst, byte(tag|tagCompressed)), block)
 }
 
+// typicalGrowth is the spare capacity of copied details, such as for decrypted strings or a further field.
+const typicalGrowth = 256
+
 // WithField returns a copy of details in which the encoded field replaces the one with its tag.
 func WithField(details, field []byte) (out []byte) {
-	out = slices.Grow(out, len(details))
+	out = slices.Grow(out, len(details)+typicalGrowth)
 	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
 		from := len(details) - c.Len()
 		tag := Tag(c.U8())
@@ -93,8 +96,6 @@ func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bo
 // ChangeDetails copies details, passing the selected fields through change. A nil result drops the
 // field. Copying stops at malformed data.
 func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []byte) []byte) []byte {
-	const typicalGrowth = 256 // such as by decrypted strings
-
 	out := make([]byte, 0, len(details)+typicalGrowth)
 	for c := newCursor(details); c.Len() > 0; {
 		t := Tag(c.U8())

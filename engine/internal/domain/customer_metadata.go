@@ -156,6 +156,10 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 
 // split returns details without their free-form strings, and the fields to encrypt.
 func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
+	if !shard.HasField(details, shard.TagMetadata) && !shard.HasField(details, shard.TagOrderMetadata) {
+		return t.splitLines(details, nil)
+	}
+
 	stored = shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, requested []byte) []byte {
 		left := t.redact(tag, requested)
 		if !bytes.Equal(left, requested) {
@@ -165,11 +169,7 @@ func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
 		return left
 	})
 
-	if redacted, metadata := t.splitLines(t.Lines); redacted != nil {
-		return shard.WithField(stored, redacted), append(original, metadata...)
-	}
-
-	return stored, original
+	return t.splitLines(stored, original)
 }
 
 // decryptFor decrypts the strings of a record, falling back to the keys of merged customers.

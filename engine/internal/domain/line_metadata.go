@@ -2,7 +2,6 @@ package domain
 
 import (
 	"bytes"
-	"sync"
 
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -13,54 +12,56 @@ type lineBuffers struct {
 	lines, metadata, field []byte
 }
 
-var lineBufferPool = sync.Pool{New: func() any { return new(lineBuffers) }}
-
 // pooledLineBytesMax bounds the lines that pooled buffers have room for (P10).
 const pooledLineBytesMax = 64 << 10
 
-func newLineBuffers() *lineBuffers { return lineBufferPool.Get().(*lineBuffers) }
-
-func (b *lineBuffers) release() {
-	if cap(b.lines)+cap(b.metadata) <= pooledLineBytesMax {
-		lineBufferPool.Put(b)
+func (svc *Service) takeLineBuffers() *lineBuffers {
+	if b, isPooled := svc.lineBuffers.Get().(*lineBuffers); isPooled {
+		return b
 	}
+
+	return new(lineBuffers)
 }
 
-// encodeField returns a new, compressed field of a record's details.
-func (b *lineBuffers) encodeField(tag shard.Tag, value []byte) []byte {
-	b.field = shard.AppendLong(b.field[:0], tag, value)
-
-	return bytes.Clone(b.field)
+func (svc *Service) releaseLineBuffers(b *lineBuffers) {
+	if cap(b.lines)+cap(b.metadata) <= pooledLineBytesMax {
+		svc.lineBuffers.Put(b)
+	}
 }
 
 // EncodeLines returns lines as a field of a record's details, and their size as JSON.
-func EncodeLines(items []wire.OrderItem) (field []byte, size int) {
-	b := newLineBuffers()
-	defer b.release()
+func (svc *Service) EncodeLines(items []wire.OrderItem) (field []byte, size int) {
+	b := svc.takeLineBuffers()
+	defer svc.releaseLineBuffers(b)
 
 	b.lines = wire.AppendItems(b.lines[:0], items)
+	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.lines)
 
-	return b.encodeField(shard.TagItems, b.lines), len(b.lines)
+	return bytes.Clone(b.field), len(b.lines)
 }
 
-// splitLines returns two encoded fields: the lines without their free-form strings, and the array of
-// their complete metadata. Both are nil if the lines have no such string.
-func (t *MetadataCipher) splitLines(items []wire.OrderItem) (redacted, metadata []byte) {
-	if !linesHaveStrings(items) {
-		return nil, nil
+// splitLines removes the free-form strings from the lines in details. If there are any, it appends the array of
+// the lines' complete metadata to original.
+func (t *MetadataCipher) splitLines(details, original []byte) (stored, toEncrypt []byte) {
+	if !linesHaveStrings(t.Lines) {
+		return details, original
 	}
 
-	b := newLineBuffers()
-	defer b.release()
+	b := t.E.takeLineBuffers()
+	defer t.E.releaseLineBuffers(b)
 
 	var isChanged bool
-	if b.lines, isChanged = t.appendRedactedLines(b.lines[:0], items); !isChanged {
-		return nil, nil
+	if b.lines, isChanged = t.appendRedactedLines(b.lines[:0], t.Lines); !isChanged {
+		return details, original
 	}
 
-	b.metadata = appendLineMetadata(b.metadata[:0], items)
+	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.lines)
+	stored = shard.WithField(details, b.field)
 
-	return b.encodeField(shard.TagItems, b.lines), b.encodeField(shard.TagItems, b.metadata)
+	b.metadata = appendLineMetadata(b.metadata[:0], t.Lines)
+	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.metadata)
+
+	return stored, append(original, b.field...)
 }
 
 // appendRedactedLines is wire.AppendItems without the free-form strings of the lines' metadata.

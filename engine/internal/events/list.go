@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -87,10 +86,10 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 		return nil, err
 	}
 	out := &wire.List[wire.Event]{DataRef: wire.ListData, Data: []wire.Event{}, TotalIsEstimate: true}
-	scanned := 0
+	scan := newEventScan(everyType)
 	limit = lists.SizeOf(lists.Page{Limit: limit})
-	for len(out.Data) < limit && scanned < eventScanMax {
-		ev, journal, err := e.nextEvent(&c, at, &scanned, everyType)
+	for len(out.Data) < limit && !scan.isExhausted() {
+		ev, journal, err := e.nextEvent(&c, at, scan)
 		if err != nil {
 			return nil, domain.HistoryError(&c, err)
 		}
@@ -119,8 +118,8 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 	for {
 		more, done := e.core.Applied.Wait()
 		for {
-			scanned := 0
-			ev, journal, err := e.nextEvent(&c, at, &scanned, everyType)
+			scan := newEventScan(everyType)
+			ev, journal, err := e.nextEvent(&c, at, scan)
 			if err != nil {
 				err = domain.HistoryError(&c, err)
 			} else {
@@ -130,7 +129,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 				done()
 				return err
 			}
-			if journal == noJournal && scanned >= eventScanMax && ctx.Err() == nil && e.core.Running.Err() == nil {
+			if journal == noJournal && scan.isExhausted() && ctx.Err() == nil && e.core.Running.Err() == nil {
 				continue // scan limit reached
 			}
 			if journal == noJournal {
@@ -161,13 +160,23 @@ var errNoEvent = errors.New("no event")
 
 const noJournal = -1
 
+// eventScan is the state of one bounded pass over the journals.
+type eventScan struct {
+	types   []string // the shards' records of other types are not rendered; catalog events always are
+	records int      // read so far
+	reader  domain.RecordScanner
+}
+
+func newEventScan(types []string) *eventScan { return &eventScan{types: types} }
+
+func (s *eventScan) isExhausted() bool { return s.records >= eventScanMax }
+
 // nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
-// advances at. It adds to the scan count and stops at eventScanMax. Errors are history read
-// errors. It does not render the shards' records of other types, but may return any catalog event.
-func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int, types []string) (event wire.Event, journal int, err error) {
+// advances at. It stops when the scan is exhausted. Errors are history read errors.
+func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scan *eventScan) (event wire.Event, journal int, err error) {
 	journal = noJournal
 	for i := range at {
-		ev, err := e.peekEvent(c, at, i, scanned, types)
+		ev, err := e.peekEvent(c, at, i, scan)
 		if err != nil && !errors.Is(err, errNoEvent) {
 			return event, noJournal, err
 		}
@@ -185,9 +194,9 @@ func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int, t
 // eventAt rereads an event by journal and sequence. ok is false if it is no longer retained. before
 // is the cursor that precedes it.
 func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
-	at, scanned := make(reports.EventCursor, 1+len(e.core.Shards)), 0
+	at, scan := make(reports.EventCursor, 1+len(e.core.Shards)), newEventScan(everyType)
 	at[journal] = seq - 1
-	event, err = e.peekEvent(c, at, journal, &scanned, everyType)
+	event, err = e.peekEvent(c, at, journal, scan)
 	if errors.Is(err, errNoEvent) || err == nil && at[journal] != seq-1 {
 		return event, "", false, nil
 	}
@@ -199,25 +208,25 @@ func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Even
 }
 
 // peekEvent returns the next event of one journal, skipping records not visible to the caller.
-func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scanned *int, types []string) (wire.Event, error) {
+func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scan *eventScan) (wire.Event, error) {
 	if i == 0 {
 		return e.peekCatalog(c, at)
 	}
 	g := e.core.Shards[i-1]
 	for {
-		var rec shard.Record
-		if *scanned >= eventScanMax {
+		if scan.isExhausted() {
 			return wire.Event{}, errNoEvent
 		}
-		switch ok, err := domain.StoredRecord(g, at[i]+1, &rec); {
+		rec, ok, err := scan.reader.Read(g, at[i]+1)
+		switch {
 		case err != nil:
 			return wire.Event{}, err
 		case !ok:
 			return wire.Event{}, errNoEvent
 		}
-		*scanned++
-		if rec.Project == c.Caller.Project && includesType(types, reports.TypeOfEvent(&rec)) {
-			if ev, ok := e.reports.EventOf(c, g, &rec); ok {
+		scan.records++
+		if rec.Project == c.Caller.Project && includesType(scan.types, reports.TypeOfEvent(rec)) {
+			if ev, ok := e.reports.EventOf(c, g, rec); ok {
 				return ev, nil
 			}
 		}

@@ -181,11 +181,11 @@ func (l *sinkWorker) read() (more bool) {
 // readPage reads the batch after l.at. It does not modify l, and may run concurrently with publish.
 func (l *sinkWorker) readPage() *sinkPage {
 	p := &sinkPage{end: slices.Clone(l.at)}
-	c, scanned := core.SystemCall(l.d.Project), 0
-	for len(p.messages) < sinkBatch && scanned < eventScanMax && l.e.hasEventsAfter(p.end) {
-		event, journal, err := l.e.nextEvent(&c, p.end, &scanned, everyType) // any event can end a replay
+	c, scan := core.SystemCall(l.d.Project), newEventScan(everyType) // any event can end a replay
+	for len(p.messages) < sinkBatch && !scan.isExhausted() && l.e.hasEventsAfter(p.end) {
+		event, journal, err := l.e.nextEvent(&c, p.end, scan)
 		if err != nil || journal == noJournal {
-			p.more = err == nil && scanned >= eventScanMax // a failed read is retried, and shows as lag
+			p.more = err == nil && scan.isExhausted() // a failed read is retried, and shows as lag
 			break
 		}
 		p.more = true

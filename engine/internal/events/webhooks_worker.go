@@ -130,15 +130,15 @@ func (l *webhookWorker) isCurrent() bool {
 
 // read fills the read-ahead buffer from the journals.
 func (l *webhookWorker) read(ctx context.Context) {
-	c, scanned, first := l.call(), 0, 0
+	c, scan, first := l.call(), newEventScan(l.body.Events), 0
 	for _, w := range l.pending {
 		if w.since == 0 {
 			first++
 		}
 	}
-	for first < webhookReadAhead && scanned < eventScanMax && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
+	for first < webhookReadAhead && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
 		before := l.e.reports.EventCursorText(l.at)
-		event, journal, err := l.e.nextEvent(&c, l.at, &scanned, l.body.Events)
+		event, journal, err := l.e.nextEvent(&c, l.at, scan)
 		if err != nil || journal == noJournal {
 			return // read errors are retried later
 		}

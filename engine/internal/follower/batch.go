@@ -3,6 +3,7 @@ package follower
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -55,6 +56,8 @@ func (f *Follower) nextBatch(ctx context.Context) (*batch, error) {
 	b := &batch{newest: map[Key]*task{}, more: more}
 	delayedShards := map[int]bool{}
 
+	var scanner domain.RecordScanner
+
 	for _, ref := range refs {
 		if f.finished[ref] || delayedShards[ref.Shard] {
 			continue
@@ -64,7 +67,7 @@ func (f *Follower) nextBatch(ctx context.Context) (*batch, error) {
 			break
 		}
 
-		rec, err := Stored(f.core, ref)
+		rec, err := Scan(&scanner, f.core, ref)
 
 		switch {
 		case err != nil:

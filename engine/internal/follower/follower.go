@@ -29,7 +29,8 @@ type Cursor interface {
 	Advance(ctx context.Context, pass func(views.Ref) bool) error
 }
 
-// Consumer selects, orders and handles records. Only Handle and Sync are called concurrently.
+// Consumer selects, orders and handles records. Only Handle and Sync are called concurrently, and only Handle
+// may retain its record.
 type Consumer struct {
 	// Wants filters records by their stored fields.
 	Wants func(rec *shard.Record) bool

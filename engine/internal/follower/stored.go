@@ -20,6 +20,16 @@ func Stored(co *core.Core, ref views.Ref) (*shard.Record, error) {
 	return rec, nil
 }
 
+// Scan is Stored for a record that is needed only until the scanner's next read.
+func Scan(scanner *domain.RecordScanner, co *core.Core, ref views.Ref) (*shard.Record, error) {
+	rec, found, err := scanner.Read(co.Shards[ref.Shard], ref.Seq)
+	if !found {
+		return nil, errors.Join(node.ErrHistory, err)
+	}
+
+	return rec, nil
+}
+
 // OrderHead returns the record that names rec's order: rec itself, or the stored request that it is part
 // of or reverses.
 func OrderHead(co *core.Core, rec *shard.Record) (*shard.Record, error) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -93,8 +94,10 @@ func (s *keySet) addOrder(rec *shard.Record) error {
 		refs = append(refs, found.Sale)
 	}
 
+	var scanner domain.RecordScanner
+
 	for _, ref := range refs {
-		related, err := follower.Stored(s.ly.core, ref)
+		related, err := follower.Scan(&scanner, s.ly.core, ref)
 		if err != nil {
 			return err
 		}

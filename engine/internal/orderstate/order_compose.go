@@ -76,7 +76,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err != nil {
 		return nil, err
 	}
-	if sale.Details, err = detailsOfSale(c, now, was); err != nil {
+	if sale.Details, err = svc.detailsOfSale(c, now, was); err != nil {
 		return nil, err
 	}
 	if domain.OrderHasStrings(now) {
@@ -194,8 +194,8 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 }
 
 // detailsOfSale encodes an order's details in ascending tag order.
-func detailsOfSale(c *core.Call, o *wire.Order, was *ShopOrder) ([]byte, error) {
-	items, size := was.encodeLines(o.Items)
+func (svc *Service) detailsOfSale(c *core.Call, o *wire.Order, was *ShopOrder) ([]byte, error) {
+	items, size := svc.encodeLines(was, o.Items)
 	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", size+len(o.Metadata), coupon.KeptBytesMax); err != nil {
 		return nil, err
 	}
@@ -213,16 +213,18 @@ func detailsOfSale(c *core.Call, o *wire.Order, was *ShopOrder) ([]byte, error) 
 }
 
 // encodeLines returns lines as a field of a record's details, and their size as JSON.
-func (o *ShopOrder) encodeLines(items []wire.OrderItem) (field []byte, size int) {
+func (svc *Service) encodeLines(o *ShopOrder, items []wire.OrderItem) (field []byte, size int) {
 	if len(items) == 0 {
 		return nil, 0
 	}
 
 	if stored := o.findLines(func(l *render.Lines) bool { return l.Are(items) }); stored != nil {
-		return stored.Field()
+		if field, size = stored.Field(); field != nil {
+			return field, size
+		}
 	}
 
-	return domain.EncodeLines(items)
+	return svc.domain.EncodeLines(items)
 }
 
 // Each POST or PUT of an order appends its full state to the journal. The shard rejects a write

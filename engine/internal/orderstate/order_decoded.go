@@ -52,6 +52,14 @@ func readRequest(g *core.ShardGroup, rec *shard.Record) (*requestRecords, error)
 	return request, nil
 }
 
+func (r *requestRecords) decodeLines() (*render.Lines, error) {
+	if r.lines != nil {
+		return r.lines, nil
+	}
+
+	return render.ReadLines(&r.parent)
+}
+
 // has reports whether one of the codes has a sequence number.
 func (r *requestRecords) has(seq uint64) bool {
 	for i := range r.codes {
@@ -116,7 +124,7 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 		return request.stored, nil
 	}
 
-	lines, err := render.ReadLines(&request.parent)
+	lines, err := request.decodeLines()
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -98,7 +99,7 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 	co.endSpeculation()
 
 	parent, codes := co.previewRecords(q)
-	pending := orderstate.PendingRequest(co.Group, &parent, codes)
+	pending := orderstate.PendingRequest(co.Group, &parent, codes, render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items)))
 	q.Paid, err = co.Service.orderState.ComposeAfter(co.Call, co.Project, co.payment.write, co.payment.order, pending)
 
 	return err

@@ -2,8 +2,8 @@ package render
 
 import (
 	"bytes"
+	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,6 +22,15 @@ func ReadLines(rec *shard.Record) (*Lines, error) {
 	items, size, err := decodeLines(rec)
 
 	return &Lines{Items: items, size: size, details: rec.Details, decrypted: rec.Decrypted}, err
+}
+
+// WrittenLines is ReadLines for the request that has encoded items, in size bytes, for an unencrypted record.
+func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
+	if len(items) == 0 {
+		return &Lines{details: rec.Details}
+	}
+
+	return &Lines{Items: slices.Clip(items), size: size, details: rec.Details}
 }
 
 // StoredItems is ReadLines for a caller that may modify the lines.
@@ -72,10 +81,11 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 	return l != nil && len(items) > 0 && len(items) == len(l.Items) && &items[0] == &l.Items[0]
 }
 
-// Field is domain.EncodeLines, but reuses the stored field if that is complete.
+// Field returns the lines as an encoded field of a record's details, and their size as JSON. It returns nil if
+// the record stores their strings separately.
 func (l *Lines) Field() (field []byte, size int) {
 	if shard.HasField(l.decrypted, shard.TagItems) {
-		return domain.EncodeLines(l.Items)
+		return nil, 0
 	}
 
 	isOther := func(tag shard.Tag) bool { return tag != shard.TagItems }
