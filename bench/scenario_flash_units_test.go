@@ -21,7 +21,7 @@ func TestFlashSaleOfUnits(t *testing.T) {
 func TestAuditCountsUnits(t *testing.T) {
 	t.Parallel()
 	for sold, clean := range map[[3]int64]bool{{2, 2, 1}: true, {2, 2, 2}: false, {2, 1, 1}: false, {3, 1, 1}: false} {
-		a := &auditor{sets: []*Set{{Count: 1, units: unitSale{total: 5, perCustomer: 2}}}}
+		a := &auditor{shape: &Shape{}, sets: []*Set{{Count: 1, units: unitSale{total: 5, perCustomer: 2}}}}
 		for _, units := range sold {
 			a.found = append(a.found, storedRedemption{discount: units * unitDiscount})
 		}

@@ -107,13 +107,6 @@ func deviceText(device []bench.Fdatasync) string {
 	return strings.Join(parts, ", ")
 }
 
-func latency(s bench.Spread) string {
-	if s.Max == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%.2f", s.Median)
-}
-
 // short prints ratios with two digits and large numbers in groups.
 func short(v float64) string {
 	if math.Abs(v) >= 100 {

@@ -10,8 +10,6 @@ import (
 
 func childProcAttr() *syscall.SysProcAttr { return nil }
 
-func asUser(_, _ string) (*syscall.SysProcAttr, error) { return nil, nil }
-
 func serveFloor(_, _ string) error { return errors.New("the floor requires Linux") }
 
 func requireDisk(string) error { return nil }
