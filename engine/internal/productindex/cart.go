@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-faster/jx"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/internal/idfilter"
@@ -21,6 +23,8 @@ type Cart struct {
 	now   int64
 	epoch epoch
 	none  membership // of unknown products
+
+	decoder jx.Decoder // reused by eachTestedMember
 }
 
 // Line is an order line with its catalog item.
@@ -191,7 +195,6 @@ func (l *Line) match() {
 		return
 	}
 
-	cart := l.cart
 	l.stored = l.storedCollections()
 
 	if l.Exists() && !l.overridesFilteredField() {
@@ -199,9 +202,7 @@ func (l *Line) match() {
 		return
 	}
 
-	l.purchased = l.collectionsWhere(func(c *collection) bool {
-		return c.Filter != nil && cart.epoch.meets(c.Filter, cart.now, l.Field)
-	})
+	l.purchased = l.describedCollections()
 }
 
 func (l *Line) storedCollections() *membership {
@@ -237,7 +238,7 @@ func (l *Line) overridesFilteredField() (overrides bool) {
 	}
 
 	for _, metadata := range l.ownMetadata() {
-		eachTestedMember(metadata, &l.cart.index.collections.fields, compare)
+		l.cart.eachTestedMember(metadata, &l.cart.index.collections.fields, compare)
 	}
 
 	return overrides

@@ -74,6 +74,7 @@ type collections struct {
 	// identity distinguishes this value from all others, without keeping it alive.
 	identity    *byte
 	memberships membershipTable
+	described   descriptionTable
 }
 
 func newCollections() *collections {

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/go-faster/jx"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
@@ -120,24 +118,25 @@ func (l *Line) AppendMetadataKeys(dst []postings.Key, tested *postings.Table) []
 	add := func(key, value []byte) { dst = postings.AppendValueKeys(dst, MetadataField+string(key), value) }
 
 	for _, metadata := range l.ownMetadata() {
-		eachTestedMember(metadata, tested, add)
+		l.cart.eachTestedMember(metadata, tested, add)
 	}
 
 	for _, content := range [...]*Content{l.Content, l.SKU} {
 		if content != nil {
-			eachTestedMember(content.Metadata, tested, add)
+			l.cart.eachTestedMember(content.Metadata, tested, add)
 		}
 	}
 
 	return dst
 }
 
-func eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(key, value []byte)) {
+func (c *Cart) eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(key, value []byte)) {
 	if len(metadata) == 0 {
 		return
 	}
 
-	decoder := jx.DecodeBytes(metadata)
+	decoder := &c.decoder
+	decoder.ResetBytes(metadata)
 
 	members, err := decoder.ObjIter()
 	if err != nil {

@@ -178,3 +178,35 @@ func TestConcurrentLookupsSeeTheirOwnView(t *testing.T) {
 
 	readers.Wait()
 }
+
+//test:norace
+func TestDescribedLinesAreMatchedOnce(t *testing.T) {
+	suite.Serial(t)
+
+	s := newRandomShop(t)
+	s.Product(`{"source_id":"stored","name":"a","metadata":{"category":"bags"}}`)
+
+	_, err := s.Collection(`{"name":"shoes","type":"AUTO_UPDATE","filter":{"metadata.category":{"conditions":{"$is":["shoes"]}}}}`)
+	s.OK(err)
+
+	index := s.Domain.ProductIndexes.At(s.Core.Catalog.View(), s.project())
+	cart := new(productindex.Cart)
+
+	for _, product := range []string{"stored", "unknown"} {
+		items, err := wire.DecodeItems([]byte(`[{"product_id":"` + product + `","quantity":1,"metadata":{"category":"shoes"}}]`))
+		s.OK(err)
+
+		allocations := testing.AllocsPerRun(100, func() {
+			cart.Resolve(index, items, s.calendar)
+			cart.Lines[0].IsMerchandise = true
+
+			if cart.Lines[0].In("shoes", true) != promo.Yes {
+				t.Fatalf("the %s product is not in its line's category", product)
+			}
+		})
+
+		if allocations > 0 {
+			t.Errorf("matching the %s product again takes %v allocations, want 0", product, allocations)
+		}
+	}
+}
