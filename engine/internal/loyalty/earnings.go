@@ -101,6 +101,9 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 		if err != nil {
 			return err
 		}
+		if cause == nil && o.leavesToLaterReturn(by, rec) {
+			continue
+		}
 		if err := ly.adjust(ctx, c, o, by, cmp.Or(cause, rec)); err != nil {
 			return err
 		}

@@ -21,6 +21,14 @@ func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earne
 	return hasReturns && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
 }
 
+// leavesToLaterReturn reports whether a return after rec will adjust the order's points. If a replay of rec
+// deducted them first, the return would add a second, empty entry.
+func (o *earningOrder) leavesToLaterReturn(by *ruleEarnings, rec *shard.Record) bool {
+	isLater := func(r *ledger.Return) bool { return ledger.MomentOf(rec).Compare(r.At) < 0 }
+
+	return o.counts && !by.canceled && slices.ContainsFunc(o.state.Returns, isLater)
+}
+
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
 func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (int64, error) {
 	if isReferral(by.newest.Rule) {

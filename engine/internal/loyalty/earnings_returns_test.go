@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -110,6 +111,35 @@ func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
 		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
 		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)
 		w.points(tc.want)
+	}
+}
+
+func TestReplayedPaymentLeavesAReturnItsOnlyEntry(t *testing.T) {
+	w := newWorld(t, 1)
+	w.club("[" + itemsRule("QUANTITY", "quantity", `"every":1,"points":10`) + "]")
+	w.Create(discountCode, tenPercent)
+
+	sale := w.Redeem(discountCode, `,"customer":"ann","order":{"source_id":"o",
+		"items":[{"product_id":"pot","price":9000,"quantity":1},{"product_id":"mug","price":1000,"quantity":1}]}`)
+	w.PutOrder(`{"source_id":"o","status":"PAID"}`)
+
+	g, payment := w.Core.Shards[0], new(shard.Record)
+	if !g.State.Record(g.State.LastSeq(), payment) {
+		t.Fatal("the payment has no record")
+	}
+
+	w.points(20)
+
+	w.returnOne(sale.ID, "pot")
+	w.OK(w.Customers.AwaitViews(t.Context()))
+
+	before := g.State.LastSeq()
+
+	w.OK(w.loyalty.settleOrder(t.Context(), &w.Call, g, payment))
+	w.points(10)
+
+	if entries := g.State.LastSeq() - before; entries != 1 {
+		t.Errorf("entries after the return = %d, want 1", entries)
 	}
 }
 
