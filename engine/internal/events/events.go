@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -30,6 +31,7 @@ type Events struct {
 	customers  *customers.Service
 	redemption *redemption.Service
 	orders     *orders.Service
+	orderState *orderstate.Service
 	vouchers   *vouchers.Service
 	campaigns  *campaigns.Service
 	reports    *reports.Service
@@ -65,7 +67,7 @@ type loyaltyService interface {
 // New returns the event service. A nil sender disables webhooks.
 func New(b *bootstrap.Base, access accessService, loyalty loyaltyService, to WebhookSender, queues SinkOpener) *Events {
 	e := &Events{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
-		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, vouchers: b.Vouchers,
+		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, orderState: b.OrderState, vouchers: b.Vouchers,
 		campaigns: b.Campaigns, reports: b.Reports, access: access, loyalty: loyalty, queues: queues}
 	e.webhookQueue.total, e.webhookQueue.sender = newWebhooksTotal(b.Core.Registerer), to
 	e.sinks.total, e.sources.total = newSinksTotal(b.Core.Registerer), newSourcesTotal(b.Core.Registerer)

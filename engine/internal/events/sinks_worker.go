@@ -182,8 +182,15 @@ func (l *sinkWorker) read() (more bool) {
 func (l *sinkWorker) readPage() *sinkPage {
 	p := &sinkPage{end: slices.Clone(l.at)}
 	c, scan := core.SystemCall(l.d.Project), newEventScan(everyType) // any event can end a replay
+
+	var (
+		event   wire.Event // large, and on the heap, so the page has only one
+		journal int
+		err     error
+	)
+
 	for len(p.messages) < sinkBatch && !scan.isExhausted() && l.e.hasEventsAfter(p.end) {
-		event, journal, err := l.e.nextEvent(&c, p.end, scan)
+		event, journal, err = l.e.nextEvent(&c, p.end, scan)
 		if err != nil || journal == noJournal {
 			p.more = err == nil && scan.isExhausted() // a failed read is retried, and shows as lag
 			break

@@ -132,10 +132,14 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 
 // order reads the order that a record belongs to, once.
 func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
-	o, err := r.e.orders.Order(ctx, *r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
+	records, err := r.e.orders.ReadOrder(ctx, r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil // no order
 	}
+	if err != nil {
+		return err
+	}
+	o, err := r.e.orderState.RenderSummary(records)
 	if err != nil {
 		return err
 	}

@@ -162,7 +162,11 @@ func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]
 
 	if n := len(o.Redemptions); n > 0 {
 		last := &o.Redemptions[n-1]
-		if last.Group == g && last.request != nil && last.request.has(ref.Seq) {
+		if err := last.load(); err != nil {
+			return err
+		}
+
+		if last.Group == g && last.request.has(ref.Seq) {
 			return nil
 		}
 	}

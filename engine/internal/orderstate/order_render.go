@@ -73,6 +73,37 @@ func (svc *Service) ledgerWithPositions(o *ShopOrder) (*ledger.Ledger, error) {
 	return l, nil
 }
 
+// RenderSummary is RenderOrder for a reader of the order's identity, status and totals. It may omit the rest.
+func (svc *Service) RenderSummary(o *ShopOrder) (*wire.OrderCalculated, error) {
+	if o.Sale == nil {
+		return svc.RenderOrder(o)
+	}
+
+	l, err := svc.ledgerWithPositions(o)
+	if err != nil {
+		return nil, err
+	}
+
+	out := o.renderTotals(l)
+	if l.ReturnedCost() > 0 {
+		out.ReturnedAmount = wire.Some(l.Totals().Returned)
+	}
+
+	return &out, svc.renderIdentity(o, &out)
+}
+
+func (o *ShopOrder) renderTotals(l *ledger.Ledger) wire.OrderCalculated {
+	out, _ := render.OrderHead(nil, o.headRecord(l))
+	totals := l.Totals()
+
+	out.Amount, out.InitialAmount, out.TotalAmount = totals.Gross, wire.Some(l.Amount), totals.Net()
+	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(totals.Deducted), wire.Some(totals.Deducted)
+	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount = totals.Deducted, totals.Deducted
+	out.AppliedPaymentAmount = render.OptionalPayment(totals.Paid)
+
+	return out
+}
+
 // renderAmounts renders the order's lines, discounts and payments.
 func (svc *Service) renderAmounts(o *ShopOrder, l *ledger.Ledger) (*wire.OrderCalculated, error) {
 	if l.Write == nil && l.Requests[l.Basis].Order == nil {
@@ -83,13 +114,7 @@ func (svc *Service) renderAmounts(o *ShopOrder, l *ledger.Ledger) (*wire.OrderCa
 		return o.Redemptions[0].request.lines.Order(o.Stored(0))
 	}
 
-	out, _ := render.OrderHead(nil, o.headRecord(l))
-	totals := l.Totals()
-
-	out.Amount, out.InitialAmount, out.TotalAmount = totals.Gross, wire.Some(l.Amount), totals.Net()
-	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(totals.Deducted), wire.Some(totals.Deducted)
-	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount = totals.Deducted, totals.Deducted
-	out.AppliedPaymentAmount = render.OptionalPayment(totals.Paid)
+	out := o.renderTotals(l)
 
 	out.Items = slices.Grow(out.Items, len(l.Lines))[:len(l.Lines)]
 	for i := range l.Lines {
