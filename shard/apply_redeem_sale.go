@@ -41,6 +41,7 @@ func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasP
 	}
 
 	o.details = appendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
+	resolvePendingLines(o.details, request)
 
 	sale := o.Paid.Sale
 	sale.Order, sale.Details = cmp.Or(sale.Order, request), o.details

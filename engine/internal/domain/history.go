@@ -77,23 +77,46 @@ func DecodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
 	return true, nil
 }
 
-// Record reads a record by sequence number and decrypts or redacts it. It returns false if there is
-// none.
+// Record reads a record by sequence number and completes it. It returns false if there is none.
 func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
-	ok, err := StoredRecord(g, seq, rec)
-	if ok {
-		g.Show(rec)
+	if found, err := StoredRecord(g, seq, rec); !found {
+		return false, err
 	}
-	return ok, err
+
+	err := Complete(g, rec)
+
+	return err == nil, err
 }
 
 // Event is like Record, but looks up a public ID.
 func Event(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
-	ok, err := storedEvent(g, id, rec)
-	if ok {
-		g.Show(rec)
+	if found, err := storedEvent(g, id, rec); !found {
+		return false, err
 	}
-	return ok, err
+
+	err := Complete(g, rec)
+
+	return err == nil, err
+}
+
+// Complete decrypts or redacts a stored record, and adds the lines to which it refers.
+func Complete(g *core.ShardGroup, rec *shard.Record) error {
+	g.Show(rec)
+
+	id, refers := rec.LinesOf()
+	if !refers {
+		return nil
+	}
+
+	var holder shard.Record
+	if found, err := storedEvent(g, id, &holder); !found {
+		return errors.Join(fmt.Errorf("%w: the lines of record %d", node.ErrHistory, rec.Seq), err)
+	}
+
+	g.Show(&holder)
+	rec.AdoptLines(&holder)
+
+	return nil
 }
 
 func StoredRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {

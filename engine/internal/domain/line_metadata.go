@@ -31,6 +31,10 @@ func (svc *Service) releaseLineBuffers(b *lineBuffers) {
 
 // EncodeLines returns lines as a field of a record's details, and their size as JSON.
 func (svc *Service) EncodeLines(items []wire.OrderItem) (field []byte, size int) {
+	if len(items) == 0 {
+		return nil, 0
+	}
+
 	b := svc.takeLineBuffers()
 	defer svc.releaseLineBuffers(b)
 

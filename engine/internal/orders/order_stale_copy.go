@@ -26,8 +26,17 @@ func (svc *Service) guardOrder(c *core.Call, p *catalog.Project, was *orderstate
 	if _, dated := first.PastSince(); int64(req.CreatedAt.Value) != domain.HappenedAt(&first) || dated && !req.UpdatedAt.Set {
 		return nil // imports send created_at with every write
 	}
+
+	written := &shard.Record{
+		Kind: shard.KindSale, Project: sale.Project, Customer: sale.Customer,
+		Order: sale.Amount, Discount: sale.Discount, Currency: sale.Currency, Details: sale.Details,
+	}
+	if err := domain.Complete(svc.core.ShardOf(was.ID.Slot), written); err != nil {
+		return domain.HistoryError(c, err)
+	}
+
 	now, err := was.TermsOf(was.Sale)
-	next, err2 := was.TermsOf(&shard.Record{Kind: shard.KindSale, Order: sale.Amount, Discount: sale.Discount, Currency: sale.Currency, Details: sale.Details})
+	next, err2 := was.TermsOf(written)
 	if err = errors.Join(err, err2); err != nil {
 		return core.AsWire(c, err)
 	}

@@ -15,8 +15,10 @@ import (
 
 const engraving = "For Ann"
 
-func newCheckoutWorld(t *testing.T) *world {
-	w := newWorld(t, 1)
+func newCheckoutWorld(t *testing.T) *world { return withCheckoutCodes(bootstraptest.New(t, 1)) }
+
+func withCheckoutCodes(base *bootstraptest.World) *world {
+	w := &world{base}
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.Create("ITEMS", `{"discount":{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":9000000}}`)

@@ -76,13 +76,8 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err != nil {
 		return nil, err
 	}
-	if sale.Details, err = svc.detailsOfSale(c, now, was); err != nil {
+	if sale.Details, err = svc.detailsOfSale(c, sale, *now, was); err != nil {
 		return nil, err
-	}
-	if domain.OrderHasStrings(now) {
-		cipher := svc.domain.Cipher(shard.KindSale, p.Ordinal)
-		cipher.Lines = now.Items
-		sale.Details = cipher.EncryptFor(customer, sale.Details, domain.EncryptedDetailsBytesMax)
 	}
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
@@ -191,40 +186,6 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 		return CheckTax(c, "amount", now)
 	}
 	return nil
-}
-
-// detailsOfSale encodes an order's details in ascending tag order.
-func (svc *Service) detailsOfSale(c *core.Call, o *wire.Order, was *ShopOrder) ([]byte, error) {
-	items, size := svc.encodeLines(was, o.Items)
-	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", size+len(o.Metadata), coupon.KeptBytesMax); err != nil {
-		return nil, err
-	}
-
-	const otherFieldsBytes = 128 // typically
-
-	b := make([]byte, 0, len(items)+len(o.Metadata)+otherFieldsBytes)
-	b = shard.AppendDetail(b, shard.TagOrderSource, []byte(o.SourceID))
-	if string(o.Metadata) != "{}" {
-		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
-	}
-	b = append(b, items...)
-
-	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
-}
-
-// encodeLines returns lines as a field of a record's details, and their size as JSON.
-func (svc *Service) encodeLines(o *ShopOrder, items []wire.OrderItem) (field []byte, size int) {
-	if len(items) == 0 {
-		return nil, 0
-	}
-
-	if stored := o.findLines(func(l *render.Lines) bool { return l.Are(items) }); stored != nil {
-		if field, size = stored.Field(); field != nil {
-			return field, size
-		}
-	}
-
-	return svc.domain.EncodeLines(items)
 }
 
 // Each POST or PUT of an order appends its full state to the journal. The shard rejects a write

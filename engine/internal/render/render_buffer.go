@@ -276,7 +276,9 @@ func (b *Buffer) ReadRecord(g *core.ShardGroup, seq uint64) (rec *shard.Record, 
 	if err := shard.DecodeRecord(b.encoded, &b.record); err != nil {
 		return nil, false, err
 	}
-	g.Show(&b.record)
+	if err := domain.Complete(g, &b.record); err != nil {
+		return nil, false, err
+	}
 	return &b.record, true, nil
 }
 

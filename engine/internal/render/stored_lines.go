@@ -2,35 +2,48 @@ package render
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Lines are the decoded order lines of a record. The records of an order usually repeat the same
+var errUnresolvedLines = errors.New("the record refers to lines that were not read")
+
+// Lines are the decoded order lines of a record. The records of an order usually have the same
 // lines, which a request then decodes once and never encodes.
 type Lines struct {
 	Items []wire.OrderItem // shared; do not modify
 
-	size               int    // as stored JSON, in bytes
+	Holder   coupon.ID // the record that stores them
+	Customer coupon.ID // whose erasure removes their strings
+	BytesMax int       // an upper bound of their size as JSON
+
 	details, decrypted []byte // of the record
 }
 
-// ReadLines decodes the lines of a record, with the strings that domain.Record has decrypted.
+// ReadLines decodes the lines of a record from domain.Record.
 func ReadLines(rec *shard.Record) (*Lines, error) {
 	items, size, err := decodeLines(rec)
 
-	return &Lines{Items: items, size: size, details: rec.Details, decrypted: rec.Decrypted}, err
+	return WrittenLines(rec, items, size), err
 }
 
-// WrittenLines is ReadLines for the request that has encoded items, in size bytes, for an unencrypted record.
+// WrittenLines is ReadLines for a caller that has the items, which take at most size bytes as JSON.
 func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
-	if len(items) == 0 {
-		return &Lines{details: rec.Details}
+	l := &Lines{Holder: rec.ID, Customer: rec.Customer, details: rec.Details, decrypted: rec.Decrypted}
+
+	if len(items) > 0 {
+		l.Items, l.BytesMax = slices.Clip(items), size
 	}
 
-	return &Lines{Items: slices.Clip(items), size: size, details: rec.Details}
+	if holder, refers := rec.LinesOf(); refers {
+		l.Holder = holder
+	}
+
+	return l
 }
 
 // StoredItems is ReadLines for a caller that may modify the lines.
@@ -43,17 +56,22 @@ func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
 func decodeLines(rec *shard.Record) (items []wire.OrderItem, size int, err error) {
 	stored := shard.CopyDetail(nil, rec.Details, shard.TagItems) // the details may be in a pooled buffer
 	if len(stored) == 0 {
+		if _, refers := rec.LinesOf(); refers {
+			return nil, 0, errUnresolvedLines
+		}
+
 		return nil, 0, nil
 	}
 
-	items, err = wire.DecodeRecordItems(stored, shard.DetailOf(rec.Decrypted, shard.TagItems))
+	metadata := shard.DetailOf(rec.Decrypted, shard.TagItems)
+	items, err = wire.DecodeRecordItems(stored, metadata)
 
-	return items, len(stored), err
+	return items, len(stored) + len(metadata), err
 }
 
 // AreStoredIn reports whether rec has the same lines, byte for byte. l may be nil.
 func (l *Lines) AreStoredIn(rec *shard.Record) bool {
-	return l != nil && l.size > 0 && haveEqualLines(l.details, rec.Details) && haveEqualLines(l.decrypted, rec.Decrypted)
+	return l != nil && len(l.Items) > 0 && haveEqualLines(l.details, rec.Details) && haveEqualLines(l.decrypted, rec.Decrypted)
 }
 
 // haveEqualLines compares the lines of two encoded details without decompressing them.
@@ -79,18 +97,6 @@ func packedLines(details []byte) (lines []byte, isPacked bool) {
 // Are reports whether items is l.Items itself, not a copy or a part. l may be nil.
 func (l *Lines) Are(items []wire.OrderItem) bool {
 	return l != nil && len(items) > 0 && len(items) == len(l.Items) && &items[0] == &l.Items[0]
-}
-
-// Field returns the lines as an encoded field of a record's details, and their size as JSON. It returns nil if
-// the record stores their strings separately.
-func (l *Lines) Field() (field []byte, size int) {
-	if shard.HasField(l.decrypted, shard.TagItems) {
-		return nil, 0
-	}
-
-	isOther := func(tag shard.Tag) bool { return tag != shard.TagItems }
-
-	return shard.ChangeDetails(l.details, isOther, func(shard.Tag, []byte) []byte { return nil }), l.size
 }
 
 // Steps is ReadSteps for the parent record that has these lines.

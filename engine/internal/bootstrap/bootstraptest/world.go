@@ -269,3 +269,6 @@ func InZone(name string) func(*bootstrap.Config) {
 
 // CaseSensitive makes the first project's codes case-sensitive.
 func CaseSensitive(c *bootstrap.Config) { c.CaseSensitive = true }
+
+// RecommendedDefaults gives the default project the defaults of the guides.
+func RecommendedDefaults(c *bootstrap.Config) { c.Defaults = wire.Defaults202701 }

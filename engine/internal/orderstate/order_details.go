@@ -1,0 +1,73 @@
+package orderstate
+
+import (
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// detailsOfSale encodes and encrypts the fields of an order for its write.
+func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Order, was *ShopOrder) ([]byte, error) {
+	holder, keepsLines := svc.holderOfLines(sale.Customer, &order, was)
+	if keepsLines {
+		order.Items = nil
+	}
+
+	details, err := svc.encodeOrder(c, &order)
+	if err != nil {
+		return nil, err
+	}
+
+	if domain.OrderHasStrings(&order) {
+		cipher := svc.domain.Cipher(shard.KindSale, sale.Project)
+		cipher.Lines = order.Items
+		details = cipher.EncryptFor(sale.Customer, details, domain.EncryptedDetailsBytesMax)
+	}
+
+	if keepsLines {
+		details = shard.AppendLinesOf(details, holder)
+	}
+
+	return details, nil
+}
+
+// holderOfLines returns the record that already stores an order's lines, if its write may refer to it.
+func (svc *Service) holderOfLines(customer coupon.ID, order *wire.Order, was *ShopOrder) (holder coupon.ID, ok bool) {
+	// With several logs, a node can apply the write before the record to which it refers.
+	if len(svc.core.Shards) > 1 || svc.core.CatLog.ActiveVersion() < catalog.Format7 {
+		return coupon.ID{}, false
+	}
+
+	stored := was.findLines(func(l *render.Lines) bool { return l.Are(order.Items) })
+	if stored == nil {
+		return coupon.ID{}, false
+	}
+
+	isErasedTogether := stored.Customer == customer
+	isWithinLimit := stored.BytesMax+len(order.Metadata) <= coupon.KeptBytesMax
+
+	return stored.Holder, isErasedTogether && isWithinLimit
+}
+
+// encodeOrder encodes an order's fields in ascending tag order.
+func (svc *Service) encodeOrder(c *core.Call, o *wire.Order) ([]byte, error) {
+	items, size := svc.domain.EncodeLines(o.Items)
+	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", size+len(o.Metadata), coupon.KeptBytesMax); err != nil {
+		return nil, err
+	}
+
+	const otherFieldsBytes = 128 // typically
+
+	b := make([]byte, 0, len(items)+len(o.Metadata)+otherFieldsBytes)
+	b = shard.AppendDetail(b, shard.TagOrderSource, []byte(o.SourceID))
+	if string(o.Metadata) != "{}" {
+		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
+	}
+	b = append(b, items...)
+
+	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
+}
