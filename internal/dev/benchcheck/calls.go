@@ -12,8 +12,10 @@ import (
 )
 
 const (
-	callsBenchmark    = "BenchmarkCalls"
-	retailerBenchmark = "BenchmarkRetailer"
+	callsBenchmark      = "BenchmarkCalls"
+	retailerBenchmark   = "BenchmarkRetailer"
+	productionBenchmark = "BenchmarkProduction"
+
 	// boundarySymbol is called before and after each window of requests.
 	boundarySymbol = "github.com/scrip-engine/scrip/internal/dev/benchcheck.windowBoundary"
 
@@ -36,7 +38,7 @@ func (r *row) benchmark() string {
 
 // isCall reports whether the row is one of several calls that its benchmark measures together.
 func (r *row) isCall() bool {
-	return r.benchmark() == callsBenchmark || r.benchmark() == retailerBenchmark
+	return slices.Contains([]string{callsBenchmark, retailerBenchmark, productionBenchmark}, r.benchmark())
 }
 
 // measureCalls returns a row for each window of each call.

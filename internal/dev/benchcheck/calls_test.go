@@ -64,6 +64,8 @@ type visits struct {
 	first   int
 	markers int
 	text    []byte
+
+	onResponse func(shopload.Call, []byte) // optional
 }
 
 // windowBoundary is where Callgrind writes its counters. See boundarySymbol.
@@ -72,20 +74,33 @@ type visits struct {
 func windowBoundary() {}
 
 func (v *visits) measure(shop *shopload.Shop, call shopload.Call, n int) {
+	v.measureWindow(call.String(), n, func() { v.run(shop, call, n) })
+}
+
+// measureWindow prints the cost of work for each of n visits.
+func (v *visits) measureWindow(name string, n int, work func()) {
 	var before, after runtime.MemStats
 
 	runtime.ReadMemStats(&before)
 	windowBoundary()
-	v.run(shop, call, n)
+	work()
 	windowBoundary()
 	runtime.ReadMemStats(&after)
 
-	fmt.Printf("\n%s/%s %d B/op %.2f allocs/op\n", v.b.Name(), call,
+	fmt.Printf("\n%s/%s %d B/op %.2f allocs/op\n", v.b.Name(), name,
 		(after.TotalAlloc-before.TotalAlloc)/uint64(n), float64(after.Mallocs-before.Mallocs)/float64(n))
 }
 
 // run sends a call for n visits, and returns when the views list their orders.
 func (v *visits) run(shop *shopload.Shop, call shopload.Call, n int) {
+	v.sendAll(shop, call, n)
+
+	if call.Redeems() || call == shopload.MarkPaid {
+		v.awaitMarker()
+	}
+}
+
+func (v *visits) sendAll(shop *shopload.Shop, call shopload.Call, n int) {
 	width := connections
 	if call == shopload.Price || call == shopload.Qualify {
 		width = 1 // concurrent browsing may be shed on a slow machine
@@ -102,12 +117,13 @@ func (v *visits) run(shop *shopload.Shop, call shopload.Call, n int) {
 			v.send(i, v.text)
 		}
 		for i := range min(width, end-next) {
-			v.check(shop.Check(call, uint64(next+i), v.receive(i)))
-		}
-	}
+			body := v.receive(i)
+			v.check(shop.Check(call, uint64(next+i), body))
 
-	if call.Redeems() || call == shopload.MarkPaid {
-		v.awaitMarker()
+			if v.onResponse != nil {
+				v.onResponse(call, body)
+			}
+		}
 	}
 }
 

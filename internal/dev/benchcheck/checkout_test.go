@@ -50,6 +50,7 @@ func BenchmarkCheckout(b *testing.B) {
 // clients are connections to a server in this process. They do not allocate per checkout.
 type clients struct {
 	b        *testing.B
+	engine   *engine.Engine
 	listener *fasthttputil.InmemoryListener
 	conns    [connections]net.Conn
 	readers  [connections]*bufio.Reader
@@ -57,10 +58,12 @@ type clients struct {
 	sent     int64
 }
 
-func newClients(b *testing.B) *clients {
+func newClients(b *testing.B) *clients { return newClientsWith(b, nil) }
+
+func newClientsWith(b *testing.B, sender engine.WebhookSender) *clients {
 	c := &clients{b: b}
 	log := slog.New(slog.DiscardHandler)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token"})
+	e, err := engine.Open(engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token", Webhooks: sender})
 	c.check(err)
 	server, err := httpapi.New(httpapi.Config{Engine: e, Logger: log})
 	c.check(err)
@@ -74,7 +77,7 @@ func newClients(b *testing.B) *clients {
 		}
 	})
 
-	c.listener = listener
+	c.engine, c.listener = e, listener
 	b.Cleanup(c.disconnect)
 	c.reconnect()
 	return c
@@ -131,16 +134,21 @@ func (c *clients) checkouts(n int) {
 
 // awaitViews waits until the list of the newest redemption contains text.
 func (c *clients) awaitViews(text []byte) {
-	poll, timeout := time.Tick(200*time.Millisecond), time.After(5*time.Minute)
-	for {
+	c.await(fmt.Sprintf("the views to list %s", text), func() bool {
 		c.send(0, request("GET", "/v1/redemptions?limit=1", ""))
-		if bytes.Contains(c.receive(0), text) {
-			return
-		}
+
+		return bytes.Contains(c.receive(0), text)
+	})
+}
+
+func (c *clients) await(what string, isDone func() bool) {
+	poll, timeout := time.Tick(200*time.Millisecond), time.After(5*time.Minute)
+
+	for !isDone() {
 		select {
 		case <-poll:
 		case <-timeout:
-			c.b.Fatalf("the views do not list %s: %s", text, c.response.Body())
+			c.b.Fatalf("timed out waiting for %s; last response: %s", what, c.response.Body())
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 func BenchmarkRetailer(b *testing.B) {
 	c := newClients(b)
 	c.createHotCode() // for awaitMarker
-	r := c.buildRetailer()
+	r := c.buildRetailer(retailer.Config{Seed: 1, Scale: retailer.ScaleMin})
 
 	shop, n := r.Shop(), *windowVisits
 	v := visits{clients: c, code: r.SharedCode(), carts: n}
@@ -35,8 +35,8 @@ func BenchmarkRetailer(b *testing.B) {
 	}
 }
 
-func (c *clients) buildRetailer() *retailer.Retailer {
-	r, err := retailer.New(retailer.Config{Seed: 1, Scale: retailer.ScaleMin})
+func (c *clients) buildRetailer(config retailer.Config) *retailer.Retailer {
+	r, err := retailer.New(config)
 	c.check(err)
 
 	dial := func(context.Context, string, string) (net.Conn, error) { return c.listener.Dial() }
