@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"reflect"
 	"slices"
 	"strings"
@@ -20,6 +21,10 @@ type IgnoredField struct {
 
 // Reject returns the error for a project that accepts no unknown fields.
 func (f IgnoredField) Reject() *FieldError {
+	if f.Path == "order.customer" {
+		return fieldErr(KeyInvalidPayload, f.Path, "is not known; send customer at the top level")
+	}
+
 	nearest := Nearest(f.name, f.valid)
 	got, meant := foldName(f.name), foldName(nearest)
 
@@ -106,11 +111,25 @@ func (f *fields) noteSkipped() {
 	r, name := f.r, alias(f.it.key)
 
 	isRepeated := func(s skippedField) bool { return s.name == name && slices.Equal(s.valid, f.names) }
-	if len(r.skipped) == skippedFieldsMax || slices.Contains(echoedFields[f.object], name) || slices.ContainsFunc(r.skipped, isRepeated) {
+	if len(r.skipped) == skippedFieldsMax || f.isEchoed(name) || slices.ContainsFunc(r.skipped, isRepeated) {
 		return
 	}
 
 	r.skipped = append(r.skipped, skippedField{offset: r.d.pos, name: name, valid: f.names})
+}
+
+// isEchoed reports whether the current field may have been copied from a response.
+func (f *fields) isEchoed(name string) bool {
+	if f.object != "Order" || name != "customer" {
+		return slices.Contains(echoedFields[f.object], name)
+	}
+
+	// An order write has its customer here, so callers expect a checkout to read it too.
+	ahead := f.r.d
+	isNull := ahead.Next() == jx.Null
+	value, err := ahead.Raw()
+
+	return isNull || err == nil && bytes.Contains(value, []byte(`"object"`))
 }
 
 // ignoredFields returns the skipped fields of a valid body that are not part of response, which may be nil.

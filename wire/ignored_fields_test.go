@@ -49,6 +49,21 @@ func TestIgnoredFieldsHaveTheirPaths(t *testing.T) {
 	}
 }
 
+func TestCustomerInsideAnOrderIsReportedUnlessEchoed(t *testing.T) {
+	t.Parallel()
+
+	for customer, want := range map[string]int{`{"source_id":"ann"}`: 1, `"ann"`: 1, `null`: 0, `{"id":"cust_1","object":"customer"}`: 0} {
+		var req RedeemRequest
+		if err := req.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"A"}],"order":{"customer": ` + customer + `,"amount":1}}`)); err != nil {
+			t.Fatal(err)
+		}
+
+		if got := req.IgnoredFields(); len(got) != want {
+			t.Errorf("%s: ignored fields = %v, want %d", customer, got, want)
+		}
+	}
+}
+
 func FuzzIgnoredFields(f *testing.F) {
 	f.Add(strings.ReplaceAll(bodyWithPlaces, "@", `"":[1],`))
 
