@@ -126,6 +126,22 @@ func TestPaidRedemptionSellsCardsOrRedeemsNothing(t *testing.T) {
 	})
 }
 
+func TestQuoteOfACardWithARecipientNeedsOnlyABuyer(t *testing.T) {
+	s := startRecommendedShop(t)
+	s.admin(post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Gifts","min_amount":1,"max_amount":5000}}`)
+	s.admin(put, "/v1/project", `{"card_sales_a_day":30000}`)
+
+	for _, order := range []string{"of-a-new-customer", "of-the-same-customer"} {
+		cart := `{"options":{"automatic_promotions":true},` + payingSession + `,"order":{"source_id":"` + order + `","status":"PAID",
+			"items":[{"product_id":"present","price":5000,"metadata":{"gift_card":{"to":"Bo"}}}]}}`
+		withBuyer := withFields(cart, `"customer":{"source_id":"cem"}`)
+
+		s.post("/v1/validations", cart, jsonFields{"key": wire.KeyInvalidOrder})
+		s.post("/v1/validations", withBuyer, jsonFields{"valid": "true"})
+		s.post("/v1/redemptions", withBuyer, jsonFields{"paid": "true", "order.total_amount": "5000"})
+	}
+}
+
 func TestDeclinedValidationHasATotal(t *testing.T) {
 	s := startRecommendedShop(t)
 

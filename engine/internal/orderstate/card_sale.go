@@ -45,6 +45,8 @@ type cardSale struct {
 	free     []int64 // per line: units without a card
 	redirect bool    // an existing card's delivery changes
 	byCard   bool    // the order was paid with a gift card
+
+	hasBuyer bool
 }
 
 // cancelReturned cancels returned cards permanently, since an order change resets the order's
@@ -67,6 +69,8 @@ func (s *cardSale) addPayment(red *shard.Record, _ int64, active bool) error {
 // sellCards returns the order's cards after a write, and sets ch.sells.
 func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder, before []wire.OrderItem, now *wire.Order, sale *shard.Sale) ([]shard.SoldCard, error) {
 	s := &cardSale{e: svc, c: c, p: p, v: svc.core.Catalog.View(), now: now, sale: sale, before: before}
+	s.hasBuyer = sale.Customer != (coupon.ID{}) || ch.assumesBuyer || core.CallerState(&c.Caller).DryRun
+
 	var err error
 	if s.was, err = was.Sale.Cards(); err != nil {
 		return nil, core.AsWire(c, err)
@@ -343,7 +347,7 @@ func (s *cardSale) setDelivery(card *shard.SoldCard, i int) (wire.CardWish, erro
 	switch {
 	case bad != nil:
 		return delivery, s.rejectDelivery(i, bad)
-	case delivery.Email+delivery.To+delivery.From+delivery.Message != "" && s.sale.Customer == (coupon.ID{}) && !core.CallerState(&s.c.Caller).DryRun:
+	case delivery.Email+delivery.To+delivery.From+delivery.Message != "" && !s.hasBuyer:
 		return delivery, core.Field(s.c, wire.KeyInvalidOrder, "customer", "is required when a gift card has a recipient or message, so that they can be erased with the buyer")
 	case card.At > now && s.v.CountDocuments(s.p.Ordinal, catalog.DocumentTimer) >= timersMax:
 		return delivery, core.Fail(s.c, wire.KeyCapacity, fmt.Sprintf("Gift card deliveries are already scheduled for %d orders: this one can only be delivered immediately", timersMax))

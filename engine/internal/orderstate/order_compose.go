@@ -211,6 +211,8 @@ type OrderWrite struct {
 	// OverLimit has the amounts of an offline sale that redeemed nothing, on ReportedItems.
 	OverLimit     ledger.OverLimits
 	ReportedItems []wire.OrderItem
+
+	assumesBuyer bool // only checks a quote, whose redemption will have a customer
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.

@@ -46,9 +46,10 @@ func ReportsPayment(req *wire.RedeemRequest) bool {
 }
 
 // CheckCardSale returns the error with which the gift cards of a quoted order would fail once it is paid.
-func (svc *Service) CheckCardSale(ctx context.Context, c *core.Call, p *catalog.Project, quoted *wire.Order) error {
+// The buyer may be a customer whom the request has yet to create.
+func (svc *Service) CheckCardSale(ctx context.Context, c *core.Call, p *catalog.Project, quoted *wire.Order, hasBuyer bool) error {
 	write, order := &OrderWrite{Req: &wire.OrderPut{Order: *quoted}}, &ShopOrder{Name: []byte(quoted.SourceID)}
-	write.Req.Status = wire.OrderPaid
+	write.Req.Status, write.assumesBuyer = wire.OrderPaid, hasBuyer
 
 	if _, err := svc.ComposeSale(c, p, write, order); err != nil {
 		return err

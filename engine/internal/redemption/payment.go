@@ -53,11 +53,15 @@ func (val validation) checkCardSale(ctx context.Context) error {
 
 	val.endSpeculation()
 
-	if stored := val.priorOrder.order; stored != nil && stored.IsPaid() {
+	stored := val.priorOrder.order
+	if stored != nil && stored.IsPaid() {
 		return nil
 	}
 
-	return val.Service.orderState.CheckCardSale(ctx, val.Call, val.Project, val.result.Cart.Completed)
+	orderHasBuyer := stored != nil && stored.Customer() != (coupon.ID{})
+	hasBuyer := orderHasBuyer || val.Customer.EffectiveID() != (coupon.ID{})
+
+	return val.Service.orderState.CheckCardSale(ctx, val.Call, val.Project, val.result.Cart.Completed, hasBuyer)
 }
 
 // loadPayment reads the order that the next command marks as paid. The command's guard covers this read.
