@@ -8,7 +8,7 @@ const (
 
 var scenarioTable = []scenarioEntry{
 	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
-	{scenarioShop, "whole visits: price a cart three times with automatic promotions, reserve, redeem and mark paid", func(*Config) scenario {
+	{scenarioShop, "whole visits: price a cart three times with automatic promotions, and check out", func(*Config) scenario {
 		return new(shopScenario)
 	}},
 	{"redeem", "redeem unique codes, one per request", func(*Config) scenario {

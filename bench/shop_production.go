@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // backlogMax is how far points and events may be behind at the end of a run whose rate counts.
@@ -127,13 +128,25 @@ func (p *production) sinkLag(ctx context.Context, path string) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if len(sink.Refused) > 0 {
-		return 0, fmt.Errorf("an event was rejected: %s", sink.Refused[0].Reason)
+	if err := sinkFailure(sink); err != nil {
+		return 0, err
 	}
 
 	_, newest := p.receiver.received()
 
 	return max(0, int64(newest-sink.SentUntil)), nil
+}
+
+// sinkFailure returns an error that a lower rate would not prevent.
+func sinkFailure(sink *wire.Sink) error {
+	switch {
+	case len(sink.Refused) > 0:
+		return fmt.Errorf("an event was rejected: %s", sink.Refused[0].Reason)
+	case sink.Error != "" && sink.Sent == 0:
+		return fmt.Errorf("nothing was delivered: %s", sink.Error)
+	}
+
+	return nil
 }
 
 // effectsAfter returns the effects of the earlier runs and of the given sales.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestProductionShop(t *testing.T) {
@@ -64,6 +65,18 @@ func TestAuditOfEffects(t *testing.T) {
 			t.Errorf("%d of 10 points: violations = %v", issued, a.Violations)
 		}
 	}
+}
+
+func TestSinkThatNeverWorkedReportsItsCause(t *testing.T) {
+	t.Parallel()
+
+	const cause = "no stream"
+
+	if err := sinkFailure(&wire.Sink{Error: cause}); err == nil || !strings.Contains(err.Error(), cause) {
+		t.Errorf("error = %v, want %q", err, cause)
+	}
+
+	noError(t, sinkFailure(&wire.Sink{Error: cause, Sent: 1})) // it may recover
 }
 
 func TestBacklogFailsTheRate(t *testing.T) {
