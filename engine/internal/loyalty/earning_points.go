@@ -121,7 +121,8 @@ func (ly *Loyalty) recalculate(ctx context.Context, c *core.Call, o, then *earni
 	rec := t.rec
 	d := ly.core.Catalog.View().Document(by.newest.Rule)
 	if d == nil {
-		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && orderstate.IsChange(rec) { // its reward does not depend on the amount
+		isNewChange := orderstate.IsChange(rec) && by.writtenAt.IsBefore(rec)
+		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && isNewChange { // its reward does not depend on the amount
 			by.recalculated, by.newest.Of = true, then.amount
 		}
 		return nil

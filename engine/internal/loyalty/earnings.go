@@ -54,6 +54,8 @@ type ruleEarnings struct {
 	// recalculated means that newest.First and newest.Of were recalculated but not yet written.
 	recalculated bool
 
+	writtenAt ledger.Moment // of the newest entry
+
 	basis    coupon.ID // the order's record for which newest.First was evaluated
 	canceled bool      // the newest entry reversed a cancelled order
 	credited bool      // an entry left the order with points
@@ -253,6 +255,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
 		by.credited = by.credited || entry.Stands > 0
 		by.indebted = by.indebted || domain.NetCredit(&rec) != rec.Gift
+		by.writtenAt = ledger.MomentOf(&rec)
 		by.newest, by.sum, by.causes = entry, by.sum+domain.NetCredit(&rec), append(by.causes, entry.Cause)
 	}
 	return nil

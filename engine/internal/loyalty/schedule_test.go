@@ -60,16 +60,36 @@ func (s schedule) run(t *testing.T, earningRules string, lifecycles [][]string) 
 		rewards = append(rewards, o.earned())
 	}
 
+	entries := make([]int, len(orders))
+	for i, o := range orders {
+		entries[i] = w.countEntries(o.name)
+	}
+
 	w.Advance(longOutage)
 	w.settleAll()
 
 	for i, o := range orders {
+		// An order that was inactive whenever the worker saw it can get its first entries from a replay.
+		if got := w.countEntries(o.name); entries[i] > 0 && got != entries[i] {
+			t.Errorf("%v, %+v: after a replay, ledger entries = %d, want %d", o.history, s, got, entries[i])
+		}
+
 		if got := o.earned(); got != rewards[i] {
 			t.Errorf("%v, %+v: after a replay, rewards = %+v, want %+v", o.history, s, got, rewards[i])
 		}
 	}
 
 	return orders, rewards
+}
+
+// countEntries includes the entries without an amount, since each has an event.
+func (w *world) countEntries(order string) int {
+	w.OK(w.Customers.AwaitViews(w.Context()))
+
+	found, err := w.Domain.Views.Order(w.Call.Caller.Project, []byte(order))
+	w.OK(err)
+
+	return len(found.Earned)
 }
 
 func (w *world) runWorkers(sequence string, earnings *earningsRun) {
