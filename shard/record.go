@@ -325,6 +325,7 @@ const (
 	TagUnlisted  Tag = 102 // order change: charged gifts that Scrip added to its lines, canonical JSON
 	TagReduced   Tag = 103 // sale: it is first paid, with a lower amount than it was redeemed on
 	TagLinesOf   Tag = 104 // sale without TagItems: see Record.LinesOf
+	TagStaged    Tag = 105 // reported order: see pricing.Result.HasStagedCodes
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

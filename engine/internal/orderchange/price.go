@@ -34,7 +34,7 @@ func (rep *replaced) reprice(ctx context.Context, change pricing.Change, req *wi
 		return nil, err
 	}
 
-	selection, err := rep.Order.Selection()
+	isStaged, err := rep.Order.IsPricedInStages()
 	if err != nil {
 		return nil, domain.HistoryError(rep.call, err)
 	}
@@ -47,7 +47,7 @@ func (rep *replaced) reprice(ctx context.Context, change pricing.Change, req *wi
 		Group:        rep.Group,
 		Key:          rep.key,
 		TierIDs:      rep.automaticTiers(),
-		WasAutomatic: hasPromotions || selection != nil || rep.hasLosingCampaign(),
+		WasAutomatic: hasPromotions || isStaged || rep.hasLosingCampaign(),
 		IsDry:        req.Dry,
 		Settle:       rep.settle,
 	})

@@ -9,10 +9,22 @@ import (
 
 // Selection returns the order's current request for which Scrip selected the promotions, or nil if
 // there is none or it is completely rolled back. After an order change, that is the change.
-func (o *ShopOrder) Selection() (*RedeemedOn, error) {
+func (o *ShopOrder) Selection() (*RedeemedOn, error) { return o.currentWith(shard.TagAutomatic) }
+
+// IsPricedInStages reports whether a current request was priced like a checkout with promotions.
+func (o *ShopOrder) IsPricedInStages() (bool, error) {
+	request, err := o.Selection()
+	if request == nil && err == nil {
+		request, err = o.currentWith(shard.TagStaged)
+	}
+
+	return request != nil, err
+}
+
+func (o *ShopOrder) currentWith(tag shard.Tag) (*RedeemedOn, error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		if !shard.HasField(on.Rec.Details, shard.TagAutomatic) {
+		if !shard.HasField(on.Rec.Details, tag) {
 			continue
 		}
 

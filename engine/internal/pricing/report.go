@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // A report is a request with "sold". It states amounts, but limits, refunds and results also need the
@@ -49,6 +50,31 @@ func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
 	r.apply()
 
 	return r
+}
+
+// HasStagedCodes reports whether a report without promotions applies its codes in the stages of a checkout
+// with promotions, against the project's sorting rule. Its quote then asked for promotions, and a change must
+// keep that sequence.
+func (r *Result) HasStagedCodes() bool {
+	if r.report == nil || slices.ContainsFunc(r.Sequence, func(p *Verdict) bool { return p.IsPromotion }) {
+		return false
+	}
+
+	var codes []*Verdict
+	for _, offer := range r.report.offers {
+		codes = append(codes, offer.part)
+	}
+
+	followsRule := true
+
+	switch r.Input.Stacking.SortingRule {
+	case wire.SortItemsFirst:
+		followsRule = slices.IsSortedFunc(codes, compareStages)
+	case wire.SortCategory:
+		followsRule = slices.IsSortedFunc(codes, r.Input.compareCategories)
+	}
+
+	return !followsRule && slices.IsSortedFunc(codes, comparePositions)
 }
 
 // MarkReportedPromotion records a tier of an offline sale as selected, so that returns and changes

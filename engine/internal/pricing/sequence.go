@@ -23,9 +23,7 @@ func (r *Result) sortCodes() {
 		return
 	}
 	if rules.SortingRule == wire.SortCategory {
-		slices.SortStableFunc(r.Sequence, func(a, b *Verdict) int {
-			return cmp.Compare(r.Input.categoryRank(a.Category()), r.Input.categoryRank(b.Category()))
-		})
+		slices.SortStableFunc(r.Sequence, r.Input.compareCategories)
 	}
 	for i, p := range r.Sequence {
 		p.responseIndex = i
@@ -83,6 +81,10 @@ func (c *Change) beforeLastUse(code *HeldOffer) []HeldOffer {
 	}
 
 	return nil
+}
+
+func (in *Input) compareCategories(a, b *Verdict) int {
+	return cmp.Compare(in.categoryRank(a.Category()), in.categoryRank(b.Category()))
 }
 
 // categoryRank returns a category's sort key: the project's hierarchy first, then stored categories by

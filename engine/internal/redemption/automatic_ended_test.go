@@ -30,8 +30,8 @@ func reportOf(order *wire.OrderCalculated) string {
 			}
 		}
 
-		entries = append(entries, fmt.Sprintf(`{"object":"promotion_tier","id":%q,"given":{"amount":%d,"items":[%s]}}`,
-			offer.ID, offer.Amount, strings.Join(shares, ",")))
+		entries = append(entries, fmt.Sprintf(`{"object":%q,"id":%q,"given":{"amount":%d,"items":[%s]}}`,
+			offer.Object, offer.ID, offer.Amount, strings.Join(shares, ",")))
 	}
 
 	return `"sold":true,"redeemables":[` + strings.Join(entries, ",") + `]`

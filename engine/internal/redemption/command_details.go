@@ -187,6 +187,10 @@ func (b *commandBuilder) withAllocation(details []byte, step *promo.Step) []byte
 
 // withSelection marks the parent record of the request that decided the order's promotions.
 func (b *commandBuilder) withSelection(details []byte) []byte {
+	if b.result.HasStagedCodes() { // only quotes of format 7 match such a report
+		details = shard.AppendDetail(details, shard.TagStaged, []byte{1})
+	}
+
 	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0
 	reported := b.req.Sold && b.req.Options.AutomaticPromotions && (b.cart.Order.ByUnit || emptied)
 	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()

@@ -42,3 +42,29 @@ func TestEchoedGiftDisplacesNoPromotion(t *testing.T) {
 	s.wantDue(-500, `"order":{"items":[{"source_id":"coat","quantity":1,"price":10000},
 		{"source_id":"cap","quantity":1,"initial_quantity":0,"price":1000}]}`)
 }
+
+func TestChangeKeepsTheSequenceOfReportedCodes(t *testing.T) {
+	t.Parallel()
+
+	const (
+		freeCap        = `{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}`
+		halfOfCheapest = `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1}`
+	)
+
+	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+		t.Run(repricing, func(t *testing.T) {
+			s := newTermsShop(t, repricing)
+			s.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{Sorting: catalog.Set(wire.SortItemsFirst)}})
+			s.Product(`{"source_id":"cap","price":1000}`)
+
+			// With promotions, the gift comes first, and the other cap costs half.
+			cart := orderOf("o", "2*coat@6000 2*cap@1000")
+			quote := s.price(12500, automatically, withCodes(s.offer(halfOfCheapest), s.offer(freeCap)), cart, payingSession)
+
+			s.sell(12500, reportOf(quote.Order), cart, payingSession)
+			s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+
+			s.wantDue(-6000, orderOf("o", "1*coat@6000 2*cap@1000"))
+		})
+	}
+}
