@@ -330,7 +330,8 @@ func (s *strikes) finish() {
 	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports, %d order races, %d unit sales; witnesses: %v on %d codes",
 		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced.Load(), l.sales.Load(), l.witnesses.sorts, l.witnesses.subject.Load()+1)
 	began := time.Now()
-	auditBooks(t, l.c, l.stock.all(), history)
+	l.run.addLateAttempts(t, l.c)
+	auditBooks(t, l.c, l.stock.all(), l.run.history)
 	l.orders.audit(t, l.c)
 	checkHistories(t, l.run)
 	for _, n := range s.guests {

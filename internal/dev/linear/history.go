@@ -72,6 +72,18 @@ func (op *Op) end(out any) bool {
 	return true
 }
 
+// AddLateAttempt records that an unanswered attempt of an ended operation has taken effect by now. The
+// operation keeps its own response.
+func (op *Op) AddLateAttempt(out Output) {
+	h := op.h
+
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	h.clock++
+	h.ops = append(h.ops, &Op{h: h, client: op.client, in: op.in, out: out, call: op.call, done: h.clock})
+}
+
 // Drop removes an operation that did not and cannot take effect, as shown by a not-done error or by
 // resolving its idempotency key.
 func (op *Op) Drop() {
