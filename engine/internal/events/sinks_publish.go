@@ -48,17 +48,39 @@ func (l *sinkWorker) pipeline(ctx context.Context, batch []*sinks.Message) (left
 	if !ok || len(batch) < pipelineMin || l.state.Failing != 0 {
 		return batch, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
-	defer cancel()
-	confirmed := make([]bool, len(batch))
-	err = to.PublishBatch(ctx, batch, confirmed, l.body.Pipeline)
+
+	confirmed, err := l.publishTogether(ctx, to, batch, l.body.Pipeline)
 	for i, m := range batch {
 		if !confirmed[i] {
 			left = append(left, m)
 		}
 	}
-	l.countSent(len(batch) - len(left))
-	return left, err
+
+	// On a shared broker, a round would change the IDs by which events are deduplicated.
+	if err != nil || l.body.Pipeline || batch[0].Shared {
+		return left, err
+	}
+
+	return l.publishInRounds(ctx, to, left)
+}
+
+// publishTogether calls PublishBatch, and counts the confirmed messages.
+func (l *sinkWorker) publishTogether(ctx context.Context, to batchPublisher, batch []*sinks.Message, mayReorder bool) ([]bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
+	defer cancel()
+
+	confirmed := make([]bool, len(batch))
+	err := to.PublishBatch(ctx, batch, confirmed, mayReorder)
+
+	sent := 0
+	for _, isConfirmed := range confirmed {
+		if isConfirmed {
+			sent++
+		}
+	}
+	l.countSent(sent)
+
+	return confirmed, err
 }
 
 // publishInLanes sends each message once its predecessor with the same key is confirmed.

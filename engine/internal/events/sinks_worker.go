@@ -78,7 +78,8 @@ func (e *Events) serveSink(ctx context.Context, d *catalog.Document, body *sinkB
 	l.serve(ctx, l.step)
 }
 
-// serve calls step until ctx ends or the sink changes. step reports whether more work may be ready.
+// serve calls step until ctx ends or the sink changes. step reports whether a backlog remains. Otherwise
+// changes accumulate until the next poll, because each batch has a fixed cost here and at the destination.
 func (l *sinkWorker) serve(ctx context.Context, step func(context.Context) (more bool)) {
 	l.state.Next = 0 // retry immediately after a configuration change
 	t := time.NewTicker(pollInterval)
@@ -127,9 +128,9 @@ func (l *sinkWorker) open(ctx context.Context) bool {
 
 // step publishes the next events, and reports whether there may be more to do at once.
 func (l *sinkWorker) step(ctx context.Context) (more bool) {
-	if len(l.pending) == 0 {
-		more = l.read()
-	}
+	isRetry := len(l.pending) > 0
+	more = isRetry || l.read()
+
 	if len(l.pending) > 0 {
 		var prefetch sync.WaitGroup
 		if len(l.pending) == sinkBatch && l.ahead == nil {
@@ -143,7 +144,7 @@ func (l *sinkWorker) step(ctx context.Context) (more bool) {
 			return false
 		}
 		l.state.clearFailure()
-		l.state.Until, more = l.until, true
+		l.state.Until = l.until
 	}
 	if place := l.e.reports.EventCursorText(l.at); place != l.state.Read {
 		l.state.Read, l.changed = place, true
@@ -161,7 +162,7 @@ type sinkPage struct {
 	endsReplay bool
 }
 
-// read moves the next batch into rest, and reports whether more events may follow.
+// read moves the next batch into rest, and reports whether it ended before the journals did.
 func (l *sinkWorker) read() (more bool) {
 	p := l.ahead
 	if p == nil {
@@ -192,14 +193,12 @@ func (l *sinkWorker) readPage() *sinkPage {
 	for len(p.messages) < sinkBatch && !scan.isExhausted() && l.e.hasEventsAfter(p.end) {
 		event, journal, err = l.e.nextEvent(&c, p.end, scan)
 		if err != nil || journal == noJournal {
-			p.more = err == nil && scan.isExhausted() // a failed read is retried, and shows as lag
-			break
+			break // a failed read is retried, and shows as lag
 		}
-		p.more = true
 		if l.state.Back != "" && int64(event.CreatedAt) >= l.state.End {
 			p.end[journal]-- // unread the event
-			p.endsReplay = len(p.messages) == 0
-			break
+			p.endsReplay, p.more = len(p.messages) == 0, true
+			return p
 		}
 		p.until = int64(event.CreatedAt)
 		if !l.body.wants(&event) {
@@ -211,6 +210,9 @@ func (l *sinkWorker) readPage() *sinkPage {
 			p.messages = append(p.messages, m)
 		}
 	}
+
+	p.more = len(p.messages) == sinkBatch || scan.isExhausted()
+
 	return p
 }
 

@@ -77,7 +77,7 @@ func (l *tableWorker) connect(ctx context.Context) (err error) {
 	return err
 }
 
-// next writes the next batch and reports whether more may follow.
+// next writes the next batch and reports whether a backlog remains.
 func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	if now := l.e.core.Clock.UnixMilli(); now-l.seen >= tableRecheckInterval.Milliseconds() {
 		l.disconnect()
@@ -129,5 +129,5 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	s.Sent += int64(rows)
 	s.clearFailure()
 	s.Read, s.Until, l.changed = batch.Place, touched.until, true
-	return true, nil
+	return !touched.isComplete, nil
 }

@@ -12,6 +12,8 @@ import (
 
 // touched is the set of objects affected by a range of records.
 type touched struct {
+	isComplete bool // the scan reached the end of every journal
+
 	until int64 // time of the newest record
 
 	campaigns   map[uint32]bool
@@ -69,6 +71,7 @@ func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touche
 			}
 		}
 		if scanned += read; read == 0 {
+			t.isComplete = len(records) < tableRows
 			break
 		}
 	}
