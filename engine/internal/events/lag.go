@@ -27,7 +27,7 @@ func newLagGauges(reg prometheus.Registerer) lagGauges {
 	}
 }
 
-// runLag updates the gauges until ctx ends. It reads the stored positions instead of asking the
+// runLag updates the gauges until ctx ends. It reads the last known positions instead of asking the
 // senders, so the lag survives a restart and keeps growing while a sender is blocked.
 func (e *Events) runLag(ctx context.Context) {
 	defer e.lag.sinks.Set(0)
@@ -61,6 +61,12 @@ func (e *Events) webhookLag() time.Duration {
 		if !ok || !body.Active {
 			return "", false
 		}
+
+		// A worker rarely stores a position that has only skipped other types of events.
+		if cursor, isRunning := e.webhookQueue.cursors.Load(d.Ordinal); isRunning {
+			return cursor.(string), true
+		}
+
 		return e.webhookState(d, body).Cursor, true
 	})
 }

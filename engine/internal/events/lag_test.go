@@ -2,10 +2,12 @@ package events
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
@@ -52,4 +54,32 @@ func TestFailingSinkEmailsAdminsDaily(t *testing.T) {
 			t.Fatalf("%+v: %q", step, w.told)
 		}
 	}
+}
+
+func TestSkippedEventsAreNotLag(t *testing.T) {
+	t.Parallel()
+
+	w := &world{World: bootstraptest.New(t, 1), queues: new(queue)}
+	w.begin(new(receiver))
+
+	made, err := w.events.CreateWebhook(t.Context(), w.Call, &wire.WebhookPut{TargetURL: "https://shop.example", Events: []string{wire.EventOrderPaid}})
+	w.OK(err)
+
+	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentWebhook, made.ID)
+	body, _ := w.events.webhookQueue.bodies.Of(d)
+
+	// A checkpoint clears the lag too, so repeat until it clears without one.
+	codes := 0
+	await.Until(t, "no lag before a checkpoint", func() bool {
+		codes++
+		w.Create(fmt.Sprint("CODE", codes), plainCode)
+		w.Advance(time.Minute)
+
+		await.Until(t, "no lag", func() bool { return w.events.webhookLag() == 0 })
+
+		storedLag, err := w.events.lagAt(d.Project, w.events.webhookState(d, body).Cursor)
+		w.OK(err)
+
+		return storedLag > 0
+	})
 }

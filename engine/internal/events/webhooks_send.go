@@ -3,6 +3,7 @@ package events
 import (
 	"context"
 	"encoding/json"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -34,6 +35,9 @@ type webhookQueue struct {
 	sender WebhookSender          // nil disables webhooks
 	total  *prometheus.CounterVec // by outcome
 	bodies core.DocumentCache[webhookBody]
+
+	// cursors maps the document ordinal of each running worker to the cursor that it would store now.
+	cursors sync.Map
 }
 
 // runWebhooks delivers events until ctx ends, then waits for those in flight.

@@ -53,7 +53,7 @@ type webhookAttempt struct {
 // addDelivery adds a delivery, evicting the oldest.
 func (s *webhookState) addDelivery(sent webhookAttempt) {
 	s.Last = append(s.Last, sent)
-	s.Last = slices.Clone(s.Last[max(0, len(s.Last)-webhookHistoryMax):])
+	s.Last = s.Last[max(0, len(s.Last)-webhookHistoryMax):]
 }
 
 // encode marshals the state, dropping old deliveries until it fits in a document.

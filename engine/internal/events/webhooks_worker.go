@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/workerpool"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/webhooks"
 )
@@ -59,6 +60,7 @@ type webhookWorker struct {
 	pending            []*pendingEvent
 	inFlight, retrying int
 	results            chan webhookResult
+	senders            workerpool.Pool
 
 	changed bool // since the state was written
 	written time.Time
@@ -76,6 +78,9 @@ func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *we
 	if l.state = e.webhookState(d, body); !l.open(ctx) {
 		return
 	}
+	defer l.senders.Close()
+	defer e.webhookQueue.cursors.Delete(d.Ordinal)
+
 	t := time.NewTicker(pollInterval)
 	defer t.Stop()
 	for ended := false; !ended && ctx.Err() == nil && l.isCurrent(); {
@@ -86,6 +91,7 @@ func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *we
 		case a := <-l.results:
 			ended = l.handleResult(ctx, &a)
 		case <-t.C:
+			e.webhookQueue.cursors.Store(d.Ordinal, l.cursor())
 			l.maybeCheckpoint(ctx)
 		}
 	}
@@ -206,10 +212,10 @@ func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
 	event, before := w.event, w.before
 	w.inFlight, w.event = true, nil
 	l.count(w, 1)
-	go func() {
+	l.senders.Go(func() {
 		sent, err := l.e.sendEvent(ctx, l.body, event, before)
 		l.results <- webhookResult{w, sent, err} // buffered; never blocks
-	}()
+	})
 }
 
 func (l *webhookWorker) count(w *pendingEvent, n int) {
@@ -318,12 +324,20 @@ func (l *webhookWorker) write(ctx context.Context) {
 
 // snapshotState writes the cursor and pending events to the state and returns it.
 func (l *webhookWorker) snapshotState() *webhookState {
-	first := slices.Clone(l.at)
 	l.state.Open = nil
 	for _, w := range l.pending {
-		first[w.journal] = min(first[w.journal], w.seq-1)
 		l.state.Open = appendPending(l.state.Open, w)
 	}
-	l.state.Read, l.state.Cursor = l.e.reports.EventCursorText(l.at), l.e.reports.EventCursorText(first)
+	l.state.Read, l.state.Cursor = l.e.reports.EventCursorText(l.at), l.cursor()
 	return l.state
+}
+
+// cursor returns the position before the oldest event that is not yet delivered.
+func (l *webhookWorker) cursor() string {
+	first := slices.Clone(l.at)
+	for _, w := range l.pending {
+		first[w.journal] = min(first[w.journal], w.seq-1)
+	}
+
+	return l.e.reports.EventCursorText(first)
 }
