@@ -10,6 +10,8 @@ import (
 	"encoding/json"
 	"strconv"
 	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -27,13 +29,10 @@ func NewSecret() string {
 // Body encodes an event as JSON.stringify does, because receivers that follow Voucherify's
 // documentation re-serialize the body before verifying it.
 func Body(event any) ([]byte, error) {
-	var b bytes.Buffer
-	enc := json.NewEncoder(&b)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(event); err != nil {
+	text, err := encode(event)
+	if err != nil {
 		return nil, err
 	}
-	text := bytes.TrimSuffix(b.Bytes(), []byte("\n"))
 	if !bytes.Contains(text, []byte(`\u202`)) {
 		return text, nil
 	}
@@ -72,4 +71,23 @@ func signVoucherify(secret string, body []byte) string {
 	m := hmac.New(sha256.New, []byte(secret))
 	m.Write(body)
 	return hex.EncodeToString(m.Sum(nil))
+}
+
+// typicalEventBytes is enough for the events of a checkout.
+const typicalEventBytes = 640
+
+// encode returns JSON without HTML escapes.
+func encode(event any) ([]byte, error) {
+	// Metadata goes through encoding/json, which validates and compacts it.
+	if e, ok := event.(*wire.Event); ok && e != nil && len(e.Data.Metadata) == 0 {
+		return e.AppendJSON(make([]byte, 0, typicalEventBytes)), nil
+	}
+
+	var b bytes.Buffer
+
+	enc := json.NewEncoder(&b)
+	enc.SetEscapeHTML(false)
+	err := enc.Encode(event)
+
+	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), err
 }

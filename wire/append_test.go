@@ -45,6 +45,7 @@ func TestAppendEqualsTheStandardEncoder(t *testing.T) {
 	sameAsPlain[BatchResponse](t)
 	sameAsPlain[Voucher](t)
 	sameAsPlain[Error](t)
+	sameAsPlain[Event](t)
 	sameAsPlain[RedeemRequest](t)
 	sameAsPlain[RollbackRequest](t)
 }

@@ -34,4 +34,4 @@
 // longer than its output.
 package wire
 
-//go:generate go run ../internal/dev/jsongen Redemption RedeemResponse Rollback RollbacksResponse ValidationResponse VoucherValidation Qualification QualifiedList Voucher Discount Error RedeemRequest RollbackRequest Order OrderCalculated Prices
+//go:generate go run ../internal/dev/jsongen Redemption RedeemResponse Rollback RollbacksResponse ValidationResponse VoucherValidation Qualification QualifiedList Voucher Discount Error RedeemRequest RollbackRequest Order OrderCalculated Prices Event

@@ -1097,6 +1097,41 @@ func (v *Prices) append(w *writer) {
 	w.buf = closeObject(b, start)
 }
 
+// AppendJSON appends v as JSON.
+func (v *Event) AppendJSON(dst []byte) []byte {
+	w := writer{buf: dst}
+	v.append(&w)
+	return w.buf
+}
+
+func (v *Event) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"id":`...), v.ID)
+	b = appendString(append(b, `,"object":`...), v.Object)
+	b = appendString(append(b, `,"project_id":`...), v.ProjectID)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	b = appendString(append(b, `,"source":`...), v.Source)
+	if v.Test {
+		b = appendBool(append(b, `,"test":`...), v.Test)
+	}
+	if v.By != nil {
+		w.buf = append(b, `,"by":`...)
+		v.By.append(w)
+		b = w.buf
+	}
+	w.buf = append(b, `,"data":`...)
+	v.Data.append(w)
+	b = w.buf
+	if v.Why != nil {
+		w.buf = append(b, `,"why":`...)
+		v.Why.append(w)
+		b = w.buf
+	}
+	b = appendString(append(b, `,"cursor":`...), v.Cursor)
+	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
+	w.buf = closeObject(b, start)
+}
+
 func (v *Channel) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	b = appendString(append(b, `,"channel_id":`...), v.ID)
@@ -2032,6 +2067,160 @@ func (v *Price) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	b = appendInt(append(b, `,"price":`...), v.Price)
 	b = appendInt(append(b, `,"sale_price":`...), v.SalePrice)
+	w.buf = closeObject(b, start)
+}
+
+func (v *Actor) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	if v.ID != "" {
+		b = appendString(append(b, `,"id":`...), v.ID)
+	}
+	if v.Name != "" {
+		b = appendString(append(b, `,"name":`...), v.Name)
+	}
+	if v.DisplayName != "" {
+		b = appendString(append(b, `,"display_name":`...), v.DisplayName)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *EventData) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	if v.VoucherID != "" {
+		b = appendString(append(b, `,"voucher_id":`...), v.VoucherID)
+	}
+	if v.Code != "" {
+		b = appendString(append(b, `,"code":`...), v.Code)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
+	if v.TierID != "" {
+		b = appendString(append(b, `,"promotion_tier_id":`...), v.TierID)
+	}
+	if v.CustomerID != "" {
+		b = appendString(append(b, `,"customer_id":`...), v.CustomerID)
+	}
+	if v.SourceID != "" {
+		b = appendString(append(b, `,"source_id":`...), v.SourceID)
+	}
+	if len(v.MergedIDs) > 0 {
+		b = appendStrings(append(b, `,"merged_ids":`...), v.MergedIDs)
+	}
+	if v.RedemptionID != "" {
+		b = appendString(append(b, `,"redemption_id":`...), v.RedemptionID)
+	}
+	if v.RollbackID != "" {
+		b = appendString(append(b, `,"rollback_id":`...), v.RollbackID)
+	}
+	if v.PublicationID != "" {
+		b = appendString(append(b, `,"publication_id":`...), v.PublicationID)
+	}
+	if len(v.Codes) > 0 {
+		b = appendStrings(append(b, `,"codes":`...), v.Codes)
+	}
+	if v.OrderID != "" {
+		b = appendString(append(b, `,"order_id":`...), v.OrderID)
+	}
+	if v.JobID != "" {
+		b = appendString(append(b, `,"async_action_id":`...), v.JobID)
+	}
+	if v.Amount.Set {
+		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
+	}
+	if v.Balance.Set {
+		b = appendOptInt(append(b, `,"balance":`...), v.Balance)
+	}
+	if v.Count.Set {
+		b = appendOptInt(append(b, `,"count":`...), v.Count)
+	}
+	if v.Currency != "" {
+		b = appendString(append(b, `,"currency":`...), v.Currency)
+	}
+	if v.Past {
+		b = appendBool(append(b, `,"past":`...), v.Past)
+	}
+	if v.Event != "" {
+		b = appendString(append(b, `,"event":`...), v.Event)
+	}
+	if len(v.Metadata) > 0 {
+		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.MessageID != "" {
+		b = appendString(append(b, `,"message_id":`...), v.MessageID)
+	}
+	if v.Command != "" {
+		b = appendString(append(b, `,"command":`...), v.Command)
+	}
+	if v.Error != "" {
+		b = appendString(append(b, `,"error":`...), v.Error)
+	}
+	if v.CardNumber.Set {
+		b = appendOptInt(append(b, `,"card_number":`...), v.CardNumber)
+	}
+	if v.Channel != "" {
+		b = appendString(append(b, `,"channel":`...), v.Channel)
+	}
+	if v.PageURL != "" {
+		b = appendString(append(b, `,"page_url":`...), v.PageURL)
+	}
+	if v.StopURL != "" {
+		b = appendString(append(b, `,"stop_url":`...), v.StopURL)
+	}
+	if v.EndsAt != 0 {
+		b = appendQuotedTime(append(b, `,"ends_at":`...), v.EndsAt)
+	}
+	if v.Percent.Set {
+		b = appendOptInt(append(b, `,"percent":`...), v.Percent)
+	}
+	if v.Limit.Set {
+		b = appendOptInt(append(b, `,"limit":`...), v.Limit)
+	}
+	if v.OrderSourceID != "" {
+		b = appendString(append(b, `,"order_source_id":`...), v.OrderSourceID)
+	}
+	if v.RefundAmount.Set {
+		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
+	if v.DifferenceDue.Set {
+		b = appendOptInt(append(b, `,"difference_due":`...), v.DifferenceDue)
+	}
+	if v.SpentAmount.Set {
+		b = appendOptInt(append(b, `,"spent_amount":`...), v.SpentAmount)
+	}
+	if v.Measure != "" {
+		b = appendString(append(b, `,"measure":`...), v.Measure)
+	}
+	if v.Debt.Set {
+		b = appendOptInt(append(b, `,"debt":`...), v.Debt)
+	}
+	if v.DebtChange.Set {
+		b = appendOptInt(append(b, `,"debt_change":`...), v.DebtChange)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *EventWhy) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	if v.Reason != "" {
+		b = appendString(append(b, `,"reason":`...), v.Reason)
+	}
+	if v.Cause != "" {
+		b = appendString(append(b, `,"cause":`...), v.Cause)
+	}
+	if v.OrderID != "" {
+		b = appendString(append(b, `,"order_id":`...), v.OrderID)
+	}
+	if v.OrderSourceID != "" {
+		b = appendString(append(b, `,"order_source_id":`...), v.OrderSourceID)
+	}
+	if v.OtherVoucherID != "" {
+		b = appendString(append(b, `,"other_voucher_id":`...), v.OtherVoucherID)
+	}
+	if v.ReturnID != "" {
+		b = appendString(append(b, `,"return_id":`...), v.ReturnID)
+	}
 	w.buf = closeObject(b, start)
 }
 
