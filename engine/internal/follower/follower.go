@@ -55,6 +55,8 @@ type Follower struct {
 	cursor   Cursor
 	consumer Consumer
 
+	startLane func(handler func())
+
 	finished map[views.Ref]bool // records that the cursor has yet to pass
 	stalled  bool               // the last batch was left unfinished
 	dueSince atomic.Int64       // Unix milliseconds, of the oldest unfinished record; 0 if none is due
@@ -72,7 +74,7 @@ func New(co *core.Core, cursor Cursor, consumer Consumer) *Follower {
 		consumer.Sync = func(context.Context) error { return nil }
 	}
 
-	return &Follower{core: co, cursor: cursor, consumer: consumer}
+	return &Follower{core: co, cursor: cursor, consumer: consumer, startLane: func(handler func()) { go handler() }}
 }
 
 // Round handles the records that are due, or the oldest of a long backlog.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/workerpool"
 )
 
 // Worker is a consumer's work in one scope, which is a project or a program.
@@ -36,6 +37,9 @@ type Group struct {
 	core   *core.Core
 	config GroupConfig
 
+	// lanes runs the handlers during Run. Their stacks are deep, and costly to grow for each record.
+	lanes *workerpool.Pool
+
 	mu      sync.Mutex
 	running map[uint32]runningWorker
 }
@@ -57,6 +61,9 @@ func NewGroup(co *core.Core, config GroupConfig) *Group {
 func (g *Group) Run(ctx context.Context) {
 	var workers sync.WaitGroup
 	var seen uint64
+
+	g.lanes = new(workerpool.Pool)
+	defer g.lanes.Close()
 
 	g.repeat(ctx, func() {
 		if v := g.core.Catalog.View(); v.Index() != seen {
@@ -80,6 +87,10 @@ func (g *Group) workersFor(ctx context.Context, v catalog.View, workers *sync.Wa
 		}
 
 		worker := g.config.NewWorker(v, scope)
+		for _, f := range worker.Followers {
+			f.startLane = g.lanes.Go
+		}
+
 		ctx, stop := context.WithCancel(ctx)
 		wanted[scope] = runningWorker{worker.Followers, stop}
 

@@ -22,7 +22,7 @@ func (f *Follower) runLanes(ctx context.Context, tasks []*task) (failure error) 
 			t := ready[0]
 			ready = ready[1:]
 
-			go func() { outcomes <- outcome{t, f.handle(ctx, t)} }()
+			f.startLane(func() { outcomes <- outcome{t, f.handle(ctx, t)} })
 		}
 
 		if running == 0 {
