@@ -215,3 +215,12 @@ func (sn *snapshot) sharedOrders(shard int, project uint32, ids []coupon.ID) (ma
 
 	return orders, nil
 }
+
+// IndexesDuplicates reports whether CustomerPast costs about as little as RoughPast. It does not while
+// the views of an earlier release are being replaced.
+func (v *Views) IndexesDuplicates() bool {
+	v.mu.RLock()
+	defer v.mu.RUnlock()
+
+	return v.layout.index >= indexOfDuplicates
+}

@@ -23,6 +23,20 @@ type snapshot struct {
 
 // read runs a query on a snapshot, blocking store replacement meanwhile.
 func (v *Views) read(query func(*snapshot) error) error {
+	return v.readWith((*snapshot).open, query)
+}
+
+// readUndated is read for a query that uses none of asOf, behind and marks. It saves a lookup per shard.
+func (v *Views) readUndated(query func(*snapshot) error) error {
+	open := func(sn *snapshot) error {
+		sn.s = sn.v.db.NewSnapshot()
+		return nil
+	}
+
+	return v.readWith(open, query)
+}
+
+func (v *Views) readWith(open, query func(*snapshot) error) error {
 	v.commitExposed()
 
 	v.mu.RLock()
@@ -43,7 +57,7 @@ func (v *Views) read(query func(*snapshot) error) error {
 		}
 	}
 	sn := &snapshot{v: v}
-	err := sn.open()
+	err := open(sn)
 	if err == nil {
 		err = query(sn)
 	}

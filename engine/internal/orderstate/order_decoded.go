@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,6 +21,7 @@ type requestRecords struct {
 	codes  []shard.Record // the children, or the only redemption
 
 	lines  *render.Lines       // nil until decoded
+	steps  []promo.Step        // of the children, if the caller has them
 	stored *render.StoredOrder // nil until decoded
 }
 
@@ -131,7 +133,7 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 
 	s := &render.StoredOrder{Parent: &request.parent, Children: request.codes}
 	if s.Parent.Kind == shard.KindOrder {
-		s.OrderSteps, err = lines.Steps(s.Parent, s.Children)
+		s.OrderSteps, err = lines.Steps(s.Parent, s.Children, request.steps)
 	} else {
 		s.OrderSteps, err = singleSteps(s.Parent, lines.Items)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -114,9 +115,9 @@ func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *Or
 	return sale, err
 }
 
-// PendingRequest returns a request from the results of shard.Order.Preview.
-func PendingRequest(g *core.ShardGroup, parent *shard.Record, codes []shard.Record, lines *render.Lines) RedeemedOn {
-	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes, lines: lines}}
+// PendingRequest returns a request from the results of shard.Order.Preview. steps may be nil.
+func PendingRequest(g *core.ShardGroup, parent *shard.Record, codes []shard.Record, lines *render.Lines, steps []promo.Step) RedeemedOn {
+	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes, lines: lines, steps: steps}}
 }
 
 // ComposeAfter is ComposeAmendment for the order as it will be after a pending request, with which the

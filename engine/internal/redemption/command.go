@@ -113,11 +113,11 @@ func (co *checkout) commandBody() (*shard.Order, error) {
 		return nil, err
 	}
 	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
+	co.storedSteps = co.stepsForResponse()
 	if err := co.attachPayment(q); err != nil {
 		return nil, err
 	}
 	b.encryptMetadata(q)
-	co.storedSteps = co.stepsForResponse()
 	return q, nil
 }
 

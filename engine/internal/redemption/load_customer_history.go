@@ -134,6 +134,7 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 }
 
 func (ld *loader) countPast(except []byte, persons []coupon.ID) (views.Counts, error) {
+	ld.orderHistory.rough = ld.orderHistory.rough && !ld.Service.domain.Views.IndexesDuplicates()
 	if ld.orderHistory.rough {
 		return ld.Service.domain.Views.RoughPast(ld.Project.Ordinal, except, persons...)
 	}

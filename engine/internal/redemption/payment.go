@@ -103,7 +103,8 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 	co.endSpeculation()
 
 	parent, codes := co.previewRecords(q)
-	pending := orderstate.PendingRequest(co.Group, &parent, codes, render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items)))
+	lines := render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items))
+	pending := orderstate.PendingRequest(co.Group, &parent, codes, lines, co.storedSteps)
 	q.Paid, err = co.Service.orderState.ComposeAfter(co.Call, co.Project, co.payment.write, co.payment.order, pending)
 
 	return err

@@ -143,15 +143,21 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (OrderS
 
 // readStepsWith is ReadSteps for a record whose lines are already decoded.
 func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem) (s OrderSteps, err error) {
-	s.buffer, s.Items = b, items
-	if s.Steps, err = b.stepsOf(children); err != nil {
+	steps, err := b.stepsOf(children)
+	if err != nil {
 		return s, err
 	}
+
+	return orderWithSteps(b, parent, children, items, steps), nil
+}
+
+func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem, steps []promo.Step) OrderSteps {
+	s := OrderSteps{buffer: b, Items: items, Steps: steps}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
 	s.Order.Items = b.cartOf(s.Items)
-	return s, nil
+	return s
 }
 
 // stepsOf returns the steps of the records being rendered.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -99,8 +100,13 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 	return l != nil && len(items) > 0 && len(items) == len(l.Items) && &items[0] == &l.Items[0]
 }
 
-// Steps is ReadSteps for the parent record that has these lines.
-func (l *Lines) Steps(parent *shard.Record, children []shard.Record) (OrderSteps, error) {
+// Steps is ReadSteps for the parent record that has these lines. It decodes the children's steps
+// unless known has them.
+func (l *Lines) Steps(parent *shard.Record, children []shard.Record, known []promo.Step) (OrderSteps, error) {
+	if len(known) == len(children) && known != nil {
+		return orderWithSteps(nil, parent, children, l.Items, known), nil
+	}
+
 	return readStepsWith(nil, parent, children, l.Items)
 }
 
