@@ -56,12 +56,20 @@ build: ## build bin/scrip; PGO=cmd/scrip/checkout.pgo optimizes it like a releas
 ARCHS ?= amd64 arm64
 
 .PHONY: dist
-dist: ## build archives, Debian packages, checksums and the container build context in dist/ (ARCHS)
+dist: ## build archives, Debian packages, checksums and the container build context in dist/ (ARCHS, MACOS_ARCHS)
 	@scripts/dist.sh '$(VERSION)' '$(BUILD_FLAGS)' $(ARCHS)
 
 .PHONY: connectors
 connectors: ## package the shop plugins and libraries into dist/; ONLY=vendure selects one
 	@scripts/connectors.sh pack $(ONLY)
+
+.PHONY: release-files
+release-files: ## after dist and connectors, collect a release in dist/release, with its image, chart and SBOM; needs Buildah
+	@scripts/release-files.sh '$(VERSION)'
+
+.PHONY: manifest
+manifest: ## render packaging/kubernetes.yaml from the Helm chart
+	@scripts/manifest.sh
 
 .PHONY: web
 web: web-deps ## check and build the console, whose built files are committed (web/dist)
@@ -107,7 +115,7 @@ SIZE ?= full
 test-release: ## run every test at full size, with the race detector throughout; needs Linux and root
 	$(MAKE) test-norace
 	$(MAKE) test-race
-	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure
+	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure test-chart
 	$(MAKE) sim
 	$(MAKE) nemesis-short
 	$(MAKE) explore
@@ -142,6 +150,10 @@ test-connectors: build ## test the shop libraries and a Vendure shop against a r
 .PHONY: test-medusa
 test-medusa: build ## test a Medusa shop against a real server
 	@connectors/medusa/test/run.sh
+
+.PHONY: test-chart
+test-chart: ## lint the Helm chart, and install it on a real Kubernetes API server; needs Linux and root
+	@scripts/test-chart.sh
 
 .PHONY: test-system
 test-system: test-host test-browser ## run test-host and test-browser

@@ -34,6 +34,7 @@ done
 echo "check: generated files and web/dist"
 before=$(fingerprint)
 go generate ./...
+scripts/manifest.sh
 npm --prefix web run --silent bundle
 after=$(fingerprint)
 if [ "$before" != "$after" ]; then

@@ -1,0 +1,106 @@
+{{/* scrip.pod is the part of a pod's spec that all nodes share. It takes root and isVoter. */}}
+{{- define "scrip.pod" -}}
+{{- $name := .root.Release.Name -}}
+{{- $values := .root.Values -}}
+terminationGracePeriodSeconds: 60 # --stop-after, then --shutdown-timeout, then the end of a backup
+automountServiceAccountToken: false
+{{- with $values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532
+  {{- if .isVoter }}
+  fsGroupChangePolicy: OnRootMismatch
+  {{- end }}
+  seccompProfile: {type: RuntimeDefault}
+containers:
+  - name: scrip
+    image: {{ $values.image.repository }}:{{ $values.image.tag | default .root.Chart.AppVersion }}
+    args:
+      - serve
+      {{- if not .isVoter }}
+      - --no-vote
+      {{- end }}
+      - --data=/data/scrip
+      - --http-addr=0.0.0.0:8080
+      - --ops-addr=0.0.0.0:8081
+      - --ops-token=auto
+      # Requests keep arriving for a few seconds after Kubernetes signals the pod.
+      - --stop-after=5s
+      - --node-id=$(POD_NAME)
+      - --cluster-addr=0.0.0.0:8082
+      - --cluster-advertise=$(POD_NAME).{{ $name }}-nodes:8082
+      - --join={{ range $i := until 3 }}{{ if $i }},{{ end }}{{ $name }}-{{ $i }}.{{ $name }}-nodes:8082{{ end }}
+      - --cluster-ca=/certificates/ca.crt
+      - --cluster-cert=/certificates/$(POD_NAME).crt
+      - --cluster-key=/certificates/$(POD_NAME).key
+      {{- with $values.backup.to }}
+      - {{ print "--backup-to=" . | quote }}
+      {{- end }}
+      {{- with $values.backup.keep }}
+      - {{ print "--backup-keep=" . | quote }}
+      {{- end }}
+      {{- range $values.extraArgs }}
+      - {{ quote . }}
+      {{- end }}
+    envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+      - secretRef:
+          name: {{ $values.backup.secret | default (print $name "-backup") | quote }}
+          optional: {{ not (or $values.backup.secret (hasPrefix "s3://" $values.backup.to)) }}
+    env:
+      - name: POD_NAME
+        valueFrom: {fieldRef: {fieldPath: metadata.name}}
+      {{- if .isVoter }}
+      - name: SCRIP_APP_ID
+        valueFrom: {secretKeyRef: {name: {{ $name }}-key, key: app-id}}
+      - name: SCRIP_APP_TOKEN
+        valueFrom: {secretKeyRef: {name: {{ $name }}-key, key: app-token}}
+      {{- end }}
+    ports:
+      - {name: http, containerPort: 8080}
+      - {name: ops, containerPort: 8081}
+      - {name: cluster, containerPort: 8082}
+    # A node that is starting or catching up is live but not ready: it gets no requests, and is not restarted.
+    livenessProbe:
+      httpGet: {path: /livez, port: ops}
+      periodSeconds: 10
+      timeoutSeconds: 5
+      failureThreshold: 6
+    readinessProbe:
+      httpGet: {path: /readyz, port: {{ ternary "ops" "http" .isVoter -}} }
+      periodSeconds: 2
+      timeoutSeconds: 2
+      failureThreshold: 2
+    resources:
+      {{- include "scrip.resources" . | nindent 6 }}
+    securityContext:
+      allowPrivilegeEscalation: false
+      readOnlyRootFilesystem: true
+      capabilities: {drop: [ALL]}
+    volumeMounts:
+      - {name: data, mountPath: /data}
+      - {name: tmp, mountPath: /tmp}
+      - {name: certificates, mountPath: /certificates, readOnly: true}
+volumes:
+  {{- if not .isVoter }}
+  - name: data
+    emptyDir: {sizeLimit: "{{ $values.storage.size }}"}
+  {{- end }}
+  - name: tmp
+    emptyDir: {sizeLimit: 2Gi} # an import from standard input, and its rejected rows
+  - name: certificates
+    secret: {secretName: {{ $name }}-nodes, defaultMode: 288} # 0440
+{{- end }}
+
+{{/* scrip.resources adds the size of a pod's emptyDir volumes to its requests. */}}
+{{- define "scrip.resources" -}}
+{{- $dataGi := ternary 0 (trimSuffix "Gi" .root.Values.storage.size | atoi) .isVoter -}}
+{{- $requests := dict "ephemeral-storage" (printf "%dGi" (add $dataGi 2)) -}}
+{{- merge (dict "requests" $requests) (deepCopy .root.Values.resources) | toYaml -}}
+{{- end }}

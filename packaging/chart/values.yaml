@@ -1,0 +1,50 @@
+# Objects are named after the release, written as NAME below.
+
+image:
+  repository: registry.example/scrip
+  # Defaults to the chart's appVersion. Never reuse a tag, or a restart could upgrade a node.
+  tag: ""
+  # Names of secrets with registry credentials.
+  pullSecrets: []
+
+# Three or five. Run `scrip cluster remove` before you lower it.
+voters: 3
+
+# Further flags of `scrip serve`, such as --defaults=2027-01 and --currency=EUR.
+extraArgs: []
+
+# The volume of each voter. Kubernetes rejects later changes; see "Grow a volume" in the manual.
+storage:
+  size: 50Gi
+  # Defaults to the cluster's default class.
+  className: ""
+
+# For every node, since each holds all data. The chart calculates the request for ephemeral storage.
+resources:
+  requests: {cpu: "2", memory: 4Gi}
+  limits: {memory: 4Gi}
+
+backup:
+  # An s3:// URL. Without it, or SCRIP_BACKUP_TO in the secret, there is no backup.
+  to: ""
+  # The retention period, such as 720h. Defaults to one week.
+  keep: ""
+  # A secret with environment variables, such as AWS_ACCESS_KEY_ID. Defaults to NAME-backup.
+  secret: ""
+
+# Non-voting nodes, named NAME-peak-N. Each needs a certificate.
+autoscaling:
+  enabled: true
+  minReplicas: 1
+  maxReplicas: 6
+  cpuUtilization: 60
+
+prometheus:
+  # The only namespace that can reach the ops port.
+  namespace: monitoring
+  # These two need the Prometheus Operator. The rules cover every node in the job "scrip", so enable
+  # them in one release per Prometheus.
+  podMonitor: false
+  rules: false
+  # The labels by which your Prometheus selects those objects.
+  labels: {}

@@ -1,0 +1,11 @@
+# Changes every value of the chart, for scripts/test-chart.sh.
+image: {repository: images.example/scrip, tag: v9.0.0, pullSecrets: [pull]}
+voters: 5
+extraArgs: [--defaults=2027-01]
+storage: {size: 200Gi, className: fast}
+resources:
+  requests: {cpu: "4", memory: 8Gi}
+  limits: {memory: 8Gi}
+backup: {to: "s3://backups/shop", keep: 720h, secret: bucket}
+autoscaling: {minReplicas: 2, maxReplicas: 9, cpuUtilization: 50}
+prometheus: {namespace: metrics, podMonitor: true, rules: true, labels: {team: checkout}}
