@@ -31,6 +31,9 @@ type target struct {
 	stored  func(context.Context) (int64, error) // counts redemptions; nil if the system cannot
 	closers []func() error
 	acks    bench.Told // summed over all rounds
+
+	// checkBacklog, if set, returns an error until the orders so far have had their effects.
+	checkBacklog func(context.Context) error
 }
 
 func (t *target) close() (err error) {

@@ -36,7 +36,7 @@ func TestWorkloads(t *testing.T) {
 		})
 	}
 	for _, w := range smallHeadline(t) {
-		if w.name != "checkout" || w.connections == 64 { // the others differ only in connections
+		if w.name != "redemption" || w.connections == 64 { // the others differ only in connections
 			run(w, installedRedis(t))
 		}
 	}
@@ -48,7 +48,7 @@ func TestWorkloads(t *testing.T) {
 func smallHeadline(t *testing.T) []workload {
 	t.Helper()
 
-	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: retailer.ScaleMin})
+	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: retailer.ScaleMin, Production: true})
 	if err != nil {
 		t.Fatal(err)
 	}

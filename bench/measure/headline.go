@@ -22,14 +22,14 @@ const (
 
 func headlineWorkloads(shop *shopload.Shop, r *retailer.Retailer) []workload {
 	return []workload{
-		{name: "checkout", connections: 1, alsoPlainIO: true},
-		{name: "checkout", connections: 64, alsoPlainIO: true},
-		{name: "checkout", connections: 256},
+		{name: "redemption", connections: 1, alsoPlainIO: true},
+		{name: "redemption", connections: 64, alsoPlainIO: true},
+		{name: "redemption", connections: 256},
 		{name: "sold-out decline", connections: 256, soldOut: true},
 		{name: "cart pricing", connections: 64, shop: shop, calls: []shopload.Call{shopload.Price}},
 		{name: "whole checkout", connections: 64, shop: shop, calls: shopload.Checkout()},
-		{name: "retailer's cart pricing", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.Price}},
-		{name: "retailer's whole checkout", connections: 64, retailer: r, shop: r.Shop(), calls: shopload.Checkout()},
+		{name: "production cart pricing", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.Price}},
+		{name: "production checkout", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.ReserveForPayment, shopload.RedeemPaid}},
 	}
 }
 
@@ -40,7 +40,7 @@ func headlineCommand(ctx context.Context, args []string) error {
 		return err
 	}
 
-	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: headlineScale})
+	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: headlineScale, Production: true})
 	if err != nil {
 		return err
 	}
@@ -58,10 +58,11 @@ func headlineCommand(ctx context.Context, args []string) error {
 }
 
 func (c *comparison) headlineSystems(w *workload) []system {
-	systems := []system{scripSystem(systemScrip, c.binary)}
-	if w.retailer == nil { // the service has no catalog, rules or competing offers
-		systems = append(systems, system{systemService, startService})
+	if w.retailer != nil { // the service has no catalog, rules or competing offers
+		return []system{productionSystem(c.binary)}
 	}
+
+	systems := []system{scripSystem(systemScrip, c.binary), {systemService, startService}}
 	if w.alsoPlainIO {
 		systems = append(systems, scripSystem(systemPlainIO, c.binary, noIOUring))
 	}

@@ -43,6 +43,12 @@ func (t *target) usage(ctx context.Context) (u usage, err error) {
 
 // usageWhenIdle waits until the views have caught up and compactions and snapshots have finished.
 func (t *target) usageWhenIdle(ctx context.Context) (usage, error) {
+	if t.checkBacklog != nil {
+		if err := t.nodes[0].awaitEvery(ctx, idleWait, idleWindow, t.checkBacklog); err != nil {
+			return usage{}, err
+		}
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, idleWait)
 	defer cancel()
 	for previous := -time.Hour; ; {
