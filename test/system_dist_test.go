@@ -25,10 +25,10 @@ func said(t *testing.T, name string, args ...string) string {
 	return string(out)
 }
 
-// serves starts a server in another root, as a user of its own, and stops it when it was ready.
+// serves starts a server in another root, as a user of its own, and stops it after a checkout.
 func serves(t *testing.T, root, user, program string, args ...string) {
 	t.Helper()
-	cmd := exec.Command("chroot", append([]string{"--userspec=" + user, root, program, "serve", "-o", "json", "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0"}, args...)...)
+	cmd := exec.Command("chroot", append([]string{"--userspec=" + user, root, program, "serve", "-o", "json", "--defaults", "2027-01", "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0"}, args...)...)
 	cmd.Env = environment()
 	var log tail
 	cmd.Stderr = &log
@@ -52,6 +52,7 @@ func serves(t *testing.T, root, user, program string, args ...string) {
 		_ = res.Body.Close()
 		return res.StatusCode == http.StatusOK
 	})
+	t.Run("checkout", func(t *testing.T) { checkOutInTwoCalls(t, a.URL) })
 	if err := cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
@@ -98,5 +99,6 @@ func TestSystemPackages(t *testing.T) {
 	said(t, "install", "-d", "-o", "65532", "-g", "65532", filepath.Join(image, "data"))
 	serves(t, image, "65532:65532", "/scrip", "--data", "/data")
 
+	t.Run("archive", func(t *testing.T) { sellFromTheArchive(t, dist) })
 	t.Run("by the page", func(t *testing.T) { serviceByThePage(t, dist) })
 }
