@@ -212,6 +212,30 @@ const LoginNames = " salt secret secretcode secretkey secretword secretanswer ac
 // LoginWords: Header words for customer credentials: Kunden-PIN, pw_hash.
 const LoginWords = " pin pins pincode pw pwd mdp pinkod pinkód "
 
+// ItemNumberNames: Further headers for a product's ID, used if no other column has it.
+const ItemNumberNames = " itemno itemid articleno productid productno productsku skucode skus stockcode partnumber plu artnr artikelid produktid référence réf référenceproduit référencearticle ugs referencia códigoartículo códigodeartículo riferimento codarticolo productnummer indeks numerartykułu kodtowaru referência códigodoartigo stokkodu kódzboží katalogovéčíslo varenummer varenr "
+
+// ItemTitleNames: Further headers for a product's name.
+const ItemTitleNames = " producttitle articlename itemdescription produktname artikelbezeichnung produktbezeichnung nom nomduproduit désignation libellé titre nombre nombredelproducto título nome nomeprodotto titolo naam productnaam artikelnaam nazwa nazwaproduktu nazwatowaru nomedoproduto designação ürünadı název názevproduktu namn produktnamn benämning navn produktnavn varenavn "
+
+// ItemPriceNames: Further headers for a price, which may be the regular or a reduced one.
+const ItemPriceNames = " price retailprice sellingprice verkaufspreis vk vkpreis prixdevente prixunitaire prixttc preciodeventa preciounitario pvp prezzodivendita prezzounitario verkoopprijs cenasprzedaży cenabrutto preço preçodevenda fiyat satışfiyatı prodejnícena pris försäljningspris salgspris "
+
+// RegularPriceNames: Headers for the price without a promotion.
+const RegularPriceNames = " regularprice normalprice listprice standardprice baseprice normalpreis regulärerpreis listenpreis prixnormal tarifrégulier precionormal precioregular prezzodilistino normaleprijs reguliereprijs cenaregularna preçonormal normalfiyat běžnácena ordinariepris normalpris normálár "
+
+// FormerPriceNames: Headers for a price that a price list shows for comparison.
+const FormerPriceNames = " was wasprice oldprice originalprice compareatprice rrp msrp alterpreis streichpreis uvp ancienprix prixbarré precioanterior oudeprijs adviesprijs " + RegularPriceNames
+
+// SalePriceNames: Headers for a reduced price.
+const SalePriceNames = " saleprice promoprice promotionprice promotionalprice specialprice offerprice dealprice discountedprice reducedprice markdownprice clearanceprice nowprice aktionspreis angebotspreis sonderpreis reduzierterpreis prixpromo prixpromotionnel prixsoldé prixréduit tarifpromo preciodeoferta preciooferta preciorebajado preciopromocional prezzoscontato prezzoinofferta prezzopromozionale actieprijs aanbiedingsprijs cenapromocyjna preçopromocional indirimlifiyat kampanyafiyatı akčnícena reapris kampanjpris tilbudspris akciósár "
+
+// BarcodeNames: Headers and metadata keys for a product's barcode.
+const BarcodeNames = " barcode barcodes variantbarcode productbarcode itembarcode barcodenumber ean ean8 ean13 eancode upc upca upccode eanupc upcean eangtin gtinean gtin gtin8 gtin12 gtin13 gtin14 ggtin isbn isbn13 gtinupceanorisbn globaluniqueid strichcode eannummer gtinupceanoderisbn codebarres codebarre codeean gtinupceanouisbn códigodebarras códigoean gtinupceanoisbn codiceabarre codiceean streepjescode gtinupceanofisbn kodkreskowy kodean barkod čárovýkód streckkod stregkode strekkode vonalkód "
+
+// VariantOfNames: Metadata keys that can only name the product of a variant. An addition changes the prices of stored catalogs.
+const VariantOfNames = " variantof parentsku parentproduct parentproductid parentsourceid itemgroupid übergeordnetesprodukt vaterartikel "
+
 // HandleNames: Headers for the key that all variants of a product share.
 const HandleNames = " handle urlhandle producthandle "
 
@@ -476,6 +500,30 @@ const YearFirstBegins = " lejar erveny kezdet kezdo felhaszn bevalt "
 // SheetMonths: Three-letter prefixes that spreadsheets parse as months. Exports escape codes like MAR-12.
 const SheetMonths = " jan feb mar apr may jun jul aug sep oct nov dec mär mrz mai okt dez jän fév fev avr jui aoû aou déc ene abr ago dic gen mag giu lug set ott mrt mei sty lut kwi maj cze lip sie wrz paź lis gru "
 
+// PromotionIDNames: Headers for the ID of a promotion.
+const PromotionIDNames = " promoid offerid dealid campaignid discountid promotionnumber promotionno promonumber promono offernumber aktionsid aktionsnummer aktionsnr idpromotion idpromo numérodepromotion idpromoción iddepromoción idpromozione actienummer actieid idpromocji iddapromoção "
+
+// PromotionNames: Headers for the name of a promotion.
+const PromotionNames = " promoname offername dealname campaignname discountname aktionsname nomdelapromotion nombredelapromoción nomepromozione actienaam nazwapromocji nomedapromoção "
+
+// PromotionTypeNames: Headers for the type of a promotion.
+const PromotionTypeNames = " discounttype promotype promotiontype dealtype mechanic aktionsart aktionstyp " + KindWords
+
+// PromotionStartNames: Further headers for the first day of a promotion.
+const PromotionStartNames = " from fromdate promostart promostartdate promotionstartdate salestart salestartdate datesalepricestarts specialfromdate effectivefrom von ab beginn aktionsbeginn du desde inicio dal van vanaf od "
+
+// PromotionEndNames: Further headers for its last day.
+const PromotionEndNames = " to todate promoend promoenddate promotionenddate saleend saleenddate datesalepriceends specialtodate effectiveto bis ende aktionsende au hasta al fine tot tm do datado "
+
+// ProductListNames: Headers for products, by ID or by name.
+const ProductListNames = " product products productids item items article articles artikel produkt produkte produit produits producto productos artículo prodotto prodotti articolo producten produkty produto produtos ürün termék "
+
+// CollectionNames: Headers for collections.
+const CollectionNames = " collection collections collectionname collectionid kollektion kollektionen colección colecciones collezione collectie kolekcja coleção "
+
+// StoreNames: Headers for stores.
+const StoreNames = " storeid storeids storenumber storecode branch branches branchid filiale filialen filialnummer magasin magasins tienda tiendas negozio negozi winkel filiaal sklep loja mağaza prodejna butik üzlet "
+
 // Codes are the sections whose names begin with "codes".
 var Codes = []Column{
 	{"code", " vouchercode couponcode promocode discountcode giftcardcode cardcode gutscheincode kuponkodu indirimkodu promosyonkodu hediyekartıkodu hediyeçekikodu códigodocupom códigodocupão códigodedesconto kódkupónu slevovýkód rabattkod presentkortskod rabatkode gavekortkode rabattkode kuponkód kedvezménykód promócióskód ajándékkártyakód ajándékutalványkód utalványkód "},
@@ -602,4 +650,16 @@ var Days = []Column{
 	{"thursday", " thursday donnerstag jeudi jueves giovedì donderdag czwartek "},
 	{"friday", " friday freitag vendredi viernes venerdì vrijdag piątek "},
 	{"saturday", " saturday samstag samedi sábado sabato zaterdag sobota "},
+}
+
+// Plans are the sections whose names begin with "plans".
+var Plans = []Column{
+	{"id", " sourceid promotionid "},
+	{"name", " displayname promotionname "},
+	{"quantity", " qty "},
+	{"products", " product productids "},
+	{"collections", " collection "},
+	{"start_date", " start validfrom "},
+	{"expiration_date", " end enddate expirydate validuntil "},
+	{"stores", " store "},
 }
