@@ -10670,6 +10670,8 @@ components:
         object: {type: string, const: product}
         skus: {$ref: '#/components/schemas/SKUsOfProduct'}
         gift_card: {$ref: '#/components/schemas/ProductGiftCard'}
+        barcodes: {type: array, items: {type: string}, description: 'The barcodes found in `metadata`, under keys such as `barcode`, `EAN` or `Variant Barcode`. *Scrip extension.*'}
+        variant_of: {type: string, description: 'The handle or parent ID that the imported variants of one product share, found in `metadata`. *Scrip extension.*'}
     ProductGiftCard:
       description: 'Makes the product a gift card that is issued when the order is paid. The line item''s `metadata.gift_card` sets the recipient and delivery time. *Scrip extension.*'
       type: object
@@ -10792,6 +10794,7 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: sku}
         product: {$ref: '#/components/schemas/Product'}
+        barcodes: {type: array, items: {type: string}, description: 'The barcodes found in `metadata`, under keys such as `barcode`, `EAN` or `Variant Barcode`. *Scrip extension.*'}
     ProductPut:
       description: 'Parameters for creating or updating a product. Omitted fields are unchanged, and `null` clears a field or metadata key.'
       type: object

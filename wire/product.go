@@ -18,6 +18,12 @@ type Product struct {
 	GiftCard *ProductGiftCard `json:"gift_card,omitempty"`
 	// SKUs are its variants. A collection's list of products leaves them out.
 	SKUs *SKUsOfProduct `json:"skus,omitempty"`
+
+	// Barcodes are derived from Metadata. Scrip extension.
+	Barcodes []string `json:"barcodes,omitempty"`
+	// VariantOf is the handle or parent ID that the imported variants of one product share. It is
+	// derived from Metadata. Scrip extension.
+	VariantOf string `json:"variant_of,omitempty"`
 }
 
 // SKUsOfProduct is the list of variants embedded in a Product.
@@ -44,6 +50,9 @@ type SKU struct {
 	Object     string     `json:"object"` // sku
 	// Product is in the list of a collection only.
 	Product *Product `json:"product,omitempty"`
+
+	// Barcodes are derived from Metadata. Scrip extension.
+	Barcodes []string `json:"barcodes,omitempty"`
 }
 
 // ProductPut creates or updates a product. Metadata is merged by key, and null clears a field.
