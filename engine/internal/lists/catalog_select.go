@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -92,6 +93,8 @@ func (s *catalogScan[O, T]) sortKey(ctx context.Context, path string) (func(*O) 
 	var exact listindex.Set
 
 	if texts := s.filter.texts(); len(texts) > 0 {
+		texts = append(texts, productkeys.Paddings(texts...)...)
+
 		var err error
 		if exact, err = s.list.Table.match(ctx, equalTo(termIdentifier|termName, texts...)); err != nil {
 			return nil, err

@@ -41,7 +41,7 @@ func (svc *Service) CardProducts(ctx context.Context, v catalog.View, campaign *
 func (s scope) identifyProducts(ctx context.Context, identifiers ...string) (listindex.Set, error) {
 	match := s.matcher(productIdentifiers(), skuIdentifiers())
 
-	return match(ctx, equalTo(termIdentifier, identifiers...))
+	return match(ctx, identifiedBy(identifiers...))
 }
 
 func productIdentifiers() listindex.Definition { return identifierColumn(productSource()) }

@@ -8,6 +8,7 @@ import (
 	"github.com/go-faster/jx"
 
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,6 +27,9 @@ const (
 	termName         // see plainName
 	termBareName     // the first form of foldedText
 	termExpandedName // its second form
+
+	// termBarcode marks the barcodes of an identifierColumn, which has no other text.
+	termBarcode = termText
 
 	// embeddedTerms also find the object that embeds their own, such as the product of a SKU.
 	embeddedTerms = termText | termGeneratedID | termIdentifier
@@ -50,6 +54,10 @@ func (s search) containing(found *listindex.Set, terms listindex.Column, classes
 
 	for text, class := range wanted {
 		terms.Search(found, class&classes, text)
+	}
+
+	if forms := productkeys.Paddings(s.text); forms != nil {
+		terms.Lookup(found, termIdentifier&classes, forms...)
 	}
 }
 

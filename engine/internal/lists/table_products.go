@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -144,6 +145,7 @@ func productColumn(path string) listindex.Definition {
 func productTerms() listindex.Definition {
 	return productSource().terms(func(_ catalog.View, d *catalog.Document, row listindex.Row) error {
 		product := render.Product(d)
+		product.Barcodes, product.VariantOf = nil, "" // the metadata has these terms
 
 		addIdentifiers(row, d, product.Metadata)
 		addNameTerms(row, string(product.Name))
@@ -155,6 +157,7 @@ func productTerms() listindex.Definition {
 func skuTerms() listindex.Definition {
 	return skuSource().terms(func(v catalog.View, d *catalog.Document, row listindex.Row) error {
 		sku := render.SKU(v, d)
+		sku.Barcodes = nil // the metadata has these terms
 
 		row.SetOwner(d.Parent)
 		addIdentifiers(row, d, sku.Metadata)
@@ -163,21 +166,16 @@ func skuTerms() listindex.Definition {
 	})
 }
 
-// barcodeFields are the metadata keys that hold a barcode. web/src/cart/lines.ts mirrors them.
-var barcodeFields = []string{"barcode", "ean", "gtin", "upc"}
-
 // addIdentifiers also makes a barcode searchable that is stored as a number.
 func addIdentifiers(row listindex.Row, d *catalog.Document, metadata wire.Raw) {
 	addTerm(row, termIdentifier, d.ID)
 	addTerm(row, termIdentifier, d.Key)
 
-	var members wire.Members
-	members.Read(metadata)
+	keys := productkeys.Of(metadata)
+	addTerm(row, termIdentifier, keys.ItemNumber)
 
-	for _, field := range barcodeFields {
-		if value := members.At(field); len(value) > 0 {
-			addTerm(row, termIdentifier|termText, scalarText(value))
-		}
+	for _, barcode := range keys.Barcodes {
+		addTerm(row, termIdentifier|termBarcode, barcode)
 	}
 }
 

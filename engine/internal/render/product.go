@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,6 +19,10 @@ func Product(d *catalog.Document) *wire.Product {
 		out.Attributes = []string{}
 	}
 	out.UpdatedAt = domain.ChangedAt(d)
+
+	keys := productkeys.Of(g.Metadata)
+	out.Barcodes, out.VariantOf = keys.Barcodes, keys.VariantOf
+
 	return out
 }
 
@@ -42,7 +47,7 @@ func SKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	g := productContent(d)
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: domain.MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: domain.MetadataOr(g.Metadata),
-		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
+		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU, Barcodes: productkeys.Of(g.Metadata).Barcodes}
 	// Scrip's released format always has updated_at
 	if domain.DefaultsOf(v.Project(d.Project)).VoucherifyFormat {
 		out.UpdatedAt = domain.ChangedAt(d)

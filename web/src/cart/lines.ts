@@ -35,10 +35,13 @@ export const orderOf = (lines: Line[]): Schemas['Order'] => ({
 })
 
 /** An item with its scannable identifiers. */
-export type SearchableItem = CartItem & { marks: string[]; /** The shop's item number. */ number?: string }
+export type SearchableItem = CartItem & { marks: string[]; /** The shop's item number. */ number?: string; metadata?: object }
 
-const identifiersOf = ({ id, source_id, metadata }: Product | Schemas['SKU']) =>
-  [id, source_id, ...['barcode', 'ean', 'gtin', 'upc'].map((name) => (metadata as Record<string, unknown>)[name])].filter((mark) => typeof mark === 'string' || typeof mark === 'number').map((mark) => String(mark).toLowerCase())
+const identifiersOf = ({ id, source_id, barcodes = [] }: Product | Schemas['SKU']) =>
+  [id, ...(source_id ? [source_id] : []), ...barcodes].map((mark) => mark.toLowerCase())
+
+const comparable = (text: string) => (/^\d{7,14}$/.test(text) ? text.padStart(14, '0') : text.toLowerCase())
+const hasMark = (item: SearchableItem, text: string) => item.marks.some((mark) => comparable(mark) === comparable(text))
 
 export const productName = (product: Product): string => product.name || product.source_id || product.id
 
@@ -55,23 +58,31 @@ export function cartItemsOf(products: Product[], collections: Collection[], curr
   return products.filter((p) => !p.gift_card).flatMap((p) => {
     const name = productName(p)
     return [
-      { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: identifiersOf(p), number: p.source_id ?? p.id },
+      { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: identifiersOf(p), metadata: p.metadata, number: p.source_id ?? p.id },
       ...(p.skus?.data ?? []).map((s) => ({
-        name: variantName(p, s), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: identifiersOf(s), number: s.source_id ?? s.id,
+        name: variantName(p, s), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: identifiersOf(s), metadata: s.metadata, number: s.source_id ?? s.id,
         price: s.price === null ? (p.price ?? undefined) : (s.currency ?? currency) === currency ? s.price : undefined,
       })),
     ]
   })
 }
 
-export const exactly = (found: SearchableItem[], text: string) => found.find((a) => a.marks.includes(text.toLowerCase()))
+/**
+ * Selects the product or variant for which the server matched an identifier. That is only in the metadata
+ * if it is a WooCommerce SKU, or if a v1.5.0 node responds during an upgrade.
+ */
+export function exactly(found: SearchableItem[], text: string): SearchableItem | undefined {
+  const isInMetadata = (item: SearchableItem) => Object.values(item.metadata ?? {}).some((value) => String(value).toLowerCase() === text.toLowerCase())
+
+  return found.find((a) => a.marks.includes(text.toLowerCase())) ?? found.find((a) => hasMark(a, text)) ?? found.find(isInMetadata)
+}
 
 /**
  * Narrows the server's full-text matches to names and numbers, exact ones first. Duplicate names get
  * their number appended.
  */
 export function named(found: SearchableItem[], text: string): SearchableItem[] {
-  const isExact = (a: SearchableItem) => [a.name.toLowerCase(), ...a.marks].includes(text.toLowerCase())
+  const isExact = (a: SearchableItem) => a.name.toLowerCase() === text.toLowerCase() || hasMark(a, text)
   const meant = found.filter((a) => isExact(a) || isInName(a.name, text) || a.marks.slice(1).some((mark) => mark.includes(text.toLowerCase())))
   const once = meant.filter((a) => !repeatsProduct(a, meant)).sort((a, b) => Number(isExact(b)) - Number(isExact(a)))
   return once.map((a) => (a.number && once.some((b) => b !== a && b.name === a.name) ? { ...a, name: `${a.name} (${a.number})` } : a))

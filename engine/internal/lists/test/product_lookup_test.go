@@ -31,7 +31,7 @@ func addProducts(w *bootstraptest.World, count int) {
 func TestOldestProductIsFound(t *testing.T) {
 	w := bootstraptest.New(t, 1)
 
-	tea := w.Product(`{"source_id":"TEA","name":"Grüner Sencha","metadata":{"upc":"036000291452"}}`)
+	tea := w.Product(`{"source_id":"TEA","name":"Grüner Sencha","metadata":{"upc":"036000291452","Variant Barcode":"96385074","SKU":"T-1"}}`)
 	sku := w.SKU(tea.ID, `{"source_id":"tin","metadata":{"ean":4006381333931}}`)
 	addProducts(w, lists.SelectMax)
 
@@ -44,6 +44,11 @@ func TestOldestProductIsFound(t *testing.T) {
 		{searchFor("40063813"), "", 1},
 		{searchFor("tea"), "relevance", lists.SelectMax + 1},
 		{"", "-name", lists.SelectMax + 1},
+		{searchFor("0036000291452"), "relevance", 1},
+		{`{"$identifier":["0036000291452"]}`, "", 1},
+		{`{"$identifier":["04006381333931"]}`, "", 1},
+		{`{"$identifier":["96385074"]}`, "", 1},
+		{`{"$identifier":["t-1"]}`, "", 1},
 		{`{"$identifier":["tea"]}`, "", 1},
 		{`{"$identifier":["4006381333931"]}`, "", 1},
 		{`{"$identifier":["40063813","Filler",""]}`, "", 0},

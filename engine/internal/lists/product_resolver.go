@@ -1,0 +1,68 @@
+package lists
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/internal/productkeys"
+)
+
+// identifiedBy is the query of an identifierColumn that scans, the global search and plans share. It
+// ignores case, and the leading zeros of a barcode.
+func identifiedBy(identifiers ...string) termQuery {
+	exact, barcodes := equalTo(termIdentifier, identifiers...), productkeys.Paddings(identifiers...)
+
+	return func(found *listindex.Set, terms listindex.Column, classes listindex.Class) {
+		exact(found, terms, classes)
+
+		if len(barcodes) > 0 {
+			terms.Lookup(found, termBarcode&classes, barcodes...)
+		}
+	}
+}
+
+// ItemResolver finds the products and SKUs of one view by their identifiers.
+type ItemResolver struct {
+	view           catalog.View
+	project        uint32
+	products, skus listindex.Column
+}
+
+// ItemResolver returns the resolver for a project.
+func (svc *Service) ItemResolver(ctx context.Context, v catalog.View, project uint32) (*ItemResolver, error) {
+	products, err := svc.indexes.At(ctx, v, project, productIdentifiers())
+	if err != nil {
+		return nil, err
+	}
+
+	skus, err := svc.indexes.At(ctx, v, project, skuIdentifiers())
+	if err != nil {
+		return nil, err
+	}
+
+	return &ItemResolver{view: v, project: project, products: products, skus: skus}, nil
+}
+
+// Resolve returns the product or else the SKU with an exact ID or source ID. Without one, it returns all
+// items that a scan would match. A SKU takes precedence over its own product.
+func (r *ItemResolver) Resolve(identifier string) []*catalog.Document {
+	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
+		if d, found := r.view.DocumentByRef(r.project, kind, identifier); found {
+			return []*catalog.Document{d}
+		}
+	}
+
+	var found listindex.Set
+
+	query := identifiedBy(identifier)
+	query(&found, r.products, allTerms)
+	query(&found, r.skus, allTerms)
+
+	items := objectsOf(found, r.view.Document)
+
+	return slices.DeleteFunc(slices.Clone(items), func(d *catalog.Document) bool {
+		return d.Kind == catalog.DocumentProduct && slices.ContainsFunc(items, func(sku *catalog.Document) bool { return sku.Parent == d.Ordinal })
+	})
+}
