@@ -76,11 +76,11 @@ func (b *Bid) sharedCaps() groupCaps {
 
 // groupsOf sorts runs, and returns those of each SKU or product in the order of their IDs.
 func (b *Bid) groupsOf(runs units.Runs) (groups []units.Runs) {
-	same, items := b.discount.Same, b.stack.order.Items
-	keyOf := func(run *units.Run) groupKey { return same.keyOf(&items[run.Line]) }
+	d, items := b.discount, b.stack.order.Items
+	keyOf := func(run *units.Run) groupKey { return d.groupOf(&items[run.Line]) }
 
 	runs.Sort(func(x, y units.Run) int {
-		return cmp.Or(same.compareGroups(&items[x.Line], &items[y.Line]), units.ByPosition(x, y))
+		return cmp.Or(d.compareGroups(&items[x.Line], &items[y.Line]), units.ByPosition(x, y))
 	})
 
 	for group := range runs.Groups(func(x, y *units.Run) bool { return keyOf(x) == keyOf(y) }) {

@@ -35,6 +35,7 @@ type Known interface {
 // forOrder returns d with catalog matches resolved to explicit targets, and with line roles. The
 // recorded step is then self-contained, even if a collection changes before a return.
 func (d *Discount) forOrder(o *Order, names *lineNames) *Discount {
+	d = d.withFamilies(o)
 	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
 		return d
 	}

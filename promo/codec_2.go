@@ -104,7 +104,7 @@ func appendExtended(dst []byte, d *Discount) []byte {
 		dst = appendBundle(dst, d.bundle)
 	}
 	if flags&flagOptions != 0 {
-		dst = append(dst, d.options())
+		dst = appendOptions(dst, d)
 	}
 	return dst
 }

@@ -307,7 +307,7 @@ func (s *Step) groupsOf(o *Order) (groups [][]int) {
 	for line := range s.Lines {
 		var key groupKey
 		if d := s.Discount; d != nil && d.Same != 0 && d.Effect.onItems() && line < len(o.Items) {
-			key = d.Same.keyOf(&o.Items[line])
+			key = d.groupOf(&o.Items[line])
 		}
 
 		if _, exists := positions[key]; !exists {

@@ -100,6 +100,9 @@ type Discount struct {
 	OfGoods bool
 	Roles   []LineRole
 
+	// families maps products to their family; see family.go. It is set only in a redemption's discount.
+	families map[string]string
+
 	// Scopes holds the restrictions from the code's validation rules; see scope.go. It is set only
 	// in a redemption's discount.
 	Scopes []Scope

@@ -6,18 +6,32 @@ import "github.com/scrip-engine/scrip/wire"
 const (
 	optionSame             = 0b011 // mask of the value
 	optionExcludeSaleItems = 0b100
+	optionFamilies         = 0b1000 // they follow the byte, and need data format 7
 )
 
 // NeedsFormat6 reports whether the discount has a field that v1.4.0 cannot read.
 func (d *Discount) NeedsFormat6() bool { return d.options() != 0 }
 
 func (d *Discount) options() byte {
-	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems
+	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems | flagOf(len(d.families) > 0)*optionFamilies
+}
+
+func appendOptions(dst []byte, d *Discount) []byte {
+	dst = append(dst, d.options())
+	if len(d.families) > 0 {
+		dst = appendFamilies(dst, d.families)
+	}
+
+	return dst
 }
 
 func (r *reader) options(d *Discount) {
 	options := r.U8()
 	d.Same, d.ExcludeSaleItems = Same(options&optionSame), options&optionExcludeSaleItems != 0
+
+	if options&optionFamilies != 0 {
+		d.families = r.families()
+	}
 
 	if d.options() != options {
 		r.Fail("unknown options")

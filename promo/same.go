@@ -86,24 +86,34 @@ func haveSameMembers(a, b []Target) bool {
 	return isSubset(a, b) && isSubset(b, a)
 }
 
-// groupKey identifies a SKU or product. A line without any ID has an empty one.
+// groupKey identifies a SKU, product or family. A line without any ID has an empty one.
 type groupKey struct {
-	id    string
-	isSKU bool
+	id       string
+	isSKU    bool
+	isFamily bool
 }
 
 func (k groupKey) compare(other groupKey) int {
-	return cmp.Or(strings.Compare(k.id, other.id), falseFirst(k.isSKU, other.isSKU))
+	return cmp.Or(strings.Compare(k.id, other.id), falseFirst(k.isSKU, other.isSKU), falseFirst(k.isFamily, other.isFamily))
 }
 
 // keyOf reads only the IDs that an order records, so that a return forms the groups of its sale.
 func (s Same) keyOf(it *Item) groupKey {
-	product := cmp.Or(it.ProductID, it.SourceID)
+	product := it.productKey()
 	if it.SKUID != "" && (s == SameSKU || product == "") {
-		return groupKey{it.SKUID, true}
+		return groupKey{id: it.SKUID, isSKU: true}
 	}
 
 	return groupKey{id: product}
+}
+
+// groupOf returns the group in which a line's units are counted.
+func (d *Discount) groupOf(it *Item) groupKey {
+	if family := d.familyOf(it); family != "" {
+		return groupKey{id: family, isFamily: true}
+	}
+
+	return d.Same.keyOf(it)
 }
 
 // admits reports whether a line belongs to any group.
@@ -123,18 +133,18 @@ func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
 		counted.Buy = Buy{Of: item.targets, Quantity: sumUnits(counted.Buy.Quantity, item.quantity)}
 	}
 
-	var nearest groupKey
+	var nearest, suggested groupKey // a family is suggested by one of its products
 
 	bought := map[groupKey]int64{}
 
 	for i := range items {
-		it, key := &items[i], d.Same.keyOf(&items[i])
+		it, key := &items[i], d.groupOf(&items[i])
 		if key.id == "" || !counted.countsTowardBuy(it) || it.isFree() {
 			continue
 		}
 
 		if bought[key] = sumUnits(bought[key], it.Quantity); bought[key] > bought[nearest] {
-			nearest = key
+			nearest, suggested = key, d.Same.keyOf(it)
 		}
 	}
 
@@ -144,7 +154,7 @@ func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
 
 	need := wire.Need{Kind: wire.NeedQuantity, Of: namedTargets(counted.Buy.Of)}
 	if !all && nearest.id != "" {
-		need.Of = namedTargets([]Target{{SKU: nearest.isSKU, ID: nearest.id}})
+		need.Of = namedTargets([]Target{{SKU: suggested.isSKU, ID: suggested.id}})
 	}
 	setBounds(&need, []test{{operator: opAtLeast, numbers: []int64{counted.Buy.Quantity}}}, bought[nearest], len(items) > 0)
 

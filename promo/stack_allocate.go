@@ -216,5 +216,5 @@ func (s *Stack) storable(d *Discount, marks *allocation) *Discount {
 	// The names of the whole order include those of used.
 	s.names.complete(s.order.Items, true)
 
-	return d.forOrder(&used, &s.names)
+	return d.withFamilies(s.order).forOrder(&used, &s.names)
 }

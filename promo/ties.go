@@ -64,8 +64,8 @@ func compareNames(a, b *Item) int {
 }
 
 // compareGroups orders two lines by their SKU or product. It returns 0 if they are in one group.
-func (s Same) compareGroups(a, b *Item) int {
-	first, second := s.keyOf(a), s.keyOf(b)
+func (d *Discount) compareGroups(a, b *Item) int {
+	first, second := d.groupOf(a), d.groupOf(b)
 	if first == second {
 		return 0
 	}
@@ -79,6 +79,10 @@ func (s Same) compareGroups(a, b *Item) int {
 
 // nameIn returns the ID by which the group of a line is sorted.
 func (k groupKey) nameIn(it *Item) string {
+	if k.isFamily {
+		return k.id
+	}
+
 	if k.isSKU {
 		return sourceOr(it.skuSource, k.id)
 	}

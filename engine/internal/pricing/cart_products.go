@@ -52,6 +52,19 @@ func (k *resolvedLine) Is(sku bool, id string) bool {
 	return k.Line.Is(sku, id) || k.sold != nil && k.sold.Is(sku, id)
 }
 
+// Family lets package promo count the variants of a product together. An order that was priced before
+// format 7 keeps them apart.
+func (k *resolvedLine) Family() string {
+	switch {
+	case !k.cart.TiesBySource:
+		return ""
+	case k.sold != nil:
+		return k.sold.RecordedFamily()
+	}
+
+	return k.Line.Family()
+}
+
 // Attributes returns the line's fields that a collection's filter can read, besides its IDs and price.
 func (k *resolvedLine) Attributes() string {
 	it := k.Requested

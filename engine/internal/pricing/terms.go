@@ -184,6 +184,10 @@ func (t termsRecorder) recordMentions(r *saleterms.Record, p *Verdict) {
 	}
 
 	r.MentionFields(m.Fields)
+
+	if p.Discount.Same == promo.SameProduct && t.cart.TiesBySource {
+		r.HasFamilies = true
+	}
 }
 
 // recordLines adds the facts of each line, once all mentions are known.
@@ -232,6 +236,10 @@ func (t termsRecorder) lineFacts(r *saleterms.Record, i int, requested *wire.Ord
 			facts.Metadata, price, priced = t.cart.ProductOf(i)
 			facts.Metadata = r.SelectFields(facts.Metadata)
 		}
+	}
+
+	if r.HasFamilies && len(t.cart.lines) > 0 {
+		facts.Family = t.cart.lines[i].Family()
 	}
 
 	if priced && !item.HasPrice {

@@ -20,6 +20,8 @@ type compiled struct {
 	// collections caches the item's collections. Items with the same collections share one value.
 	collections atomic.Pointer[membership]
 
+	family atomic.Pointer[string] // caches Item.Family
+
 	content Content
 }
 

@@ -138,6 +138,17 @@ func (l *Line) Is(sku bool, id string) bool {
 	return facts.Product.is(id)
 }
 
+// RecordedFamily is productindex.Item.Family as of the sale, or today's if no offer depended on it.
+func (l *Line) RecordedFamily() string {
+	for _, sold := range l.sold {
+		if sold.HasFamilies {
+			return sold.facts().Family
+		}
+	}
+
+	return l.today.Family()
+}
+
 // In satisfies promo.Known, for discounts on purchased goods.
 func (l *Line) In(collection string) promo.Answer { return l.InCollection(collection, true) }
 

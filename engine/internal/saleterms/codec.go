@@ -18,7 +18,8 @@ import (
 //	version u8 = 1, flags u8, time, settings
 //	offers:      count, then flags u8, slot, ordinal, campaign, tier, index,
 //	             [time], [category, zone], [budget, units, gifts], [rules: count, then ordinal, answers]
-//	lines:       count, then flags u8, [role u8, product and SKU as ID and source ID, metadata], [price]
+//	lines:       count, then flags u8, [role u8, product and SKU as ID and source ID, metadata], [price],
+//	             [family]
 //	collections: count, then flags u8, name, answers
 //	fields:      count, then key
 //
@@ -28,6 +29,7 @@ const recordVersion = 1
 const (
 	recordAsSold   = 1 << iota
 	recordReported // since format 7; older nodes ignore it
+	recordFamilies // since format 7
 )
 
 const (
@@ -48,6 +50,7 @@ const (
 	lineOwnsSKUMetadata
 	lineHasDetails
 	lineHasPrice
+	lineHasFamily // needs format 7
 )
 
 const (
@@ -82,7 +85,7 @@ func (r *Record) Append(dst []byte, items []wire.OrderItem) []byte {
 }
 
 func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
-	dst = append(dst, recordVersion, flag(r.AsSold, recordAsSold)|flag(r.IsReported, recordReported))
+	dst = append(dst, recordVersion, flag(r.AsSold, recordAsSold)|flag(r.IsReported, recordReported)|flag(r.HasFamilies, recordFamilies))
 	dst = appendNumbers(dst, uint64(r.At), r.Settings, uint64(len(r.Offers)))
 
 	for i := range r.Offers {
@@ -117,6 +120,7 @@ func decodeRecord(src []byte, items []wire.OrderItem) (*Record, error) {
 
 	flags := in.U8()
 	r := &Record{AsSold: flags&recordAsSold != 0, IsReported: flags&recordReported != 0, At: int64(in.Uvarint()), Settings: in.Uvarint()}
+	r.HasFamilies = flags&recordFamilies != 0
 
 	for range in.Count(in.Len()) {
 		r.Offers = append(r.Offers, in.offer(r.At))
@@ -228,7 +232,8 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 		flag(l.OwnsProductMetadata, lineOwnsProductMetadata) |
 		flag(l.OwnsSKUMetadata, lineOwnsSKUMetadata) |
 		flag(hidesProduct || hidesSKU || !isPlain, lineHasDetails) |
-		flag(l.Price.Set, lineHasPrice)
+		flag(l.Price.Set, lineHasPrice) |
+		flag(l.Family != "", lineHasFamily)
 
 	dst = append(dst, flags)
 
@@ -241,6 +246,10 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 
 	if flags&lineHasPrice != 0 {
 		dst = appendNumbers(dst, uint64(l.Price.Value))
+	}
+
+	if flags&lineHasFamily != 0 {
+		dst = appendText(dst, l.Family)
 	}
 
 	return dst
@@ -267,6 +276,10 @@ func (in *decoder) line(item *wire.OrderItem) LineFacts {
 
 	if flags&lineHasPrice != 0 {
 		l.Price = wire.Some(int64(in.Uvarint()))
+	}
+
+	if flags&lineHasFamily != 0 {
+		l.Family = in.text()
 	}
 
 	if flags&lineShowsProduct != 0 {

@@ -43,6 +43,8 @@ func (q *Quoted) Record(positions []int, addLines func(*Record)) *Record {
 		}
 
 		r.Lines[position].Metadata = quoted.Metadata
+		r.Lines[position].Family = quoted.Family
+
 		if quoted.Price.Set {
 			r.Lines[position].Price = quoted.Price
 		}

@@ -26,6 +26,7 @@ type Record struct {
 	Lines       []LineFacts // parallel to the request's lines, or empty
 	Collections []Membership
 	Fields      []string // the keys of product metadata that rules read
+	HasFamilies bool     // an offer counts per product, so the lines have their Family
 }
 
 // Code locates a voucher, or the hidden code of a promotion tier.
@@ -66,6 +67,7 @@ type LineFacts struct {
 	Role promo.Role
 
 	Product, SKU Identity
+	Family       string // see productindex.Item.Family and Record.HasFamilies
 
 	// The line had its own product.metadata or sku.metadata. Otherwise those are copies of the catalog's.
 	OwnsProductMetadata, OwnsSKUMetadata bool

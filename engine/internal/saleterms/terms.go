@@ -128,6 +128,7 @@ func (r *Record) mentionAll(other *Record) {
 	}
 
 	r.MentionFields(other.Fields)
+	r.HasFamilies = r.HasFamilies || other.HasFamilies
 }
 
 func (t *Terms) add(sale Sale, isActive bool) error {

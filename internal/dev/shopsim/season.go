@@ -14,6 +14,7 @@ type season struct {
 	hasPromotions bool
 	hasSales      bool
 	limitsSales   bool // a cart may cost more than its page
+	hasVariants   bool // featuring a product also makes it a variant
 	editsLists    bool // static collections are edited instead of recreated
 
 	running []*seasonalOffer // the code comes first
@@ -229,5 +230,14 @@ func (n *season) collectionBody(o *seasonalOffer) object {
 
 // feature makes a product join or leave the filtered collections.
 func (n *season) feature(p product, isFeatured bool) {
-	n.add(kindEditProduct, put("/v1/products/"+p.id, object{"metadata": object{"featured": isFeatured}}))
+	metadata := object{"featured": isFeatured}
+
+	switch {
+	case n.hasVariants && isFeatured:
+		metadata["variant_of"] = parentProduct
+	case n.hasVariants:
+		metadata["variant_of"] = nil
+	}
+
+	n.add(kindEditProduct, put("/v1/products/"+p.id, object{"metadata": metadata}))
 }

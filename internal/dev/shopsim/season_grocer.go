@@ -6,12 +6,21 @@ import "github.com/scrip-engine/scrip/wire"
 // per product. Lower seeds keep their workloads (G4).
 const FirstGrocerSeed = 2000
 
+// parentProduct is the product of which the grocer's products can be variants.
+const parentProduct = "assortment"
+
 // addGrocerOffers extends the season, and replaces its code.
 func (s *shop) addGrocerOffers() {
 	n := s.season
 	n.hasPromotions = true
 	n.running[0] = n.start(n.buildCodeWithShipping)
 	n.running = append(n.running, n.start(n.buildMultiBuyPerProduct))
+
+	// Two products count as one in that multibuy, until an edit separates them.
+	n.hasVariants = true
+	for _, p := range products[:2] {
+		n.add(kindPrepare, put("/v1/products/"+p.id, object{"metadata": object{"variant_of": parentProduct}}))
+	}
 
 	if n.limitsSales {
 		n.running = append(n.running, n.start(n.buildPriceList))
