@@ -25,6 +25,7 @@ type Row struct {
 	// Header and Cells are set for CSV. Header has the column mapping applied.
 	Header, Cells []string
 	Dates         string // date field order, if known
+	Numeric       []int  // the columns with a workbook's decimal number, as opposed to text
 }
 
 func isRowJob(kind string) bool {

@@ -24,6 +24,7 @@ func (s *source) tableRows(yield func(*Row, *csvrows.Error) error) (notes []stri
 		}
 
 		err = eachCells(table.header, table.read, func(row *Row, bad *csvrows.Error) error {
+			row.Numeric = table.numeric()
 			if s.reading != nil {
 				row.Dates = s.reading.Dates
 			}
@@ -40,9 +41,10 @@ func (s *source) tableRows(yield func(*Row, *csvrows.Error) error) (notes []stri
 
 // mappedTable is a file with its mapping applied.
 type mappedTable struct {
-	header []string
-	read   func() ([]string, error)
-	notes  func() []string
+	header  []string
+	read    func() ([]string, error)
+	notes   func() []string
+	numeric func() []int
 }
 
 func (s *source) mapTable(open products.Opener) (*mappedTable, error) {
@@ -73,7 +75,7 @@ func (s *source) mapTable(open products.Opener) (*mappedTable, error) {
 
 	if !s.variants || !products.HasVariants(table.Header()) {
 		table.Rewrite(rewrite)
-		return &mappedTable{header, wholeVariants(header, table.Read), table.Notes}, nil
+		return &mappedTable{header, wholeVariants(header, table.Read), table.Notes, table.Numeric}, nil
 	}
 
 	reader, err := products.Open(openWithKey, products.Mapping{Header: header, Rewrite: rewrite})
@@ -81,5 +83,5 @@ func (s *source) mapTable(open products.Opener) (*mappedTable, error) {
 		return nil, err
 	}
 
-	return &mappedTable{header, reader.Read, reader.Notes}, nil
+	return &mappedTable{header, reader.Read, reader.Notes, reader.Numeric}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -24,22 +25,23 @@ import (
 
 // Bulk runs the imports, exports and bulk jobs of one engine.
 type Bulk struct {
-	core         *core.Core
-	node         *node.Node
-	domain       *domain.Service
-	render       *render.Service
-	lists        *lists.Service
-	customers    *customers.Service
-	orderState   *orderstate.Service
-	redemption   *redemption.Service
-	orders       *orders.Service
-	vouchers     *vouchers.Service
-	campaigns    *campaigns.Service
-	reports      *reports.Service
-	publications *publications.Service
-	plans        *plans.Service
-	Jobs         *jobRunner
-	loyalty      earningRules
+	core          *core.Core
+	node          *node.Node
+	domain        *domain.Service
+	render        *render.Service
+	lists         *lists.Service
+	customers     *customers.Service
+	orderState    *orderstate.Service
+	redemption    *redemption.Service
+	orders        *orders.Service
+	vouchers      *vouchers.Service
+	campaigns     *campaigns.Service
+	reports       *reports.Service
+	publications  *publications.Service
+	plans         *plans.Service
+	qualification *qualification.Service
+	Jobs          *jobRunner
+	loyalty       earningRules
 
 	exportKick chan struct{} // wakes the export writer
 	exporting  sync.Mutex    // held while writing or removing export files
@@ -58,5 +60,5 @@ func New(b *bootstrap.Base, h *publications.Service, p *plans.Service, loyalty e
 	return &Bulk{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h, plans: p,
-		loyalty: loyalty, exportKick: make(chan struct{}, 1)}
+		qualification: b.Qualification, loyalty: loyalty, exportKick: make(chan struct{}, 1)}
 }

@@ -19,8 +19,8 @@ import (
 )
 
 // checkHeader rejects missing, duplicate or entirely unknown columns. It returns the metadata
-// columns and the skipped password columns.
-func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []string, err error) {
+// columns and the skipped password columns. Only filled metadata columns can be duplicates.
+func checkHeader(c *core.Call, k *rowKind, header []string, filled map[int]bool) (metadata, secret []string, err error) {
 	seen, known, columns := map[string]string{}, map[string]bool{}, k.columns.Of(header)
 	for i, cell := range header {
 		cell = strings.TrimSpace(cell)
@@ -36,6 +36,9 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 			name, known[member] = member, true
 		} else if cell != priceUnit && (!isDefaultExport(header) || !isGeneratedColumn(cell)) {
 			metadata = append(metadata, metadataName(cell))
+		}
+		if member == "" && !filled[i] {
+			continue
 		}
 		if member == "" {
 			name = "metadata." + name // metadata.price does not conflict with price
@@ -81,6 +84,7 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	if err != nil {
 		return nil, err
 	}
+	cells = cleanProductCells(v, c.Caller.Project, k, row, currency)
 	object, metadata, address := map[string]any{}, map[string]json.RawMessage{}, map[string]string{}
 	own, unit := isDefaultExport(header), unitOfPrices(header, cells)
 	for i, cell := range cells {

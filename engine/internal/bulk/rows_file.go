@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -96,6 +97,7 @@ type rowsFile struct {
 	header  []string // before mapping
 	report  *wire.ImportReport
 	learned map[string]wire.ImportAnswer
+	cells   *cellSurvey
 	// storedBytesMax bounds the size of all rows as new products.
 	storedBytesMax int64
 }
@@ -103,6 +105,7 @@ type rowsFile struct {
 func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
 	k, r := rowKindOf(req.Kind), jobs.NewReport()
 	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
+	f.cells = newCellSurvey(domain.ProjectOf(c, b.core.Catalog.View()).Currency)
 	r.Format = req.Format
 	var list *mapping.Objects
 	var session *mapping.Talk
@@ -126,6 +129,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		}
 		if cells := session.Observe(row.Cells); cells != nil {
 			list.Add(cells, 0)
+			f.cells.add(cells, row.Numeric)
 			long.add(&k, row.Header, session.Fields(), cells)
 			last = append(last[:0], cells...)
 		}
@@ -186,11 +190,12 @@ func (k *rowKind) detect(header []string) (fields []string) {
 // readHeader adds the column mapping or header error to the report.
 func (f *rowsFile) readHeader(c *core.Call, k *rowKind, fields []string) {
 	r, header := f.report, f.params.Meant(f.header)
-	metadata, secret, rejection := checkHeader(c, k, header)
+	metadata, secret, rejection := checkHeader(c, k, header, f.cells.filled)
 	if rejection != nil {
 		r.Refused = append(r.Refused, jobs.Sentence(core.AsWire(c, rejection)))
 		return
 	}
+	r.Notes = append(r.Notes, f.cells.notes(k, header)...)
 	for i, field := range fields {
 		if field == "ignore" {
 			metadata = slices.DeleteFunc(metadata, func(name string) bool { return name == metadataName(header[i]) })

@@ -37,7 +37,7 @@ func (b *Bulk) checkProductRoom(ctx context.Context, c core.Call, kind, spool st
 			return // no server has room for these
 		}
 
-		batch = append(batch, &jobs.Row{Object: slices.Clone(row.Object), Header: row.Header, Cells: slices.Clone(row.Cells)})
+		batch = append(batch, cloneRow(row))
 		if len(batch) == catalog.DocumentEntriesMax {
 			added.add(b.planRows(&c, &k, batch))
 			batch = batch[:0]
@@ -53,6 +53,11 @@ func (b *Bulk) checkProductRoom(ctx context.Context, c core.Call, kind, spool st
 	}
 
 	return b.core.CheckProductRoom(&c, len(added.keys), added.bytes)
+}
+
+// cloneRow copies a product row, whose memory the reader reuses.
+func cloneRow(row *jobs.Row) *jobs.Row {
+	return &jobs.Row{Object: slices.Clone(row.Object), Header: row.Header, Cells: slices.Clone(row.Cells), Numeric: row.Numeric}
 }
 
 // newProducts counts the documents that rows would create.

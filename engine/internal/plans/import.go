@@ -38,7 +38,7 @@ func (svc *Service) PreviewFile(ctx context.Context, c *core.Call, u *Upload) (*
 		return nil, err
 	}
 
-	d, err := svc.buildDraft(ctx, c, wire.PlanOfFile, func(d *draft) error { return d.addFile(file, u) })
+	d, err := svc.buildDraft(ctx, c, wire.PlanOfFile, func(d *draft) error { return d.addFile(ctx, file, u) })
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (svc *Service) ApplyFile(ctx context.Context, c *core.Call, u *Upload) (*wi
 
 	r := request{origin: wire.PlanOfFile, digest: digestOf(sha256.Sum256(file), u.PlanImport), selection: u.Selection}
 
-	return svc.submit(ctx, c, r, func(d *draft) error { return d.addFile(file, u) })
+	return svc.submit(ctx, c, r, func(d *draft) error { return d.addFile(ctx, file, u) })
 }
 
 func (svc *Service) receive(ctx context.Context, c *core.Call, body io.Reader) ([]byte, error) {
@@ -71,7 +71,7 @@ func (svc *Service) receive(ctx context.Context, c *core.Call, body io.Reader) (
 	return file, domain.WireError(c, err)
 }
 
-func (d *draft) addFile(file []byte, u *Upload) error {
+func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	if domain.EvaluationOf(d.project) < wire.Evaluation3 {
 		return core.Fail(d.call, wire.KeyNotSupported, "Automatic promotions need evaluation 3: raise evaluation in the project first")
 	}
@@ -83,7 +83,7 @@ func (d *draft) addFile(file []byte, u *Upload) error {
 	report := jobs.NewReport()
 	report.Format = jobs.FormatCSV
 
-	plan := mapping.ReadPlan(file, u.Map, u.Saved, report)
+	plan := mapping.ReadPlan(file, mapping.PlanOptions{Map: u.Map, Saved: u.Saved, Currency: d.currency}, report)
 	d.preview.File, d.learned = report, plan.Learned
 	u.Notes, u.Learned = report.Notes, plan.Learned
 
@@ -91,19 +91,26 @@ func (d *draft) addFile(file []byte, u *Upload) error {
 		return nil
 	}
 
-	problems, lines := append(d.preview.Errors, plan.Unreadable...), map[string]int64{}
+	items, err := d.lists.ItemResolver(ctx, d.view, d.project.Ordinal)
+	if err != nil {
+		return domain.ViewError(d.call, err)
+	}
+
+	reader := &rowReader{draft: d, items: items, dateOrder: plan.DateOrder, lines: map[string]int64{}}
+	rows, invalid := reader.promotionRows(plan.Rows)
+	problems := append(d.preview.Errors, slices.Concat(plan.Unreadable, invalid)...)
 
 	var notes fileNotes
 
-	for _, row := range plan.Rows {
-		e, err := d.editOfRow(row, plan.DateOrder, lines)
+	for _, row := range rows {
+		e, err := reader.editOf(row)
 		if err == nil {
 			notes.add(e, d.view.Time())
 			err = d.add(e)
 		}
 
 		if err != nil {
-			problems = append(problems, d.problemOf(row.Line, row.Cells[planfile.ID], err))
+			problems = append(problems, reader.problemsOf(row, err)...)
 		}
 	}
 
@@ -113,27 +120,6 @@ func (d *draft) addFile(file []byte, u *Upload) error {
 	d.preview.Notes = notes.appendTo(d.preview.Notes)
 
 	return nil
-}
-
-// editOfRow parses a row. lines holds the line of each promotion so far.
-func (d *draft) editOfRow(row planfile.Row, dateOrder string, lines map[string]int64) (*edit, error) {
-	p, err := d.promotionByID(row.Cells[planfile.ID])
-	if err != nil {
-		return nil, err
-	}
-
-	if first, isRepeated := lines[idOf(p.campaign)]; isRepeated {
-		return nil, planfile.Invalid(planfile.ID, fmt.Sprintf("is already in line %d", first))
-	}
-
-	lines[idOf(p.campaign)] = row.Line
-
-	after, err := d.parseRow(p, row.Cells, dateOrder)
-	if err != nil {
-		return nil, err
-	}
-
-	return &edit{promotion: p, line: row.Line, after: *after}, nil
 }
 
 func (d *draft) promotionByID(id string) (*promotion, error) {

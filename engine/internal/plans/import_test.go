@@ -132,10 +132,10 @@ func TestBadRowChangesNothing(t *testing.T) {
 }
 
 func TestMapping(t *testing.T) {
-	const file = "Nr;Type;Value;Products;Valid until;Region\r\n7;Prozent;12,5;MINT;01/02/2027;North\r\n"
+	const file = "Nr;Type;Value;Products;Valid until;Region\r\n7;PR;12,5;MINT;01/02/2027;North\r\n"
 
 	s := newTeaShop(t)
-	entries := []string{"Nr=id", "Type[Prozent]=percent_off", "Region=ignore", "@dates=dmy"}
+	entries := []string{"Nr=id", "Type[PR]=percent_off", "Region=ignore", "@dates=dmy"}
 
 	for i, entry := range entries {
 		plan := s.preview(file, slices.Delete(slices.Clone(entries), i, i+1)...)

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -74,14 +77,14 @@ func (s *shop) formatTargets(targets []wire.DiscountTarget) (products, collectio
 
 // parseTargets returns the targets that a row names. Current ones keep their order and form, even if
 // the catalog lacks them.
-func (s *shop) parseTargets(cells planfile.Cells, current []wire.DiscountTarget) ([]wire.DiscountTarget, error) {
+func (r *rowReader) parseTargets(cells planfile.Cells, current []wire.DiscountTarget) ([]wire.DiscountTarget, error) {
 	if cells[planfile.Products] == allProducts && cells[planfile.Collections] == "" {
 		return nil, nil
 	}
 
 	known, named := map[targetName]bool{}, map[targetName]bool{}
 	for _, target := range current {
-		known[s.nameOfTarget(target)] = true
+		known[r.nameOfTarget(target)] = true
 	}
 
 	targets := slices.Clone(current)
@@ -91,12 +94,12 @@ func (s *shop) parseTargets(cells planfile.Cells, current []wire.DiscountTarget)
 			name := targetName{column, text}
 
 			if !known[name] {
-				target, err := s.findTarget(name)
+				target, err := r.findTarget(name)
 				if err != nil {
 					return nil, err
 				}
 
-				name = s.nameOfTarget(target) // the cell may hold its ID
+				name = r.nameOfTarget(target) // the cell may hold its ID
 				if !known[name] {
 					targets = append(targets, target)
 				}
@@ -110,25 +113,45 @@ func (s *shop) parseTargets(cells planfile.Cells, current []wire.DiscountTarget)
 		return nil, planfile.Invalid(planfile.Products, "is required without collections: write * for all products")
 	}
 
-	return slices.DeleteFunc(targets, func(t wire.DiscountTarget) bool { return !named[s.nameOfTarget(t)] }), nil
+	return slices.DeleteFunc(targets, func(t wire.DiscountTarget) bool { return !named[r.nameOfTarget(t)] }), nil
 }
 
-func (s *shop) findTarget(n targetName) (wire.DiscountTarget, error) {
-	find := func(kind catalog.DocumentKind) (*catalog.Document, bool) {
-		return s.view.DocumentByRef(s.project.Ordinal, kind, n.name)
+func (r *rowReader) findTarget(n targetName) (wire.DiscountTarget, error) {
+	if n.column == planfile.Products {
+		return r.findItem(n.name)
 	}
 
-	if n.column == planfile.Collections {
-		if d, found := find(catalog.DocumentCollection); found {
-			return wire.DiscountTarget{Object: objectCollection, ID: d.ID}, nil
+	d, found := r.view.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, n.name)
+	if !found {
+		return wire.DiscountTarget{}, errUnknown(n.column, n.name)
+	}
+
+	return wire.DiscountTarget{Object: objectCollection, ID: d.ID}, nil
+}
+
+func (r *rowReader) findItem(identifier string) (wire.DiscountTarget, error) {
+	var items []*catalog.Document
+
+	// Programs append .0 to numbers, and differ in how they encode accents.
+	for _, form := range slices.Compact([]string{identifier, norm.NFC.String(identifier), norm.NFD.String(identifier), spelling.Whole(identifier)}) {
+		if len(items) == 0 {
+			items = r.items.Resolve(form)
 		}
-	} else if d, found := find(catalog.DocumentProduct); found {
-		return itemTarget(wire.ObjectProduct, d), nil
-	} else if d, found := find(catalog.DocumentSKU); found {
-		return itemTarget(wire.ObjectSKU, d), nil
 	}
 
-	return wire.DiscountTarget{}, errUnknown(n.column, n.name)
+	switch {
+	case len(items) == 0:
+		return wire.DiscountTarget{}, errUnknown(planfile.Products, identifier)
+	case len(items) > 1:
+		first, second := cmp.Or(items[0].Key, items[0].ID), cmp.Or(items[1].Key, items[1].ID)
+		problem := fmt.Sprintf("has %s, which matches both %q and %q: use the source ID", planfile.Quote(identifier), first, second)
+
+		return wire.DiscountTarget{}, planfile.Invalid(planfile.Products, problem)
+	case items[0].Kind == catalog.DocumentSKU:
+		return itemTarget(wire.ObjectSKU, items[0]), nil
+	}
+
+	return itemTarget(wire.ObjectProduct, items[0]), nil
 }
 
 func itemTarget(object string, d *catalog.Document) wire.DiscountTarget {

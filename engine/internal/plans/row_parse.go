@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,9 +14,7 @@ import (
 // rowParser applies a row to a promotion. It parses only the cells that differ from the promotion's
 // export, so reimporting one changes nothing.
 type rowParser struct {
-	*shop
-	call      *core.Call
-	dateOrder string
+	*rowReader
 
 	promotion *promotion
 	exported  planfile.Cells // empty for a new promotion
@@ -27,11 +24,17 @@ type rowParser struct {
 	terms terms // the result
 }
 
-func (d *draft) parseRow(p *promotion, given planfile.Cells, dateOrder string) (*terms, error) {
-	r := &rowParser{shop: &d.shop, call: d.call, dateOrder: dateOrder, promotion: p, exported: planfile.Cells{}, given: given, terms: p.terms}
+func (r *rowReader) parseRow(p *promotion, given planfile.Cells) (*terms, error) {
+	parser := &rowParser{rowReader: r, promotion: p, exported: planfile.Cells{}, given: given, terms: p.terms}
+
+	return parser.parse()
+}
+
+func (r *rowParser) parse() (*terms, error) {
+	p, given := r.promotion, r.given
 
 	if !p.isNew() {
-		r.exported = d.cellsOf(p, &p.terms)
+		r.exported = r.cellsOf(p, &p.terms)
 	} else if other := given[planfile.OtherTerms]; other != "" {
 		return nil, planfile.Invalid(planfile.OtherTerms, "is "+planfile.Quote(other)+", which a file cannot create: skip the row, or clear the cell to create the promotion without them")
 	}

@@ -94,9 +94,23 @@ func Rewriter(header, rewrites []string) func(cells []string) []string {
 			if e.means == wire.MeansSkip {
 				return nil
 			}
-			out[at] = rewriteCell(cell, e.means)
+			rewriteColumn(out, header, e, rewriteCell(cell, e.means))
 		}
 		return out
+	}
+}
+
+// rewriteColumn sets the cell of an entry. Ignoring a name ignores all columns that have it.
+func rewriteColumn(cells, header []string, e entry, text string) {
+	for at, name := range header {
+		if name != e.column {
+			continue
+		}
+
+		cells[at] = text
+		if e.means != ignore {
+			return
+		}
 	}
 }
 

@@ -38,8 +38,8 @@ var columnFields = map[string]string{
 		additional_info metadata ignore`,
 	"customers": `source_id name name.first name.last email phone birthdate description address.line_1
 		address.line_2 address.postal_code address.city address.state address.country metadata ignore`,
-	"products": "source_id name price currency attributes image_url metadata ignore",
-	"skus":     "source_id product_id sku price currency attributes image_url metadata ignore",
+	"products": "source_id name price currency attributes image_url barcode variant_of metadata ignore",
+	"skus":     "source_id product_id sku price currency attributes image_url barcode metadata ignore",
 	orderFile: `source_id created_at created_time status cancelled_at currency total_amount amount discount_amount
 		refunded_amount voucher_code customer.source_id customer.email customer.phone items.source_id
 		items.name items.quantity items.price items.amount ignore`,
@@ -60,6 +60,7 @@ var settings = [...]setting{
 	{wire.QuestionLimit, codeFile, "once unlimited once_each"},
 	{wire.QuestionZero, codeFile, "used_up unlimited"},
 	{wire.QuestionTwice, codeFile, "first last skip"},
+	{planfile.InStore, planFile, "yes no"},
 	{"total", orderFile, "lines zero"},
 	{"ids", "customers products skus orders", "text integer"},
 }

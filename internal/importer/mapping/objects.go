@@ -52,6 +52,7 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		}
 		t.raiseColumn(newColumnQuestion(member, candidates, !slices.Contains(l.needs, member)), taken)
 	}
+	t.detectProductColumns(l.missing, rest, taken)
 	t.Read(how)
 	for _, c := range l.columns {
 		if c.field == "" {

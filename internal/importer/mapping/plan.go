@@ -1,19 +1,13 @@
 package mapping
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
-	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
-	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,139 +21,82 @@ type Plan struct {
 	Learned map[string]wire.ImportAnswer
 }
 
+// PlanOptions determine how a plan is read.
+type PlanOptions struct {
+	Map      []string
+	Saved    map[string]wire.ImportAnswer
+	Currency coupon.Currency
+}
+
 type planReader struct {
 	Plan
-	talk      *Talk
-	textBytes int // of all cells; a workbook is compressed
+	talk     *Talk
+	layout   planLayout
+	currency coupon.Currency
+
+	roundedLines []int // one for each cell
 }
 
 // ReadPlan reads a text file or workbook, and describes it in r. The plan is valid only if r.Refused is
-// empty.
-func ReadPlan(file []byte, entries []string, saved map[string]wire.ImportAnswer, r *wire.ImportReport) *Plan {
-	table, err := spreadsheet.Open(bytes.NewReader(file), int64(len(file)), spreadsheet.Options{IsHeader: isPlanHeader})
+// empty. Its rows may have typed columns, and those of a price list have no ID.
+func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
+	table, t, err := openPlan(file, o)
 	if err != nil {
 		r.Refused = append(r.Refused, err.Error())
 		return new(Plan)
 	}
 
-	var reading wire.ImportReading
-
-	t := NewTalk(planFile, table.Header(), "", saved)
-	t.columnOptions = append(planfile.Columns(), ignore)
-	t.Map(entries)
-	t.Bind(detectPlanColumns(table.Header()), nil, &reading)
-
-	if key := slices.Index(t.fields, planfile.ID); key >= 0 {
+	if key := slices.Index(t.statedFields(), planfile.ID); key >= 0 {
 		table.Key(key)
 	}
 
-	p := &planReader{talk: t}
-	if err := p.readRows(table); err != nil {
+	p := &planReader{talk: t, currency: o.Currency}
+
+	rows, err := p.readRows(table)
+	if err != nil {
 		r.Refused = append(r.Refused, err.Error())
 	}
 
+	var reading wire.ImportReading
+
+	p.layout = newPlanLayout(t, rows)
+	t.Bind(p.layout.detected(t.names), nil, &reading)
+
+	for _, row := range rows {
+		p.addRow(row)
+	}
+
 	p.skipTotal(r)
+	p.skipUnreduced(r)
 	r.Rows, r.Notes = int64(len(p.Rows)+len(p.Unreadable)), append(r.Notes, table.Notes()...)
+	noteLines(r, "numbers rounded to the precision of their field: %d, the first in line %d", p.roundedLines)
 
 	p.settleDates(&reading, r)
+	p.settleInStore(r)
 	p.describe(r)
+
+	r.Mapping = append(sheetRows(table, o.Map), r.Mapping...)
 	p.Learned = t.Learned()
 
 	return &p.Plan
 }
 
-func isPlanHeader(cells []string) bool {
-	known := slices.DeleteFunc(detectPlanColumns(cells), func(field string) bool { return field == "" })
-
-	return len(known) > 1 && slices.Contains(known, planfile.ID)
+// omitsInStore reports whether a price list leaves open where it applies.
+func (p *planReader) omitsInStore() bool {
+	return p.layout.isPriceList() && p.layout.with(planfile.InStore) == nil && p.layout.with(planfile.Stores) == nil
 }
 
-func detectPlanColumns(header []string) []string {
-	fields := make([]string, len(header))
+// settleInStore applies the setting @in_store to the rows that have no such cell.
+func (p *planReader) settleInStore(r *wire.ImportReport) {
+	setting := p.talk.Setting(planfile.InStore)
 
-	for i, name := range header {
-		fields[i] = planfile.ColumnOf(name)
-		if slices.Contains(planfile.ResultColumns(), fields[i]) {
-			fields[i] = ignore
+	switch {
+	case setting != "":
+		for _, row := range p.Rows {
+			row.Cells[planfile.InStore] = cmp.Or(row.Cells[planfile.InStore], setting)
 		}
-	}
-
-	return fields
-}
-
-func (p *planReader) readRows(table *spreadsheet.Table) error {
-	for count := 0; ; count++ {
-		cells, err := table.Read()
-		malformed, isMalformed := errors.AsType[*spreadsheet.RowError](err)
-
-		switch {
-		case errors.Is(err, io.EOF) && count == 0:
-			return &spreadsheet.FileError{Message: "The file has no rows"}
-		case errors.Is(err, io.EOF):
-			return nil
-		case count == planfile.RowsMax || p.textBytes > planfile.BytesMax:
-			return &spreadsheet.FileError{Message: fmt.Sprintf("A plan can have at most %d rows and %d MiB", planfile.RowsMax, planfile.BytesMax>>20)}
-		case isMalformed:
-			p.reject(malformed.Line, malformed.Code, malformed.Message)
-		case err != nil:
-			return err
-		default:
-			p.addRow(table.Line(), p.talk.Observe(cells))
-		}
-	}
-}
-
-func (p *planReader) reject(line int, id, details string) {
-	p.Unreadable = append(p.Unreadable, wire.PlanProblem{Line: int64(line), ID: truncate(id, valueBytesMax), Reason: wire.KeyInvalidPayload, Details: details})
-}
-
-// addRow takes nil for a row that the mapping skips.
-func (p *planReader) addRow(line int, cells []string) {
-	if cells == nil {
-		return
-	}
-
-	t, row := p.talk, planfile.Cells{}
-	hasUnnamedCell := len(cells) > len(t.names)
-
-	for i, field := range t.fields {
-		var cell string
-		if i < len(cells) {
-			cell = strings.Clone(strings.TrimSpace(headers.Cell(cells[i])))
-		}
-
-		switch field {
-		case "", ignore:
-			hasUnnamedCell = hasUnnamedCell || t.names[i] == "" && cell != ""
-		case planfile.Type:
-			row[field] = cmp.Or(t.entry(valueTarget(t.names[i], cell)).means, planfile.TypeOf(cell), cell)
-		default:
-			row[field] = cell
-		}
-
-		p.textBytes += len(cell)
-	}
-
-	if hasUnnamedCell {
-		p.reject(line, row[planfile.ID], "A cell is in a column without a name")
-		return
-	}
-
-	p.Rows = append(p.Rows, planfile.Row{Line: int64(line), Cells: row})
-}
-
-// skipTotal drops a last row that sums the others. Its empty type shows that it is no promotion.
-func (p *planReader) skipTotal(r *wire.ImportReport) {
-	if len(p.Rows) < 2 {
-		return
-	}
-
-	last := p.Rows[len(p.Rows)-1].Cells
-	kind, hasType := last[planfile.Type]
-
-	if hasType && kind == "" && vocabulary.Has(vocabulary.SumWords, spelling.Fold(last[planfile.ID])) {
-		p.Rows = p.Rows[:len(p.Rows)-1]
-		r.Notes = append(r.Notes, "the total in the last row was skipped")
+	case p.omitsInStore():
+		r.Notes = append(r.Notes, "new prices do not apply at the point of sale unless you set @in_store to yes in the mapping")
 	}
 }
 
@@ -180,16 +117,19 @@ func (p *planReader) settleDates(reading *wire.ImportReading, r *wire.ImportRepo
 	}
 }
 
-// describe adds the mapping table. An unknown column stops the import, since it may restrict a discount.
-func (p *planReader) describe(r *wire.ImportReport) {
-	t := p.talk
-	open := map[string]string{}
+// checkColumns returns the open rows of the mapping table, with their suggestions. An unknown column stops
+// the import, since it may restrict a discount.
+func (p *planReader) checkColumns(r *wire.ImportReport) (open map[string]string) {
+	t, open := p.talk, map[string]string{}
 
 	for i, c := range t.profile.columns {
 		field := t.fields[i]
 		first := slices.Index(t.fields, field)
 
 		switch {
+		case p.layout[i].question != "":
+			open[c.header] = p.layout[i].suggestion
+			r.Refused = append(r.Refused, p.layout[i].question)
 		case field == "" && c.header != "" && c.filled.rows > 0:
 			open[c.header] = ""
 			r.Refused = append(r.Refused, "The column "+planfile.Quote(c.header)+" is unknown: map it to a field, or to ignore")
@@ -201,13 +141,38 @@ func (p *planReader) describe(r *wire.ImportReport) {
 		}
 	}
 
-	if !slices.Contains(t.fields, planfile.ID) {
+	return open
+}
+
+// checkPriceList rejects a file that has neither IDs nor the columns to create promotions without them.
+func (p *planReader) checkPriceList(r *wire.ImportReport) {
+	l := p.layout
+
+	switch {
+	case !l.isPriceList(), len(p.Rows) == 0 && len(r.Refused) > 0:
+	case l.with(planfile.Products) == nil && l.with(planfile.Collections) == nil:
 		r.Refused = append(r.Refused, "The file has no column id, which identifies each promotion")
+	case len(r.Refused) == 0 && !slices.ContainsFunc(l, (*planColumn).holdsValue):
+		r.Refused = append(r.Refused, "The file has no sale price or discount")
+	}
+}
+
+// describe adds the mapping table.
+func (p *planReader) describe(r *wire.ImportReport) {
+	t, open := p.talk, p.checkColumns(r)
+	p.checkPriceList(r)
+
+	if ignored := p.layout.ignored(); ignored != nil {
+		r.Notes = append(r.Notes, fmt.Sprintf("columns ignored because they only describe the product: %s", strings.Join(ignored, ", ")))
 	}
 
-	d := Detection{Settings: map[string]string{}, Unconfirmed: open, Value: func(_, cell string) string { return planfile.TypeOf(cell) }}
+	d := Detection{Settings: map[string]string{}, Unconfirmed: open, Value: func(_, cell string) string { return planfile.GuessType(cell) }}
 	if p.DateOrder != "" {
 		d.Settings[wire.QuestionDates] = p.DateOrder
+	}
+
+	if p.omitsInStore() {
+		d.Settings[planfile.InStore] = planfile.FormatFlag(false)
 	}
 
 	// Open rows have been reported above, or will be with their lines.
@@ -220,7 +185,7 @@ func (p *planReader) describe(r *wire.ImportReport) {
 
 func (p *planReader) openUnknownTypes(c *column, open map[string]string) {
 	for _, v := range c.values {
-		if key := valueTarget(c.header, v.text); planfile.TypeOf(v.text) == "" && p.talk.entry(key).means == "" {
+		if key := valueTarget(c.header, v.text); planfile.GuessType(v.text) == "" && p.talk.entry(key).means == "" {
 			open[key.String()] = ""
 		}
 	}

@@ -51,7 +51,7 @@ func TestPlanIsReadHoweverItWasSaved(t *testing.T) {
 	for name, file := range savedPlans(t) {
 		var report wire.ImportReport
 
-		plan := ReadPlan([]byte(file), nil, nil, &report)
+		plan := ReadPlan([]byte(file), PlanOptions{}, &report)
 		if len(report.Refused) > 0 || len(plan.Rows) != 1 || !maps.Equal(plan.Rows[0].Cells, want) {
 			t.Errorf("%s: rows = %v, want %v; refused: %q", name, plan.Rows, want, report.Refused)
 		}
@@ -63,12 +63,19 @@ func FuzzReadPlan(f *testing.F) {
 		f.Add([]byte(file), "value=start_date")
 	}
 
+	f.Add([]byte("SKU,Product,Price,Sale price (EUR),Discount %\nTEA,Tea,5,4,\nMUG,Mug,9,,0.2\n"), "Discount %=percent_fraction")
+	f.Add([]byte(planWorkbook(f)), "@sheet=plan")
+
 	f.Fuzz(func(t *testing.T, file []byte, entry string) {
 		var report wire.ImportReport
 
-		for _, row := range ReadPlan(file, []string{entry}, nil, &report).Rows {
-			if _, hasID := row.Cells[planfile.ID]; !hasID && len(report.Refused) == 0 {
-				t.Errorf("line %d was accepted without the column id", row.Line)
+		for _, row := range ReadPlan(file, PlanOptions{Map: []string{entry}}, &report).Rows {
+			_, hasID := row.Cells[planfile.ID]
+			_, hasProducts := row.Cells[planfile.Products]
+			_, hasCollections := row.Cells[planfile.Collections]
+
+			if !hasID && !hasProducts && !hasCollections && len(report.Refused) == 0 {
+				t.Errorf("line %d was accepted without a column that identifies it", row.Line)
 			}
 		}
 	})

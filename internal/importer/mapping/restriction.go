@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -35,4 +36,21 @@ func (q *question) require() {
 	if q.priority == priorityNone {
 		q.priority = priorityExtra
 	}
+}
+
+// targetField returns the field of a restriction whose header names products or collections, or "". A few
+// repeated IDs look like states, but enabling their codes would discount everything.
+func (q *question) targetField() string {
+	if !q.required || q.column == nil {
+		return ""
+	}
+
+	switch subjectOf(q.column.header) {
+	case itemNumber, itemList:
+		return "applicable_to"
+	case planfile.Collections:
+		return "collections"
+	}
+
+	return ""
 }

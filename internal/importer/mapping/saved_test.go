@@ -40,7 +40,7 @@ func TestPlanSavesOnlyTranslations(t *testing.T) {
 			key, saved := savedMapping(planFile, header, tc.saved)
 
 			var report wire.ImportReport
-			maps.Copy(saved, ReadPlan([]byte(weeklyPlan), strings.Fields(tc.entries), saved, &report).Learned)
+			maps.Copy(saved, ReadPlan([]byte(weeklyPlan), PlanOptions{Map: strings.Fields(tc.entries), Saved: saved}, &report).Learned)
 
 			if got := strings.Join(saved[key].Works, " "); got != tc.want || len(report.MappingErrors) > 0 {
 				t.Errorf("saved = %q, want %q; errors %q", got, tc.want, report.MappingErrors)

@@ -174,6 +174,8 @@ func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
 // suggest returns the likely meaning of a column with an open question, or "" if a guess is unsafe.
 func (t *Talk) suggest(q *question) string {
 	switch {
+	case q.targetField() != "":
+		return q.targetField()
 	case q.kind == wire.QuestionState:
 		return wire.MeansValues
 	case q.kind == wire.QuestionType:

@@ -148,6 +148,9 @@ func (q *question) text() string {
 	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
 		redeemed = "Is this the status of the codes, or something else?"
 	}
+	if q.targetField() != "" {
+		redeemed = "Are these the products that each code discounts?"
+	}
 	if q.ambiguity != nil && q.ambiguity.Rows > 0 {
 		return rowQuestionText(q.ambiguity)
 	}

@@ -2,8 +2,8 @@ package planfile
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,24 +49,12 @@ func Columns() []string {
 // ResultColumns returns the columns that an export appends, and an import ignores.
 func ResultColumns() []string { return []string{"uses", "units", "item_sales", "cost"} }
 
-// aliases holds other headers of each column, as folded by wire.ColumnName.
-var aliases = map[string]string{
-	ID:          "sourceid promotionid",
-	Name:        "displayname promotionname",
-	Quantity:    "qty",
-	Products:    "product productids",
-	Collections: "collection",
-	Start:       "start validfrom",
-	End:         "end enddate expirydate validuntil",
-	Stores:      "store",
-}
-
 // ColumnOf returns the column or result column that a header names, or "".
 func ColumnOf(header string) string {
 	folded := wire.ColumnName(header)
 
 	for _, column := range slices.Concat(Columns(), ResultColumns()) {
-		if folded == wire.ColumnName(column) || slices.Contains(strings.Fields(aliases[column]), folded) {
+		if folded == wire.ColumnName(column) || vocabulary.Has(vocabulary.NamesOf(vocabulary.Plans, column), folded) {
 			return column
 		}
 	}
@@ -81,4 +69,7 @@ type Cells map[string]string
 type Row struct {
 	Line  int64
 	Cells Cells
+
+	// Parts holds the rows that Merge has combined, if there are several.
+	Parts []Row
 }

@@ -87,6 +87,9 @@ func (r *Reader) Read() ([]string, error) {
 	}
 }
 
+// Numeric is spreadsheet.Table.Numeric for the last row.
+func (r *Reader) Numeric() []int { return r.table.Numeric() }
+
 // isImageRow recognizes the rows in which Shopify lists a product's further images.
 func (r *Reader) isImageRow(cells []string) bool {
 	hasID := r.key != r.handle && cellAt(cells, r.key) != ""

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
@@ -22,6 +23,7 @@ type sheet struct {
 	hiddenRows int    // non-empty hidden rows
 	bad        string // the row's first error
 
+	numeric      []int    // see Table.Numeric
 	badColumns   []int    // the row's invalid cells
 	header       int      // header line until merges are loaded, then 0
 	merged       []merged // upcoming merges, in row order
@@ -73,6 +75,7 @@ func (s *sheet) Read() ([]string, error) {
 
 func (s *sheet) row(start *node) ([]string, error) {
 	s.line++
+	s.numeric = nil
 	if declared, err := strconv.Atoi(start.attr("r")); err == nil && declared >= s.line {
 		s.line = declared
 	}
@@ -137,6 +140,7 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 			s.cells = append(s.cells, "")
 		}
 		s.cells[at] = text
+		s.markNumeric(at, kind, style)
 	}
 	if bad != "" && len(s.badColumns) < csvrows.ColumnsMax {
 		s.badColumns = append(s.badColumns, at)
@@ -145,6 +149,17 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 		s.bad = "the cell " + cellName(at, s.line) + " " + bad
 	}
 	return at, nil
+}
+
+func (s *sheet) markNumeric(at int, kind, style string) {
+	isNumber := kind == "" || kind == "n"
+	if !isNumber || !strings.Contains(s.cells[at], ".") {
+		return
+	}
+
+	if f := s.format(style); !f.date && !f.clock && !f.mask {
+		s.numeric = append(s.numeric, at)
+	}
 }
 
 // value consumes a cell and returns its <v> or <is> content.

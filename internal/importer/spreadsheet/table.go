@@ -17,6 +17,13 @@ type Options struct {
 	// IsHeader recognizes the header row. If it is nil or matches nothing, the header is inferred
 	// from row shapes.
 	IsHeader func(cells []string) bool
+
+	// Sheet names the sheet of a workbook to read, ignoring case. By default, it is the first with a
+	// recognized header.
+	Sheet string
+
+	// OffersSheets is set if the user can select a sheet, which changes the advice in the notes.
+	OffersSheets bool
 }
 
 // Table is an open file. It is not safe for concurrent use.
@@ -61,6 +68,9 @@ func Open(file io.ReaderAt, size int64, o Options) (*Table, error) {
 	if other := otherKind(head); other != "" {
 		return nil, fileErrorf("%s", other)
 	}
+	if o.Sheet != "" {
+		return nil, fileErrorf("a text file has no sheets: remove @sheet from the mapping")
+	}
 	return openText(file, size, head, &o)
 }
 
@@ -69,6 +79,25 @@ func (t *Table) Header() []string { return t.header }
 
 // Line returns the 1-based line where the last row began.
 func (t *Table) Line() int { return t.rows.Line() }
+
+// Numeric returns the columns in which the last row has a workbook's number with decimals. Unlike in
+// text, their point is never a thousands separator. The caller may keep the result.
+func (t *Table) Numeric() []int {
+	if s, ok := t.rows.(*sheet); ok {
+		return s.numeric
+	}
+
+	return nil
+}
+
+// Sheets returns the name of the open sheet, and those of all visible ones. A text file has none.
+func (t *Table) Sheets() (open string, all []string) {
+	if s, ok := t.rows.(*sheet); ok {
+		return s.part.name, s.book.sheetNames()
+	}
+
+	return "", nil
+}
 
 // Key sets the zero-based key column, used for RowError.Code and to detect rows swallowed by an
 // unclosed quote.

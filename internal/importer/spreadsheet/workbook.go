@@ -59,6 +59,9 @@ func openWorkbook(file io.ReaderAt, size int64, o *Options) (*Table, error) {
 	if err := w.readParts(); err != nil {
 		return nil, err
 	}
+	if o.Sheet != "" {
+		return w.openNamed(o)
+	}
 	return w.open(o)
 }
 
@@ -175,11 +178,7 @@ func (w *workbook) open(o *Options) (*Table, error) {
 	case first == nil:
 		return nil, fileErrorf("the workbook is empty")
 	case len(w.sheets) > 1:
-		note := fmt.Sprintf("read the sheet %q, one of %d", first.rows.(*sheet).part.name, len(w.sheets))
-		if len(others) > 0 {
-			note += ". Similar tables are in " + strings.Join(others[:min(len(others), 20)], ", ") + ": save and import each as a separate file"
-		}
-		first.notes = append([]string{note}, first.notes...)
+		w.noteSheet(first, others, o)
 	}
 	return first, nil
 }

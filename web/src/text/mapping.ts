@@ -20,7 +20,7 @@ export const en = {
   settings: {
     '@format': 'File format', '@amounts': 'Amount unit', '@dates': 'Date order', '@gives': 'Values without a type', '@limited': 'Amounts with a usage limit', '@balance': 'Blank balance',
     '@minus': 'Negative balance', '@limit': 'Missing usage limit', '@zero': 'Usage limit of 0', '@twice': 'Duplicate codes', '@total': 'Order total', '@ids': 'IDs ending in .0',
-    '@decimal': 'Decimal separator',
+    '@decimal': 'Decimal separator', '@sheet': 'Sheet', '@in_store': 'Also at the point of sale',
   } as Record<string, string>,
   meanings: {
     auto: 'Detect automatically', metadata: 'Metadata', ignore: 'Don’t import', percent_fraction: 'Percentage as a fraction (0.2 is 20%)', values: 'Active for selected values', pin: 'PIN',
@@ -28,6 +28,7 @@ export const en = {
     description: 'Description', attributes: 'Attributes', image_url: 'Image URL', sku: 'SKU', cancelled_at: 'Canceled (date, or yes or no)', 'items.amount': 'Line total', amount: 'Amount before discounts', status: 'Status',
     active: 'Active', disabled: 'Disabled', used: 'Used up', keep: 'Import these rows', paid: 'Paid', fulfilled: 'Fulfilled', pending: 'Unpaid', cancelled: 'Canceled', refunded: 'Refunded',
     none: 'Custom: map all columns', lines: 'Sum of the lines', zero: 'Zero', text: 'Keep as written', integer: 'Remove .0',
+    sale_price: 'Sale price', barcode: 'Barcode', variant_of: 'Parent product', yes: 'Yes', no: 'No',
     created_time: 'Time of day', fee_amount: 'Fees charged to the customer',
     goods_amount: 'Goods before discounts', shipping_amount: 'Shipping', tax_amount: 'Tax added to prices', point: 'Point (1,234.56)', comma: 'Comma (1.234,56)',
   } as Record<string, string>,
@@ -53,7 +54,7 @@ export const de: typeof en = {
   settings: {
     '@format': 'Dateiformat', '@amounts': 'Einheit der Beträge', '@dates': 'Datumsformat', '@gives': 'Werte ohne Art', '@limited': 'Beträge mit Einlöselimit', '@balance': 'Leeres Guthaben',
     '@minus': 'Negatives Guthaben', '@limit': 'Fehlendes Einlöselimit', '@zero': 'Einlöselimit 0', '@twice': 'Doppelte Codes', '@total': 'Bestellsumme', '@ids': 'IDs mit der Endung .0',
-    '@decimal': 'Dezimaltrennzeichen',
+    '@decimal': 'Dezimaltrennzeichen', '@sheet': 'Tabellenblatt', '@in_store': 'Auch an der Kasse',
   },
   meanings: {
     auto: 'Automatisch erkennen', metadata: 'Metadaten', ignore: 'Nicht importieren', percent_fraction: 'Prozent als Anteil (0,2 sind 20 %)', values: 'Aktiv bei bestimmten Werten', pin: 'PIN',
@@ -61,6 +62,7 @@ export const de: typeof en = {
     description: 'Beschreibung', attributes: 'Attribute', image_url: 'Bild-URL', sku: 'SKU', cancelled_at: 'Storniert (Datum oder ja/nein)', 'items.amount': 'Positionssumme', amount: 'Betrag vor Rabatten', status: 'Status',
     active: 'Aktiv', disabled: 'Deaktiviert', used: 'Aufgebraucht', keep: 'Diese Zeilen importieren', paid: 'Bezahlt', fulfilled: 'Ausgeführt', pending: 'Unbezahlt', cancelled: 'Storniert', refunded: 'Erstattet',
     none: 'Eigenes Format: alle Spalten zuordnen', lines: 'Summe der Positionen', zero: 'Null', text: 'Unverändert übernehmen', integer: '.0 entfernen',
+    sale_price: 'Aktionspreis', barcode: 'Strichcode', variant_of: 'Übergeordnetes Produkt', yes: 'Ja', no: 'Nein',
     created_time: 'Uhrzeit', fee_amount: 'Dem Kunden berechnete Gebühren',
     goods_amount: 'Warenwert vor Rabatten', shipping_amount: 'Versand', tax_amount: 'Steuer zusätzlich zum Preis', point: 'Punkt (1,234.56)', comma: 'Komma (1.234,56)',
   },

@@ -13,6 +13,8 @@ type Row = components['schemas']['ImportMapping']
 /** Names for the meanings of one kind of file, which take precedence over the general ones. */
 type Labels = Record<string, string>
 
+const sheetKey = '@sheet'
+
 const keyOf = (entry: string) => entry.slice(0, entry.lastIndexOf('='))
 const entryOf = (row: Row) => `${row.key}=${row.means}`
 
@@ -32,6 +34,8 @@ export function MappingTable({ report, map, busy, labels = {}, onMap }: { report
   const w = t.j.mapping
   if (!report.mapping) return null
   const change = (entries: string[]) => onMap([...map.filter((old) => !entries.map(keyOf).includes(keyOf(old))), ...entries])
+  // Another sheet may have other columns, so selecting one discards the entries.
+  const select = ({ key }: Row, means: string) => (key === sheetKey ? onMap : change)([`${key}=${means}`])
   const suggestions = openRows(report).filter((row) => row.means)
   const pending = (row: Row) => (busy ? map.find((entry) => keyOf(entry) === row.key)?.slice(row.key.length + 1) : undefined)
   const file = fileOf(report.mapping)
@@ -41,7 +45,7 @@ export function MappingTable({ report, map, busy, labels = {}, onMap }: { report
         <thead><tr><th>{t.j.inFile}</th><th>{t.j.example}</th><th>{t.j.becomes}</th><th>{t.j.l.fields['status']}</th></tr></thead>
         <tbody>
           {report.mapping.filter((row, i, all) => all.findIndex((other) => other.key === row.key) === i).map((row) => (
-            <MappingRow key={row.key} row={row} report={report} labels={labels} pending={pending(row)} onChange={(means) => change([`${row.key}=${means}`])} />
+            <MappingRow key={row.key} row={row} report={report} labels={labels} pending={pending(row)} onChange={(means) => select(row, means)} />
           ))}
         </tbody>
       </table>
@@ -54,11 +58,13 @@ export function MappingTable({ report, map, busy, labels = {}, onMap }: { report
   )
 }
 
-function useMeaningLabel({ kind }: Row, labels: Labels) {
+function useMeaningLabel({ kind, key }: Row, labels: Labels) {
   const { t } = useText()
   const serverMessage = useServerMessage()
   const w = t.j.mapping
   return (means: string) => {
+    if (key === sheetKey && means !== 'auto') return means
+
     const specific = { column: undefined, value: means === 'skip' ? w.skipRows : t.j.l.kinds[means], setting: t.j.l.gaps[means]?.[0] }[kind]
     return labels[means] ?? specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? serverMessage(means)
   }

@@ -18,6 +18,48 @@ export const files: Record<string, string> = {
   '{} is {}, but {} in an earlier row of the same product: correct one of them': '{1} ist {2}, in einer früheren Zeile desselben Produkts aber {3}. Korrigieren Sie eine der Zeilen',
   'the variant cannot be told apart from line {}: give it a SKU': 'Die Variante lässt sich nicht von Zeile {1} unterscheiden. Geben Sie ihr eine SKU',
   'The file has too many products with variants: split it, keeping each product with its variants': 'Die Datei hat zu viele Produkte mit Varianten. Teilen Sie sie auf, ohne Produkte von ihren Varianten zu trennen',
+  'The columns {} and {} may mean the same: map one of them to ignore':
+    'Die Spalten {1} und {2} bedeuten möglicherweise dasselbe: Ignorieren Sie eine davon',
+  'The column {} may hold percentages, amounts or prices: map it to percent_off, amount_off or sale_price':
+    'Die Spalte {1} kann Prozentsätze, Beträge oder Preise enthalten: Wählen Sie ihre Bedeutung',
+  'The column {} has no value above 1: map it to percent_fraction if 0.2 means twenty percent, or else to percent_off':
+    'Die Spalte {1} hat keinen Wert über 1: Wählen Sie „Prozent als Anteil“, wenn 0,2 zwanzig Prozent bedeutet',
+  'The column {} may hold regular or reduced prices: map it to sale_price, or to ignore':
+    'Die Spalte {1} kann reguläre oder reduzierte Preise enthalten: Ordnen Sie sie dem Aktionspreis zu, oder ignorieren Sie sie',
+  'The column {} may hold the stock or the size of a set: map it to ignore, or to quantity':
+    'Die Spalte {1} kann den Bestand oder die Größe eines Sets enthalten: Ignorieren Sie sie, oder ordnen Sie sie der Menge zu',
+  'The file has no sale price or discount':
+    'Die Datei enthält weder Aktionspreise noch Rabatte',
+  'columns ignored because they only describe the product: {}':
+    'Ignorierte Spalten, die nur das Produkt beschreiben: {1}',
+  'numbers rounded to the precision of their field: {}, the first in line {}':
+    'Auf die Genauigkeit ihres Feldes gerundete Zahlen: {1}, die erste in Zeile {2}',
+  'rows skipped because they have no price or discount: {}, the first in line {}':
+    'Übersprungene Zeilen ohne Preis oder Rabatt: {1}, die erste in Zeile {2}',
+  'new prices do not apply at the point of sale unless you set @in_store to yes in the mapping':
+    'Neue Preise gelten an der Kasse nur, wenn Sie in der Zuordnung „Auch an der Kasse“ wählen',
+  'only the sheet {} was read: select another with @sheet in the mapping':
+    'Nur das Tabellenblatt {1} wurde gelesen: Ein anderes wählen Sie in der Zuordnung',
+  'the workbook has no sheet {}: use one of {}':
+    'Die Arbeitsmappe hat kein Tabellenblatt {1}: Wählen Sie eines von {2}',
+  'the sheet {} is empty':
+    'Das Tabellenblatt {1} ist leer',
+  'a text file has no sheets: remove @sheet from the mapping':
+    'Eine Textdatei hat keine Tabellenblätter: Entfernen Sie @sheet aus der Zuordnung',
+  'is in several columns of this row: map all but one to ignore':
+    'steht in mehreren Spalten dieser Zeile: Ignorieren Sie alle bis auf eine',
+  'is {}, but the value is in a column for {}: correct the row, or map that column to value':
+    'ist {1}, aber der Wert steht in einer Spalte für {2}: Korrigieren Sie die Zeile, oder ordnen Sie die Spalte dem Wert zu',
+  'is already in line {}, where the column {} differs':
+    'steht schon in Zeile {1}, in der die Spalte {2} abweicht',
+  'has {}, which matches both {} and {}: use the source ID':
+    'enthält {1}, was zu {2} und zu {3} passt: Verwenden Sie die Artikelnummer',
+  'prices rounded to the precision of the currency: {}':
+    'Auf die Genauigkeit der Währung gerundete Preise: {1}',
+  'barcodes skipped because a spreadsheet replaced them with values like 4.00638E+12: {}. Format the column {} as text and enter them again':
+    'Übersprungene Strichcodes, die eine Tabellenkalkulation durch Werte wie 4.00638E+12 ersetzt hat: {1}. Formatieren Sie die Spalte {2} als Text, und geben Sie sie erneut ein',
+  'products that enter running promotions: {}, in {}':
+    'Produkte, die in laufende Aktionen aufgenommen werden: {1}, in {2}',
   'rows skipped by the mapping: {}': 'Durch die Zuordnung übersprungene Zeilen: {1}',
   'the saved mapping overrides this file with {}: map an entry to auto to remove it':
     'Die gespeicherte Zuordnung übersteuert diese Datei mit {1}: Setzen Sie einen Eintrag auf auto, um ihn zu entfernen',

@@ -1,0 +1,72 @@
+package plans
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Changing how IDs are derived would duplicate the promotions of a list that is uploaded again.
+const (
+	priceIDPrefix   = "price:"
+	priceIDBytesMax = 100 // a longer ID is replaced by its digest
+)
+
+// priceNameBytesMax keeps the name of a product within the limit of a display name.
+const priceNameBytesMax = 100
+
+// identifyPrice gives a row without an ID one such as price:TEA:2027-01-04:berlin. It depends on the
+// products, start and stores, but not on their spelling, so a corrected list updates its promotions.
+func (r *rowReader) identifyPrice(cells planfile.Cells) error {
+	zone := r.domain.ZoneOf(r.project, new(catalog.Campaign))
+
+	targets, targetsErr := r.parseTargets(cells, nil)
+	start, startErr := cells.Time(planfile.Start, r.dateOrder, zone)
+	stores, storesErr := r.parseStores(cells)
+
+	if err := cmp.Or(targetsErr, startErr, storesErr); err != nil {
+		return err
+	}
+
+	slices.SortFunc(targets, func(a, b wire.DiscountTarget) int {
+		return strings.Compare(r.nameOfTarget(a).name, r.nameOfTarget(b).name)
+	})
+
+	products, collections := r.formatTargets(targets)
+	parts := []string{products, planfile.FormatTime(planfile.Start, start, zone), r.formatStores(stores), collections}
+
+	id := priceIDPrefix + strings.TrimRight(strings.Join(parts, ":"), ":")
+	if len(id) > priceIDBytesMax {
+		id = priceIDPrefix + digestOf(parts)
+	}
+
+	// The names are exact from here on, which saves resolving a barcode again.
+	cells[planfile.ID], cells[planfile.Products], cells[planfile.Collections] = id, products, collections
+
+	if _, exists := r.findCampaign(id); !exists && cells[planfile.Name] == "" && len(targets) == 1 {
+		title := r.titleOf(r.nameOfTarget(targets[0]))
+		cells[planfile.Name] = strings.ToValidUTF8(title[:min(len(title), priceNameBytesMax)], "")
+	}
+
+	return nil
+}
+
+// titleOf returns the name by which customers know an existing target.
+func (r *rowReader) titleOf(target targetName) string {
+	if target.column == planfile.Collections {
+		return target.name
+	}
+
+	for _, d := range r.items.Resolve(target.name) {
+		if item := new(productindex.Decoder).Decode(r.view, d); item.Product != nil {
+			return cmp.Or(item.Content.Name, target.name)
+		}
+	}
+
+	return target.name
+}

@@ -1,0 +1,82 @@
+package plans
+
+import (
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// rowReader turns the rows of one file into edits.
+type rowReader struct {
+	*draft
+	items     *lists.ItemResolver
+	dateOrder string
+
+	lines map[string]int64 // of each promotion so far
+}
+
+// promotionRows returns one row in Scrip's own columns for each promotion.
+func (r *rowReader) promotionRows(written []planfile.Row) (rows []planfile.Row, problems []wire.PlanProblem) {
+	reject := func(row planfile.Row, err error) {
+		problems = append(problems, r.problemOf(row.Line, row.Cells[planfile.ID], err))
+	}
+
+	for _, row := range written {
+		err := row.Cells.Expand()
+		if _, hasID := row.Cells[planfile.ID]; !hasID && err == nil {
+			err = r.identifyPrice(row.Cells)
+		}
+
+		if err != nil {
+			reject(row, err)
+			continue
+		}
+
+		rows = append(rows, row)
+	}
+
+	rows = planfile.Merge(rows, reject)
+
+	return rows, problems
+}
+
+func (r *rowReader) editOf(row planfile.Row) (*edit, error) {
+	p, err := r.promotionByID(row.Cells[planfile.ID])
+	if err != nil {
+		return nil, err
+	}
+
+	if first, isRepeated := r.lines[idOf(p.campaign)]; isRepeated {
+		return nil, planfile.Invalid(planfile.ID, fmt.Sprintf("is already in line %d", first))
+	}
+
+	r.lines[idOf(p.campaign)] = row.Line
+
+	after, err := r.parseRow(p, row.Cells)
+	if err != nil {
+		return nil, err
+	}
+
+	return &edit{promotion: p, line: row.Line, after: *after}, nil
+}
+
+// problemsOf describes the error of a row. In a merged row, each unknown product gets its own line.
+func (r *rowReader) problemsOf(row planfile.Row, err error) (problems []wire.PlanProblem) {
+	whole := r.problemOf(row.Line, row.Cells[planfile.ID], err)
+
+	if whole.Field == planfile.Products || whole.Field == planfile.Collections {
+		for _, part := range row.Parts {
+			if _, err := r.parseTargets(part.Cells, nil); err != nil {
+				problems = append(problems, r.problemOf(part.Line, whole.ID, err))
+			}
+		}
+	}
+
+	if problems == nil {
+		return []wire.PlanProblem{whole}
+	}
+
+	return problems
+}

@@ -1,0 +1,2 @@
+// Package xlsxtest writes minimal workbooks for tests.
+package xlsxtest

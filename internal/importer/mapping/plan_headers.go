@@ -1,0 +1,129 @@
+package mapping
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Subjects of a header whose field depends on the other columns.
+const (
+	itemNumber  = "item number"
+	itemBarcode = "item barcode"
+	itemList    = "item list"
+	itemTitle   = "item title"
+	itemClass   = "item class" // such as its brand
+	anyPrice    = "any price"
+	formerPrice = "former price"
+)
+
+// shopHeaders lists the words for each field or subject. The first match wins.
+var shopHeaders = []vocabulary.Column{
+	{Name: planfile.ID, Names: vocabulary.PromotionIDNames},
+	{Name: planfile.Name, Names: vocabulary.PromotionNames},
+	{Name: planfile.Type, Names: vocabulary.PromotionTypeNames + codeNames("discount_type")},
+	{Name: planfile.SalePrice, Names: vocabulary.SalePriceNames},
+	{Name: planfile.Value, Names: "value discount" + vocabulary.DiscountNames + codeNames("value")},
+	{Name: planfile.Quantity, Names: vocabulary.NamesOf(vocabulary.Orders, "items.quantity")},
+	{Name: planfile.Collections, Names: vocabulary.CollectionNames},
+	{Name: planfile.Stores, Names: vocabulary.StoreNames},
+	{Name: planfile.Start, Names: "startdate" + vocabulary.PromotionStartNames + codeNames("start_date")},
+	{Name: planfile.End, Names: "expirationdate" + vocabulary.PromotionEndNames + codeNames("expiration_date")},
+	{Name: planfile.Active, Names: codeNames("active")},
+	{Name: itemNumber, Names: vocabulary.ItemNumberNames + productNames("source_id")},
+	{Name: itemBarcode, Names: vocabulary.BarcodeNames},
+	{Name: itemList, Names: vocabulary.ProductListNames},
+	{Name: itemTitle, Names: vocabulary.ItemTitleNames + productNames("name")},
+	{Name: itemClass, Names: "description" + vocabulary.ProductClassNames},
+	{Name: formerPrice, Names: vocabulary.FormerPriceNames},
+	{Name: anyPrice, Names: vocabulary.ItemPriceNames + productNames("price")},
+}
+
+func codeNames(field string) string { return vocabulary.NamesOf(vocabulary.Codes, field) }
+
+func productNames(field string) string { return vocabulary.NamesOf(vocabulary.Products, field) }
+
+// subjectOf returns the field or subject that a shop's header names, or "".
+func subjectOf(header string) string {
+	name, _, isInCents := wire.ColumnUnit(header)
+	if isInCents {
+		return ""
+	}
+
+	folded := spelling.Fold(name)
+
+	for _, words := range shopHeaders {
+		if vocabulary.IsName(words.Names, folded) {
+			return words.Name
+		}
+	}
+
+	if planfile.GuessType(header) == planfile.PercentOff {
+		return planfile.Value
+	}
+
+	return ""
+}
+
+// typeOfHeader returns the type that a header such as "Discount %" or "Discount (EUR)" states, or "".
+func typeOfHeader(header string) string {
+	switch _, unit, _ := wire.ColumnUnit(header); unit {
+	case "":
+		return planfile.GuessType(header)
+	case "%":
+		return planfile.PercentOff
+	}
+
+	return planfile.AmountOff
+}
+
+// detectPlanColumns returns the fields of the headers in Scrip's own layout.
+func detectPlanColumns(header []string) []string {
+	fields := make([]string, len(header))
+
+	for i, name := range header {
+		fields[i] = planfile.ColumnOf(name)
+		if slices.Contains(planfile.ResultColumns(), fields[i]) {
+			fields[i] = ignore
+		}
+	}
+
+	return fields
+}
+
+func isPlanHeader(cells []string) bool {
+	known := slices.DeleteFunc(detectPlanColumns(cells), func(field string) bool { return field == "" })
+
+	return len(known) > 1 && slices.Contains(known, planfile.ID)
+}
+
+// isShopHeader requires a discount, which sets a price list apart from a sheet with the catalog.
+func isShopHeader(cells []string) bool {
+	var hasKey, hasValue bool
+
+	for _, cell := range cells {
+		switch cmp.Or(planfile.ColumnOf(cell), subjectOf(strings.TrimSpace(cell))) {
+		case planfile.ID, planfile.Products, planfile.Collections, itemNumber, itemBarcode, itemList:
+			hasKey = true
+		case planfile.Value, planfile.SalePrice:
+			hasValue = true
+		}
+	}
+
+	return hasKey && hasValue
+}
+
+// statedFields returns the field that each column has by Scrip's own layout or by the mapping.
+func (t *Talk) statedFields() []string {
+	fields := detectPlanColumns(t.names)
+	for i, name := range t.names {
+		fields[i] = cmp.Or(t.resolve(name, fields[i]), fields[i])
+	}
+
+	return fields
+}

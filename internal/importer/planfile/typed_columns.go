@@ -1,0 +1,112 @@
+package planfile
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
+
+// A typed column holds Value, and its header states the Type.
+const (
+	SalePrice  = "sale_price" // also sets Sale
+	PercentOff = percentOff
+	AmountOff  = amountOff
+)
+
+// TypedColumns returns the columns that Cells.Expand replaces.
+func TypedColumns() []string { return []string{SalePrice, unitPrice, percentOff, amountOff} }
+
+// Expand replaces a row's typed columns with Type, Value and Sale.
+func (c Cells) Expand() error {
+	for _, column := range TypedColumns() {
+		cell, isGiven := c[column]
+		delete(c, column)
+
+		switch {
+		case !isGiven, cell == "" && c[Value] != "":
+		case cell == "":
+			c[Value] = ""
+		case c[Value] != "":
+			return Invalid(Value, "is in several columns of this row: map all but one to ignore")
+		default:
+			c[Value] = cell
+
+			if err := c.setTypeOf(column); err != nil {
+				return err
+			}
+		}
+	}
+
+	return nil
+}
+
+func (c Cells) setTypeOf(column string) error {
+	types := []string{column}
+	if column == SalePrice {
+		types = []string{unitPrice, bundlePrice}
+	}
+
+	if c[Type] == "" {
+		c[Type] = types[0]
+	}
+
+	if !slices.Contains(types, c[Type]) {
+		return Invalid(Type, fmt.Sprintf("is %s, but the value is in a column for %s: correct the row, or map that column to value", Quote(c[Type]), column))
+	}
+
+	if column == SalePrice && c[Type] == unitPrice && c[Sale] == "" {
+		c[Sale] = FormatFlag(true)
+	}
+
+	return nil
+}
+
+// GuessType is TypeOf, but also reads words such as "Percentage" and "Fixed amount". "Fixed" alone may
+// be an amount or a price, so it has no type.
+func GuessType(cell string) string {
+	if exact := TypeOf(cell); exact != "" || strings.ContainsAny(cell, spelling.Digits) {
+		return exact
+	}
+
+	if vocabulary.IsName(vocabulary.SalePriceNames, spelling.Fold(cell)) {
+		return unitPrice
+	}
+
+	words := slices.DeleteFunc(vocabulary.Words(strings.ReplaceAll(cell, "%", " percent ")), func(word string) bool {
+		return vocabulary.IsName(vocabulary.OffWords+vocabulary.FixedKinds, word)
+	})
+
+	switch word := strings.Join(words, ""); {
+	case vocabulary.IsName(vocabulary.PercentKinds, word):
+		return percentOff
+	case vocabulary.IsName(vocabulary.MoneyKinds, word):
+		return amountOff
+	}
+
+	return ""
+}
+
+// Places returns the decimal places of a column in a row of a type, which may be unknown. It returns
+// false unless the cell is an amount or a percentage.
+func Places(column, rowType string, currency coupon.Currency) (int, bool) {
+	const percentPlaces = 2
+
+	if column == Value && rowType != "" {
+		column = rowType
+	}
+
+	switch column {
+	case percentOff:
+		return percentPlaces, true
+	case Value:
+		return max(percentPlaces, currency.Exponent()), true
+	case SalePrice, unitPrice, bundlePrice, amountOff, Budget:
+		return currency.Exponent(), true
+	}
+
+	return 0, false
+}
