@@ -131,12 +131,11 @@ function FileMapping(props: Parameters<typeof MappingTable>[0]) {
   return (
     <div>
       {openCount > 0 && <Note tone="warn">{t.promotionPlan.unmapped(openCount)}</Note>}
-      {openCount === 0 &&
-        report.refused.map((reason) => (
-          <Note key={reason} tone="bad">
-            {translate(reason)}
-          </Note>
-        ))}
+      {report.refused.map((reason) => (
+        <Note key={reason} tone={openCount > 0 ? 'warn' : 'bad'}>
+          {translate(reason)}
+        </Note>
+      ))}
       {report.notes.map((note) => (
         <Note key={note}>{translate(note)}</Note>
       ))}
