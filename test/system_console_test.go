@@ -28,6 +28,7 @@ func TestSystemConsoleBasics(t *testing.T)      { usePages(t, "console.mjs") }
 func TestSystemConsoleDemo(t *testing.T)        { usePages(t, "demo.mjs") }
 func TestSystemConsoleAutomations(t *testing.T) { usePages(t, "due.mjs") }
 func TestSystemConsoleFirstHour(t *testing.T)   { usePages(t, "first-hour.mjs") }
+func TestSystemConsoleCatalog(t *testing.T)     { usePages(t, "catalog.mjs") }
 func TestSystemConsoleGoods(t *testing.T)       { usePages(t, "goods.mjs") }
 func TestSystemConsoleJobs(t *testing.T)        { usePages(t, "jobs.mjs") }
 func TestSystemConsoleKeyboard(t *testing.T)    { usePages(t, "keyboard.mjs") }

@@ -13,6 +13,7 @@ import { Failed, PageHead, Section, StatusBadge } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useDates, useDiscountLabel } from '../offers/terms'
+import { ProductFacts, ProductVariants } from './prices'
 import { EditProduct } from './products'
 import { useTargetName } from './targets'
 
@@ -56,7 +57,9 @@ export function ProductPage() {
           </Button>
         )}
       </PageHead>
+      <ProductFacts product={product} />
       <ProductPromotions productId={product.id} />
+      <ProductVariants key={product.id} product={product} />
       {isEditing && <EditProduct product={product} close={close} />}
     </>
   )
