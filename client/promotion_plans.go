@@ -13,7 +13,7 @@ const plansPath = "promotion-plans"
 
 // PreviewPromotions returns the effect of a plan file, in CSV or XLSX. Invalid rows are part of the result.
 func (c *Client) PreviewPromotions(ctx context.Context, file io.Reader, req wire.PlanImport) (*wire.PromotionPlan, error) {
-	q := listCall(plansPath, file, wire.ImportHints{Map: req.Map}, nil)
+	q := planCall(file, req, nil)
 	q.query.Set("dry", "true")
 
 	return get[wire.PromotionPlan](ctx, c, q)
@@ -21,10 +21,21 @@ func (c *Client) PreviewPromotions(ctx context.Context, file io.Reader, req wire
 
 // ImportPromotions applies all rows of a plan file together, or none. Options: Key.
 func (c *Client) ImportPromotions(ctx context.Context, file io.Reader, req wire.PlanImport, opts ...Option) (*wire.Accepted, error) {
-	q := listCall(plansPath, file, wire.ImportHints{Map: req.Map}, opts)
+	q := planCall(file, req, opts)
 	set(q.query, "selection", req.Selection)
 
 	return get[wire.Accepted](ctx, c, q)
+}
+
+func planCall(file io.Reader, req wire.PlanImport, opts []Option) *call {
+	q := listCall(plansPath, file, wire.ImportHints{Map: req.Map}, opts)
+	set(q.query, "name", req.Name)
+
+	if req.FileName != "" {
+		q.upload = newUpload(req.FileName, file)
+	}
+
+	return q
 }
 
 // ExportPromotions streams the automatic promotions of a period as a plan file, with their results. A

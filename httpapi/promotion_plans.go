@@ -78,7 +78,7 @@ func importPlan(x *exchange) error {
 	}
 
 	q := x.query()
-	req := &wire.PlanImport{Map: q.texts("map"), Selection: q.text("selection")}
+	req := &wire.PlanImport{Map: q.texts("map"), Selection: q.text("selection"), Name: q.text("name")}
 
 	if q.err != nil {
 		return q.err
@@ -87,6 +87,8 @@ func importPlan(x *exchange) error {
 	var response any
 
 	err = x.readUpload(func(file io.Reader) (err error) {
+		req.FileName = x.fileName
+
 		if x.dry {
 			response, err = plans.PreviewPromotions(x.server.base, x.call, req, file)
 		} else {

@@ -93,7 +93,7 @@ type AsyncAction struct {
 	// Questions lists unanswered import questions. The pointer keeps the type comparable. Scrip
 	// extension.
 	Questions *[]ImportQuestion `json:"questions,omitempty"`
-	// File identifies the file of a code import. Scrip extension.
+	// File identifies the file of a code import, or names a promotion plan. Scrip extension.
 	File *ImportedFile `json:"file,omitempty"`
 	// UndoneAt is when the undo job finished. Scrip extension.
 	UndoneAt Time `json:"undone_at,omitzero"`

@@ -23,6 +23,8 @@ type PromotionPlan struct {
 	ID     string `json:"id,omitempty"`
 	Object string `json:"object"`
 	Origin string `json:"origin" enum:"file,bulk,undo"`
+	// Name is set for a file. Its job reports it as File.Name.
+	Name string `json:"name,omitempty"`
 	// AsyncActionID is set once the plan is applied.
 	AsyncActionID string `json:"async_action_id,omitempty"`
 	// Selection identifies the changes, and the state that they apply to. It is empty if the plan
@@ -127,6 +129,10 @@ type PlanImport struct {
 	Map []string `json:"map,omitempty"`
 	// Selection is the token from a preview. The import is rejected if its effect has changed.
 	Selection string `json:"selection,omitempty"`
+	// Name labels the plan, its job and its approval request. It need not be unique.
+	Name string `json:"name,omitempty"`
+	// FileName is the default of Name. A retry may use another.
+	FileName string `json:"-"`
 }
 
 // Values of PromotionsChange.Action.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/client"
@@ -18,6 +19,7 @@ import (
 type promotionsImportCmd struct {
 	connection
 	File      string   `arg:"" help:"CSV or .xlsx file with one promotion per row. Amounts are in major units, such as 12.50."`
+	Name      string   `help:"Name of the plan. Defaults to the name of the file."`
 	DryRun    bool     `help:"Preview the changes and overlaps without applying them."`
 	Selection string   `help:"Apply the file only if its effect is that of the dry run that printed this value." placeholder:"TOKEN"`
 	Map       []string `help:"Override a row of the mapping table: COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE. Repeatable." placeholder:"NAME=MEANING" sep:"none"`
@@ -36,7 +38,7 @@ func (c *promotionsImportCmd) Run(a *app) error {
 	}
 
 	return c.withClient(a, func(cl *client.Client) error {
-		req := wire.PlanImport{Map: mapping.Map}
+		req := wire.PlanImport{Map: mapping.Map, Name: c.Name, FileName: filepath.Base(c.File)}
 
 		switch plan, err := cl.PreviewPromotions(a.ctx, bytes.NewReader(file), req); {
 		case err != nil:

@@ -50,6 +50,8 @@ func showPlan(a *app, plan *wire.PromotionPlan) error {
 
 		showFirst(t, notes, func(note string) { t.row(note) })
 
+		t.field("Plan", plan.Name)
+
 		n := plan.Counts
 		t.field("Promotions", fmt.Sprintf("%d new, %d changed, %d ended, %d unchanged", n.New, n.Changed, n.Ended, n.Unchanged))
 

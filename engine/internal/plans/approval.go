@@ -1,6 +1,7 @@
 package plans
 
 import (
+	"cmp"
 	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -27,7 +28,7 @@ func (svc *Service) checkApproval(c *core.Call, v catalog.View, plan *catalog.Do
 
 	return svc.vouchers.CheckApproval(c, &core.PendingChange{Basis: h.Basis, RequestSubject: wire.RequestSubject{
 		Kind:  review.Kind,
-		About: wire.RequestAbout{Type: wire.ObjectPromotionPlan, ID: plan.ID, Name: "Promotion plan"},
+		About: wire.RequestAbout{Type: wire.ObjectPromotionPlan, ID: plan.ID, Name: cmp.Or(h.Job.File.Name, "Promotion plan")},
 		Changes: []wire.RequestChange{
 			vouchers.ChangeTo("new_promotions", h.Counts.New),
 			vouchers.ChangeTo("changed_promotions", h.Counts.Changed),

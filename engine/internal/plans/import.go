@@ -80,6 +80,10 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		return core.FailWith(d.call, wire.KeyNotSupported, messages.PromotionsNeedOneLog)
 	}
 
+	if err := d.setName(&u.PlanImport); err != nil {
+		return err
+	}
+
 	report := jobs.NewReport()
 	report.Format = jobs.FormatCSV
 

@@ -31,6 +31,13 @@ type jobParams struct {
 	Changed int64  `json:"changed"`
 	Skipped int64  `json:"skipped,omitempty"`
 	Undoes  string `json:"undoes,omitempty"` // a job ID
+
+	// File holds the plan's name, from format 7, where jobs.KeptOf reads it.
+	File jobFile `json:"file,omitzero"`
+}
+
+type jobFile struct {
+	Name string `json:"name"`
 }
 
 func (p jobParams) job() catalog.NewJob {

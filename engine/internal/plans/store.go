@@ -62,6 +62,17 @@ func readChanges(v catalog.View, plan *catalog.Document) (h header, changes []ca
 	return h, changes, err
 }
 
+func readPreview(v catalog.View, plan *catalog.Document) (*wire.PromotionPlan, error) {
+	var h header
+	if err := json.Unmarshal(plan.Body, &h); err != nil {
+		return nil, err
+	}
+
+	preview := &wire.PromotionPlan{Name: h.Job.File.Name}
+
+	return preview, v.ReadPlan(plan, partPreview, preview)
+}
+
 // PromotionPlan returns a stored plan by its ID or its job's.
 func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (*wire.PromotionPlan, error) {
 	v, project, err := svc.lists.BeginList(ctx, &c)
@@ -74,8 +85,8 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 		return nil, core.Missing(&c, wire.ObjectPromotionPlan, id)
 	}
 
-	out := new(wire.PromotionPlan)
-	if err := v.ReadPlan(plan, partPreview, out); err != nil {
+	out, err := readPreview(v, plan)
+	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 
@@ -108,7 +119,7 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 	}
 
 	h := header{Request: r.digest, Basis: d.basis, Counts: d.preview.Counts, Job: jobParams{Changed: int64(len(d.changes)), Skipped: int64(len(d.preview.Skipped)), Undoes: d.undoes}}
-	h.EarlierJobs = d.earlierJobs
+	h.EarlierJobs, h.Job.File.Name = d.earlierJobs, d.preview.Name
 	put := catalog.PutDocument{Project: d.project.Ordinal, Kind: catalog.DocumentPlan, Body: json.RawMessage(domain.MustJSON(&h))}
 
 	created, err := d.write(ctx, &put)
@@ -137,8 +148,9 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 }
 
 func (d *draft) pages() ([]catalog.DocumentEntry, error) {
+	// v1.5.0 rejects a preview with fields that it lacks, so those are stored elsewhere.
 	preview := d.preview
-	preview.File = nil
+	preview.File, preview.Name = nil, ""
 
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)
