@@ -4669,6 +4669,7 @@ paths:
         - $ref: '#/components/parameters/ImportDry'
         - $ref: '#/components/parameters/ImportMap'
         - {name: selection, in: query, schema: {type: string}, description: 'The `selection` of a dry run. The import fails with `outdated_copy` if its effect has changed.'}
+        - {name: name, in: query, schema: {type: string}, description: 'The name of the plan, of at most 200 bytes. Defaults to the name of the uploaded file.'}
       requestBody:
         required: true
         content:
@@ -12247,6 +12248,7 @@ components:
         id: {type: string, description: 'Absent in a preview.'}
         object: {type: string, const: promotion_plan}
         origin: {type: string, enum: [file, bulk, undo]}
+        name: {type: string, description: 'Set for a file. Its job reports it as `file.name`.'}
         async_action_id: {type: string, description: 'Set once the plan is applied.'}
         selection: {type: string, description: 'Identifies the effect. Absent if the plan cannot be applied.'}
         needs_approval: {type: boolean}
