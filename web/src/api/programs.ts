@@ -20,41 +20,67 @@ const onDemand = { type: 'AUTO_UPDATE', draft: true } as const
 
 type Undo = () => Promise<unknown>
 
+/** Runs steps that record how to remove what they create. A failure removes it, so that a retry can reuse the names. */
+async function undoOnFailure<Result>(steps: (undo: Undo[]) => Promise<Result>) {
+  const undo: Undo[] = []
+
+  try {
+    return await steps(undo)
+  } catch (e) {
+    for (const remove of undo.toReversed()) await remove()
+    throw e
+  }
+}
+
+async function createDraft(body: Schemas['CampaignCreate'], undo: Undo[]) {
+  const { id } = await unwrap(api.POST('/v1/campaigns', { body: { ...body, ...onDemand } }))
+  undo.push(() => unwrap(api.DELETE('/v1/campaigns/{campaignId}', at(id))))
+
+  return id
+}
+
+function createRewardCampaign(names: NewProgram['names'], amount: number, undo: Undo[]) {
+  const discount = { type: 'AMOUNT', amount_off: amount, effect: 'APPLY_TO_ORDER' } as const
+
+  return createDraft({ ...names, voucher: { type: 'DISCOUNT_VOUCHER', discount, redemption: { quantity: 1 } } }, undo)
+}
+
+async function createReward(name: string, parameters: Schemas['RewardParameters'], undo: Undo[]) {
+  const { id: rewardId } = await unwrap(api.POST('/v1/rewards', { body: { name, parameters } }))
+  undo.push(() => unwrap(api.DELETE('/v1/rewards/{rewardId}', { params: { path: { rewardId } } })))
+
+  return rewardId
+}
+
+const assignReward = (program: string, reward: string, points: number) =>
+  unwrap(api.POST('/v1/loyalties/{campaignId}/rewards', { ...at(program), body: [{ reward, parameters: { loyalty: { points } } }] }))
+
+const enable = (campaignId: string) => unwrap(api.POST('/v1/campaigns/{campaignId}/enable', at(campaignId)))
+
 /** Creates the drafts, recording how to remove each object. It returns the campaign IDs. */
 async function createDrafts({ names, reward, settings, terms }: NewProgram, undo: Undo[]) {
-  const campaign = async (body: Schemas['CampaignCreate']) => {
-    const { id } = await unwrap(api.POST('/v1/campaigns', { body: { ...body, ...onDemand } }))
-    undo.push(() => unwrap(api.DELETE('/v1/campaigns/{campaignId}', at(id))))
-    return id
-  }
-  const discount = { type: 'AMOUNT', amount_off: reward.amount, effect: 'APPLY_TO_ORDER' } as const
-  const rewards = await campaign({ ...names, name: reward.campaign, voucher: { type: 'DISCOUNT_VOUCHER', discount, redemption: { quantity: 1 } } })
+  const campaign = (body: Schemas['CampaignCreate']) => createDraft(body, undo)
+  const rewards = await createRewardCampaign({ ...names, name: reward.campaign }, reward.amount, undo)
   if ('friendRules' in terms) {
     const program = await campaign({ ...settings, campaign_type: 'REFERRAL_PROGRAM', join_once: true, claimable: true, referral_program: { referrer_reward: { campaign: rewards } } })
     if (terms.friendRules.length > 0) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(program), body: { validation_rules: terms.friendRules } }))
     return { program, rewards }
   }
-  const { id: rewardId } = await unwrap(api.POST('/v1/rewards', { body: { name: reward.label, parameters: { campaign: { id: rewards } } } }))
-  undo.push(() => unwrap(api.DELETE('/v1/rewards/{rewardId}', { params: { path: { rewardId } } })))
+  const rewardId = await createReward(reward.label, { campaign: { id: rewards } }, undo)
   const program = await campaign({ ...settings, campaign_type: 'LOYALTY_PROGRAM', join_once: true, auto_join: true })
   const loyalty = { type: 'PROPORTIONAL', calculation_type: 'ORDER_TOTAL_AMOUNT', order: { total_amount: { every: terms.every, points: terms.points } } } as const
   await unwrap(api.POST('/v1/loyalties/{campaignId}/earning-rules', { ...at(program), body: [{ event: 'order.paid', active: true, loyalty }] }))
-  await unwrap(api.POST('/v1/loyalties/{campaignId}/rewards', { ...at(program), body: [{ reward: rewardId, parameters: { loyalty: { points: terms.rewardPoints } } }] }))
+  await assignReward(program, rewardId, terms.rewardPoints)
   return { program, rewards }
 }
 
-/** Creates a program and returns its ID. A failure removes what was created, so that a retry can reuse the names. */
-export const create = withoutWaiting(async ({ launch, ...request }: NewProgram & { launch: boolean }) => {
-  const undo: Undo[] = []
-  try {
-    const { program, rewards } = await createDrafts(request, undo)
-    for (const id of launch ? [rewards, program] : []) await unwrap(api.POST('/v1/campaigns/{campaignId}/enable', at(id)))
-    return program
-  } catch (e) {
-    for (const remove of undo.toReversed()) await remove()
-    throw e
-  }
-}, 'campaigns')
+/** Creates a program and returns its ID. */
+export const create = withoutWaiting(({ launch, ...request }: NewProgram & { launch: boolean }) => undoOnFailure(async (undo) => {
+  const { program, rewards } = await createDrafts(request, undo)
+  for (const id of launch ? [rewards, program] : []) await enable(id)
+
+  return program
+}), 'campaigns')
 
 export type EarningRule = Schemas['EarningRule']
 export type Reward = Schemas['Reward'] & { assignmentId: string; points: number | undefined }
