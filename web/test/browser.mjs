@@ -174,6 +174,10 @@ export async function scan(page, text, pause = 0, meanwhile) {
   await keys.detach()
 }
 
+/** The register's Redeem button, while its result matches a pattern. */
+export const redeemButton = (page, result) =>
+  page.locator('.verdict', { has: page.locator('.result.shown', { hasText: result }) }).getByRole('button', { name: /^Redeem/ })
+
 /** Listens as a screen reader does, and gives a function that returns what the live regions have come to say since. */
 export async function listen(page) {
   const heard = await page.evaluateHandle(() => {

@@ -1,5 +1,5 @@
 // Carts: at the till, on "Try a code" and in the check of a campaign.
-import { address, asks, examine, expect, go, nextCaller, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, go, nextCaller, owner, person, provoked, redeemButton, scan, test } from './browser.mjs'
 
 async function stock(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
@@ -45,11 +45,11 @@ async function till(olga) {
   await scan(tim, 'BOOTS-9HWD')
   await line('Trail boots').getByText(/−.*17\.98/).waitFor()
   await scan(tim, 'CARD-3TVA')
-  await button(/^Redeem both, .*55\.58$/).and(tim.locator(':focus')).waitFor()
+  await redeemButton(tim, /−\D*55\.58.*Both combined/).and(tim.locator(':focus')).waitFor()
   await tim.locator('.worth').getByText(/55\.58/).waitFor() // of both codes
   await examine(tim, 'till with a cart')
   await scan(tim, 'CARD-3TVA')
-  await button(/^Redeem both/).and(tim.locator(':focus')).waitFor()
+  await redeemButton(tim, /Both combined/).and(tim.locator(':focus')).waitFor()
   expect('the Enter of a scanner has redeemed', (await voucher('CARD-3TVA')).gift.balance === 1840)
   await tim.keyboard.press('Enter')
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
@@ -93,9 +93,9 @@ async function till(olga) {
   // All or none, also where the project takes what it can: another till is quicker with one of them.
   await asks(olga, 'PUT', '/v1/project', { stacking_rules: { redeemables_application_mode: 'PARTIAL' } })
   for (const text of ['trail', 'BOOTS-RACE', 'CARD-3TVA']) await scan(tim, text)
-  await button(/^Redeem both/).waitFor()
+  await redeemButton(tim, /Both combined/).waitFor()
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'BOOTS-RACE' }], order: { source_id: 'quicker', items: [{ source_id: 'trail' }] } })
-  await button(/^Redeem both/).click()
+  await redeemButton(tim, /Both combined/).click()
   await tim.getByRole('alert').getByText('•••• RACE').waitFor()
   provoked(400)
   expect('the card has paid alone', (await voucher('CARD-3TVA')).gift.balance === 1840)
@@ -125,11 +125,11 @@ async function till(olga) {
   await button('Autumn shoes').press('Enter')
   await tim.getByLabel('Price for Autumn shoes').fill('12')
   await tim.keyboard.press('Enter')
-  await button(/^Redeem .*15\.00$/).click()
+  await redeemButton(tim, /−\D*15\.00/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'CARD-LATE')
   await button(/^Apply card to the .*57\.90 due on the last sale/).click()
-  await button(/^Redeem .*10\.00$/).click()
+  await redeemButton(tim, /−\D*10\.00/).click()
   await button('Next sale').click()
 
   // A scan is no part of an address, and leaves it in its field. Who has ordered before is not told that his boots are wrong.
@@ -178,7 +178,7 @@ async function till(olga) {
   expect(`on a phone the sum is at ${sumAt.y}, and not the first row`, sumAt.y < askedAt.y && sumAt.y < 100)
   await tim.setViewportSize(desk)
   await button('Calculate discount').click()
-  await button(/^Redeem .*17\.98$/).click()
+  await redeemButton(tim, /−\D*17\.98/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await tim.getByText(/111\.02/).waitFor()
   await button(/^Undo/).click()
@@ -190,7 +190,7 @@ async function till(olga) {
   expect('a misheard code has left the field', (await tim.getByLabel('Product, code or customer').inputValue()) === 'BOOTS-SUN1')
   await button('Continue without it').click()
   await scan(tim, 'BOOTS-SUM1')
-  await button(/^Redeem .*17\.98$/).click() // sum and part are still there
+  await redeemButton(tim, /−\D*17\.98/).click() // sum and part are still there
   await button('Next sale').click()
   await tim.context().setOffline(true)
   await tim.getByText('Codes and gift cards are unavailable').waitFor()

@@ -3,7 +3,7 @@ import { writeFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
-import { address, asks, examine, expect, listen, owner, person, scan, test, typeThrough } from './browser.mjs'
+import { address, asks, examine, expect, listen, owner, person, redeemButton, scan, test, typeThrough } from './browser.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -98,9 +98,9 @@ await test(async () => {
   await tim.getByLabel('Sale total').blur()
   await tim.getByText('This amount is ambiguous.').waitFor()
   await tim.getByLabel('Sale total').fill('20')
-  await tim.getByText('15.00').waitFor()
+  await tim.getByRole('button', { name: 'Redeem and collect US$15.00' }).waitFor()
   await scan(tim, 'TWICE-5') // while the sum has the focus
-  await tim.getByRole('button', { name: /^Redeem both/ }).waitFor()
+  await redeemButton(tim, /Both combined/).waitFor()
   expect('the scanner has typed a sum', (await tim.getByLabel('Sale total').inputValue()) === '20')
   await tim.getByRole('button', { name: 'Remove code' }).click()
   await tim.getByText('•••• KE-5').waitFor()
@@ -133,7 +133,7 @@ await test(async () => {
   await tim.getByText('Code not found').waitFor()
   await scan(tim, 'ONLY-OUTLET')
   await tim.getByLabel('Sale total').fill('10')
-  await tim.getByText('€7.00').waitFor()
+  await tim.locator('#to-pay').getByText('€7.00').waitFor()
   await tim.getByRole('button', { name: 'Redeem' }).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   expect('the code of the outlet is not used', (await asks(olga, 'GET', '/v1/vouchers/ONLY-OUTLET', undefined, outlet.id)).redemption.redeemed_quantity === 1)
@@ -149,7 +149,7 @@ await test(async () => {
   await tim.getByLabel('Sale total').fill('15')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
   await scan(tim, 'TWICE-5', 0.09)
-  await tim.getByRole('button', { name: /^Redeem both, .*15\.00$/ }).waitFor()
+  await redeemButton(tim, /−\D*15\.00.*Both combined/).waitFor()
   await tim.getByRole('button', { name: 'Remove code' }).click()
   await tim.getByRole('button', { name: 'Not now' }).click()
 
@@ -174,7 +174,7 @@ await test(async () => {
   await tim.getByLabel('Sale total').fill('12')
   await scan(tim, '6034-7712-9981-2205', { 1: 0.3, 4: 0.3, 9: 0.3, 12: 0.3, 18: 0.3 })
   await tim.getByRole('alert').getByText('Incomplete scan').waitFor()
-  await tim.getByRole('button', { name: /^Redeem .*12\.00$/ }).waitFor()
+  await redeemButton(tim, /−\D*12\.00/).waitFor()
   await examine(tim, 'cut off')
   await tim.getByRole('button', { name: 'Not now' }).click()
 
@@ -188,7 +188,7 @@ await test(async () => {
   await tim.getByText('This sale is still open').waitFor()
   await tim.getByLabel('Sale total').fill('100')
   await tim.getByText('This sale is still open').waitFor({ state: 'detached' })
-  await tim.getByRole('button', { name: /^Redeem both, .*25\.00$/ }).waitFor()
+  await redeemButton(tim, /−\D*25\.00.*Both combined/).waitFor()
 
   // When the result appears, no button takes a second tap, and Undo is never where Redeem was.
   await tim.setViewportSize({ width: 390, height: 700 })
@@ -197,12 +197,13 @@ await test(async () => {
       if (document.querySelector('.result.done')) done([...document.querySelectorAll('.verdict button')].filter((b) => getComputedStyle(b).pointerEvents !== 'none').length)
     }).observe(document.body, { childList: true, subtree: true }))
   })
-  const pressed = await tim.getByRole('button', { name: /^Redeem both/ }).boundingBox()
-  await tim.getByRole('button', { name: /^Redeem both/ }).click()
+  const pressed = await redeemButton(tim, /Both combined/).boundingBox()
+  await redeemButton(tim, /Both combined/).click()
   expect('a second tap would press a button', (await tim.evaluate(() => window.tappable)) === 0)
   const undo = await tim.getByRole('button', { name: /^Undo/ }).boundingBox()
   expect('Undo is under the finger', undo.y + undo.height + 100 < pressed.y)
   await tim.getByRole('status').filter({ hasText: /^Amount due.*75\.00$/ }).waitFor()
+  await tim.locator('.sale-number dd').waitFor()
   await tim.getByRole('button', { name: /^Undo/ }).click()
   await tim.getByText('•••• CE-5 can be used again.').waitFor()
   await tim.getByText(/20\.00 refunded to card •••• D-20/).waitFor()
@@ -238,11 +239,11 @@ await test(async () => {
   await scan(tim, 'CARD-ANN') // does not make it Ann's first order
   await tim.getByText('This belongs to another customer').waitFor()
   await tim.getByRole('button', { name: 'Continue without it' }).click()
-  await tim.getByRole('button', { name: /^Redeem .*5\.00$/ }).click()
+  await redeemButton(tim, /−\D*5\.00/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'CARD-ANN')
   await tim.getByRole('button', { name: /^Apply card to the .*25\.00 due on the last sale/ }).click()
-  await tim.getByRole('button', { name: /^Redeem .*10\.00$/ }).click()
+  await redeemButton(tim, /−\D*10\.00/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'FIRST-5')
   await tim.getByText('First orders only.').waitFor()
@@ -267,7 +268,7 @@ await test(async () => {
   await tim.keyboard.press('Enter')
   await tim.getByLabel('Sale total').and(tim.locator(':focus')).waitFor()
   await tim.keyboard.type('42,50', { delay: 100 }) // as a hand does: quicker keys are a scanner's
-  await tim.getByText('7.50').waitFor()
+  await tim.locator('#to-pay').getByText('7.50').waitFor()
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
   await tim.getByText('Balance due').waitFor()
   await examine(tim, 'partly')
@@ -285,7 +286,7 @@ await test(async () => {
   const [heard, questions] = [await listen(tim), []]
   tim.on('request', (r) => r.url().endsWith('/v1/validations') && questions.push(r))
   await typeThrough(sum, '1.25')
-  await tim.getByRole('button', { name: /^Redeem .*1\.25$/ }).waitFor()
+  await redeemButton(tim, /−\D*1\.25/).waitFor()
   expect(`half a sum is asked about or announced: ${questions.length} questions`, questions.length === 1 && !/1\.[02]0/.test(String(await heard())))
   await tim.keyboard.type('0')
   await sum.blur()
@@ -319,7 +320,7 @@ await test(async () => {
   await tim.keyboard.type('0')
   await tim.getByText('Enter the sale total first.').waitFor()
   await tim.keyboard.type(',50')
-  await tim.getByRole('button', { name: /^Redeem .*0\.50$/ }).waitFor()
+  await redeemButton(tim, /−\D*0\.50/).waitFor()
   await tim.getByRole('button', { name: 'Not now' }).click()
   await scan(tim, 'FROM-20')
   await sum.and(tim.locator(':focus')).waitFor()
@@ -328,15 +329,15 @@ await test(async () => {
   await tim.getByText(/17\.00 more/).waitFor()
   await examine(tim, 'not yet for its sum')
   await tim.keyboard.type('0')
-  await tim.getByText('25.00').waitFor()
+  await tim.locator('#to-pay').getByText('25.00').waitFor()
   await redeem.waitFor()
   await tim.context().setOffline(true)
   await tim.keyboard.type('0')
   await tim.getByRole('heading', { name: 'No connection' }).waitFor()
   await tim.context().setOffline(false)
-  await tim.getByText('295.00').waitFor() // it asks again by itself
+  await tim.locator('#to-pay').getByText('295.00').waitFor() // it asks again by itself
   await tim.keyboard.press('Backspace')
-  await tim.getByText('25.00').waitFor()
+  await tim.locator('#to-pay').getByText('25.00').waitFor()
   await tim.keyboard.press('Enter')
   await tim.getByRole('button', { name: 'Not now' }).click()
 
@@ -406,7 +407,7 @@ await test(async () => {
   for (const [code, shown] of [['TWICE-5', '•••• CE-5'], ['CARD-20', '•••• D-20']]) {
     await scan(tim, code)
     await sum.fill('12')
-    await tim.getByRole('button', { name: /^Redeem / }).click()
+    await tim.getByRole('button', { name: /^Redeem/ }).click()
     await tim.getByRole('button', { name: 'Sell without the code' }).click()
     await tim.getByText(`${shown} was skipped.`).waitFor()
     await tim.getByRole('button', { name: 'Clear cart' }).click()

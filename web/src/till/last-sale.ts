@@ -8,6 +8,8 @@ export type Return = components['schemas']['Return']
 /** The last sale, which can be undone for a minute. Its amounts reflect returns. */
 export type LastSale = Pick<Operation, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & {
   redemption: string
+  /** Absent if a code was redeemed without a total. */
+  orderId?: string | undefined
   toPay?: number | undefined
   /** The code bought with points. */
   gives?: string

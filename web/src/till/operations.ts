@@ -42,7 +42,7 @@ export type Operation = {
 }
 
 export type Paid = { code: string; amount: number; /** The remaining balance. */ left?: number | undefined }
-type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
+type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { id?: string; initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
   | { is: 'done'; redemption?: Redeemed }
   | { is: 'refused'; error?: ApiError }

@@ -18,7 +18,7 @@ import { Refunds, Returns } from './returns'
 import { useSale, type Selling } from './sale'
 import { listenToScanner, type Settle } from './scanner'
 import { AutomaticDiscounts } from './automatic'
-import { Bill } from './bill'
+import { Bill, SaleNumber } from './bill'
 import { ScanResult } from './scan-result'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
@@ -239,6 +239,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
           <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.cards && <><br />{cardsLeft(last.cards, last.place?.currency)}</>}{last.discount && <><br />{t.takeItOff}</>}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
           <Bill toPay={last.toPay} label={last.asked ? t.toPayNow : t.toPay} currency={last.place?.currency} format={format} />
           {last.asked && <Refunds last={last} format={format} />}
+          {last.orderId && !last.reward && <SaleNumber orderId={last.orderId} />}
           <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}{!last.reward && basket.lines.length > 0 && <Returns last={last} lines={basket.lines} format={format} onBack={sale.returned} />}</div>
         </Outcome>
       )

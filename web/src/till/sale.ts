@@ -134,7 +134,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
       const [off, toPay] = [redeemedAmount(r, act), r?.order?.total_amount]
       const goods = { lines: basketNow.current.lines, sum: basketNow.current.sum, parts: basketNow.current.parts }
-      const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
+      const done = { place: act.place, redemption: r?.id ?? '', orderId: r?.order?.id, code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
       remember(done)
       forgetFree()
       setAside([])

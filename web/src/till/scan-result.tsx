@@ -3,7 +3,7 @@ import type { Voucher } from '../api/client'
 import { capital, cartLabels, type Requirement } from '../cart/labels'
 import { useIsTyping } from '../typing'
 import { costOf, isBegun, restOf, nextRequirement, without, withoutUnread } from './basket'
-import { Bill, Rows } from './bill'
+import { Bill, Rows, useRedeemLabel } from './bill'
 import { BlankCard } from './blank-card'
 import { customMessage } from './decisive'
 import { sumDraft, type Draft } from './drafts'
@@ -28,6 +28,7 @@ type Of<Is> = LookupResult & { is: Is }
 export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: ViewProps & { asked: Lookup; toField: () => void }) {
   const { t } = useText()
   const w = useLabels(format)
+  const redeemLabel = useRedeemLabel(format)
   const online = useOnline()
   const { basket, drafts } = sale
   const { code } = answer
@@ -88,15 +89,14 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
         <>{held}<Part key={ask.first.id} draft={drafts.of(`part ${ask.first.id}`)} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} /></>)
     }
     case 'worth': {
-      const { uses, promotions, off, toPay } = answer.worth
-      const taken = off ? format.money(off) : undefined
+      const { uses, promotions, toPay } = answer.worth
       const rows = uses.length + promotions.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...promotionRows(promotions, format), ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
       const first = sale.cartLacks
       return screen(<Valid answer={answer} format={format} />, (
         <>
           <Parts sale={sale} format={format} />
           <Bill rows={rows} toPay={toPay} label={first ? t.sumSoFar : uses.length > 1 || answer.voucher.gift ? t.stillToPay : t.toPay} format={format} />
-          <div className="thumb">{first ? <p className="aside" role="status">{first}</p> : <Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : taken ? t.redeemWhat(taken) : t.redeem} onPress={sale.redeem} />}{leave}</div>
+          <div className="thumb">{first ? <p className="aside" role="status">{first}</p> : <Press label={redeemLabel(toPay)} onPress={sale.redeem} />}{leave}</div>
         </>
       ))
     }
