@@ -67,7 +67,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/support/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor', 'tab', 'q')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
     createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/support/discounts'), 'Discounts'), validateSearch: (s) => ({ ...texts('from', 'until')(s), ...pages('sort')(s), ...listSearch(s) }) }),
-    createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/support/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/support/orders'), 'Orders'), validateSearch: (s) => ({ ...texts('customer', 'status', 'cursor')(s), ...pages('q', 'from', 'until')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/support/order'), 'Order') }),
     createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/support/offline-redemptions'), 'OfflineRedemptions'), validateSearch: texts('show', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs', component: lazyRouteComponent(() => import('./pages/jobs/jobs'), 'Jobs'), validateSearch: texts('cursor') }),
