@@ -1,14 +1,14 @@
 import { queryOptions } from '@tanstack/react-query'
 import { change, readOnly, type Key } from './mutation'
-import { api, unwrap, omitEmpty, RequestError } from './client'
-import type { components, operations } from './schema'
+import { api, unwrap, RequestError } from './client'
+import { searchOrders, type Query } from './order-search'
+import type { components } from './schema'
 
 type Change = components['schemas']['OrderChange']
-type Query = NonNullable<operations['listOrders']['parameters']['query']>
 
-const keys = { list: (query: Query): Key => ['orders', 'list', query], one: (id: string): Key => ['orders', 'one', id], cards: (id: string): Key => ['orders', 'cards', id] }
+const keys = { list: (query: Query, text: string): Key => ['orders', 'list', query, text], one: (id: string): Key => ['orders', 'one', id], cards: (id: string): Key => ['orders', 'cards', id] }
 
-export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => unwrap(api.GET('/v1/orders', { signal, params: { query: omitEmpty(query) } })) })
+export const list = (query: Query, text = '') => queryOptions({ queryKey: keys.list(query, text), queryFn: ({ signal }) => searchOrders(text, query, signal) })
 export const one = (orderId: string) => queryOptions({ queryKey: keys.one(orderId), queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}', { signal, params: { path: { orderId } } })) })
 
 const at = (orderId: string) => ({ params: { path: { orderId } } })

@@ -3,10 +3,16 @@ import { isShipping } from '../../cart/labels'
 
 type Line = components['schemas']['OrderItemCalculated']
 
-/** shipping is the label of the built-in shipping product. */
+/** Names a line's product and variant. shipping is the label of the built-in shipping product. */
 export function nameOf(line: Pick<Line, 'product_id' | 'sku_id' | 'source_id' | 'product' | 'sku'>, shipping: string) {
   const id = line.product_id || line.sku_id || line.source_id
-  return line.product?.name || line.sku?.name || (isShipping(id) ? shipping : id)
+  const product = line.product?.name
+  const variant = line.sku?.sku || line.sku?.name
+
+  // Some shops repeat the product in the name of its variant.
+  if (product && variant) return variant.startsWith(product) ? variant : `${product}, ${variant}`
+
+  return product || variant || (isShipping(id) ? shipping : id)
 }
 
 /** Returns the unit price. A line may have only an amount, which need not divide evenly. */

@@ -9,7 +9,9 @@ import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import '../offers/offers.css'
-import { hasUnitemizedCharges, nameOf, retainedQuantity, returnedLine, wholeNumber } from './order-lines'
+import { discountsOf } from './line-discounts'
+import { LineDiscounts } from './order-items'
+import { hasUnitemizedCharges, nameOf, priceOf, retainedQuantity, returnedLine, wholeNumber } from './order-lines'
 import { ReasonInput } from './reason-input'
 import { RefundBreakdown } from './refund-breakdown'
 
@@ -19,12 +21,13 @@ type Selection = { quantities: string[]; rest: boolean; policy: 'KEEP' | 'RECOMP
 
 type Props = {
   order: Order
+  redemptions: components['schemas']['Redemption'][]
   /** Any active redemption on the order. A return covers them all. */
   redemptionId: string
 }
 
 /** Returns items after previewing their refund. */
-export function ReturnItems({ order, redemptionId }: Props) {
+export function ReturnItems({ order, redemptions, redemptionId }: Props) {
   const { t } = useText()
   const [opened, dialog] = useDisclosure(false)
   const hasItemsLeft = order.items?.some((line) => retainedQuantity(line) > 0)
@@ -44,7 +47,7 @@ export function ReturnItems({ order, redemptionId }: Props) {
         title={t.returns.title}
         closeButtonProps={{ 'aria-label': t.close }}
       >
-        <ReturnForm order={order} redemptionId={redemptionId} close={dialog.close} />
+        <ReturnForm order={order} redemptions={redemptions} redemptionId={redemptionId} close={dialog.close} />
       </Modal>
     </>
   )
@@ -68,7 +71,7 @@ function requestOf(lines: Line[], { quantities, ...options }: Selection) {
   return { ...options, items }
 }
 
-function ReturnForm({ order: current, redemptionId, close }: Props & { close: () => void }) {
+function ReturnForm({ order: current, redemptions, redemptionId, close }: Props & { close: () => void }) {
   const { t } = useText()
   const [order] = useState(current) // recording the return changes the quantities
   const lines = order.items ?? []
@@ -116,6 +119,7 @@ function ReturnForm({ order: current, redemptionId, close }: Props & { close: ()
       <p>{t.returns.lead}</p>
       <Quantities
         order={order}
+        redemptions={redemptions}
         values={selection.quantities}
         disabled={isLocked}
         onChange={(quantities) => edit({ quantities })}
@@ -160,9 +164,19 @@ function ReturnForm({ order: current, redemptionId, close }: Props & { close: ()
   )
 }
 
-type QuantitiesProps = { order: Order; values: string[]; disabled: boolean; onChange: (values: string[]) => void }
+type QuantitiesProps = Pick<Props, 'order' | 'redemptions'> & {
+  values: string[]
+  disabled: boolean
+  onChange: (values: string[]) => void
+}
 
-function Quantities({ order: { items: lines = [], currency }, values, disabled, onChange }: QuantitiesProps) {
+function Quantities({
+  order: { items: lines = [], currency },
+  redemptions,
+  values,
+  disabled,
+  onChange,
+}: QuantitiesProps) {
   const { t } = useText()
   const f = useFormat()
   const returnable = [...lines.entries()].filter(([, line]) => retainedQuantity(line) > 0)
@@ -180,13 +194,19 @@ function Quantities({ order: { items: lines = [], currency }, values, disabled, 
       <tbody>
         {returnable.map(([position, line]) => {
           const name = nameOf(line, t.desk.shipping) ?? t.desk.item
+          const price = priceOf(line)
           const remaining = f.count(retainedQuantity(line))
 
           return (
             <tr key={position}>
               <td>
                 {name}
-                {line.price !== undefined && <span className="sub">{f.money(line.price, currency)}</span>}
+                {price !== undefined && (
+                  <span className="sub">
+                    {f.count(line.quantity ?? 1)} × {f.money(price, currency)}
+                  </span>
+                )}
+                <LineDiscounts discounts={discountsOf(line, redemptions)} currency={currency} />
               </td>
               <td className="num">{remaining}</td>
               <td className="num few">

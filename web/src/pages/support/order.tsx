@@ -1,7 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import * as orders from '../../api/orders'
-import * as products from '../../api/products'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
@@ -13,7 +12,8 @@ import { useOrderName } from './names'
 import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { OrderChanges } from './order-changes'
-import { extraCharges, nameOf, priceOf, toPay } from './order-lines'
+import { OrderItems } from './order-items'
+import { toPay } from './order-lines'
 import { ReturnItems } from './order-return'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
@@ -35,15 +35,16 @@ export function Order() {
   })
   if (order.error) return <Failed error={order.error} again={() => void order.refetch()} />
   if (!o) return null
-  const beside = extraCharges(o)
   const used = uses.flatMap((u) => (u.data?.object === 'redemption' ? [u.data] : []))
+  const promotions = used.filter((r) => r.promotion_tier)
+  const hasOnlyPromotions = promotions.length > 0 && promotions.length === uses.length
   const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
   const isEditable = may('roll_back', 'change') && o.status !== 'CANCELED'
   return (
     <>
       <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
         lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={customerName(o.customer_id)} /></>}</>}>
-        {isEditable && standing[0] && <ReturnItems order={o} redemptionId={standing[0].related_object_id} />}
+        {isEditable && standing[0] && <ReturnItems order={o} redemptions={used} redemptionId={standing[0].related_object_id} />}
         {isEditable && <ChangeOrder order={o} offered={standing.length > 0} />}
       </PageHead>
       {o.status === 'CANCELED' && standing.length > 0 && (
@@ -53,30 +54,18 @@ export function Order() {
         <div>
           <Section title={t.desk.item}>
             {!o.items?.length && <p className="dim pad">{o.amount === 0 && changed ? t.desk.allCameBack : t.desk.noItems}</p>}
-            {!!o.items?.length && (
-              <table className="stack">
-                <thead><tr><th>{t.desk.item}</th><th className="num">{t.desk.quantity}</th><th className="num">{t.desk.price}</th><th className="num">{t.desk.sum}</th></tr></thead>
-                <tbody>
-                  {o.items.map((i, n) => (
-                    <tr key={n}>
-                      <td className="a1"><ItemName line={i} /><span className="sub">{i.product?.source_id}</span>{Boolean(i.returned_quantity) && <span className="sub urgent">{t.desk.unitsBack(f.count(i.returned_quantity))}</span>}</td>
-                      <td className="num a3">{f.count(i.quantity)}</td>
-                      <td className="num hide-s">{priceOf(i) !== undefined && f.money(priceOf(i), o.currency)}</td>
-                      <td className="num a2">{f.money(i.amount, o.currency)}</td>
-                    </tr>
-                  ))}
-                  {beside !== 0 && <tr><td className="a1" colSpan={3}>{beside > 0 ? t.desk.surcharge : t.desk.reduction}</td><td className="num a2">{f.money(beside, o.currency)}</td></tr>}
-                </tbody>
-              </table>
-            )}
+            {!!o.items?.length && <OrderItems order={o} redemptions={used} />}
           </Section>
           <OrderChanges order={orderId} currency={o.currency} />
           {may('codes', 'read') && <SoldCards order={orderId} />}
-          <Section title={t.desk.discounts}>
-            {uses.length === 0 && <p className="dim pad">{changed ? t.desk.noneLeft : t.desk.nothingRedeemed}</p>}
-            {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
-            <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used} /></table>
-          </Section>
+          {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
+          {promotions.length > 0 && <Section title={t.desk.promotions}><table className="stack"><RedemptionRows redemptions={promotions} /></table></Section>}
+          {!hasOnlyPromotions && (
+            <Section title={t.desk.discounts}>
+              {uses.length === 0 && <p className="dim pad">{changed ? t.desk.noneLeft : t.desk.nothingRedeemed}</p>}
+              <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used.filter((r) => !r.promotion_tier)} /></table>
+            </Section>
+          )}
           <Refunds order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
         </div>
         <Sums order={o} used={used} changed={changed} />
@@ -97,7 +86,7 @@ function Sums({ order: o, used, changed }: { changed: boolean; order: components
     <Section title={t.desk.sum}>
       <dl className="sums">
         <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
-        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back + undone), o.currency)}</dd></div>
+        <div><dt>{t.desk.deductions}</dt><dd>{f.money(-(o.total_discount_amount + back + undone), o.currency)}</dd></div>
         {back > 0 && <div><dt>{o.returned_amount ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
         {undone > 0 && <div><dt>{t.trace.rolledBack}</dt><dd>+{f.money(undone, o.currency)}</dd></div>}
         {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
@@ -107,13 +96,4 @@ function Sums({ order: o, used, changed }: { changed: boolean; order: components
       {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
     </Section>
   )
-}
-
-/** A line may have only a product ID, as in a POS card sale. */
-function ItemName({ line }: { line: components['schemas']['OrderItemCalculated'] }) {
-  const { t } = useText()
-  const may = usePermission()
-  const name = nameOf(line, t.desk.shipping)
-  const id = name === line.product_id && name?.startsWith('prod_') ? name : ''
-  return useQuery({ ...products.one(id), enabled: id !== '' && may('products') }).data?.name ?? name
 }

@@ -9,6 +9,14 @@ type Days = { from: string; until: string }
 /** An inclusive date range with its bounding instants and label. */
 export type Period = Days & { begin: string; end: string; name: string }
 
+/** Converts the date filters to instants in the project's time zone. */
+export function useDays({ from, until }: Days) {
+  const { zone } = useFormat()
+  const after = from && startOfDay(from, zone)
+  const before = until && startOfDay(until, zone, 1)
+  return { ...(after && { 'created_at[after]': after }), ...(before && { 'created_at[before]': before }) }
+}
+
 /**
  * Returns a report's period, this month by default, and its fields. The period is undefined while
  * the input is invalid, so that stale figures are hidden.

@@ -4,7 +4,6 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import * as branches from '../../api/branches'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
-import { startOfDay } from '../../days'
 import { DayInput, useShownDay } from '../../day-input'
 import { Select } from '../../dropdowns'
 import { Filters } from '../../filters'
@@ -17,6 +16,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { webShop } from '../branches/limit-scope'
 import { CampaignPicker } from '../offers/campaign-picker'
+import { useDays } from './period'
 import { RedemptionRows, RefusalRows } from './rows'
 
 export type RedemptionFilters = { /** An id, or webShop. */ branch?: string | undefined; result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
@@ -56,14 +56,6 @@ export function Redemptions() {
       {backwards || first.midway || last.midway ? null : query.result === 'refused' ? <Declines key={days} asked={query} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={query} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )
-}
-
-/** Converts the date filters to instants in the project's time zone. */
-function useDays({ from, until }: RedemptionFilters) {
-  const { zone } = useFormat()
-  const after = from && startOfDay(from, zone)
-  const before = until && startOfDay(until, zone, 1)
-  return { ...(after && { 'created_at[after]': after }), ...(before && { 'created_at[before]': before }) }
 }
 
 type Part = { asked: RedemptionFilters; go: (cursor: string) => void }
