@@ -1,5 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import type { Key } from './mutation'
+import { searchOrders } from './order-search'
 import { api, unwrap } from './client'
 import { customersLike } from './customer-search'
 
@@ -18,11 +19,6 @@ export const customersByName = (text: string) => queryOptions({ queryKey: keys.f
   const { customers, has_more } = await customersLike(text, signal)
   return { customers: customers.slice(0, few), has_more: has_more || customers.length > few }
 } })
-/** Matches a substring of the order number, as typed or in upper case. */
-export const ordersByNumber = (text: string) => queryOptions({ queryKey: keys.found(text, 'order'), gcTime: 0, queryFn: ({ signal }) => {
-  const part = text.replace(/^#/, '').replace(/\s+/g, '-')
-  const query = { limit: few, 'filters[source_id][conditions][$contains][]': [...new Set([part, part.toUpperCase()])] }
-  return unwrap(api.GET('/v1/orders', { signal, params: { query } }))
-} })
+export const ordersByNumber = (text: string) => queryOptions({ queryKey: keys.found(text, 'order'), gcTime: 0, queryFn: ({ signal }) => searchOrders(text, { limit: few }, signal) })
 /** Matches a substring of the code, treating spaces as dashes. Requires access to full codes. */
 export const codesContaining = (text: string) => queryOptions({ queryKey: keys.found(text, 'part'), queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: { limit: few, search: text.replace(/\s+/g, '-') } } })), gcTime: 0 })
