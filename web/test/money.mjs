@@ -42,6 +42,7 @@ await test(async () => {
     expect(`${currency} ${gift.balance} is left, and ${left} is right`, gift.balance === left)
 
     await olga.goto(`${address}/console/p/${id}/codes/CARD-${currency}`)
+    await olga.getByRole('tab', { name: 'Transactions' }).click()
     await says(rest, olga.getByRole('columnheader', { name: 'Balance' }))
     await olga.goto(`${address}/console/p/${id}/gift-cards?tab=report`)
     await says(rest, olga.getByRole('rowheader', { name: 'Closing balance' }))

@@ -92,6 +92,68 @@ async function loyalty() {
     await figure(text)
 }
 
+async function adjustPoints(action, points) {
+  await page.getByRole('radio', { name: action }).check()
+  await fill('Points', points)
+  await fill('Reason', 'Missing receipt')
+  await press(action)
+}
+
+async function adjustments() {
+  await page.getByRole('tab', { name: 'Codes' }).click()
+  const member = page.getByRole('row', { name: /35 points$/ })
+  await member.waitFor()
+  await examine(page, 'member balances')
+  await member.getByRole('link').first().click()
+
+  await press('Adjust points')
+  await adjustPoints('Deduct points', '36')
+  await page.getByText('You can’t deduct more than the balance.').waitFor()
+  await examine(page, 'adjusting points')
+  await adjustPoints('Deduct points', '35')
+  await page.locator('.left').getByText('0 points', { exact: true }).waitFor()
+
+  await press('Adjust points')
+  await adjustPoints('Add points', '500')
+  await page.locator('.left').getByText('500 points').waitFor()
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /Missing receipt.*by Olga.*\+500 points/ })
+    .waitFor()
+  await examine(page, 'a loyalty card')
+}
+
+async function addedRewards() {
+  const dialog = page.getByRole('dialog')
+  const add = async (points, name) => {
+    await dialog.getByLabel('Points per reward').fill(points)
+    await dialog.getByRole('button', { name: 'Add reward' }).click()
+    await dialog.waitFor({ state: 'detached' })
+    await page.getByRole('group', { name }).waitFor()
+  }
+
+  await page.goto(`${address}/console/campaigns/Club?tab=settings`)
+  await press('Add reward')
+  await dialog.getByLabel('Reward value').fill('20')
+  await examine(page, 'adding a reward')
+  await add('300', 'US$20.00 off')
+
+  await press('Add reward')
+  await dialog.getByRole('radio', { name: 'Product' }).check()
+  await dialog.getByRole('combobox', { name: 'Product' }).fill('Brass')
+  await page.getByRole('option', { name: 'Brass bell' }).click()
+  await add('200', 'Brass bell')
+
+  const member = `loyalties/members/${await issuedCode(page, 'Club')}`
+  const { data } = await api('GET', `${member}/rewards`)
+  const buy = (name) =>
+    api('POST', `${member}/redemption`, { reward: { id: data.find(({ reward }) => reward.name === name).reward.id } })
+
+  assert.equal((await buy('Brass bell')).amount, 200)
+  const discount = await buy('US$20.00 off')
+  assert.deepEqual([discount.amount, await total(discount.reward.voucher.code, 5000, 'cat')], [300, 3000])
+}
+
 /** An existing customer gets a referral code in the portal. */
 async function claimReferralCode(customer) {
   const portal = await page.context().newPage()
@@ -149,5 +211,7 @@ async function referral() {
 await test(async () => {
   page = await owner()
   await loyalty()
+  await adjustments()
+  await addedRewards()
   await referral()
 })

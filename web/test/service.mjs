@@ -275,7 +275,7 @@ await test(async () => {
   await fritz.getByRole('table').waitFor({ state: 'detached' })
   const { redemptions: paid } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=gift-cards&status=SUCCEEDED')
   await olga.goto(`${address}/console/codes/${paid[0].voucher.id}`)
-  await olga.getByRole('heading', { name: 'Transactions' }).waitFor()
+  await olga.getByRole('tab', { name: 'Transactions' }).waitFor()
   await olga.getByRole('link', { name: 'Details' }).first().waitFor()
   await examine(olga, 'card')
 

@@ -1,5 +1,6 @@
 // Loyalty and referral programs. Each has a second campaign that issues its reward codes.
 import { queryOptions } from '@tanstack/react-query'
+import { productName } from '../cart/lines'
 import { allPages } from '../pagination'
 import { read as readCampaign } from './campaigns'
 import { api, ignoreNotFound, omitEmpty, unwrap, type Campaign } from './client'
@@ -81,6 +82,36 @@ export const create = withoutWaiting(({ launch, ...request }: NewProgram & { lau
 
   return program
 }), 'campaigns')
+
+type DiscountReward = { label: string; names: NewProgram['names']; amount: number; launch: boolean }
+type NewReward = { points: number } & (DiscountReward | { productId: string })
+
+async function createDiscountReward({ label, names, amount, launch }: DiscountReward, undo: Undo[]) {
+  const id = await createRewardCampaign(names, amount, undo)
+  if (launch) await enable(id)
+
+  return createReward(label, { campaign: { id } }, undo)
+}
+
+async function createProductReward(productId: string, undo: Undo[]) {
+  const product = await unwrap(api.GET('/v1/products/{productId}', { params: { path: { productId } } }))
+
+  return createReward(productName(product), { product: { id: product.id } }, undo)
+}
+
+export const addReward = (program: string) => change((reward: NewReward) => undoOnFailure(async (undo) => {
+  const id = await ('productId' in reward ? createProductReward(reward.productId, undo) : createDiscountReward(reward, undo))
+
+  return assignReward(program, id, reward.points)
+}), 'campaigns')
+
+/** Adds points to a card, or deducts a negative number. Retries must use the same key. */
+export function adjustPoints(memberId: string) {
+  const send = ({ key, ...body }: { key: string; points: number; reason: string }) =>
+    unwrap(api.POST('/v1/loyalties/members/{memberId}/balance', { params: { path: { memberId } }, headers: { 'Idempotency-Key': key }, body: { ...body, expiration_type: 'PROGRAM_RULES' } }))
+
+  return change(send, 'codes', 'campaigns', 'customers')
+}
 
 export type EarningRule = Schemas['EarningRule']
 export type Reward = Schemas['Reward'] & { assignmentId: string; points: number | undefined }

@@ -17,6 +17,8 @@ import { endOf, usefulEnd } from '../zone'
 import { useDateTimeLabel } from './offers/summary'
 import { PendingCredit } from './approvals/pending-credit'
 import { ToggleHint } from './approvals/toggle-hint'
+import { AdjustPoints } from './programs/adjust-points'
+import { CardHistory } from './support/card-history'
 import { ChangeCode, Deduct } from './support/change-code'
 import { DeletedCard } from './support/deleted-card'
 import { StoreCredit } from './support/store-credit'
@@ -29,7 +31,6 @@ import { CustomerLink } from './support/parts'
 import { PIN } from './support/pin'
 import { useEligibility, useWarnings } from './support/eligibility'
 import { CodeState, useReplacement } from './support/replaced'
-import { Statement } from './support/statement'
 
 export function Code() {
   const { id } = useParams({ from: '/in/codes/$id' })
@@ -75,6 +76,7 @@ function CodeDetails({ v }: { v: Voucher }) {
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
         {takesGoodwill && <StoreCredit card={v.id} currency={v.gift?.currency} loud />}
+        {v.loyalty_card && may('balances', 'change') && <AdjustPoints card={v} />}
       </PageHead>
       {error && <Failed error={error} />}
       {givesGoodwill && <PendingCredit card={v.id} balance={v.gift?.balance} />}
@@ -82,14 +84,9 @@ function CodeDetails({ v }: { v: Voucher }) {
       {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">
-        <div><Timeline code={v} /></div>
+        <div>{isCard && may('balances') ? <CardHistory card={v} /> : <Timeline code={v} />}</div>
         <div>
-          {isCard && (!oneColumn || may('balances')) && (
-            <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
-              {!oneColumn && <Balance v={v} />}
-              {may('balances') && <Statement id={v.id} code={v.code} currency={v.gift?.currency} points={!v.gift} made={v.created_at} />}
-            </Section>
-          )}
+          {isCard && !oneColumn && <Section title={t.balance} aside={v.gift?.currency}><Balance v={v} /></Section>}
           <Limits v={v} />
           <Notes of={v.metadata} />
         </div>

@@ -34,7 +34,22 @@ export const en = {
   rewardCampaign: 'Edit the conditions of reward codes',
   required: 'Enter a value.',
   partlySaved: 'Any changes above the rejected one were saved.',
-  apiOnly: 'Use the API to add earning rules, rewards or tiers.',
+  apiOnly: 'Use the API to add earning rules or tiers.',
+
+  addReward: 'Add reward',
+  rewardType: 'Reward type',
+  discountReward: 'Discount code',
+  productReward: 'Product',
+  rewardNeedsApproval:
+    'The campaign that issues these codes is saved as a draft. Members can get the reward once its launch is approved.',
+
+  adjustPoints: 'Adjust points',
+  adjustment: 'Adjustment',
+  addPoints: 'Add points',
+  deductPoints: 'Deduct points',
+  points: 'Points',
+  balanceIs: (points: string) => `The balance is ${points}.`,
+  exceedsBalance: 'You can’t deduct more than the balance.',
 
   members: 'Members',
   issued: 'Points issued',
@@ -82,7 +97,22 @@ export const de: typeof en = {
   rewardCampaign: 'Bedingungen der Prämiencodes bearbeiten',
   required: 'Bitte einen Wert eingeben.',
   partlySaved: 'Änderungen oberhalb der abgelehnten wurden gespeichert.',
-  apiOnly: 'Weitere Punkteregeln, Prämien und Stufen legen Sie über die API an.',
+  apiOnly: 'Weitere Punkteregeln und Stufen legen Sie über die API an.',
+
+  addReward: 'Prämie hinzufügen',
+  rewardType: 'Art der Prämie',
+  discountReward: 'Rabattcode',
+  productReward: 'Produkt',
+  rewardNeedsApproval:
+    'Die Kampagne für diese Codes wird als Entwurf gespeichert. Mitglieder erhalten die Prämie, sobald ihr Start freigegeben ist.',
+
+  adjustPoints: 'Punkte anpassen',
+  adjustment: 'Anpassung',
+  addPoints: 'Punkte gutschreiben',
+  deductPoints: 'Punkte abziehen',
+  points: 'Punkte',
+  balanceIs: (points) => `Der Punktestand beträgt ${points}.`,
+  exceedsBalance: 'Sie können höchstens den Punktestand abziehen.',
 
   members: 'Mitglieder',
   issued: 'Vergebene Punkte',

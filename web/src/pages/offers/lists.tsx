@@ -74,6 +74,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const changes = may('codes', 'change') && !search && Boolean(found.data?.vouchers.length)
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
+  const hasPoints = c.campaign_type === 'LOYALTY_PROGRAM'
   const fileOf = useExportOf(c)
   const beginsWithCampaign = (v: Voucher) => state(v) === 'scheduled' && (v.start_date ?? c.start_date) === c.start_date // already shown in the title
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.rq.groups.shared : t.o.isFree)
@@ -91,12 +92,13 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
         </div>
       </div>
       {many && <LazyBoundary><BulkEdit which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></LazyBoundary>}
-      <TabList found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
+      <TabList found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th>{hasPoints && <th className="num">{t.balance}</th>}</tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code).replace(/^…/, '•••• ')}</Link></td>
         <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StatusBadge state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
         <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Holder id={v.holder_id} /> : <span className="dim">{t.o.withCustomer}</span>}</td>
         <td className={v.redemption?.quantity === 1 && !v.redemption.redeemed_quantity ? 'num dim hide-s' : 'num a4'} data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+        {hasPoints && <td className="num a5" data-l={t.balance}>{t.desk.points(v.loyalty_card?.balance ?? 0)}</td>}
       </tr>
     ))} />
     </>

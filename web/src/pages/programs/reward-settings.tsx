@@ -13,6 +13,7 @@ import { UnitInput } from '../../unit-input'
 import { useFocusInvalid } from '../offers/fields'
 import { ProgramTerms } from '../offers/program'
 import '../offers/wizard.css'
+import { AddReward } from './add-reward'
 import { rewardGroups, type RewardField, type RewardGroup } from './reward-fields'
 
 /** Edits a program's earning rates, and the price and value of its rewards. */
@@ -41,6 +42,7 @@ export function RewardSettings({ program }: { program: Campaign }) {
           <RewardForm groups={groups} reload={terms.refetch} />
         </Section>
       )}
+      {isLoyalty && <AddReward program={program} />}
       {isLoyalty && <p className="dim pad">{t.programs.apiOnly}</p>}
     </>
   )
