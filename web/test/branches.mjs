@@ -33,7 +33,7 @@ await test(async () => {
   await olga.keyboard.type('Station')
   await twice.getByRole('button', { name: 'Save' }).evaluate((save) => [save.click(), save.click()])
   await twice.waitFor({ state: 'detached' })
-  expect('a double click makes two branches', (await asks(olga, 'GET', '/v1/branches')).data.length === 3)
+  expect('a double click makes two branches', (await asks(olga, 'GET', '/v1/branches')).data.filter(({ name }) => name === 'Station').length === 1)
   // The page predates this member, so the dialog must refetch the team.
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'kim@shop.example', name: 'Kim', role: 'till' })
   await fill('New register in Harbour', async (box) => {

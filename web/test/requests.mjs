@@ -30,6 +30,8 @@ async function campaign(olga, name, codes, more = {}) {
 
 await test(async () => {
   const olga = await owner()
+  const seeded = await asks(olga, 'GET', '/v1/requests')
+  for (const { id } of seeded.data) await asks(olga, 'POST', `/v1/requests/${id}/decline`, { reason: 'Not this week' })
   const club = await campaign(olga, 'Trail club', ['TRAIL-0001', 'TRAIL-0002', 'TRAIL-0003'], { join_once: true, limits: [{ scope: 'per_campaign', discount_amount: 3600000 }] })
   await asks(olga, 'POST', `/v1/campaigns/${club}/vouchers/TRAIL-TEAM`, { redemption: { quantity: 50 } }) // stays out of a file
   const draft = await campaign(olga, 'Spring draft', ['SPRING-0001'], { draft: true, metadata: { draft: { count: '1' } } })
