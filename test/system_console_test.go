@@ -48,6 +48,7 @@ func TestSystemConsoleOfferReview(t *testing.T) { usePages(t, "offer-review.mjs"
 func TestSystemConsoleRoles(t *testing.T)       { usePages(t, "roles.mjs") }
 func TestSystemConsoleRules(t *testing.T)       { usePages(t, "rules.mjs") }
 func TestSystemConsoleRunning(t *testing.T)     { usePages(t, "running.mjs") }
+func TestSystemConsoleSaleReturn(t *testing.T)  { usePages(t, "sale-return.mjs") }
 func TestSystemConsoleService(t *testing.T)     { usePages(t, "service.mjs") }
 func TestSystemConsolePOS(t *testing.T)         { usePages(t, "till.mjs") }
 func TestSystemConsoleTyped(t *testing.T)       { usePages(t, "typed.mjs") }

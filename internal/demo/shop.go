@@ -93,6 +93,9 @@ func (s *demoShop) simulate(ctx context.Context) error {
 	s.plan()
 	s.planProductSales()
 	s.planCardSales()
+	s.schedulePlans()
+	s.scheduleAutomaticSales()
+	s.scheduleReferrals()
 	for len(s.steps) > 0 {
 		next := s.steps[0]
 		s.steps = s.steps[1:]
@@ -111,8 +114,11 @@ func (s *demoShop) simulate(ctx context.Context) error {
 	if err := wire.Decode(s.Earning, &rules); err != nil {
 		return err
 	}
-	_, err := s.e.CreateEarningRules(ctx, s.call, "spokes-club", rules)
-	return err
+	created, err := s.e.CreateEarningRules(ctx, s.call, "spokes-club", rules)
+	if err != nil {
+		return err
+	}
+	return s.createLoyaltyTiers(ctx, created[0].ID)
 }
 
 var demoDate = regexp.MustCompile(`"day (-?\d+)"`)
@@ -158,7 +164,7 @@ func (s *demoShop) open(ctx context.Context) error {
 	if err := s.createCampaigns(ctx, strings.NewReplacer(ids...)); err != nil {
 		return err
 	}
-	return errors.Join(s.createReward(ctx), s.createCardProduct(ctx), createFlashSale(ctx, s.e))
+	return errors.Join(s.createReward(ctx), s.createCardProduct(ctx), s.openStores(ctx), createFlashSale(ctx, s.e))
 }
 
 func (s *demoShop) createReward(ctx context.Context) error {

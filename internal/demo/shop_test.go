@@ -11,15 +11,27 @@ import (
 	"github.com/scrip-engine/scrip/internal/dev/datadir"
 )
 
+// seededShop returns an in-memory shop whose history ends at now.
+func seededShop(t *testing.T, config engine.Config, now time.Time) *engine.Engine {
+	t.Helper()
+
+	past := clock.NewFake(now.AddDate(0, 0, -Days))
+	config.Dir, config.FS = "data", datadir.InMemory(t)
+	config.Logger = slog.New(slog.DiscardHandler)
+	config.Clock, config.HeartbeatTimeout = past, 20*time.Millisecond
+
+	e, err := engine.Open(config)
+	check(t, err)
+	t.Cleanup(func() { check(t, e.Close()) })
+	check(t, Seed(t.Context(), e, past, now))
+
+	return e
+}
+
 // settledOrders seeds a shop at now and describes the orders that are too old for a pending return.
 func settledOrders(t *testing.T, now time.Time) (orders []string) {
 	t.Helper()
-	past := clock.NewFake(now.AddDate(0, 0, -Days))
-	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), Logger: slog.New(slog.DiscardHandler),
-		HeartbeatTimeout: 20 * time.Millisecond, Clock: past})
-	check(t, err)
-	defer func() { check(t, e.Close()) }()
-	check(t, Seed(t.Context(), e, past, now))
+	e := seededShop(t, engine.Config{}, now)
 
 	settled := now.Truncate(24*time.Hour).AddDate(0, 0, -3)
 	for n := 20101; ; n++ {

@@ -1,6 +1,19 @@
 // The demo's banner and flash sale, a scheduled sale, and a customer's failed validation.
 import { address, asks, examine, expect, owner, test } from './browser.mjs'
 
+/** The import page's example loads, and the first owner can then approve next week's plan. */
+async function plans(page) {
+  await page.goto(`${address}/console/promotions/import`)
+  const data = await page.getByRole('region', { name: 'Example' }).innerText()
+  const headers = { 'X-Scrip-Console': '1', 'Content-Type': 'text/csv' }
+  const imported = await page.request.post(`${address}/v1/promotion-plans/importCSV`, { headers, data })
+  expect(`the example plan is rejected: ${await imported.text()}`, imported.ok())
+
+  const [pending] = (await asks(page, 'GET', '/v1/requests')).data
+  const { status } = await asks(page, 'POST', `/v1/requests/${pending.id}/release`)
+  expect(`next week's plan is ${status}`, status === 'done')
+}
+
 await test(async () => {
   const page = await owner()
   const banner = page.getByRole('region', { name: 'Sample data' })
@@ -23,6 +36,8 @@ await test(async () => {
   await page.getByRole('timer').getByText(/^[34] days$/).waitFor()
   expect('another campaign offers the sample sale', (await run.count()) === 0)
   await examine(page, 'a scheduled sale')
+
+  await plans(page)
 
   // The seed ran in another engine, so this record was read from disk.
   await page.goto(`${address}/console/customers/C-1001`)

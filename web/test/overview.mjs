@@ -69,7 +69,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Show expired' }).press('Enter')
   await olga.getByRole('row', { name: /bell-week.*Expired/ }).waitFor()
   const chips = olga.getByRole('group', { name: 'Status' })
-  expect('another chip is chosen', (await chips.locator('[aria-current]').allInnerTexts()).join() === 'Expired 1')
+  expect('another chip is chosen', (await chips.locator('[aria-current]').allInnerTexts()).join() === 'Expired 5')
   await chips.getByRole('link', { name: /^Active/ }).press('Enter')
   await olga.getByLabel('Type').selectOption('Gift cards')
   await chips.getByRole('link', { name: 'All 1', exact: true }).waitFor()
