@@ -30,6 +30,7 @@ type draft struct {
 	basis     string          // see campaigns.PlanReview
 	undoes    string          // a job ID, if any
 
+	notes   fileNotes
 	learned map[string]wire.ImportAnswer // see Upload
 
 	earlierJobs []string // see header.EarlierJobs
@@ -64,6 +65,8 @@ func (svc *Service) buildDraft(ctx context.Context, c *core.Call, origin string,
 	if d.isValid() {
 		err = d.complete(ctx, applied)
 	}
+
+	d.preview.Notes = d.notes.appendTo(d.preview.Notes)
 
 	return d, err
 }
