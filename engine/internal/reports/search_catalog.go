@@ -15,14 +15,19 @@ import (
 // foundByBarcode is a value of wire.Found.By.
 const foundByBarcode = "barcode"
 
-// campaigns finds campaigns by ID or name: an exact match first, then the newest.
+// campaigns finds campaigns by ID, source ID or name: exact matches first, then the newest.
 func (f *finder) campaigns(ctx context.Context) error {
 	named, err := f.e.lists.CampaignsNamed(ctx, f.v, f.p.Ordinal, f.text)
 	if err != nil {
 		return domain.ViewError(f.c, err)
 	}
 
-	matches := slices.AppendSeq(make([]uint32, 0, named.Len()+1), named.All())
+	matches := f.exactLast(slices.Collect(named.All()))
+
+	if exact, ok := f.v.CampaignBySourceID(f.p.Ordinal, f.text); ok {
+		matches = append(matches, exact.Ordinal)
+	}
+
 	if exact, ok := f.v.CampaignByRef(f.p.Ordinal, f.text); ok {
 		matches = append(matches, exact.Ordinal)
 	}
@@ -31,14 +36,35 @@ func (f *finder) campaigns(ctx context.Context) error {
 		m := f.v.Campaign(ordinal)
 
 		by := wire.FoundByName
-		if m.ID == f.text {
+
+		switch {
+		case m.ID == f.text:
 			by = wire.FoundByID
+		case m.Name != f.text && strings.EqualFold(m.SourceID, f.text):
+			by = wire.FoundBySourceID
 		}
 
-		f.out = append(f.out, wire.Found{Object: wire.ObjectCampaign, ID: m.ID, By: by, Name: m.Name, CreatedAt: wire.Time(m.Created)})
+		f.out = append(f.out, wire.Found{Object: wire.ObjectCampaign, ID: m.ID, By: by, Name: m.Name, SourceID: m.SourceID, CreatedAt: wire.Time(m.Created)})
 	}
 
 	return nil
+}
+
+// exactLast appends the campaigns with a name or source ID that equals the text, ignoring case. It checks
+// only the newest, since a short text can match years of promotions.
+func (f *finder) exactLast(ordinals []uint32) []uint32 {
+	const checkedMax = 2_000
+
+	var exact []uint32
+
+	for _, ordinal := range ordinals[max(0, len(ordinals)-checkedMax):] {
+		m := f.v.Campaign(ordinal)
+		if strings.EqualFold(m.SourceID, f.text) || strings.EqualFold(m.Name, f.text) || strings.EqualFold(m.DisplayName, f.text) {
+			exact = append(exact, ordinal)
+		}
+	}
+
+	return append(ordinals, exact...)
 }
 
 // products finds products by their own or a SKU's identifier, and then by name.

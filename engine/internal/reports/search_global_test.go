@@ -86,6 +86,25 @@ func TestGlobalSearch(t *testing.T) {
 	})
 }
 
+func TestSearchPrefersTheExactCampaign(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Campaign(`{"name":"Tea (W1-2)","display_name":"Tea","source_id":"W1-2","campaign_type":"PROMOTION"}`)
+	w.Campaign(`{"name":"Renamed","source_id":"W1","campaign_type":"PROMOTION"}`)
+
+	for i := range lists.FoundMax {
+		w.Campaign(fmt.Sprintf(`{"name":"Teapot (W1-2%d)","campaign_type":"PROMOTION"}`, i))
+	}
+
+	for text, want := range map[string]string{"W1-2": "Tea (W1-2)", "w1-2": "Tea (W1-2)", "tea": "Tea (W1-2)", "W1": "Renamed"} {
+		list, err := w.Reports.Find(t.Context(), w.Call, text)
+		w.OK(err)
+
+		if got := list.Data[0].Name; got != want {
+			t.Errorf("first match of %q = %q, want %q", text, got, want)
+		}
+	}
+}
+
 // Without it the box shows a code that is gone, or hides the newest behind old ones.
 func TestSearchByCodeSuffix(t *testing.T) {
 	w := newWorld(t, 1)
