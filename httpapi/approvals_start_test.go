@@ -78,7 +78,7 @@ func TestUndoShowsTheOfferThatItStarts(t *testing.T) {
 	job := n.field(n.want(202, "ivo", post, "/v1/promotion-plans/bulk/matching", `{"action":"end","ids":["W"]}`), "async_action_id")
 	n.want(200, "ivo", put, "/v1/validation-rules/{MINIMUM}", fmt.Sprintf(minimumOrder, 1234))
 
-	n.has(n.reviewed(t, n.asks("ivo", post, "/v1/promotion-plans/"+job+"/undo", "")), `"percent_off":87`, "[1234]")
+	n.has(n.reviewed(t, n.asks("ivo", post, "/v1/promotion-plans/"+job+"/undo", "")), `"percent_off":87`, "[1234]", `"prices":[`)
 }
 
 func TestEditOfARunningOfferShowsOnlyTheEdit(t *testing.T) {

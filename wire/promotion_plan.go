@@ -35,6 +35,9 @@ type PromotionPlan struct {
 
 	Counts  PlanCounts   `json:"counts"`
 	Changes []PlanChange `json:"changes"`
+	// Prices lists the changed promotions that will run, with the largest reduction first. It is absent
+	// from plans that were stored before format 7.
+	Prices []PlanPrice `json:"prices,omitempty"`
 
 	// Errors lists the invalid rows of a file. Skipped lists the promotions that an undo leaves alone.
 	Errors  []PlanProblem `json:"errors"`
@@ -64,7 +67,8 @@ type PlanPromotion struct {
 	// ID is the campaign's source ID, or else its ID.
 	ID   string `json:"id"`
 	Name string `json:"name"`
-	// CampaignID is empty for a promotion that the plan creates.
+	// CampaignID is empty for a promotion that the plan creates. Changes and Prices have it once the plan
+	// is applied.
 	CampaignID string `json:"campaign_id,omitempty"`
 }
 
@@ -85,6 +89,37 @@ type PlanChange struct {
 	// Offer describes all terms of a promotion that the change starts, as an approval request does. It is
 	// absent once the plan is applied or outdated.
 	Offer []RequestChange `json:"offer,omitempty"`
+}
+
+// PlanPrice describes when and where a promotion applies, and its most reduced product.
+type PlanPrice struct {
+	PlanPromotion
+	StartDate      Time `json:"start_date,omitzero"`
+	ExpirationDate Time `json:"expiration_date,omitzero"`
+
+	// Sale reports whether product pages show the discount. Otherwise it appears only in the cart.
+	Sale    bool `json:"sale"`
+	InStore bool `json:"in_store"`
+	// Stores restricts the promotion to these stores, named as in a file.
+	Stores []string `json:"stores,omitempty"`
+
+	// Product is nil if the promotion reduces no product that has a catalog price.
+	Product *PlanProduct `json:"product,omitempty"`
+}
+
+// PlanProduct is the price of a product or SKU in a cart of its own.
+type PlanProduct struct {
+	// ID is the source ID, or else the ID.
+	ID   string `json:"id"`
+	Name string `json:"name"`
+
+	// Quantity is the fewest units to which the promotion applies. The amounts are for all of them.
+	Quantity      int64 `json:"quantity"`
+	RegularAmount int64 `json:"regular_amount"`
+	FinalAmount   int64 `json:"final_amount"`
+
+	// StackedWith lists the other promotions that contribute to FinalAmount.
+	StackedWith []PlanPromotion `json:"stacked_with,omitempty"`
 }
 
 // PlanField is a changed column. Its values are written as in an exported plan.

@@ -37,6 +37,9 @@ func showUndonePlan(a *app, cl *client.Client, job *wire.AsyncAction) error {
 
 func showPlan(a *app, plan *wire.PromotionPlan) error {
 	return a.show(plan, func(t *table) {
+		showFirst(t, plan.Prices, func(p wire.PlanPrice) {
+			t.row("price", p.ID, formatPlanProduct(p.Product, plan.Currency), formatPlanScope(&p))
+		})
 		showFirst(t, plan.Changes, func(c wire.PlanChange) { t.row(c.Action, c.ID, c.Name, formatPlanFields(c.Fields)) })
 		showStartingOffers(t, plan)
 		showFirst(t, plan.Overlaps, func(o wire.PlanOverlap) { t.row("overlap", formatOverlapScope(&o), formatContenders(o.Promotions)) })
@@ -110,6 +113,57 @@ func showFirst[T any](t *table, list []T, show func(T)) {
 	}
 
 	t.blank()
+}
+
+func formatPlanProduct(p *wire.PlanProduct, currency string) string {
+	if p == nil {
+		return "reduces no catalog price"
+	}
+
+	text := fmt.Sprintf("%s %s → %s", p.Name, money(p.RegularAmount, currency), money(p.FinalAmount, currency))
+	if p.Quantity > 1 {
+		text = fmt.Sprintf("%d × %s", p.Quantity, text)
+	}
+
+	for _, other := range p.StackedWith {
+		text += ", with " + other.Name
+	}
+
+	return text
+}
+
+// formatPlanScope describes how long and where a promotion applies.
+func formatPlanScope(p *wire.PlanPrice) string {
+	place := "online only"
+
+	switch {
+	case len(p.Stores) > 0:
+		place = "only in " + strings.Join(p.Stores, "|")
+	case p.InStore:
+		place = "online and in stores"
+	}
+
+	shown := "in the cart only"
+	if p.Sale {
+		shown = "as a sale price"
+	}
+
+	return strings.Join([]string{formatPlanDuration(p), place, shown}, ", ")
+}
+
+func formatPlanDuration(p *wire.PlanPrice) string {
+	const hour, day = 3_600_000, 86_400_000
+
+	switch length := int64(p.ExpirationDate - p.StartDate); {
+	case p.ExpirationDate == 0:
+		return "no end"
+	case p.StartDate == 0:
+		return "until " + p.ExpirationDate.String()
+	case length < 2*day:
+		return fmt.Sprintf("%.3g h", float64(length)/hour)
+	default:
+		return fmt.Sprintf("%.0f days", float64(length)/day)
+	}
 }
 
 func formatPlanFields(fields []wire.PlanField) string {

@@ -104,13 +104,22 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return err
 	}
 
-	if d.preview.Origin != wire.PlanOfFile {
+	// Pricing can take seconds, which only an undo that waits for approval anyway can spare.
+	isReviewed := d.preview.NeedsApproval && len(d.changes) <= d.batchSize
+	if d.preview.Origin != wire.PlanOfFile && !isReviewed {
 		return nil
 	}
 
-	contest := d.qualification.NewContest(d.call, applied, trial.View, d.currency)
+	prices := d.newPriceSearch(d.qualification.NewContest(d.call, applied, trial.View, d.currency), trial.Campaigns)
 
-	return d.findOverlaps(ctx, contest, slices.Concat(trial.Campaigns, d.unchanged))
+	if err := d.findOverlaps(ctx, prices, slices.Concat(trial.Campaigns, d.unchanged)); err != nil {
+		return err
+	}
+
+	prices.finish()
+	d.addPrices(prices, trial)
+
+	return nil
 }
 
 // addReview records the state that the changes depend on, and whether they need approval.

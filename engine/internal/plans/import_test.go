@@ -226,8 +226,8 @@ func TestPreviewShowsWhatColumnsOmit(t *testing.T) {
 		t.Errorf("offer = %s, want the discount of each tier", shown)
 	}
 
-	if len(plan.Notes) != 1 || !strings.Contains(plan.Notes[0], "narrower dates: 1") {
-		t.Errorf("notes = %q, want one about the tier's dates", plan.Notes)
+	if len(plan.Notes) != 2 || !strings.Contains(plan.Notes[1], "narrower dates: 1") {
+		t.Errorf("notes = %q, want one about resuming and one about the tier's dates", plan.Notes)
 	}
 }
 
@@ -305,7 +305,7 @@ func TestPreviewWarnsThatABudgetExcludesOtherCurrencies(t *testing.T) {
 		"A,Tea,percent_off,20,TEA,500.00\nB,Mug,unit_price,6.00,MUG,500.00\nC,Mint,percent_off,20,MINT,\n"
 
 	notes := newTeaShop(t).preview(file).Notes
-	if !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "percentage and a budget: 1.") }) {
+	if !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "percentage and a budget: 1 (A).") }) {
 		t.Errorf("notes = %q, want one about the first row", notes)
 	}
 }

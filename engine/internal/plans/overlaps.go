@@ -34,6 +34,7 @@ const (
 type overlapSearch struct {
 	*draft
 	contest *qualification.Contest
+	prices  *priceSearch // shares the lookups and selections
 
 	rows    map[uint32]*rowRecord // by campaign ordinal
 	visited map[*catalog.Document]bool
@@ -51,8 +52,10 @@ type rowRecord struct {
 }
 
 // findOverlaps completes the preview for the campaigns of a file.
-func (d *draft) findOverlaps(ctx context.Context, contest *qualification.Contest, planned []uint32) error {
-	s := &overlapSearch{draft: d, contest: contest, rows: map[uint32]*rowRecord{}, visited: map[*catalog.Document]bool{}, groups: map[string]*wire.PlanOverlap{}}
+func (d *draft) findOverlaps(ctx context.Context, prices *priceSearch, planned []uint32) error {
+	contest := prices.contest
+
+	s := &overlapSearch{draft: d, contest: contest, prices: prices, rows: map[uint32]*rowRecord{}, visited: map[*catalog.Document]bool{}, groups: map[string]*wire.PlanOverlap{}}
 	for _, ordinal := range planned {
 		s.rows[ordinal] = new(rowRecord)
 	}
@@ -75,6 +78,7 @@ func (d *draft) findOverlaps(ctx context.Context, contest *qualification.Contest
 	}
 
 	if s.isSpent() {
+		prices.isPartial = true
 		d.preview.Notes = append(d.preview.Notes, fmt.Sprintf("Overlaps were checked for only %d products, so rows that never win are not listed", len(s.visited)))
 		return nil
 	}
@@ -118,7 +122,7 @@ func (s *overlapSearch) items() (items []*catalog.Document) {
 }
 
 // namedItems also reports whether the targets include no other products.
-func (s *overlapSearch) namedItems(targets []wire.DiscountTarget) (items []*catalog.Document, isComplete bool) {
+func (s *shop) namedItems(targets []wire.DiscountTarget) (items []*catalog.Document, isComplete bool) {
 	isComplete = len(targets) > 0
 
 	for _, target := range targets {
@@ -158,6 +162,7 @@ func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*qualifi
 	contenders, hasPrice := s.contest.For(item)
 	s.visited[item] = true
 	s.work += lookupWork + len(contenders)
+	s.prices.add(item, contenders)
 
 	for p, running := range periodsOf(contenders, s.view.Time()) {
 		s.work += len(running) / scansPerWork
@@ -225,7 +230,7 @@ func (s *overlapSearch) compete(item *catalog.Document, running []*qualification
 		selected, isKnown := winners[c.Quantity]
 		if c.IsConditional || !isKnown {
 			rivals := slices.DeleteFunc(slices.Clone(running), func(other *qualification.Contender) bool { return other.IsConditional && other != c })
-			selected = s.contest.Select(item, c.Quantity, rivals)
+			selected = s.contest.Select(item, c.Quantity, rivals).Selected
 			s.work += len(running)
 		}
 

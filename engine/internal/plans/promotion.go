@@ -45,6 +45,9 @@ type terms struct {
 
 func (t *terms) hasEndedBy(now int64) bool { return t.End != 0 && t.End <= now }
 
+// isIdle reports whether the promotion neither runs nor is scheduled.
+func (t *terms) isIdle(now int64) bool { return !t.Active || t.hasEndedBy(now) }
+
 // isNarrowedByTier reports whether the tier is off at a future time when its campaign runs.
 func (t *terms) isNarrowedByTier(now int64) bool {
 	startsLater := t.Tier.Start > max(t.Start, now)

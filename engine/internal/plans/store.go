@@ -32,6 +32,7 @@ const (
 	partPreview   catalog.PlanPart = "preview"
 	partReversals catalog.PlanPart = "reversals"
 	partMapping   catalog.PlanPart = "mapping" // optional
+	partPrices    catalog.PlanPart = "prices"  // optional
 )
 
 // header is the body of a plan's document.
@@ -68,7 +69,12 @@ func readPreview(v catalog.View, plan *catalog.Document) (*wire.PromotionPlan, e
 		return nil, err
 	}
 
-	preview := &wire.PromotionPlan{Name: h.Job.File.Name}
+	prices, err := readPrices(v, plan)
+	if err != nil {
+		return nil, err
+	}
+
+	preview := &wire.PromotionPlan{Name: h.Job.File.Name, Prices: prices}
 
 	return preview, v.ReadPlan(plan, partPreview, preview)
 }
@@ -97,9 +103,34 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 	out.ID = plan.ID
 	if isApplied(plan) {
 		out.AsyncActionID = plan.Key
+		linkCreated(v, plan, out)
 	}
 
 	return out, nil
+}
+
+// findCreated finds a campaign that an applied plan created.
+func findCreated(v catalog.View, plan *catalog.Document, sourceID string) (*catalog.Campaign, bool) {
+	m, found := v.CampaignBySourceID(plan.Project, sourceID)
+
+	return m, found && m.CreatedIndex == plan.Version
+}
+
+// linkCreated adds the IDs of the campaigns that an applied plan created.
+func linkCreated(v catalog.View, plan *catalog.Document, out *wire.PromotionPlan) {
+	link := func(p *wire.PlanPromotion) {
+		if m, found := findCreated(v, plan, p.ID); found {
+			p.CampaignID = m.ID
+		}
+	}
+
+	for i := range out.Changes {
+		link(&out.Changes[i].PlanPromotion)
+	}
+
+	for i := range out.Prices {
+		link(&out.Prices[i].PlanPromotion)
+	}
 }
 
 // store returns the ID of a waiting plan with the draft's changes.
@@ -150,19 +181,20 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 func (d *draft) pages() ([]catalog.DocumentEntry, error) {
 	// v1.5.0 rejects a preview with fields that it lacks, so those are stored elsewhere.
 	preview := d.preview
-	preview.File, preview.Name = nil, ""
+	preview.File, preview.Name, preview.Prices = nil, "", nil
 
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)
 	shown, shownErr := catalog.PlanPages(partPreview, &preview)
 	mapping, mappingErr := d.mappingPages()
+	prices, pricesErr := d.pricePages()
 
-	err := errors.Join(changesErr, reversalsErr, shownErr, mappingErr)
+	err := errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr)
 	if errors.Is(err, catalog.ErrPlanTooLarge) {
 		return nil, core.Fail(d.call, wire.KeyPayloadTooLarge, "The plan is too large: split it, or use collections instead of long lists of products")
 	}
 
-	return slices.Concat(changes, reversals, shown, mapping), domain.WireError(d.call, err)
+	return slices.Concat(changes, reversals, shown, mapping, prices), domain.WireError(d.call, err)
 }
 
 // write proposes a command that has no effect on promotions, and so does not use the caller's key.

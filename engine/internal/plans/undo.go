@@ -30,6 +30,15 @@ func reversalOf(p *promotion) reversal {
 	return reversal{ID: idOf(p.campaign), Campaign: p.campaign.Ordinal, Before: &p.terms}
 }
 
+// campaignIn returns the campaign that a plan changed or created, or nil.
+func (r reversal) campaignIn(v catalog.View, plan *catalog.Document) *catalog.Campaign {
+	if m, found := findCreated(v, plan, r.ID); found {
+		return m
+	}
+
+	return v.Campaign(r.Campaign)
+}
+
 // fingerprint identifies a promotion's content rather than its version, so that several plans can be
 // undone in turn. It is the same in a trial and after the real plan, whose time is appliedAt.
 func fingerprint(v catalog.View, stored *catalog.Campaign, appliedAt int64) string {
@@ -133,11 +142,7 @@ func (d *draft) addReversalsOfBatch(job string) error {
 }
 
 func (d *draft) addReversal(plan *catalog.Document, r reversal) error {
-	m := d.view.Campaign(r.Campaign)
-	if created, found := d.view.CampaignBySourceID(plan.Project, r.ID); found && created.CreatedIndex == plan.Version {
-		m = created
-	}
-
+	m := r.campaignIn(d.view, plan)
 	if m == nil || fingerprint(d.view, m, plan.Updated) != r.Result {
 		return core.Fail(d.call, wire.KeyOutdatedCopy, "It has been modified since")
 	}

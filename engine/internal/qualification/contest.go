@@ -2,6 +2,7 @@ package qualification
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -10,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,6 +30,16 @@ type Contest struct {
 
 	all     []*Contender
 	byEntry map[*offerindex.Entry]*Contender
+
+	// outcomes caches Select for the most recent item, by quantity and contenders.
+	outcomes   map[string]Outcome
+	outcomesOf *catalog.Document
+}
+
+// Outcome is the result of a selection. It must not be modified.
+type Outcome struct {
+	Selected []*Contender
+	Saving   int64
 }
 
 // Contender is a running or scheduled automatic tier that discounts items.
@@ -40,10 +52,25 @@ type Contender struct {
 	Quantity int64
 	// HasAmounts reports whether the discount is more than a percentage.
 	HasAmounts bool
+	// MixesProducts reports whether the parts of its bundle have different products.
+	MixesProducts bool
 	// IsConditional reports whether it depends on a rule, the time of day or the store.
 	IsConditional bool
+	// HasRules reports whether it depends on a rule or the time of day.
+	HasRules bool
 
-	code *pricing.Offer
+	code     *pricing.Offer
+	position uint32 // in Contest.All
+}
+
+// KeyOf returns a map key for a number and some contenders of one contest.
+func KeyOf(number int64, contenders []*Contender) string {
+	key := binary.AppendVarint(make([]byte, 0, 64), number)
+	for _, c := range contenders {
+		key = binary.AppendUvarint(key, uint64(c.position))
+	}
+
+	return string(key)
 }
 
 // RunsAt reports whether a time is within the contender's dates.
@@ -59,6 +86,7 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 		workspace: pricing.Workspace{Pool: new(pricing.Pool)},
 		index:     svc.redemption.OfferIndex(applied, project.Ordinal).UpdatedTo(planned),
 		byEntry:   map[*offerindex.Entry]*Contender{},
+		outcomes:  map[string]Outcome{},
 	}
 
 	t.input.Now, t.searchedAt = planned.Time(), max(planned.Time(), svc.core.Clock.UnixMilli())
@@ -74,7 +102,7 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 		contender := newContender(entry, svc.redemption.PromotionOf(planned, project, entry))
 
 		if local, applies := contender.code.Discount.In(currency, currency); applies {
-			contender.code.Discount = local
+			contender.code.Discount, contender.position = local, uint32(len(t.all))
 			t.byEntry[entry], t.all = contender, append(t.all, contender)
 		}
 	}
@@ -86,19 +114,29 @@ func contestKinds() []offerindex.Kind { return []offerindex.Kind{offerindex.Auto
 
 func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
 	m, tier := entry.Campaign, entry.Tier
+	discount := tier.CompiledDiscount.Wire()
+	hasRules := len(tier.Rules)+len(m.Schedule)+len(tier.Schedule) > 0
 
 	return &Contender{
 		Campaign: m,
 		Discount: &tier.CompiledDiscount,
 		Start:    max(m.Start, tier.Start),
 		End:      min(cmp.Or(m.End, tier.End), cmp.Or(tier.End, m.End)),
-		Quantity: leastQuantity(tier.CompiledDiscount.Wire()),
+		Quantity: leastQuantity(discount),
 
-		HasAmounts:    tier.CompiledDiscount.Wire().HasAmounts(),
-		IsConditional: len(tier.Rules)+len(m.Branches)+len(m.Schedule)+len(tier.Schedule) > 0,
+		HasAmounts:    discount.HasAmounts(),
+		MixesProducts: mixesProducts(discount),
+		IsConditional: hasRules || len(m.Branches) > 0,
+		HasRules:      hasRules,
 
 		code: offer,
 	}
+}
+
+func mixesProducts(d *wire.Discount) bool {
+	differs := func(part wire.BundleItem) bool { return !slices.Equal(part.Of, d.Bundle[0].Of) }
+
+	return d.Buy != nil || slices.ContainsFunc(d.Bundle, differs)
 }
 
 func leastQuantity(d *wire.Discount) (units int64) {
@@ -142,7 +180,24 @@ func (t *Contest) For(item *catalog.Document) (contenders []*Contender, hasPrice
 }
 
 // Select returns the contenders that checkout would apply to some units of an item.
-func (t *Contest) Select(item *catalog.Document, quantity int64, contenders []*Contender) (selected []*Contender) {
+func (t *Contest) Select(item *catalog.Document, quantity int64, contenders []*Contender) Outcome {
+	if t.outcomesOf != item {
+		t.outcomesOf = item
+		clear(t.outcomes)
+	}
+
+	key := KeyOf(quantity, contenders)
+
+	outcome, isKnown := t.outcomes[key]
+	if !isKnown {
+		outcome = t.run(item, quantity, contenders)
+		t.outcomes[key] = outcome
+	}
+
+	return outcome
+}
+
+func (t *Contest) run(item *catalog.Document, quantity int64, contenders []*Contender) (outcome Outcome) {
 	defer t.workspace.Release()
 
 	t.setOrder(item, quantity)
@@ -151,7 +206,7 @@ func (t *Contest) Select(item *catalog.Document, quantity int64, contenders []*C
 	defer trial.Release()
 
 	if !isPriced {
-		return nil
+		return Outcome{}
 	}
 
 	offers := make([]*pricing.Offer, len(contenders))
@@ -160,23 +215,40 @@ func (t *Contest) Select(item *catalog.Document, quantity int64, contenders []*C
 	}
 
 	for _, pick := range trial.Select(offers) {
-		selected = append(selected, contenders[pick.Offer])
+		outcome.Selected = append(outcome.Selected, contenders[pick.Offer])
+		outcome.Saving += pick.Saving
 	}
 
-	return selected
+	return outcome
 }
 
-func (t *Contest) setOrder(item *catalog.Document, quantity int64) (hasPrice bool) {
-	in := &t.input
-	line := wire.OrderItem{SourceID: item.Key, ProductID: item.ID, Quantity: wire.Some(quantity)}
+// Stored returns the content of a product or SKU.
+func (t *Contest) Stored(item *catalog.Document) productindex.Item {
+	line := lineOf(item, 1)
 
+	return t.workspace.Products.FindLine(&line)
+}
+
+// PriceOf returns the catalog price of a product or SKU in the project's currency.
+func (t *Contest) PriceOf(item *catalog.Document) (price int64, hasPrice bool) {
+	stored := t.Stored(item)
+
+	return stored.Price(t.input.Project, t.input.Project.Currency)
+}
+
+func lineOf(item *catalog.Document, quantity int64) wire.OrderItem {
+	line := wire.OrderItem{SourceID: item.Key, ProductID: item.ID, Quantity: wire.Some(quantity)}
 	if item.Kind == catalog.DocumentSKU {
 		line.ProductID, line.SKUID = "", item.ID
 	}
 
-	stored := t.workspace.Products.FindLine(&line)
+	return line
+}
 
-	price, hasPrice := stored.Price(in.Project, in.Project.Currency)
+func (t *Contest) setOrder(item *catalog.Document, quantity int64) (hasPrice bool) {
+	in, line := &t.input, lineOf(item, quantity)
+
+	price, hasPrice := t.PriceOf(item)
 	if !hasPrice {
 		price = assumedPrice
 	}

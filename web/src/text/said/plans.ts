@@ -33,6 +33,11 @@ export const plans: Record<string, string> = {
   'The memory is too full for new promotions. {}': 'Der Speicher ist zu voll für neue Aktionen. {1}',
   '{} cannot change promotions': '{1} darf keine Aktionen ändern',
   'Rows that make their products free: {}': 'Zeilen, die ihre Produkte kostenlos machen: {1}',
+  'Rows that reduce a price by 90 percent or more: {}': 'Zeilen, die einen Preis um mindestens 90 Prozent senken: {1}',
+  'Rows that reopen an ended promotion: {}': 'Zeilen, die eine beendete Aktion wieder starten: {1}',
+  'Rows that resume a paused promotion: {}': 'Zeilen, die eine pausierte Aktion fortsetzen: {1}',
+  'Prices were checked for only {} products, so others may be reduced further':
+    'Die Preise wurden nur für {1} Produkte geprüft, andere können stärker reduziert sein',
   'Rows with less than one percent off: {}. Write 20 for twenty percent, not 0.2':
     'Zeilen mit weniger als einem Prozent Rabatt: {1}. Schreiben Sie 20 für zwanzig Prozent, nicht 0,2',
   'Rows that will not run, because they have ended or are paused: {}':
