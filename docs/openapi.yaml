@@ -4765,6 +4765,21 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionPlan'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/{planId}/results:
+    get:
+      operationId: listPromotionPlanResults
+      tags: [Reports]
+      summary: List the results of a promotion plan
+      description: 'Returns the results since launch of all promotions that the plan changes, in its order. It omits those that were deleted or have yet to be created. *Scrip extension.*'
+      parameters:
+        - {name: planId, in: path, required: true, schema: {type: string}, description: 'The ID of the plan, or of its job.'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionResultsList'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/promotion-plans/{planId}/apply:
     post:
       operationId: applyPromotionPlan
@@ -12255,9 +12270,10 @@ components:
         currency: {type: string}
         counts: {$ref: '#/components/schemas/PlanCounts'}
         changes: {type: array, items: {$ref: '#/components/schemas/PlanChange'}}
+        prices: {type: array, items: {$ref: '#/components/schemas/PlanPrice'}, description: 'The changed promotions that will run, with the largest reduction first, at the catalog prices of the preview. Absent from plans that were stored before format 7.'}
         errors: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The invalid rows of a file.'}
         skipped: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The promotions that an undo leaves alone.'}
-        overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file.'}
+        overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file, or of an undo that needs approval.'}
         never_wins: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The rows that checkout selects for none of their products, at catalog prices.'}
         notes: {type: array, items: {type: string}, description: 'Warnings that do not stop the plan.'}
         file: {$ref: '#/components/schemas/ImportReport', description: 'How the file of a preview was read.'}
@@ -12286,11 +12302,36 @@ components:
       properties:
         id: {type: string, description: 'The `source_id` of the campaign, or else its ID.'}
         name: {type: string}
-        campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
+        campaign_id: {type: string, description: 'Absent if the plan has yet to create the promotion.'}
         line: {type: integer, description: 'The line in the file.'}
         action: {type: string, enum: [new, changed, ended]}
         fields: {type: array, items: {$ref: '#/components/schemas/PlanField'}, description: 'The changed columns, or all columns of a promotion that starts.'}
         offer: {type: array, items: {$ref: '#/components/schemas/RequestChange'}, description: 'All terms of a promotion that starts: `starting_campaign`, `tiers`, `campaign_rules` and `sets`. Absent once the plan is applied or outdated.'}
+    PlanPrice:
+      description: When and where a promotion applies, and its most reduced product.
+      type: object
+      required: [id, in_store, name, sale]
+      properties:
+        id: {type: string, description: 'The `source_id` of the campaign, or else its ID.'}
+        name: {type: string}
+        campaign_id: {type: string, description: 'Absent if the plan has yet to create the promotion.'}
+        start_date: {type: string, format: date-time}
+        expiration_date: {type: string, format: date-time}
+        sale: {type: boolean, description: 'Whether product pages show the discount. Otherwise it appears only in the cart.'}
+        in_store: {type: boolean}
+        stores: {type: array, items: {type: string}, description: 'Restricts the promotion to these stores.'}
+        product: {$ref: '#/components/schemas/PlanProduct', description: 'Absent if the promotion reduces no product that has a catalog price.'}
+    PlanProduct:
+      description: The price of a product or SKU in a cart of its own.
+      type: object
+      required: [final_amount, id, name, quantity, regular_amount]
+      properties:
+        id: {type: string, description: 'The source ID, or else the ID.'}
+        name: {type: string}
+        quantity: {type: integer, description: 'The fewest units to which the promotion applies. The amounts are for all of them.'}
+        regular_amount: {type: integer}
+        final_amount: {type: integer}
+        stacked_with: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The other promotions that contribute to `final_amount`.'}
     PlanField:
       description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
       type: object

@@ -1507,6 +1507,17 @@ func (e *Engine) PreviewPromotionPlanUndo(ctx context.Context, c Call, id string
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// PromotionPlanResults returns the results since launch of the promotions that a plan changes, in its
+// order. It omits those that were deleted or have yet to be created. id is the ID of the plan or of its job.
+func (e *Engine) PromotionPlanResults(ctx context.Context, c Call, id string) (*wire.List[wire.PromotionResults], error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.PromotionPlanResults(ctx, c, id)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // UndoPromotionPlan restores the terms that a plan changed, and ends the promotions that it created. It
 // skips those that were edited since. id is the ID of the plan or of its job.
 func (e *Engine) UndoPromotionPlan(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
