@@ -65,6 +65,11 @@ func (c *Client) PromotionPlan(ctx context.Context, id string) (*wire.PromotionP
 	return get[wire.PromotionPlan](ctx, c, readCall(plansPath, id))
 }
 
+// PromotionPlanResults returns the results since launch of the promotions that a plan changes.
+func (c *Client) PromotionPlanResults(ctx context.Context, id string) (*wire.List[wire.PromotionResults], error) {
+	return get[wire.List[wire.PromotionResults]](ctx, c, readCall(plansPath, id, "results"))
+}
+
 // ApplyPromotionPlan applies a stored plan, at most once. Approving its request does so too. Options: Key.
 func (c *Client) ApplyPromotionPlan(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, plansPath, id, "apply"))

@@ -614,6 +614,10 @@ func (f *fake) PromotionPlan(_ context.Context, c engine.Call, arg0 string) (*wi
 	return new(wire.PromotionPlan), f.record(c, "PromotionPlan", arg0)
 }
 
+func (f *fake) PromotionPlanResults(_ context.Context, c engine.Call, arg0 string) (*wire.List[wire.PromotionResults], error) {
+	return &wire.List[wire.PromotionResults]{DataRef: wire.ListData}, f.record(c, "PromotionPlanResults", arg0)
+}
+
 func (f *fake) PromotionResults(_ context.Context, c engine.Call, arg0 string) (*wire.PromotionResults, error) {
 	return new(wire.PromotionResults), f.record(c, "PromotionResults", arg0)
 }

@@ -28,7 +28,13 @@ type undoPreviewer interface {
 	PreviewPromotionPlanUndo(ctx context.Context, c engine.Call, id string) (*wire.PromotionPlan, error)
 }
 
+// planReporter is separate from planService for the same reason.
+type planReporter interface {
+	PromotionPlanResults(ctx context.Context, c engine.Call, id string) (*wire.List[wire.PromotionResults], error)
+}
+
 var (
+	_ planReporter  = (*engine.Engine)(nil)
 	_ planService   = (*engine.Engine)(nil)
 	_ undoPreviewer = (*engine.Engine)(nil)
 )
@@ -41,6 +47,7 @@ func planRoutes() []route {
 		{method: post, path: "/v1/promotion-plans/bulk/preview", name: "promotion_plans.preview", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHarmless, priority: priorityNormal, body: bodyJSON, handle: withPlans(previewPromotionsChange)},
 		{method: post, path: "/v1/promotion-plans/bulk/matching", name: "promotion_plans.matching", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHandled, priority: priorityNormal, body: bodyJSON, handle: withPlans(changePromotions)},
 		{method: get, path: "/v1/promotion-plans/{planId}", name: "promotion_plans.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(getPlan)},
+		{method: get, path: "/v1/promotion-plans/{planId}/results", name: "promotion_plans.results", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(getPlanResults)},
 		{method: post, path: "/v1/promotion-plans/{planId}/apply", name: "promotion_plans.apply", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: withPlans(applyPlan)},
 		{method: post, path: "/v1/promotion-plans/{planId}/undo", name: "promotion_plans.undo", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, dry: dryHandled, priority: priorityNormal, body: bodyNone, handle: withPlans(undoPlan)},
 	}
@@ -139,6 +146,15 @@ func changePromotions(x *exchange, plans planService) error {
 }
 
 func getPlan(x *exchange, plans planService) error { return readOne(x, plans.PromotionPlan) }
+
+func getPlanResults(x *exchange, plans planService) error {
+	reporter, ok := plans.(planReporter)
+	if !ok {
+		return reject(wire.KeyNotSupported, "This engine does not support promotion plans")
+	}
+
+	return readOne(x, reporter.PromotionPlanResults)
+}
 
 func applyPlan(x *exchange, plans planService) error { return readOne(x, plans.ApplyPromotionPlan) }
 

@@ -27,6 +27,9 @@ func tellPlans(s *surface) {
 	stored, err := s.c.PromotionPlan(s.ctx, job.ID)
 	s.ok(err)
 
+	_, err = s.c.PromotionPlanResults(s.ctx, stored.ID)
+	s.ok(err)
+
 	again, err := s.c.ApplyPromotionPlan(s.ctx, stored.ID)
 	s.ok(err)
 
