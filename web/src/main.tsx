@@ -10,6 +10,7 @@ import { projectPath, toLastProject } from './api/client'
 import { queries } from './api/queries'
 import { deferBlurDuringPress } from './deferred-blur'
 import { Account } from './pages/account'
+import type { CampaignSearch } from './pages/campaign-search'
 import { Campaigns } from './pages/campaigns'
 import { Landing } from './pages/landing'
 import { SSOCallback } from './pages/access/sso'
@@ -35,6 +36,8 @@ const pages = <K extends string>(...names: K[]) => (s: Record<string, unknown>) 
 /** Reads the parameters of useListSearch. */
 const listSearch = (s: Record<string, unknown>): { q?: string | undefined; page?: number | undefined } => ({ q: text(s['q']) || undefined, page: s['page'] ? number(s['page']) : undefined })
 
+const campaignSearch = (s: Record<string, unknown>): CampaignSearch => ({ q: text(s['q']), page: number(s['page']), ...pages('state', 'kind', 'from', 'until', 'sort')(s) })
+
 // View state lives in the URL, so links and Back restore it.
 const top = createRootRoute({ component: Outlet, notFoundComponent: NotFound, errorComponent: PageError })
 const inside = createRoute({ getParentRoute: () => top, id: 'in', component: () => <SignedIn><Shell /></SignedIn> })
@@ -47,14 +50,15 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LivePicker'), validateSearch: listSearch }),
     createRoute({ getParentRoute: () => inside, path: '/live/$id', component: lazyRouteComponent(() => import('./pages/live/live'), 'Live') }),
     createRoute({ getParentRoute: () => inside, path: '/requests', component: lazyRouteComponent(() => import('./pages/approvals/approvals'), 'Approvals') }),
-    createRoute({ getParentRoute: () => inside, path: '/campaigns', component: Campaigns, validateSearch: (s): { q: string; page: number; state?: string | undefined; kind?: string | undefined } => ({ q: text(s['q']), page: number(s['page']), state: text(s['state']) || undefined, kind: text(s['kind']) || undefined }) }),
+    createRoute({ getParentRoute: () => inside, path: '/campaigns', component: Campaigns, validateSearch: campaignSearch }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/new', component: lazyRouteComponent(() => import('./pages/offers/wizard'), 'NewCampaign'), validateSearch: (s) => ({ step: number(s['step']), draft: text(s['draft']), from: text(s['from']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: (s) => ({ ...texts('month')(s), ...listSearch(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/$id', component: lazyRouteComponent(() => import('./pages/offers/campaign'), 'Campaign'), validateSearch: (s) => ({ tab: text(s['tab']) || 'overview', range: text(s['range']) || '30d', as: text(s['as']) || 'chart', cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes', component: lazyRouteComponent(() => import('./pages/codes'), 'Codes'), validateSearch: (s) => ({ q: text(s['q']), campaign: text(s['campaign']), state: text(s['state']), cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code'), validateSearch: pages('life', 'statement') }),
     createRoute({ getParentRoute: () => inside, path: '/try', component: lazyRouteComponent(() => import('./pages/try/try'), 'Try') }),
-    createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions'), validateSearch: listSearch }),
+    createRoute({ getParentRoute: () => inside, path: '/promotions', component: Campaigns, validateSearch: (s): Partial<CampaignSearch> => campaignSearch({ ...s, kind: 'PROMOTION' }) }),
+    createRoute({ getParentRoute: () => inside, path: '/promotions/plans/$id', component: lazyRouteComponent(() => import('./pages/promotions/plan-page'), 'PlanPage'), validateSearch: pages('undoes') }),
     createRoute({ getParentRoute: () => inside, path: '/promotions/import', component: lazyRouteComponent(() => import('./pages/promotions/plan-import'), 'PlanImport') }),
     createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Catalog'), validateSearch: texts('tab', 'q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/products/$id', component: lazyRouteComponent(() => import('./pages/products/product'), 'ProductPage'), validateSearch: listSearch }),

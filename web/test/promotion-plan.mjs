@@ -16,6 +16,8 @@ let marketer
 const press = (name, within = marketer) => within.getByRole('button', { name, exact: true }).click()
 const follow = (name, page = marketer) => page.locator('main').getByRole('link', { name, exact: true }).first().click()
 const row = (text, page = marketer) => page.getByRole('row').filter({ hasText: text }).first().waitFor()
+const rowAt = (table, index, text, page = marketer) =>
+  page.getByRole('table', { name: table }).getByRole('row').nth(index).filter({ hasText: text }).waitFor()
 const figures = (text, page = marketer) => page.locator('.figs').filter({ hasText: text }).waitFor()
 
 const cart = (quantities) => ({
@@ -58,7 +60,20 @@ const upload = (csv) =>
     .getByLabel('Drop a file here or browse')
     .setInputFiles({ name: 'week.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
 
-/** Returns the URL of the plan's job. */
+/** The template loads as it is, and a row that gives a product away is listed first. */
+async function previewPrices() {
+  await marketer.goto(`${address}/console/promotions/import`)
+  const template = await download('Download template')
+  await examine(marketer, 'plan import')
+
+  await upload(`${template}P-9,Slip,amount_off,50,MUG,no,no,,\n`)
+  await marketer.getByText(/^Rows that make their products free: 2 \(MUG-.*, P-9\)/).waitFor()
+  await rowAt('Prices', 1, /MUGTogether with Slip \(P-9\)US\$9\.00Free7 days.*Online and in stores/)
+  await rowAt('Prices', 2, /^Slip.*Free.*Online onlyIn the cart/)
+  await examine(marketer, 'plan with a free product')
+}
+
+/** Returns the URL of the plan's job, which leads to its page. */
 async function importPlan() {
   await marketer.goto(`${address}/console/promotions`)
   await follow('Import plan')
@@ -75,24 +90,46 @@ async function importPlan() {
   await examine(marketer, 'plan preview')
   const changes = await marketer.getByRole('table', { name: 'Changes' }).textContent()
 
+  await marketer.getByLabel('Plan name').fill('Week 2')
   await press('Apply plan')
   await requestApproval()
   assert.equal(await approver.getByRole('table', { name: 'Changes' }).textContent(), changes)
   await row(/^TEA.*applies to 3 units/, approver)
   assert.equal(await total({ TEA: 1, MUG: 1 }), 1400)
 
-  await approve()
-  await follow('View changes', approver)
-  await approver.waitForURL(/\/jobs\//)
+  await rowAt('Prices', 1, /^Mug price.*US\$9\.00US\$6\.00−33%/, approver)
+  await examine(approver, 'request for a plan')
 
-  return approver.url()
+  await follow('Week 2', approver)
+  await approver.getByText('Awaiting approval', { exact: true }).waitFor()
+  await examine(approver, 'waiting plan')
+  await press('Approve', approver)
+  await figures('Uses0', approver)
+
+  await go(approver, 'Home')
+  await row(/^Tea week \(P-101\)/, approver)
+
+  const { data: requests } = await asks(approver, 'GET', '/v1/requests')
+
+  return `${address}/console/jobs/${requests[0].result_id}`
 }
 
 async function sellAndReadResults() {
   const sale = await asks(approver, 'POST', '/v1/redemptions', cart({ TEA: 2, MUG: 1 }))
   assert.equal(sale.order.total_amount, 1400)
 
+  await marketer.goto(`${address}/console/campaigns`)
+  await marketer.locator('.choose select').selectOption('PROMOTION')
+  await follow('Week 2')
+  await figures('Uses2Units3Item salesUS$19.00CostUS$5.00')
+  await rowAt('Results', 1, /^Mug price/)
+  await marketer.getByLabel('Sort by').selectOption('-units')
+  await rowAt('Results', 1, /^Tea week/)
+  await examine(marketer, 'applied plan')
+
   await follow('Promotions')
+  await row(/^Total of this page23US\$19\.00US\$5\.00/)
+  await examine(marketer, 'promotions')
   await row(/^Tea week.*12US\$10\.00US\$2\.00/)
   await press('Export plan')
   const exported = await download('Download')
@@ -147,11 +184,22 @@ async function undoPlan(job) {
 
 async function endAndUndo() {
   await follow('View promotions')
+  await follow('Expired 2')
+  await row(/^Mug price/)
+
+  // A bulk change must not reach promotions that the filters hide.
+  await marketer.getByLabel('From', { exact: true }).fill('2090-01-01')
+  await follow('All 1')
+  await row(/^Tea week/)
+  await press('End or disable')
+  await (await opened(marketer)).getByText('The promotion on this page').waitFor()
+  await marketer.keyboard.press('Escape')
+
   await marketer.getByRole('checkbox', { name: 'Select Tea week' }).check()
   await press('End or disable')
   await press('Preview')
   await press('End 1 promotion')
-  await marketer.waitForURL(/\/jobs\//)
+  await marketer.waitForURL(/\/plans\//)
   assert.equal(await total({ TEA: 1 }), 500)
 
   await undo()
@@ -195,6 +243,8 @@ await test(async () => {
   await asks(approver, 'PUT', '/v1/project', { releases: { campaigns: true } })
   for (const [id, price] of Object.entries(prices))
     await asks(approver, 'POST', '/v1/products', { source_id: id, name: id, price })
+
+  await previewPrices()
 
   const job = await importPlan()
   await sellAndReadResults()

@@ -48,12 +48,12 @@ async function home(running) {
 
 async function promotionLists(promotion, all) {
   await go(page, 'Promotions')
-  await main().getByText(`1 to 50 of ${all.length}`).waitFor()
+  await main().getByText(`1 to 50 of ${all.filter((row) => row.state !== 'ended').length}`).waitFor()
   assert.equal(await main().locator('tbody .state:not(.running)').count(), 0)
   await button('Next').click()
-  await link(`${all[50].campaign.name}/1`).waitFor()
+  await link(all[50].campaign.name).waitFor()
   await search(promotionName)
-  await link(`${promotionName}/1`).waitFor()
+  await link(promotionName).waitFor()
 
   await visit(`campaigns/calendar?month=${promotion.created_at.slice(0, 7)}`)
   await main()

@@ -1,6 +1,7 @@
 import { queryOptions } from '@tanstack/react-query'
 import { api, ignoreNotFound, omitEmpty, unwrap } from './client'
 import { change, readOnly, type Key } from './mutation'
+import { pollInterval } from './overview'
 import type { components } from './schema'
 
 type Schemas = components['schemas']
@@ -41,8 +42,8 @@ export const previewFile = ({ id, file, map }: PlanFile, zone: string) =>
 
 /** Applies exactly the previewed changes, and returns the job ID. */
 export const applyFile = change(
-  async ({ file, map, selection, key }: PlanFile & { selection: string; key: string }) => {
-    const params = { query: { map, selection }, header: { 'Idempotency-Key': key } }
+  async ({ file, map, name, selection, key }: PlanFile & { name: string; selection: string; key: string }) => {
+    const params = { query: { map, selection, ...omitEmpty({ name }) }, header: { 'Idempotency-Key': key } }
     const response = await unwrap(api.POST('/v1/promotion-plans/importCSV', { params, body: bodyOf(file) }))
     if (!response.async_action_id) throw new Error('the import returned no job')
 
@@ -74,6 +75,31 @@ export const stored = (planId: string) =>
         ignoreNotFound,
       )) ?? null,
   })
+
+export const results = (planId: string) =>
+  queryOptions({
+    queryKey: ['promotions', 'plan-results', planId] as Key,
+    queryFn: async ({ signal }) =>
+      (await unwrap(api.GET('/v1/promotion-plans/{planId}/results', { signal, params: { path: { planId } } }))).data,
+    refetchInterval: pollInterval,
+  })
+
+/** The jobs of the newest plans that have a name. */
+export const recent = queryOptions({
+  queryKey: ['jobs', 'plans'] as Key,
+  queryFn: async ({ signal }) => {
+    const filters = JSON.stringify({
+      promotion_plan: { conditions: { $is: true } },
+      'file.name': { conditions: { $has_value: true } },
+    })
+
+    return (await unwrap(api.GET('/v1/async-actions', { signal, params: { query: { filters, limit: 5 } } })))
+      .async_actions
+  },
+})
+
+/** The name of the plan in an approval request, without the server's English default. */
+export const nameIn = ({ about: { name = '' } }: Schemas['Request']): string => (name === 'Promotion plan' ? '' : name)
 
 export const exportFile = readOnly((period: { valid_after: string; valid_before: string }) =>
   unwrap(

@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
-import { batched } from './batch'
+import { batched, oneOf } from './batch'
 import { change, quiet, type Key } from './mutation'
 import { api, unwrap } from './client'
 import type { components } from './schema'
@@ -50,6 +50,14 @@ const readResults = batched(async (ids) => (await unwrap(api.GET('/v1/promotions
 export const results = (campaignIds: string[]) => queryOptions({
   queryKey: ['promotions', 'results', campaignIds] as Key,
   queryFn: async () => (await Promise.all(new Set(campaignIds.map(readResults)))).flat(), // the IDs of a batch share a promise
+})
+
+const readCampaigns = batched(async (ids) => (await unwrap(api.GET('/v1/campaigns', { params: { query: { filters: oneOf('id', ids), limit: ids.length } } }))).campaigns)
+
+/** The campaign of a promotion, or null if it was deleted. */
+export const campaign = (id: string) => queryOptions({
+  queryKey: ['campaigns', 'promotion', id] as Key,
+  queryFn: async () => (await readCampaigns(id)).find((found) => found.id === id) ?? null,
 })
 
 export const ofProduct = (productId: string, query: { page: number; limit: number }) => queryOptions({

@@ -15,6 +15,9 @@ export const en = {
     used: 'Used',
     given: 'Discounts',
     search: 'Search promotions',
+    sortBy: 'Sort by',
+    orders: { '-this_week': 'Uses this week', start_date: 'Start date', '-updated_at': 'Last change' },
+    pageTotal: 'Total of this page',
     select: (name: string) => `Select ${name}`,
     clearSelection: (count: number) => `Clear selection (${count})`,
     results: {
@@ -105,6 +108,9 @@ export const de: typeof en = {
     used: 'Verwendet',
     given: 'Rabatte',
     search: 'Aktionen suchen',
+    sortBy: 'Sortieren nach',
+    orders: { '-this_week': 'Einlösungen dieser Woche', start_date: 'Beginn', '-updated_at': 'Letzte Änderung' },
+    pageTotal: 'Summe dieser Seite',
     select: (name) => `${name} auswählen`,
     clearSelection: (count) => `Auswahl aufheben (${count})`,
     results: {

@@ -2,7 +2,7 @@ import { Button, Modal, TextInput } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { RequestError } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as approvals from '../../api/approvals'
@@ -109,11 +109,11 @@ function useOtherBalance(r: Approval) {
   return shown === undefined || now === shown ? undefined : now
 }
 
-function Reject({ request: r, then }: { request: Approval; then: () => void }) {
+function Reject({ request: r, then }: { request: Approval; then?: () => void }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const [reason, setReason] = useState('')
-  const decline = useMutation({ ...approvals.reject(r.id), onSuccess: then })
+  const decline = useMutation({ ...approvals.reject(r.id), onSuccess: () => then?.() })
   return (
     <>
       <Button variant="default" aria-describedby={r.id} onClick={box.open}>{t.rq.refuse}</Button>
@@ -131,9 +131,34 @@ function Reject({ request: r, then }: { request: Approval; then: () => void }) {
   )
 }
 
+/** The state of a request and its actions, on the page of its subject. */
+export function Decision({ request }: { request: Approval }) {
+  const { t } = useText()
+  const subject = useSubjects()(request)
+  const list = useQuery(approvals.all)
+  const approve = useMutation({ ...approvals.approve(request.id), onError: () => list.refetch() })
+
+  return (
+    <div aria-live="polite">
+      {approve.error && <DecisionResult text={t.rq.notDone(subject)} error={approve.error} />}
+      <ul className="asked">
+        <Row request={request} isInline>
+          {request.status === 'waiting' && request.may_decide && (
+            <>
+              <Button loading={approve.isPending} onClick={() => approve.mutate()}>{t.rq.release}</Button>
+              <Reject request={request} />
+            </>
+          )}
+        </Row>
+      </ul>
+    </div>
+  )
+}
+
 const tones: Partial<Record<Approval['status'], string>> = { done: 'running', released: 'running', failed: 'bad', stale: 'warn' }
 
-function Row({ request: r }: { request: Approval }) {
+/** isInline omits the subject, for the page that shows it. */
+function Row({ request: r, isInline, children }: { request: Approval; isInline?: boolean; children?: ReactNode }) {
   const { t } = useText()
   const f = useFormat()
   const said = useServerMessage()
@@ -151,8 +176,8 @@ function Row({ request: r }: { request: Approval }) {
     : r.status === 'declined' && r.answer ? [t.rq.says(nameOf(r.decided_by), r.answer)] : [said(r.answer)]
   return (
     <li>
-      <div>
-        <b><Subject request={r} /></b>
+      <div id={r.id}>
+        {isInline ? waits && <b>{t.promotionPlan.awaitsApproval}</b> : <b><Subject request={r} /></b>}
         <p>{people.asked(r)}</p>
         {why.filter(Boolean).join(' ')}
         {waits && r.mine && r.kind === 'budget' && <Facts request={r} />}
@@ -161,7 +186,8 @@ function Row({ request: r }: { request: Approval }) {
       <div className="acts">
         {!waits && <span className={`state ${tones[met ? 'done' : r.status] ?? ''}`}>{met ? t.rq.met : t.rq.states[r.status]}</span>}
         {waits && r.mine && <ActionButton label={t.rq.takeBack} change={approvals.withdraw(r.id)} />}
-        {r.about.type === 'promotion_plan' && r.result_id && <Link to="/jobs/$id" params={{ id: r.result_id }}>{t.promotionPlan.toJob}</Link>}
+        {!isInline && r.about.type === 'promotion_plan' && r.result_id && <Link to="/promotions/plans/$id" params={{ id: r.result_id }}>{t.promotionPlan.toJob}</Link>}
+        {children}
         {isReady(r) && <DownloadExport request={r} />}
         {r.about.type === 'voucher' && !r.about.id && r.result_id && may('code') && <Link to="/codes/$id" params={{ id: r.result_id }}>{t.rq.open}</Link>}
       </div>

@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router'
 import * as approvals from '../../api/approvals'
 import type { Approval } from '../../api/approvals'
 import type { components } from '../../api/schema'
+import { nameIn } from '../../api/promotion-plans'
 import { useFormat } from '../../format'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
@@ -78,7 +79,7 @@ export function useSubject() {
   return (r: Approval): [words: string, name: string] => {
     const name = r.about.name ?? ''
     if (r.about.type === 'voucher') return r.about.id ? [t.rq.topUp(f.money(r.money, r.currency)), name] : [t.rq.newCard(f.money(r.money, r.currency)), name && `(${name})`]
-    if (r.about.type === 'promotion_plan') return [t.promotionPlan.subject, '']
+    if (r.about.type === 'promotion_plan') return [t.promotionPlan.subject, nameIn(r)]
     if (isBulkChange(r)) return [t.rq.many[actionOf(r)](r.codes_count ?? 0), r.about.type === 'campaign' ? `(${name})` : '']
     if (r.about.type === 'project') return [r.kind === 'setting' ? t.rq.fewerReleases : (t.j.types[String(changeOf(r, 'job')?.after)] ?? t.rq.many.change(r.codes_count ?? 0)), '']
     if (starts(r)) return [resumes(r) ? t.rq.goOn : t.rq.start, name]
@@ -91,6 +92,7 @@ export function Subject({ request: r }: { request: Approval }) {
   const [words, name] = useSubject()(r)
   const { type, id } = r.about
   if (id && type === 'campaign' && may('offers')) return <>{words} <Link to="/campaigns/$id" params={{ id }} search={{ tab: r.kind === 'file' ? 'codes' : 'overview', range: '30d', as: 'chart', cursor: '' }}>{name}</Link></>
+  if (id && type === 'promotion_plan' && may('offers')) return <>{name && words} <Link to="/promotions/plans/$id" params={{ id: r.result_id ?? id }}>{name || words}</Link></>
   if (id && type === 'voucher' && may('code')) return <>{words} <Link to="/codes/$id" params={{ id }}>{name}</Link></>
   return <>{words} {name}</>
 }

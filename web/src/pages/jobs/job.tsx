@@ -1,9 +1,8 @@
 import { Button, Progress } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { Link, Navigate, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import * as campaigns from '../../api/campaigns'
 import * as jobs from '../../api/jobs'
-import * as plans from '../../api/promotion-plans'
 import type { components } from '../../api/schema'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
@@ -13,7 +12,6 @@ import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { StoredPlan } from '../promotions/plan-preview'
 import { Unanswered, useReason } from './answers'
 import { Conflicts } from './conflicts'
 import { ImportLink } from './import-link'
@@ -57,31 +55,6 @@ function ToCodes({ campaign }: { campaign: string }) {
   return id && <p className="pad"><Link to="/campaigns/$id" params={{ id }} search={{ tab: 'codes', range: '30d', as: 'chart', cursor: '' }}>{t.j.toCodes(campaign)}</Link></p>
 }
 
-/** The job of a promotion plan. Its changes take effect together, so it cannot be canceled. */
-function PlanJob({ job, undoes }: { job: Job; undoes: string | undefined }) {
-  const { t } = useText()
-  const f = useFormat()
-  const may = usePermission()
-  const serverMessage = useServerMessage()
-  const navigate = useNavigate()
-
-  const openUndo = (undo: { async_action_id: string }) => navigate({ to: '/jobs/$id', params: { id: undo.async_action_id }, search: { undoes: job.id } })
-  const lead = [job.file?.name, f.time(job.created_at)].filter(Boolean).join(', ')
-
-  return (
-    <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[jobs.kindOf(job)] ?? job.type} state={<JobState job={job} />} lead={lead}>
-        <Button variant="default" component={Link} to="/promotions">{t.promotionPlan.toPromotions}</Button>
-        {job.can_undo && may('offers', 'change') && <ActionButton label={t.j.undo} question={t.promotionPlan.confirmUndo} change={plans.undo(job.id)} then={openUndo} />}
-      </PageHead>
-      {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
-      {!jobs.isFinished(job) && <Progress.Root size="lg" className="job-bar"><Progress.Section value={job.progress} aria-label={t.j.progress} /></Progress.Root>}
-      {job.result?.message && <Note tone={job.status === 'FAILED' ? 'bad' : 'plain'}>{serverMessage(job.result.message)}</Note>}
-      <StoredPlan id={job.id} />
-    </>
-  )
-}
-
 /** A job's progress, result, rejected rows and undo action. */
 export function JobPage() {
   const { t } = useText()
@@ -103,7 +76,7 @@ export function JobPage() {
   const reasons = useQuery(jobs.reasons(id, failed > 0 && failed <= reasonsMax && may('exports')))
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
-  if (j.promotion_plan) return <PlanJob key={id} job={j} undoes={undoes} />
+  if (j.promotion_plan) return <Navigate to="/promotions/plans/$id" params={{ id }} search={{ undoes }} replace />
   const r = j.result
   const imported = j.type.includes('IMPORT')
   // Users locate rows by line number, which differs from the row index.

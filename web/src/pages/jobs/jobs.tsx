@@ -42,7 +42,7 @@ export function Jobs() {
         <tbody>
           {jobs?.map((j) => (
             <tr key={j.id}>
-              <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{t.j.types[kindOf(j)] ?? j.type}</Link>{j.file && <span className="sub">{j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
+              <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{(j.promotion_plan && j.file?.name) || (t.j.types[kindOf(j)] ?? j.type)}</Link>{j.file && <span className="sub">{j.promotion_plan ? t.promotionPlan.subject : j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
               <td className="a2"><JobState job={j} /></td>
               <td className="nowrap a3">{f.time(j.created_at)}</td>
               <td className="num a4">{f.count(j.result?.done_count)}{j.result?.requested_count != null && <span className="dim"> / {f.count(j.result.requested_count)}</span>}</td>

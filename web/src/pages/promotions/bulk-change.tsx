@@ -10,7 +10,8 @@ import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { PlanPreview } from './plan-preview'
 
-type Props = { selected: string[]; search: string }
+/** listed holds the rows of the page if the list has filters that a bulk change lacks. */
+type Props = { selected: string[]; search: string; listed: string[] | undefined }
 
 const actions = ['end', 'disable'] as const
 
@@ -22,7 +23,11 @@ export function BulkChange(props: Props) {
 
   return (
     <>
-      <Button variant="default" onClick={dialog.open}>
+      <Button
+        variant="default"
+        disabled={props.selected.length === 0 && props.listed?.length === 0}
+        onClick={dialog.open}
+      >
         {title}
       </Button>
       <Modal
@@ -38,10 +43,11 @@ export function BulkChange(props: Props) {
   )
 }
 
-function useScope({ selected, search }: Props) {
+function useScope({ selected, search, listed }: Props) {
   const text = useText().t.promotionPlan.bulk
 
   if (selected.length > 0) return { filter: { ids: selected }, label: text.selected(selected.length) }
+  if (listed) return { filter: { ids: listed }, label: text.listed(listed.length) }
 
   return search ? { filter: { search }, label: text.matching(search) } : { filter: { all: true }, label: text.all }
 }
@@ -91,7 +97,7 @@ function Confirmation({
   const hasApprovals = useProject()?.releases.campaigns
   const apply = useMutation({
     ...plans.applyBulk,
-    onSuccess: (job) => navigate({ to: '/jobs/$id', params: { id: job.async_action_id } }),
+    onSuccess: (job) => navigate({ to: '/promotions/plans/$id', params: { id: job.async_action_id } }),
   })
 
   const { selection } = plan

@@ -1,4 +1,4 @@
-import { Button, Loader } from '@mantine/core'
+import { Button, Loader, TextInput } from '@mantine/core'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { useState, type ReactNode } from 'react'
@@ -13,6 +13,7 @@ import { MappingTable } from '../jobs/mapping'
 import { openRows } from '../jobs/questions'
 import { PlanPreview } from './plan-preview'
 import { PlanErrors } from './plan-problems'
+import { PlanTemplate } from './plan-template'
 import '../jobs/jobs.css'
 
 const example = `id,name,type,value,quantity,products,start_date,expiration_date
@@ -32,6 +33,7 @@ export function PlanImport() {
       <Head lead={text.lead} />
       <DropZone help={text.dropHelp} onFile={(file) => setChosen(file && { id: crypto.randomUUID(), file, map: [] })} />
       <div className="plan">
+        <PlanTemplate />
         <Section title={text.example}>
           <pre className="mono" tabIndex={0} role="region" aria-label={text.example}>
             {example}
@@ -59,9 +61,13 @@ function Review({
   const { t } = useText()
   const text = t.promotionPlan
   const navigate = useNavigate()
+  const [name, setName] = useState('')
 
   const preview = useQuery({ ...plans.previewFile(chosen, useFormat().zone), placeholderData: keepPreviousData })
-  const apply = useMutation({ ...plans.applyFile, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id } }) })
+  const apply = useMutation({
+    ...plans.applyFile,
+    onSuccess: (id) => navigate({ to: '/promotions/plans/$id', params: { id } }),
+  })
 
   const { plan, key = '' } = preview.data ?? {}
   const selection = plan?.selection
@@ -70,6 +76,12 @@ function Review({
   const refresh = () => {
     apply.reset()
     void preview.refetch()
+  }
+
+  // An approval request repeats the rejected call, which had the previous name.
+  const rename = (next: string) => {
+    if (apply.isError && !isStale) apply.reset()
+    setName(next)
   }
 
   const remap = (map: string[]) => {
@@ -87,7 +99,7 @@ function Review({
           <Button
             disabled={preview.isFetching || isStale}
             loading={apply.isPending}
-            onClick={() => apply.mutate({ ...chosen, selection, key })}
+            onClick={() => apply.mutate({ ...chosen, name, selection, key })}
           >
             {text.apply}
           </Button>
@@ -108,6 +120,16 @@ function Review({
       )}
       {plan && (
         <div className="plan" aria-busy={preview.isFetching}>
+          {selection && (
+            <TextInput
+              label={text.name}
+              placeholder={chosen.file.name}
+              value={name}
+              maxLength={100}
+              maw={360}
+              onChange={(e) => rename(e.currentTarget.value)}
+            />
+          )}
           {plan.file && <FileMapping report={plan.file} map={chosen.map} busy={preview.isFetching} onMap={remap} />}
           {selection ? (
             <PlanPreview key={key} plan={plan} />

@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as plans from '../../api/promotion-plans'
 import type { Plan } from '../../api/promotion-plans'
@@ -11,7 +10,9 @@ import { BeforeAfter } from '../approvals/before-after'
 import { OfferParts } from '../approvals/offer-parts'
 import { useDates } from '../offers/terms'
 import { PagedTable } from './paged-table'
+import { PlanPrices } from './plan-prices'
 import { Skipped } from './plan-problems'
+import { labelOf, Name } from './plan-promotion'
 import './promotions.css'
 
 type Overlap = Plan['overlaps'][number]
@@ -19,7 +20,7 @@ type Overlap = Plan['overlaps'][number]
 const counts = ['new', 'changed', 'ended', 'unchanged'] as const
 const flags = ['active', 'in_store', 'sale', 'exclude_sale_items']
 
-/** The plan of an approval request or job. */
+/** The plan of an approval request. */
 export function StoredPlan({ id }: { id: string }) {
   const { t } = useText()
   const { data: plan, error, refetch } = useQuery(plans.stored(id))
@@ -30,7 +31,7 @@ export function StoredPlan({ id }: { id: string }) {
   return <div aria-busy={!plan}>{plan && <PlanPreview key={id} plan={plan} />}</div>
 }
 
-/** The effect of a plan, shown alike to its author, its approver and on its job. */
+/** The effect of a plan, shown alike to its author, its approver and on its page. */
 export function PlanPreview({ plan }: { plan: Plan }) {
   const { t } = useText()
   const text = t.promotionPlan
@@ -56,6 +57,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
         </Note>
       ))}
       <Skipped rows={plan.skipped} />
+      <PlanPrices plan={plan} />
       <PagedTable title={text.neverWins} aside={text.neverWinsHelp} rows={plan.never_wins} columns={[promotion]} />
       <PagedTable
         title={text.changes}
@@ -69,22 +71,6 @@ export function PlanPreview({ plan }: { plan: Plan }) {
       />
       <Overlaps overlaps={plan.overlaps} total={plan.counts.overlaps} />
     </div>
-  )
-}
-
-/** The link opens a new tab, which preserves the chosen file. */
-function Name({ promotion: { id, name, campaign_id } }: { promotion: Plan['never_wins'][number] }) {
-  return (
-    <>
-      {campaign_id ? (
-        <Link to="/campaigns/$id" params={{ id: campaign_id }} target="_blank" className="row">
-          {name}
-        </Link>
-      ) : (
-        name
-      )}
-      {id !== campaign_id && <span className="sub mono">{id}</span>}
-    </>
   )
 }
 
@@ -153,10 +139,9 @@ function Overlaps({ overlaps, total }: { overlaps: Overlap[]; total: number }) {
     [...listed, ...(count > listed.length ? [t.cart.others(count - listed.length)] : [])].join(', ')
 
   const contenders = (overlap: Overlap) =>
-    overlap.promotions.map(({ id, name, campaign_id, wins_at: quantity, conditional }) => (
-      <div key={id}>
-        {name}
-        {id !== campaign_id && ` (${id})`}: {quantity > 0 ? <b>{text.wins(quantity)}</b> : text.loses}
+    overlap.promotions.map(({ wins_at: quantity, conditional, ...promotion }) => (
+      <div key={promotion.id}>
+        {labelOf(promotion)}: {quantity > 0 ? <b>{text.wins(quantity)}</b> : text.loses}
         {quantity > 0 && conditional && <span className="dim"> {text.conditional}</span>}
       </div>
     ))

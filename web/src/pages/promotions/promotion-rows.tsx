@@ -9,16 +9,17 @@ import { stateOf, StatusBadge } from '../../parts'
 import { MoveButtons } from '../../reorder'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { useProgressSummary } from '../live/progress'
 import { useDates, useOffer } from '../offers/terms'
-import { measures, useMeasure } from './results'
+import { MeasureCells } from './results'
 import { tiersOf } from './tier-form'
 import { TierSwitch } from './tier-switch'
 
 type State = Progress['state']
 
-type Props = Pick<Progress, 'campaign' | 'state'> & {
+type Props = {
+  progress: Progress
   results: Results | undefined
-  hasMissingTarget: boolean
   isSelected: boolean
   onToggle: () => void
   isMoving: boolean
@@ -33,26 +34,18 @@ function tierState(tier: Tier, ofPromotion: State): State | ReturnType<typeof st
 }
 
 /** A promotion's row, followed by one for each tier of a ladder. */
-export function PromotionRows({
-  campaign,
-  state,
-  results,
-  hasMissingTarget,
-  isSelected,
-  onToggle,
-  isMoving,
-  onMove,
-}: Props) {
+export function PromotionRows({ progress, results, isSelected, onToggle, isMoving, onMove }: Props) {
   const { t } = useText()
   const canEdit = usePermission()('offers', 'change')
   const offer = useOffer()
   const dates = useDates()
-  const format = useMeasure()
+  const summarize = useProgressSummary()
 
+  const { campaign, state } = progress
   const tiers = tiersOf(campaign)
   const only = tiers.length === 1 ? tiers[0] : undefined
-  const name = only?.name ?? campaign.name
-  const reference = campaign.source_id ?? (campaign.name !== name && campaign.name)
+  const reference = campaign.source_id && !campaign.name.includes(campaign.source_id) && campaign.source_id
+  const alert = progress.missing_targets ? t.going.targetMissing : progress.attention && summarize(progress)
   const isSelectable = state !== 'ended' && state !== 'draft'
 
   return (
@@ -70,10 +63,10 @@ export function PromotionRows({
             )}
             <div>
               <Link to="/campaigns/$id" params={{ id: campaign.id }} className="row">
-                {name}
+                {campaign.name}
               </Link>
               <span className="sub">{[only && offer(campaign), reference].filter(Boolean).join(' · ')}</span>
-              {hasMissingTarget && <span className="sub urgent">{t.going.targetMissing}</span>}
+              {alert && <span className="sub urgent">{alert}</span>}
             </div>
           </div>
         </td>
@@ -81,15 +74,11 @@ export function PromotionRows({
           <StatusBadge state={only ? tierState(only, state) : state} />
           <span className="sub hide-s">{dates(campaign.start_date, campaign.expiration_date)}</span>
         </td>
-        {measures.map((measure) => (
-          <td key={measure} className="num" data-l={t.p.results[measure]}>
-            {format(results, measure)}
-          </td>
-        ))}
+        <MeasureCells results={results} />
         <td className="wide">
           {canEdit && only && state !== 'ended' && (
             <div className="acts end">
-              <TierSwitch tier={only} />
+              <TierSwitch tier={{ ...only, name: campaign.name }} />
             </div>
           )}
         </td>

@@ -17,6 +17,7 @@ import { List } from '../../list'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { PromotionName } from '../promotions/promotion-name'
 import { versionOf } from '../offers/reloaded'
 import { Outdates, useOutdates } from '../approvals/outdates'
 import { rulesOf as assignedRules } from '../offers/terms'
@@ -195,6 +196,6 @@ function Assignment({ type, id }: { type: string; id: string }) {
   const tier = useQuery({ ...promotions.tier(id), enabled: type === 'promotion_tier' })
   if (type === 'voucher') return may('code') ? <Link to="/codes/$id" params={{ id }}>{t.code} <span className="mono">#{id.slice(-4)}</span></Link> : <>{t.code}</>
   const to = type === 'campaign' ? id : tier.data?.campaign_id
-  const name = campaign.data?.name ?? tier.data?.name ?? id
+  const name = campaign.data?.name ?? (tier.data ? <PromotionName tier={tier.data} /> : id)
   return to ? <Link to="/campaigns/$id" params={{ id: to }} search={{ tab: 'overview', range: '30d', as: 'chart', cursor: '' }}>{name}</Link> : <>{name}</>
 }

@@ -7,6 +7,7 @@ import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { usePromotionNames } from '../promotions/promotion-name'
 
 type Schemas = components['schemas']
 type Promotion = Schemas['ExplainedPromotion']
@@ -17,8 +18,12 @@ type ItemProps = Pricing & { item: Schemas['OrderItemCalculated']; name: string 
 const nameOf = (offers: Offer[], id: string) => offers.find((offer) => offer.id === id)?.name ?? id
 
 /** The offers on each line and on the whole order, then the promotions that lost. */
-export function Promotions({ order, promotions, lines, ...pricing }: CartProps) {
+export function Promotions({ order, promotions: tiers, lines, offers, currency }: CartProps) {
   const text = useText().t.tried.automatic
+
+  const promotions = usePromotionNames(tiers)
+  const renamed = (offer: Offer) => ({ ...offer, name: promotions.find(({ id }) => id === offer.id)?.name ?? offer.name })
+  const pricing = { offers: offers.map(renamed), currency }
 
   const items = order.items ?? []
   const onOrder = pricing.offers.filter((offer) => offer.level !== 'ITEM')
