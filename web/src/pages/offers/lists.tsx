@@ -18,6 +18,7 @@ import { currencyOf, redeemedAmount, useOutcomeLabel } from '../../redemption'
 import { Search } from '../../search'
 import { usePermission, useSession } from '../../session'
 import { useText } from '../../text'
+import { PromotionName } from '../promotions/promotion-name'
 import { useLocationName } from '../branches/limit-scope'
 import { ExportAll } from '../jobs/export-all'
 import { useExportOf } from '../approvals/code-export'
@@ -121,7 +122,7 @@ export function Redemptions({ campaign }: { campaign: string }) {
     <TabList found={found} empty={t.noRedemptions} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>} rows={found.data?.redemptions.map((r) => (
       <tr key={r.id}>
         <td className="nowrap a3">{f.time(r.date)}</td>
-        <td className="a1 mono">{r.voucher ? <Link to="/codes/$id" params={{ id: r.voucher.id }}>{r.voucher.code}</Link> : r.promotion_tier?.name}</td>
+        <td className="a1 mono">{r.voucher ? <Link to="/codes/$id" params={{ id: r.voucher.id }}>{r.voucher.code}</Link> : r.promotion_tier && <PromotionName tier={r.promotion_tier} />}</td>
         <td className="a2">{outcomeLabel(r)}</td>
         <td className="num a4">{f.money(redeemedAmount(r), currencyOf(r, r.voucher))}</td>
       </tr>

@@ -13,6 +13,7 @@ import { Failed, Note, PageHead, Section } from '../../parts'
 import { refundedAmount, currencyOf, redeemedAmount, useOutcomeLabel } from '../../redemption'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { PromotionName } from '../promotions/promotion-name'
 import { Refunds } from './refunds'
 import { cardSuffix, useCodeDescription, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
@@ -45,7 +46,7 @@ export function Redemption() {
       </PageHead>
       <Section title={t.desk.redemption}>
         <dl className="sums wrap">
-          <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}{!r.voucher?.campaign_id && <span className="sub">{knownBy(r.voucher)}</span>}</dd></div>
+          <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier ? <PromotionName tier={r.promotion_tier} /> : t.desk.noCode)}{!r.voucher?.campaign_id && <span className="sub">{knownBy(r.voucher)}</span>}</dd></div>
           {r.voucher?.campaign_id && <div><dt>{t.campaign}</dt><dd>{may('offers') ? <Link to="/campaigns/$id" params={{ id: r.voucher.campaign_id }}>{r.voucher.campaign}</Link> : r.voucher.campaign}</dd></div>}
           {r.customer && <div><dt>{t.customer}</dt><dd><CustomerLink customer={r.customer} /></dd></div>}
           {r.order?.id && <div><dt>{t.desk.order}</dt><dd><Link to="/orders/$id" params={{ id: r.order.id }}>{nameOf(r.order)}</Link></dd></div>}
@@ -119,7 +120,7 @@ function RollbackPreview({ id }: { id: string }) {
           const left = redeemedAmount(r) - refundedAmount(r)
           return (
             <div key={r.id}>
-              <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier?.name ?? t.desk.noCode)}</dt>
+              <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier ? <PromotionName tier={r.promotion_tier} /> : t.desk.noCode)}</dt>
               <dd>{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(left) : left > 0 && f.money(left, currencyOf(r, r.voucher))}</dd>
             </div>
           )

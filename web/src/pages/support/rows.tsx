@@ -5,6 +5,7 @@ import { useFormat } from '../../format'
 import { refundedAmount, currencyOf, redeemedAmount, useOutcomeLabel } from '../../redemption'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { PromotionName } from '../promotions/promotion-name'
 import { useLocationName } from '../branches/limit-scope'
 import { useDeclineReason } from '../offers/decline-reason'
 import { DeclinedOffer } from './declined-offer'
@@ -54,7 +55,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
         <tr key={r.id}>
           <td className="nowrap a3"><Link to="/redemptions/$id" params={{ id: r.id }} className="row">{f.time(r.date)}</Link></td>
           <td className="a1">
-            {r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} />) : (r.promotion_tier?.name ?? t.desk.noCode)}
+            {r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} />) : (r.promotion_tier ? <PromotionName tier={r.promotion_tier} /> : t.desk.noCode)}
             <span className="sub">{knownBy(r.voucher)}</span>
           </td>
           {who && <td className="a5"><CustomerLink customer={r.customer} /></td>}
