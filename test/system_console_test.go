@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/dev/xlsxtest"
 	"github.com/scrip-engine/scrip/internal/retailer"
 )
 
@@ -89,6 +90,20 @@ func TestSystemConsolePromotionPlan(t *testing.T) {
 
 	prefix, offset := pinClock(t)
 	runPages(t, "promotion-plan.mjs", startUnder(t, prefix, t.TempDir()), offset)
+}
+
+func TestSystemConsolePriceList(t *testing.T) {
+	t.Parallel()
+
+	workbook := filepath.Join(t.TempDir(), "prices.xlsx")
+	sheet := "EAN,Product name,Amount off\n12345678905,Shirt,2\n2000000000015,Kettle,50\n"
+
+	if err := os.WriteFile(workbook, []byte(xlsxtest.Workbook(t, sheet)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	s := start(t, t.TempDir(), "--defaults", "2027-01")
+	openPages(t, "price-list.mjs", 0, s.url, s.welcome, workbook)
 }
 
 func TestSystemConsoleCollections(t *testing.T) {

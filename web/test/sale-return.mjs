@@ -54,7 +54,7 @@ async function findOrders(page, number) {
 }
 
 async function returnPump(page) {
-  const pump = page.getByRole('row', { name: /^Floor pump.*Pump sale: .US\$10\.00.*US\$39\.00/ })
+  const pump = page.getByRole('row', { name: /^Floor pump.*Pump sale \(.+\): .US\$10\.00.*US\$39\.00/ })
   await pump.waitFor()
   await page.getByRole('row', { name: /^Cycling cap, Size M/ }).waitFor()
   await page.getByRole('heading', { name: 'Promotions' }).waitFor()
@@ -64,7 +64,7 @@ async function returnPump(page) {
   await page.getByRole('button', { name: 'Return items' }).click()
   const dialog = page.getByRole('dialog')
   await dialog
-    .getByRole('row', { name: /^Floor pump.*Pump sale: .US\$10\.00/ })
+    .getByRole('row', { name: /^Floor pump.*Pump sale \(.+\): .US\$10\.00/ })
     .getByRole('textbox')
     .fill('1')
   await dialog.getByLabel('Quantity to return: Cycling cap, Size L').fill('1')

@@ -4,6 +4,7 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { PromotionName } from '../promotions/promotion-name'
 import { discountsOf, totalOf, type LineDiscount } from './line-discounts'
 import { useCodeDescription } from './names'
 import { extraCharges, nameOf, priceOf } from './order-lines'
@@ -87,8 +88,12 @@ export function LineDiscounts({ discounts, currency }: DiscountProps) {
 
   return discounts.map(({ amount, redemption }) => (
     <span key={redemption?.id ?? ''} className="sub">
-      {redemption?.promotion_tier?.name ?? describeCode(redemption?.voucher) ?? t.desk.lineDiscount}:{' '}
-      <span className="nowrap">{f.money(-amount, currency)}</span>
+      {redemption?.promotion_tier ? (
+        <PromotionName tier={redemption.promotion_tier} />
+      ) : (
+        (describeCode(redemption?.voucher) ?? t.desk.lineDiscount)
+      )}
+      : <span className="nowrap">{f.money(-amount, currency)}</span>
     </span>
   ))
 }

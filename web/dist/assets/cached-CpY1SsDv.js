@@ -1,1 +1,0 @@
-import{ki as e}from"./index-lIHmxHhv.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

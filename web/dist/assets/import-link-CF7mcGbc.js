@@ -1,1 +1,0 @@
-import{Jr as e,Ui as t,gi as n,ua as r}from"./index-lIHmxHhv.js";import{st as i}from"./labels-BNQpq740.js";var a=i();function o({of:i}){let{t:o}=n();return e()(`codes`,`change`)&&a.jsx(r,{variant:`default`,renderRoot:e=>a.jsx(t,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{gi as e}from"./index-lIHmxHhv.js";function t(){let{language:t}=e();return e=>e.display_names?.[t]||e.display_name||e.name}export{t};

@@ -1,1 +1,0 @@
-import{Dn as e,gi as t,pi as n,zi as r}from"./index-lIHmxHhv.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
