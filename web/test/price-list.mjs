@@ -35,6 +35,7 @@ async function importCatalog(page) {
 async function submitPriceList(page) {
   await page.goto(`${address}/console/promotions/import`)
   await upload(page, workbook)
+  await page.getByText('Mapping', { exact: true }).click()
   await page.getByLabel('Meaning of Also at the point of sale').selectOption('yes')
   await rowAt(page, 'Prices', 1, 'Online and in stores')
 
