@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -80,7 +80,7 @@ func (rep *replaced) loadAlternatives() {
 
 		one := pricing.HeldOffer{Terms: offer, Discount: offer.Discount, Since: offer.At, Units: pricing.Uncounted, Automatic: true, IsAlternative: true}
 		one.Record = shard.Record{ID: coupon.ID{Slot: offer.Code.Slot}, Ordinal: offer.Code.Ordinal, Campaign: offer.Campaign}
-		one.Record.Details = redemption.AppendTierName(nil, offer.Name)
+		one.Record.Details = render.AppendTierName(nil, offer.Name)
 
 		if sibling != nil {
 			one.Peak.Total = sibling.Remaining

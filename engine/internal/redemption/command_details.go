@@ -167,11 +167,7 @@ func (b *commandBuilder) withTier(details []byte, p *pricing.Verdict) []byte {
 	if p.Tier == nil {
 		return details
 	}
-	return AppendTierName(details, p.Tier.Name)
-}
-
-func AppendTierName(details []byte, name string) []byte {
-	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, name...))
+	return render.AppendTierName(details, p.Tier.Name)
 }
 
 // withAllocation stores the allocation of a discount that was priced by unit.

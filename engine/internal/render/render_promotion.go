@@ -117,6 +117,11 @@ type LoadedTier struct {
 	LacksTerms bool
 }
 
+// AppendTierName appends the field that TierName reads.
+func AppendTierName(details []byte, name string) []byte {
+	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, name...))
+}
+
 // TierName returns the name with which a tier was redeemed, or "" if the record has none.
 func TierName(b *Buffer, rec *shard.Record) string {
 	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
