@@ -177,12 +177,16 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 	q.Details = b.withChange(b.withResponseOrder(b.withPriorDeduction(b.appendOmitted(b.encodeDetails(&b.cart.Undiscounted)))))
 	q.Details = b.withTerms(b.withSelection(q.Details))
 	steps := b.cart.OwnSteps()
+	sendsSteps := len(q.Quote) == 0 || b.sendsLines() // a reservation stores only the steps in its quote
 	for i, p := range b.result.Applied {
 		if p.IsUnreserved() {
 			continue
 		}
 		p.MarkReportedPromotion(&steps[i])
-		b.scratch.step = promo.AppendStep(b.scratch.step[:0], &steps[i])
+		b.scratch.step = b.scratch.step[:0]
+		if sendsSteps {
+			b.scratch.step = promo.AppendStep(b.scratch.step, &steps[i])
+		}
 		p.Use.Details = make([]byte, 0, len(b.scratch.step)+typicalChildDetailsBytes)
 		if b.req.Order != nil { // for lookup by order
 			p.Use.Details = b.withOrderName(shard.AppendDetail(p.Use.Details, shard.TagOrderSource, []byte(b.req.Order.SourceID)))
