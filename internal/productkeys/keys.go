@@ -17,6 +17,9 @@ type Keys struct {
 
 	// VariantOf is the handle or parent ID that the variants of one product share.
 	VariantOf string
+
+	// IsParent marks a product that is sold only through its variants, as in WooCommerce.
+	IsParent bool
 }
 
 // Of returns the keys in a JSON object. Any other input has none.
@@ -34,7 +37,12 @@ func Of(metadata []byte) Keys {
 		return Keys{}
 	}
 
-	return Keys{Barcodes: found.barcodes, ItemNumber: found.first[roleItemNumber], VariantOf: found.variantOf()}
+	return Keys{
+		Barcodes:   found.barcodes,
+		ItemNumber: found.first[roleItemNumber],
+		VariantOf:  found.variantOf(),
+		IsParent:   found.first[roleType] == "variable",
+	}
 }
 
 // members collects the values of the keys that have a role.

@@ -41,3 +41,6 @@ func roleOf(key []byte) role {
 
 // IsBarcodeKey reports whether a metadata key or header names a barcode.
 func IsBarcodeKey(key string) bool { return roleOf([]byte(key)) == roleBarcode }
+
+// IsItemNumberKey reports whether a metadata key or header names a SKU.
+func IsItemNumberKey(key string) bool { return roleOf([]byte(key)) == roleItemNumber }

@@ -48,7 +48,9 @@ async function home(running) {
 
 async function promotionLists(promotion, all) {
   await go(page, 'Promotions')
-  await main().getByText(`1 to 50 of ${all.filter((row) => row.state !== 'ended').length}`).waitFor()
+  await main()
+    .getByText(`1 to 50 of ${all.filter((row) => row.state !== 'ended').length}`)
+    .waitFor()
   assert.equal(await main().locator('tbody .state:not(.running)').count(), 0)
   await button('Next').click()
   await link(all[50].campaign.name).waitFor()

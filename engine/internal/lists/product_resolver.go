@@ -45,8 +45,7 @@ func (svc *Service) ItemResolver(ctx context.Context, v catalog.View, project ui
 	return &ItemResolver{view: v, project: project, products: products, skus: skus}, nil
 }
 
-// Resolve returns the product or else the SKU with an exact ID or source ID. Without one, it returns all
-// items that a scan would match. A SKU takes precedence over its own product.
+// Resolve returns the product or else the SKU with an exact ID or source ID. Without one, it is Scan.
 func (r *ItemResolver) Resolve(identifier string) []*catalog.Document {
 	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
 		if d, found := r.view.DocumentByRef(r.project, kind, identifier); found {
@@ -54,6 +53,11 @@ func (r *ItemResolver) Resolve(identifier string) []*catalog.Document {
 		}
 	}
 
+	return r.Scan(identifier)
+}
+
+// Scan returns all items with an identifier. A SKU takes precedence over its own product.
+func (r *ItemResolver) Scan(identifier string) []*catalog.Document {
 	var found listindex.Set
 
 	query := identifiedBy(identifier)

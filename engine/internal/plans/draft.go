@@ -110,6 +110,11 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
+	return d.price(ctx, applied, trial)
+}
+
+// price adds the overlaps and prices that result from a trial.
+func (d *draft) price(ctx context.Context, applied catalog.View, trial catalog.PlanTrial) error {
 	prices := d.newPriceSearch(d.qualification.NewContest(d.call, applied, trial.View, d.currency), trial.Campaigns)
 
 	if err := d.findOverlaps(ctx, prices, slices.Concat(trial.Campaigns, d.unchanged)); err != nil {

@@ -100,7 +100,7 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		return domain.ViewError(d.call, err)
 	}
 
-	reader := &rowReader{draft: d, items: items, dateOrder: plan.DateOrder, lines: map[string]int64{}}
+	reader := &rowReader{draft: d, items: items, dateOrder: plan.DateOrder, hasItemNumbers: plan.HasItemNumbers, lines: map[string]int64{}}
 	rows, invalid := reader.promotionRows(plan.Rows)
 	problems := append(d.preview.Errors, slices.Concat(plan.Unreadable, invalid)...)
 

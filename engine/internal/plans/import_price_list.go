@@ -48,7 +48,14 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	// The names are exact from here on, which saves resolving a barcode again.
 	cells[planfile.ID], cells[planfile.Products], cells[planfile.Collections] = id, products, collections
 
-	if _, exists := r.findCampaign(id); !exists && cells[planfile.Name] == "" && len(targets) == 1 {
+	earlier, exists := r.findCampaign(id)
+
+	// The ID cannot be changed, so an ended promotion would block the product's price for good.
+	if _, hasEnd := cells[planfile.End]; !hasEnd && exists && r.promotionOf(earlier).terms.hasEndedBy(r.view.Time()) {
+		cells[planfile.Start], cells[planfile.End] = planfile.FormatTime(planfile.Start, start, zone), ""
+	}
+
+	if !exists && cells[planfile.Name] == "" && len(targets) == 1 {
 		title := r.titleOf(r.nameOfTarget(targets[0]))
 		cells[planfile.Name] = strings.ToValidUTF8(title[:min(len(title), priceNameBytesMax)], "")
 	}

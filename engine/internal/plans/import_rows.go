@@ -14,6 +14,8 @@ type rowReader struct {
 	items     *lists.ItemResolver
 	dateOrder string
 
+	hasItemNumbers bool // see mapping.Plan
+
 	lines map[string]int64 // of each promotion so far
 }
 
@@ -25,6 +27,10 @@ func (r *rowReader) promotionRows(written []planfile.Row) (rows []planfile.Row, 
 
 	for _, row := range written {
 		err := row.Cells.Expand()
+		if r.hasItemNumbers && err == nil {
+			err = r.resolveItemNumbers(row.Cells)
+		}
+
 		if _, hasID := row.Cells[planfile.ID]; !hasID && err == nil {
 			err = r.identifyPrice(row.Cells)
 		}

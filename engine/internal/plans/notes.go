@@ -22,6 +22,9 @@ type fileNotes struct {
 	free, steep, tiny, homeOnly []string
 	reopened, resumed, idle     []string
 	overridden, prioritized     []string
+	deepened                    []string
+
+	parents []string // products, not rows
 }
 
 func (n *fileNotes) add(e *edit, now int64) {
@@ -92,12 +95,14 @@ func (n *fileNotes) appendTo(notes []string) []string {
 		}
 	}
 
+	add(n.deepened, "Rows that reduce a price further than when approval was requested: %s")
 	add(n.free, "Rows that make their products free: %s")
 	add(n.steep, "Rows that reduce a price by 90 percent or more: %s")
 	add(n.reopened, "Rows that reopen an ended promotion: %s")
 	add(n.resumed, "Rows that resume a paused promotion: %s")
 	add(n.tiny, "Rows with less than one percent off: %s. Write 20 for twenty percent, not 0.2")
 	add(n.homeOnly, "Rows with a percentage and a budget: %s. They do not apply in other currencies")
+	add(n.parents, "Products whose variants are separate products: %s. List the variants to reduce their prices")
 	add(n.idle, "Rows that will not run, because they have ended or are paused: %s")
 	add(n.overridden, "Rows whose tier is disabled or has narrower dates: %s. Edit the tier in the console")
 	add(n.prioritized, "Rows with a new priority: %s. It orders lists only; checkout selects the largest saving")

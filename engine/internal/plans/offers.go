@@ -1,6 +1,7 @@
 package plans
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -36,8 +37,8 @@ func (svc *Service) describeOffers(v catalog.View, changes []catalog.PromotionCh
 	return nil
 }
 
-// describeStoredOffers is describeOffers for a stored plan, as long as it can be applied.
-func (svc *Service) describeStoredOffers(v catalog.View, plan *catalog.Document, preview *wire.PromotionPlan) error {
+// describeWaiting adds the current offers and prices to a stored plan, as long as it can be applied.
+func (svc *Service) describeWaiting(ctx context.Context, c *core.Call, v catalog.View, plan *catalog.Document, preview *wire.PromotionPlan) error {
 	if svc.IsStale(v, plan.Project, plan.ID) {
 		return nil
 	}
@@ -46,6 +47,8 @@ func (svc *Service) describeStoredOffers(v catalog.View, plan *catalog.Document,
 	if err != nil {
 		return err
 	}
+
+	svc.refreshPrices(ctx, c, v, changes, preview)
 
 	return svc.describeOffers(v, changes, preview)
 }

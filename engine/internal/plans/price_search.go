@@ -151,10 +151,35 @@ func (s *priceSearch) deepen(c *qualification.Contender, item *catalog.Document,
 			return
 		}
 
-		found := cut{Outcome: s.contest.Select(item, c.Quantity, rivals), item: item, quantity: c.Quantity, regular: price * c.Quantity}
-		if found.share() > row.deepest.share() && slices.Contains(found.Selected, c) {
-			row.deepest = found
+		s.deepenAgainst(c, cut{item: item, quantity: c.Quantity, regular: price * c.Quantity}, rivals)
+	}
+}
+
+// deepenAgainst is deepen for one set of rivals. If c loses to some with limits, it competes again without
+// them, as it will once they run out.
+func (s *priceSearch) deepenAgainst(c *qualification.Contender, found cut, rivals []*qualification.Contender) {
+	row := s.rows[c.Campaign.Ordinal]
+
+	for {
+		found.Outcome = s.contest.Select(found.item, found.quantity, rivals)
+		if found.share() <= row.deepest.share() {
+			return
 		}
+
+		if slices.Contains(found.Selected, c) {
+			row.deepest = found
+			return
+		}
+
+		// Sales apply first, so they compete only with each other.
+		lasting := without(rivals, func(other *qualification.Contender) bool {
+			return other.HasLimits && other.Campaign.Sale == c.Campaign.Sale && slices.Contains(found.Selected, other)
+		})
+		if len(lasting) == len(rivals) || !s.spend(len(lasting)) {
+			return
+		}
+
+		rivals = lasting
 	}
 }
 

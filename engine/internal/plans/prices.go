@@ -19,6 +19,8 @@ func (d *draft) addPrices(s *priceSearch, trial catalog.PlanTrial) {
 		return cmp.Compare(s.rows[b].deepest.share(), s.rows[a].deepest.share())
 	})
 
+	hasPrice := map[string]bool{}
+
 	for _, ordinal := range deepestFirst {
 		m := trial.View.Campaign(ordinal)
 		if !m.Active || m.Draft || !trial.View.IsLive(m) {
@@ -26,9 +28,13 @@ func (d *draft) addPrices(s *priceSearch, trial catalog.PlanTrial) {
 		}
 
 		price := s.priceOf(m)
+		hasPrice[price.ID] = price.Product != nil
 		d.notes.addPrice(&price)
 		d.preview.Prices = append(d.preview.Prices, price)
 	}
+
+	// Such a row wins once its rivals have reached their limits.
+	d.preview.NeverWins = slices.DeleteFunc(d.preview.NeverWins, func(p wire.PlanPromotion) bool { return hasPrice[p.ID] })
 
 	if s.isPartial {
 		d.preview.Notes = append(d.preview.Notes, fmt.Sprintf("Prices were checked for only %d products, so others may be reduced further", len(s.visited)))
@@ -88,7 +94,7 @@ func itemName(item productindex.Item) (name string) {
 	return name + ", " + item.SKU.SKU
 }
 
-// pricePages stores the prices, so that the approver sees those that the author saw.
+// pricePages stores the prices, as the author saw them.
 func (d *draft) pricePages() ([]catalog.DocumentEntry, error) {
 	if len(d.preview.Prices) == 0 || !d.core.AllowsVersion(catalog.Format7) {
 		return nil, nil

@@ -151,6 +151,8 @@ func (r *rowReader) findItem(identifier string) (wire.DiscountTarget, error) {
 		return itemTarget(wire.ObjectSKU, items[0]), nil
 	}
 
+	r.noteParent(items[0])
+
 	return itemTarget(wire.ObjectProduct, items[0]), nil
 }
 

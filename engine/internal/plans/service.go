@@ -33,10 +33,11 @@ type Service struct {
 	campaigns     *campaigns.Service
 	reports       *reports.Service
 
-	batchSize int           // changes per plan; tests lower it
-	drafting  chan struct{} // semaphore
-	wake      chan struct{} // signals a new job
-	freshness core.Decoded[catalog.Document, freshness]
+	batchSize  int           // changes per plan; tests lower it
+	drafting   chan struct{} // semaphore
+	refreshing chan struct{} // semaphore, so that readers cannot block drafts
+	wake       chan struct{} // signals a new job
+	freshness  core.Decoded[catalog.Document, freshness]
 }
 
 // New returns a Service.
@@ -44,9 +45,10 @@ func New(b *bootstrap.Base) *Service {
 	return &Service{
 		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption, qualification: b.Qualification,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports,
-		batchSize: catalog.PlanChangesMax,
-		drafting:  make(chan struct{}, draftsMax),
-		wake:      make(chan struct{}, 1),
+		batchSize:  catalog.PlanChangesMax,
+		drafting:   make(chan struct{}, draftsMax),
+		refreshing: make(chan struct{}, 1),
+		wake:       make(chan struct{}, 1),
 	}
 }
 

@@ -96,7 +96,7 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 		return nil, core.AsWire(&c, err)
 	}
 
-	if err := svc.describeStoredOffers(v, plan, out); err != nil {
+	if err := svc.describeWaiting(ctx, &c, v, plan, out); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 

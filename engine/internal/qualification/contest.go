@@ -58,6 +58,8 @@ type Contender struct {
 	IsConditional bool
 	// HasRules reports whether it depends on a rule or the time of day.
 	HasRules bool
+	// HasLimits reports whether it can run out.
+	HasLimits bool
 
 	code     *pricing.Offer
 	position uint32 // in Contest.All
@@ -128,6 +130,7 @@ func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
 		MixesProducts: mixesProducts(discount),
 		IsConditional: hasRules || len(m.Branches) > 0,
 		HasRules:      hasRules,
+		HasLimits:     len(m.Limits)+len(tier.Limits) > 0,
 
 		code: offer,
 	}

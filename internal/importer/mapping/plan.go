@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,6 +17,9 @@ type Plan struct {
 	Rows       []planfile.Row
 	Unreadable []wire.PlanProblem
 	DateOrder  string
+
+	// HasItemNumbers reports whether the products are under a header such as SKU, which is not mapped.
+	HasItemNumbers bool
 
 	// Learned holds the mapping to save once the plan is applied.
 	Learned map[string]wire.ImportAnswer
@@ -62,6 +66,10 @@ func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
 	p.layout = newPlanLayout(t, rows)
 	t.Bind(p.layout.detected(t.names), nil, &reading)
 
+	if c := p.layout.with(planfile.Products); c != nil {
+		p.HasItemNumbers = !c.isMapped && productkeys.IsItemNumberKey(c.header)
+	}
+
 	for _, row := range rows {
 		p.addRow(row)
 	}
@@ -96,7 +104,7 @@ func (p *planReader) settleInStore(r *wire.ImportReport) {
 			row.Cells[planfile.InStore] = cmp.Or(row.Cells[planfile.InStore], setting)
 		}
 	case p.omitsInStore():
-		r.Notes = append(r.Notes, "new prices do not apply at the point of sale unless you set @in_store to yes in the mapping")
+		r.Notes = append(r.Notes, "new prices apply only online. To charge them at the point of sale too, change the mapping (@in_store=yes)")
 	}
 }
 

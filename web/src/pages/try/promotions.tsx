@@ -22,7 +22,10 @@ export function Promotions({ order, promotions: tiers, lines, offers, currency }
   const text = useText().t.tried.automatic
 
   const promotions = usePromotionNames(tiers)
-  const renamed = (offer: Offer) => ({ ...offer, name: promotions.find(({ id }) => id === offer.id)?.name ?? offer.name })
+  const renamed = (offer: Offer) => ({
+    ...offer,
+    name: promotions.find(({ id }) => id === offer.id)?.name ?? offer.name,
+  })
   const pricing = { offers: offers.map(renamed), currency }
 
   const items = order.items ?? []

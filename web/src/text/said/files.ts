@@ -36,7 +36,7 @@ export const files: Record<string, string> = {
     'Auf die Genauigkeit ihres Feldes gerundete Zahlen: {1}, die erste in Zeile {2}',
   'rows skipped because they have no price or discount: {}, the first in line {}':
     'Übersprungene Zeilen ohne Preis oder Rabatt: {1}, die erste in Zeile {2}',
-  'new prices do not apply at the point of sale unless you set @in_store to yes in the mapping':
+  'new prices apply only online. To charge them at the point of sale too, change the mapping (@in_store=yes)':
     'Neue Preise gelten an der Kasse nur, wenn Sie in der Zuordnung „Auch an der Kasse“ wählen',
   'only the sheet {} was read: select another with @sheet in the mapping':
     'Nur das Tabellenblatt {1} wurde gelesen: Ein anderes wählen Sie in der Zuordnung',
@@ -52,6 +52,8 @@ export const files: Record<string, string> = {
     'ist {1}, aber der Wert steht in einer Spalte für {2}: Korrigieren Sie die Zeile, oder ordnen Sie die Spalte dem Wert zu',
   'is already in line {}, where the column {} differs':
     'steht schon in Zeile {1}, in der die Spalte {2} abweicht',
+  'has {}, which is the source ID of the product with the SKU {}: correct it, or map the column to products':
+    'enthält {1}, die ID des Produkts mit der SKU {2}: Korrigieren Sie den Wert, oder ordnen Sie die Spalte den Produkten zu',
   'has {}, which matches both {} and {}: use the source ID':
     'enthält {1}, was zu {2} und zu {3} passt: Verwenden Sie die Artikelnummer',
   'prices rounded to the precision of the currency: {}':

@@ -34,6 +34,12 @@ export const plans: Record<string, string> = {
   '{} cannot change promotions': '{1} darf keine Aktionen ändern',
   'Rows that make their products free: {}': 'Zeilen, die ihre Produkte kostenlos machen: {1}',
   'Rows that reduce a price by 90 percent or more: {}': 'Zeilen, die einen Preis um mindestens 90 Prozent senken: {1}',
+  'Rows that reduce a price further than when approval was requested: {}':
+    'Zeilen, die einen Preis stärker senken als zum Zeitpunkt der Anfrage: {1}',
+  'The prices are from the time of the request, and could not be checked again':
+    'Die Preise stammen vom Zeitpunkt der Anfrage und konnten nicht erneut geprüft werden',
+  'Products whose variants are separate products: {}. List the variants to reduce their prices':
+    'Produkte, deren Varianten eigene Produkte sind: {1}. Führen Sie die Varianten auf, um deren Preise zu senken',
   'Rows that reopen an ended promotion: {}': 'Zeilen, die eine beendete Aktion wieder starten: {1}',
   'Rows that resume a paused promotion: {}': 'Zeilen, die eine pausierte Aktion fortsetzen: {1}',
   'Prices were checked for only {} products, so others may be reduced further':

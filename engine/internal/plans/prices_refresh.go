@@ -1,0 +1,88 @@
+package plans
+
+import (
+	"context"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// refreshTimeout bounds how long the reader of a waiting plan waits for its current prices.
+const refreshTimeout = 10 * time.Second
+
+// refreshPrices gives a waiting plan the prices that applying it now would set. They depend on the catalog
+// and on other promotions, whose edits do not make the plan stale.
+func (svc *Service) refreshPrices(ctx context.Context, c *core.Call, v catalog.View, changes []catalog.PromotionChange, plan *wire.PromotionPlan) {
+	if len(plan.Prices) == 0 {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
+	defer cancel()
+
+	current, err := svc.priceAgain(ctx, c, v, changes)
+	if err != nil {
+		svc.core.WarnThrottled("plan-prices", "failed to price a waiting plan", "error", err)
+		plan.Notes = append(plan.Notes, "The prices are from the time of the request, and could not be checked again")
+
+		return
+	}
+
+	plan.Notes = append(notesOnDeeperCuts(plan.Prices, current), plan.Notes...)
+	plan.Prices = current
+}
+
+func (svc *Service) priceAgain(ctx context.Context, c *core.Call, applied catalog.View, changes []catalog.PromotionChange) ([]wire.PlanPrice, error) {
+	select {
+	case svc.refreshing <- struct{}{}:
+		defer func() { <-svc.refreshing }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+
+	s, err := svc.shopOf(c, applied.At(svc.core.Clock.UnixMilli()))
+	if err != nil {
+		return nil, err
+	}
+
+	d := &draft{shop: s, call: c, changes: changes}
+
+	trial := d.tryBatches()
+	if trial.Outcome != coupon.OK {
+		return nil, core.Declined(c, trial.Outcome, "")
+	}
+
+	err = d.price(ctx, applied, trial)
+
+	return d.preview.Prices, err
+}
+
+// notesOnDeeperCuts names the rows that reduce a price further than they did.
+func notesOnDeeperCuts(earlier, current []wire.PlanPrice) []string {
+	shareOf := func(p *wire.PlanProduct) float64 {
+		if p == nil {
+			return 0
+		}
+
+		return 1 - float64(p.FinalAmount)/float64(p.RegularAmount)
+	}
+
+	shares := map[string]float64{}
+	for _, price := range earlier {
+		shares[price.ID] = shareOf(price.Product)
+	}
+
+	var notes fileNotes
+
+	for _, price := range current {
+		if shareOf(price.Product) > shares[price.ID] {
+			notes.deepened = append(notes.deepened, price.ID)
+			notes.addPrice(&price)
+		}
+	}
+
+	return notes.appendTo([]string{})
+}
