@@ -29,7 +29,7 @@
 // imports coupon and, for files, internal/importer/csvrows, internal/importer/spelling and
 // internal/importer/vocabulary.
 //
-// Encoders for frequent responses are generated from struct tags (encode.go). Decoders for hot
+// Encoders for frequent responses are generated from struct tags (encode_gen.go). Decoders for hot
 // requests are handwritten, because most fields accept nonstandard input and a generator would be
 // longer than its output.
 package wire

@@ -18,7 +18,7 @@ import (
 
 func main() {
 	dir := flag.String("dir", ".", "directory of package wire")
-	out := flag.String("out", "encode.go", "file in it that is written")
+	out := flag.String("out", "encode_gen.go", "file in it that is written")
 	flag.Parse()
 	if err := run(*dir, *out, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "jsongen:", err)
