@@ -14,7 +14,7 @@ export async function back(): Promise<void> {
 }
 
 export function outages(): void {
-  for (const [how, leave] of [['slow', async () => scrip.signal('SIGSTOP')], ['stopped', () => scrip.stop('SIGTERM')]] as const) {
+  for (const [how, leave] of [['slow', () => scrip.freeze()], ['stopped', () => scrip.stop('SIGTERM')]] as const) {
     it(`Scrip is ${how}: the sale goes on with what was given, and is written down later`, async () => {
       const [name, other, money] = [await code(tenPercent, once), await code(tenPercent), await card(1000)]
       const cart = await (await Cart.of({ POT: 3 })).type(name, money)

@@ -7,6 +7,7 @@ import http from 'node:http'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { DEFAULTS } from '../../testing/defaults.cjs'
+import { freeze } from '../../testing/freeze.cjs'
 import { freePort } from '../../testing/ports.cjs'
 import { StripeStandIn } from '../../testing/stripe.mjs'
 
@@ -60,6 +61,10 @@ class Program {
       if (child.exitCode !== null || child.signalCode) throw new Error(`${command} has ended:\n${readFileSync(this.log, 'utf8').slice(-3000)}`)
       return ready()
     }, 300)
+  }
+
+  freeze(): Promise<void> {
+    return freeze(this.child)
   }
 
   signal(signal: NodeJS.Signals): void {

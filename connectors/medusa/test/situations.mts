@@ -261,7 +261,7 @@ export function situations(): void {
 
   it('22: five items are added while Scrip is slow', async () => {
     const cart = await (await Cart.of({ POT: 1 })).type(await code(tenPercent))
-    scrip.signal('SIGSTOP')
+    await scrip.freeze()
     const asked = wire.requests.length
     for (const sku of ['TEA', 'BOOK', 'MUG', 'TEA', 'POT']) assert.equal(cents((await cart.add(sku)).now.discount_total), 200)
     assert.ok(wire.requests.slice(asked).filter((request) => request === 'POST /v1/validations').length <= 5)

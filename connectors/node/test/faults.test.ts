@@ -52,7 +52,7 @@ test('up, standing still, killed, back: the customer keeps her discount, and it 
   let last = await s.scrip.quote(cart)
   assert.deepEqual([last.source, last.discounts[0]?.amount, s.waits], ['scrip', 600, [300]])
 
-  server.signal('SIGSTOP')
+  await server.freeze()
   s.slow = true
   for (let request = 0; request < 5; request++) {
     const scope = {}

@@ -9,6 +9,7 @@ import { type Address, httpTransport, type Transport } from '../src/http'
 import { type Body, explain, type Request, succeeded } from '../src/wire'
 
 export const root = join(__dirname, '../../../..')
+const { freeze } = require(join(root, 'connectors/testing/freeze.cjs')) as { freeze: (child?: ChildProcess) => Promise<void> }
 export const { freePort } = require(join(root, 'connectors/testing/ports.cjs')) as { freePort: () => Promise<number> }
 export const { DATED_DEFAULTS, DEFAULTS } = require(join(root, 'connectors/testing/defaults.cjs')) as { DATED_DEFAULTS: string; DEFAULTS: string }
 const program = process.env.SCRIP_PROGRAM ?? join(root, 'bin/scrip')
@@ -49,7 +50,11 @@ export class Server {
     })
   }
 
-  signal(name: 'SIGSTOP' | 'SIGCONT'): void {
+  freeze(): Promise<void> {
+    return freeze(this.process)
+  }
+
+  signal(name: 'SIGCONT'): void {
     this.process?.kill(name)
   }
 

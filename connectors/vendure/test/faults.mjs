@@ -1,6 +1,7 @@
 // Scrip slow, stopped, killed in the middle and back; the shop killed; a server and a worker on one outbox.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { freeze } from '../../testing/freeze.cjs'
 import { history } from './installation.mjs'
 import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, Shopper, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { until } from './rig/processes.mjs'
@@ -22,7 +23,7 @@ export function faults() {
   it('22: five items are added at once while Scrip is slow: nothing fails, and the last total is right', async () => {
     const shopper = await cartWith({ POT: 3 }, 'HELLO')
     await settled()
-    scrip.process.kill('SIGSTOP')
+    await freeze(scrip.process)
     try {
       await Promise.all(['TEA', 'BOOK', 'LAMP', 'MUG', 'TEA'].map((sku) => shopper.add({ [sku]: 1 })))
       const cart = await shopper.cart()
