@@ -27,7 +27,7 @@ var examples = map[string]Keys{
 func TestKeysOfMetadata(t *testing.T) {
 	for metadata, want := range examples {
 		if got := Of([]byte(metadata)); !reflect.DeepEqual(got, want) {
-			t.Errorf("keys of %s = %q, want %q", metadata, got, want)
+			t.Errorf("keys of %s = %+v, want %+v", metadata, got, want)
 		}
 	}
 }

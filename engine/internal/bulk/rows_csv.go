@@ -48,19 +48,27 @@ func checkHeader(c *core.Call, k *rowKind, header []string, filled map[int]bool)
 		}
 		seen[name] = cell
 	}
+	if err := checkKnownColumns(c, k, header, known); err != nil {
+		return nil, nil, err
+	}
+	return metadata, secret, nil
+}
+
+// checkKnownColumns rejects a header that lacks a required field, or has no field at all.
+func checkKnownColumns(c *core.Call, k *rowKind, header []string, known map[string]bool) error {
 	const parted = ". Separate cells with commas, semicolons, tabs or |; the first header cell is "
 	for _, need := range k.needs {
 		if !known[need] && len(known) > 0 {
-			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+", which identifies each row. If it is an export, include this column: --fields "+need+","+header[0])
+			return core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+", which identifies each row. If it is an export, include this column: --fields "+need+","+header[0])
 		}
 		if !known[need] {
-			return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+parted+strconv.Quote(header[0]))
+			return core.Fail(c, wire.KeyInvalidPayload, "The file has no column "+need+parted+strconv.Quote(header[0]))
 		}
 	}
 	if len(known) == 0 {
-		return nil, nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no recognized column, such as source_id"+parted+strconv.Quote(header[0]))
+		return core.Fail(c, wire.KeyInvalidPayload, "The file has no recognized column, such as source_id"+parted+strconv.Quote(header[0]))
 	}
-	return metadata, secret, nil
+	return nil
 }
 
 // objectOf returns a row's JSON request.
