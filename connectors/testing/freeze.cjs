@@ -3,6 +3,7 @@ const { setTimeout } = require('node:timers/promises')
 
 /** @param {number | undefined} pid */
 function hasRunningThread(pid) {
+  /** @param {string} thread */
   const isStopped = (thread) => /^State:\s+T/m.test(readFileSync(`/proc/${pid}/task/${thread}/status`, 'utf8'))
 
   return !readdirSync(`/proc/${pid}/task`).every(isStopped)
