@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -298,7 +299,7 @@ func (b *orderBook) recordReturn(x *exchange) {
 func (b *orderBook) recordRollback(x *exchange) {
 	isPartial := x.sent.Amount > 0
 
-	for _, m := range x.reply.Rollbacks {
+	for _, m := range slices.Concat(x.reply.Rollbacks, b.unlistedRollbacks(x)) {
 		u := b.refund(m)
 		if !isPartial {
 			b.equal(fullReversal, "credits left on "+u.code, u.credits, 0)
@@ -315,6 +316,23 @@ func (b *orderBook) recordRollback(x *exchange) {
 			b.till.withdraw(u.request, b.balance())
 		}
 	}
+}
+
+// unlistedRollbacks returns the empty selections that the rollback of a whole order has ended. Its
+// response has an entry only for each code.
+func (b *orderBook) unlistedRollbacks(x *exchange) (unlisted []movement) {
+	if !strings.HasPrefix(x.Path, "/v1/orders/") {
+		return nil
+	}
+
+	for _, u := range b.activeUses() {
+		isListed := slices.ContainsFunc(x.reply.Rollbacks, func(m movement) bool { return m.Redemption == u.id })
+		if u.code == "" && !isListed {
+			unlisted = append(unlisted, movement{Redemption: u.id})
+		}
+	}
+
+	return unlisted
 }
 
 // refund books what a return or rollback gave back to one code.
