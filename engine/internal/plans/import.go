@@ -104,9 +104,12 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	rows, invalid := reader.promotionRows(plan.Rows)
 	problems := append(d.preview.Errors, slices.Concat(plan.Unreadable, invalid)...)
 
+	var edits []*edit
+
 	for _, row := range rows {
 		e, err := reader.editOf(row)
 		if err == nil {
+			edits = append(edits, e)
 			d.notes.add(e, d.view.Time())
 			err = d.add(e)
 		}
@@ -114,6 +117,10 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		if err != nil {
 			problems = append(problems, reader.problemsOf(row, err)...)
 		}
+	}
+
+	if plan.IsPriceList {
+		problems = append(problems, reader.replaceEarlierPrices(edits, plan.Blank)...)
 	}
 
 	slices.SortStableFunc(problems, func(a, b wire.PlanProblem) int { return cmp.Compare(a.Line, b.Line) })

@@ -25,20 +25,14 @@ const priceNameBytesMax = 100
 func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	zone := r.domain.ZoneOf(r.project, new(catalog.Campaign))
 
-	targets, targetsErr := r.parseTargets(cells, nil)
+	subject, targets, subjectErr := r.parseSubject(cells)
 	start, startErr := cells.Time(planfile.Start, r.dateOrder, zone)
-	stores, storesErr := r.parseStores(cells)
 
-	if err := cmp.Or(targetsErr, startErr, storesErr); err != nil {
+	if err := cmp.Or(subjectErr, startErr); err != nil {
 		return err
 	}
 
-	slices.SortFunc(targets, func(a, b wire.DiscountTarget) int {
-		return strings.Compare(r.nameOfTarget(a).name, r.nameOfTarget(b).name)
-	})
-
-	products, collections := r.formatTargets(targets)
-	parts := []string{products, planfile.FormatTime(planfile.Start, start, zone), r.formatStores(stores), collections}
+	parts := []string{subject.products, planfile.FormatTime(planfile.Start, start, zone), subject.stores, subject.collections}
 
 	id := priceIDPrefix + strings.TrimRight(strings.Join(parts, ":"), ":")
 	if len(id) > priceIDBytesMax {
@@ -46,7 +40,7 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	}
 
 	// The names are exact from here on, which saves resolving a barcode again.
-	cells[planfile.ID], cells[planfile.Products], cells[planfile.Collections] = id, products, collections
+	cells[planfile.ID], cells[planfile.Products], cells[planfile.Collections] = id, subject.products, subject.collections
 
 	earlier, exists := r.findCampaign(id)
 
@@ -61,6 +55,24 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	}
 
 	return nil
+}
+
+// parseSubject returns the exact, sorted names of a row's targets and stores.
+func (r *rowReader) parseSubject(cells planfile.Cells) (priceSubject, []wire.DiscountTarget, error) {
+	targets, targetsErr := r.parseTargets(cells, nil)
+	stores, storesErr := r.parseStores(cells)
+
+	if err := cmp.Or(targetsErr, storesErr); err != nil {
+		return priceSubject{}, nil, err
+	}
+
+	slices.SortFunc(targets, func(a, b wire.DiscountTarget) int {
+		return strings.Compare(r.nameOfTarget(a).name, r.nameOfTarget(b).name)
+	})
+
+	products, collections := r.formatTargets(targets)
+
+	return priceSubject{products, collections, r.formatStores(stores)}, targets, nil
 }
 
 // titleOf returns the name by which customers know an existing target.

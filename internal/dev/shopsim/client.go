@@ -35,7 +35,7 @@ func (c *Client) Exchange(ctx context.Context, r Request) (status int, body []by
 	}
 
 	request.Header.Set("Content-Type", "application/json")
-	if strings.HasSuffix(r.Path, "CSV") {
+	if strings.HasSuffix(request.URL.Path, "CSV") {
 		request.Header.Set("Content-Type", "text/csv")
 	}
 	request.Header.Set("X-App-Id", c.AppID)

@@ -11,6 +11,7 @@ const plansPath = "/v1/promotion-plans/"
 // follows each, so a node that has only part of a plan differs from the twin.
 type merchandiser struct {
 	dice
+	lists dice // for price lists
 	plans int
 }
 
@@ -18,7 +19,7 @@ func plannedProducts() []string { return []string{"kettle", "teapot", "strainer"
 
 // addPlans attaches plans to a finished workload's steps (G4).
 func (g *generator) addPlans(w *Workload) {
-	m := &merchandiser{dice: newDice(w.seed, planStream)}
+	m := &merchandiser{dice: newDice(w.seed, planStream), lists: newDice(w.seed, priceListStream)}
 
 	var s shop
 	for _, product := range plannedProducts() {
@@ -37,6 +38,10 @@ func (g *generator) addPlans(w *Workload) {
 // planAndSell also returns an item of the previous sale, which the plan must not affect.
 func (m *merchandiser) planAndSell() []Operation {
 	change := m.file()
+	if m.seed >= FirstGrocerSeed && m.lists.chance(50) {
+		change = m.priceList()
+	}
+
 	if m.plans > 0 {
 		undo := post("/v1/async-actions/"+placeholder(m.name("plan"))+"/undo", object{})
 		stop := post(plansPath+"bulk/matching", object{"action": pick(m.dice, "end", "disable"), "search": "Planned"})
@@ -75,4 +80,21 @@ func (m *merchandiser) file() Request {
 	}
 
 	return Request{Method: http.MethodPost, Path: plansPath + "importCSV", Body: file}
+}
+
+// priceList has a start of its own, so it replaces or removes the prices of earlier lists.
+func (m *merchandiser) priceList() Request {
+	file := "SKU,Offer name,Sale price,Start date\n"
+	unreduced := pick(m.lists, plannedProducts()...)
+
+	for _, product := range plannedProducts() {
+		price := pick(m.lists, "5.99", "7.49", "11.00")
+		if product == unreduced {
+			price = ""
+		}
+
+		file += fmt.Sprintf("%s,Planned,%s,2020-01-%02d\n", product, price, 1+m.plans%28)
+	}
+
+	return Request{Method: http.MethodPost, Path: plansPath + "importCSV?name=" + m.name("prices"), Body: file}
 }

@@ -18,6 +18,10 @@ type Plan struct {
 	Unreadable []wire.PlanProblem
 	DateOrder  string
 
+	// IsPriceList reports whether the file has no IDs. Its rows without a value are in Blank instead of Rows.
+	IsPriceList bool
+	Blank       []planfile.Row
+
 	// HasItemNumbers reports whether the products are under a header such as SKU, which is not mapped.
 	HasItemNumbers bool
 
@@ -74,8 +78,9 @@ func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
 		p.addRow(row)
 	}
 
+	p.IsPriceList = p.layout.isPriceList()
 	p.skipTotal(r)
-	p.skipUnreduced(r)
+	p.separateBlank(r)
 	r.Rows, r.Notes = int64(len(p.Rows)+len(p.Unreadable)), append(r.Notes, table.Notes()...)
 	noteLines(r, "numbers rounded to the precision of their field: %d, the first in line %d", p.roundedLines)
 
@@ -112,7 +117,7 @@ func (p *planReader) settleInStore(r *wire.ImportReport) {
 func (p *planReader) settleDates(reading *wire.ImportReading, r *wire.ImportReport) {
 	var dates []string
 
-	for _, row := range p.Rows {
+	for _, row := range slices.Concat(p.Rows, p.Blank) {
 		dates = append(dates, row.Cells[planfile.Start], row.Cells[planfile.End])
 	}
 

@@ -165,8 +165,8 @@ func (p *planReader) skipTotal(r *wire.ImportReport) {
 	}
 }
 
-// skipUnreduced drops the rows of a price list that have no value, as in an export of the whole catalog.
-func (p *planReader) skipUnreduced(r *wire.ImportReport) {
+// separateBlank sets aside the rows of a price list that have no value, as in an export of the whole catalog.
+func (p *planReader) separateBlank(r *wire.ImportReport) {
 	if !p.layout.isPriceList() || !slices.ContainsFunc(p.layout, (*planColumn).holdsValue) {
 		return
 	}
@@ -179,12 +179,13 @@ func (p *planReader) skipUnreduced(r *wire.ImportReport) {
 		isReduced := slices.ContainsFunc(benefit, func(column string) bool { return row.Cells[column] != "" })
 		if !isReduced {
 			lines = append(lines, int(row.Line))
+			p.Blank = append(p.Blank, row)
 		}
 
 		return !isReduced
 	})
 
-	noteLines(r, "rows skipped because they have no price or discount: %d, the first in line %d", lines)
+	noteLines(r, "rows without a price or discount: %d, the first in line %d", lines)
 }
 
 func noteLines(r *wire.ImportReport, format string, lines []int) {

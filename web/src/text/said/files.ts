@@ -34,8 +34,8 @@ export const files: Record<string, string> = {
     'Ignorierte Spalten, die nur das Produkt beschreiben: {1}',
   'numbers rounded to the precision of their field: {}, the first in line {}':
     'Auf die Genauigkeit ihres Feldes gerundete Zahlen: {1}, die erste in Zeile {2}',
-  'rows skipped because they have no price or discount: {}, the first in line {}':
-    'Übersprungene Zeilen ohne Preis oder Rabatt: {1}, die erste in Zeile {2}',
+  'rows without a price or discount: {}, the first in line {}':
+    'Zeilen ohne Preis oder Rabatt: {1}, die erste in Zeile {2}',
   'new prices apply only online. To charge them at the point of sale too, change the mapping (@in_store=yes)':
     'Neue Preise gelten an der Kasse nur, wenn Sie in der Zuordnung „Auch an der Kasse“ wählen',
   'only the sheet {} was read: select another with @sheet in the mapping':

@@ -1,0 +1,79 @@
+package plans
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const priceListHeader = "SKU,Sale price,From,To,Budget\n"
+
+func TestNewerPriceListReplacesEarlierPrices(t *testing.T) {
+	const (
+		open   = "MUG,1.00,2027-01-14,,"
+		second = "2027-01-22,2027-01-28,"
+	)
+
+	for name, test := range map[string]struct {
+		earlier, newer string
+		want           [3]int64 // the mug on January 15, 22 and 29
+		keepsRunning   bool
+	}{
+		"corrected start":   {open, "MUG,7.00,2027-01-13,,", [3]int64{700, 700, 700}, false},
+		"earlier start":     {"MUG,1.00,2027-01-22,,", "MUG,7.00,2027-01-20,,", [3]int64{900, 700, 700}, false},
+		"from next week":    {open, "MUG,7.00,2027-01-22,,", [3]int64{100, 700, 700}, false},
+		"only this week":    {open, "MUG,7.00,,2027-01-21,", [3]int64{700, 100, 100}, false},
+		"two later rows":    {open, "MUG,7.00," + second + "\nMUG,8.00,2027-01-29,,", [3]int64{100, 700, 800}, false},
+		"separate weeks":    {"MUG,1.00,,2027-01-21,", "MUG,7.00," + second, [3]int64{100, 700, 900}, false},
+		"past row":          {open, "MUG,7.00,2027-01-01,2027-01-02,", [3]int64{100, 100, 100}, false},
+		"omitted":           {open, "TEA,4.00,,,", [3]int64{100, 100, 100}, false},
+		"blank":             {open, "TEA,4.00,,,\nMUG,,,,\nUNKNOWN,,,,", [3]int64{900, 900, 900}, false},
+		"blank next week":   {open, "TEA,4.00,2027-01-22,,\nMUG,,,,", [3]int64{100, 900, 900}, false},
+		"blank with a date": {open, "TEA,4.00,,,\nMUG,,29.01.2027,,", [3]int64{100, 100, 900}, false},
+		"in the middle":     {open, "MUG,0.50," + second, [3]int64{100, 50, 100}, true},
+		"other conditions":  {open, "MUG,7.00,,,50.00", [3]int64{100, 100, 100}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTeaShop(t)
+			s.apply(priceListHeader + test.earlier)
+
+			notes := s.preview(priceListHeader + test.newer).Notes
+			if got := slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "still apply") }); got != test.keepsRunning {
+				t.Errorf("notes = %q, want a warning: %t", notes, test.keepsRunning)
+			}
+
+			s.apply(priceListHeader + test.newer)
+			s.Advance(time.Minute)
+
+			if changes := s.preview(priceListHeader + test.newer).Changes; len(changes) > 0 {
+				t.Errorf("a repeated upload changes %v, want nothing", changes)
+			}
+
+			for _, want := range test.want {
+				s.wantTotal("MUG", want)
+				s.Advance(7 * 24 * time.Hour)
+			}
+		})
+	}
+}
+
+func TestUndoRestoresAReplacedPrice(t *testing.T) {
+	s := newTeaShop(t)
+	s.apply(priceListHeader + "MUG,1.00,2027-01-14,,")
+
+	s.undo(s.apply(priceListHeader + "MUG,7.00,,,"))
+	s.Advance(time.Minute)
+	s.wantTotal("MUG", 100)
+}
+
+func TestPlansWithIDsReplaceNothing(t *testing.T) {
+	s := newTeaShop(t)
+	s.apply("id,type,value,products,sale\nA,unit_price,1.00,MUG,yes\n")
+	s.wantCounts(s.preview(priceListHeader+"MUG,7.00,,,"), wire.PlanCounts{New: 1})
+
+	s.apply(priceListHeader + "TEA,1.00,,,")
+	s.wantCounts(s.preview("id,type,value,products,sale\nB,unit_price,4.00,TEA,yes\n"), wire.PlanCounts{New: 1})
+}
