@@ -289,15 +289,15 @@ bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redi
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-features
-bench-features: build bin/measure ## variations of the checkout, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
+bench-features: build bin/measure ## variations of a redemption, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
 	bin/measure features $(BENCH_FLAGS)
 
 .PHONY: bench-calls
-bench-calls: build bin/measure ## the cost of each call of a shop, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY -orders FILE' (four minutes)
+bench-calls: build bin/measure ## the cost of each call of a shop; BENCH_FLAGS='-baseline BINARY -orders FILE' (four minutes)
 	bin/measure calls $(BENCH_FLAGS)
 
 .PHONY: bench-archive
-bench-archive: build bin/measure ## a checkout with up to 5 million archived orders, into docs/concepts/benchmarks.md (one minute; at first five, and 2 GB of disk)
+bench-archive: build bin/measure ## a checkout with up to 5 million archived orders (one minute; at first five, and 2 GB of disk)
 	bin/measure archive $(BENCH_FLAGS)
 
 .PHONY: bench-zones

@@ -31,6 +31,8 @@ type archiveRun struct {
 	fillBudget string
 }
 
+// archiveCommand measures a checkout on servers whose archive holds guest orders without lines. A small
+// memory budget fills their directories, which are then served with the default one.
 func archiveCommand(ctx context.Context, args []string) (err error) {
 	a := archiveRun{sizes: []int64{500_000, 5_000_000}, fillBudget: "64MiB"}
 	f := flag.NewFlagSet(partArchive, flag.ContinueOnError)

@@ -22,7 +22,9 @@ const (
 	serverSales     = "retailer with sales"
 )
 
-// callsCommand measures the cost of each call that a shop makes.
+// callsCommand measures the cost of each call that a shop makes, over 64 connections. Its unit is the CPU
+// time of a three-line redemption on the baseline in the same round. It also measures redemptions from 8
+// connections while 64 browse, and the live heap with 10,000 promotions.
 func callsCommand(ctx context.Context, args []string) (err error) {
 	c := callCosts{promotions: [2]int{1000, shopload.PromotionsMax}}
 	f := flag.NewFlagSet(partCalls, flag.ContinueOnError)

@@ -12,7 +12,7 @@ import (
 const systemBaseline = "baseline"
 
 var featureWorkloads = []workload{
-	{name: "checkout", connections: 64},
+	{name: "redemption", connections: 64},
 	{name: "unique codes", connections: 64, unique: true},
 	{name: "rule and budget", connections: 64, ruled: true},
 	{name: "three stacked codes", connections: 64, extraCodes: []string{"SECOND", "THIRD"}},
@@ -22,7 +22,7 @@ var featureWorkloads = []workload{
 	{name: "qualification against 5 promotions", connections: 64, kind: bench.Qualify},
 }
 
-// featuresCommand measures variations of the checkout, optionally against another binary.
+// featuresCommand measures variations of a redemption, optionally against another binary.
 func featuresCommand(ctx context.Context, args []string) error {
 	var c comparison
 	f := flag.NewFlagSet(partFeatures, flag.ContinueOnError)
@@ -47,7 +47,7 @@ func featuresCommand(ctx context.Context, args []string) error {
 }
 
 // relativeTable divides each workload's medians by those of the first, so that the headline remains
-// the only published figure for a plain checkout.
+// the only published figure for a plain redemption.
 func relativeTable(results []series) string {
 	plain := spreads(results[0].Rounds)
 

@@ -9,7 +9,7 @@ func TestFeaturesAreRelativeToTheCheckout(t *testing.T) {
 	t.Parallel()
 
 	table := relativeTable([]series{
-		{Workload: "checkout", Rounds: []round{{Rate: 1000, CPU: 100, P99: 10}}},
+		{Workload: "redemption", Rounds: []round{{Rate: 1000, CPU: 100, P99: 10}}},
 		{Workload: "stacked", Rounds: []round{{Rate: 500, CPU: 250, P99: 15}}},
 	})
 

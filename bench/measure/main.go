@@ -56,7 +56,7 @@ func command(ctx context.Context, args []string) error {
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
-var publishedParts = []string{partHeadline, partFeatures, partCalls, partArchive, partZones, partRetailer}
+var publishedParts = []string{partHeadline, partFeatures, partZones, partRetailer}
 
 type commonFlags struct {
 	binary, dir, page, json string
