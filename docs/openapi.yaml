@@ -9330,7 +9330,7 @@ components:
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
+        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order, and is set in new projects. If omitted, it is `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
@@ -9420,7 +9420,7 @@ components:
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
+        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order, and is set in new projects. If omitted, it is `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
@@ -9522,7 +9522,7 @@ components:
         Item effects discount each line separately:
 
         - `APPLY_TO_ITEMS` and `APPLY_TO_EVERY` deduct `amount_off` or `percent_off` from every line, or set the unit
-          price to `fixed_amount`.
+          price to `fixed_amount`. With `evaluation` 3, the lines of one product count as one.
 
         - `APPLY_TO_CHEAPEST` and `APPLY_TO_MOST_EXPENSIVE` do the same for the lines with the lowest or highest price.
 
