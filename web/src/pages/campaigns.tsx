@@ -36,7 +36,9 @@ export function Campaigns() {
   const ended = hidesEnded && !list.data?.has_more ? (counts?.ended ?? 0) : 0
   const paging = { page, size: overview.pageSize, total, go: (next: number) => go({ page: next }) }
   const [none, noneHelp] = isPromotions ? [t.p.none, t.p.noneHelp] : [t.noCampaigns, t.noCampaignsWhy]
-  const empty = q || hasFilters || (kind && !isPromotions) || page > 1
+  const hasKindFilter = Boolean(kind) && !isPromotions
+  const isNarrowed = Boolean(q) || hasFilters || hasKindFilter
+  const empty = isNarrowed || page > 1
     ? <EmptyState title={t.nothingFound}><p><Link to="." search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></EmptyState>
     : <EmptyState title={ended > 0 ? t.noneRuns : none}><p>{noneHelp}</p></EmptyState>
   return (

@@ -57,6 +57,7 @@ export const en = {
   prices: {
     title: 'Prices',
     help: 'Largest reduction first, before codes and order discounts',
+    helpApplied: 'At the time of the upload, before codes and order discounts',
     product: 'Most reduced product',
     regular: 'Regular price',
     final: 'Final price',
@@ -180,6 +181,7 @@ export const de: typeof en = {
   prices: {
     title: 'Preise',
     help: 'Größter Nachlass zuerst, vor Codes und Bestellrabatten',
+    helpApplied: 'Zum Zeitpunkt des Hochladens, vor Codes und Bestellrabatten',
     product: 'Am stärksten reduziertes Produkt',
     regular: 'Normalpreis',
     final: 'Endpreis',

@@ -167,6 +167,7 @@ function Row({ request: r, isInline, children }: { request: Approval; isInline?:
   const waits = r.status === 'waiting'
   const met = useFulfilled(r)
   const balance = useOtherBalance(r)
+  const appliedPlan = r.about.type === 'promotion_plan' ? r.result_id : undefined
   const why = balance !== undefined ? [t.rq.otherBalance(f.money(balance, r.currency))]
     : waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
     : met ? [met]
@@ -186,7 +187,7 @@ function Row({ request: r, isInline, children }: { request: Approval; isInline?:
       <div className="acts">
         {!waits && <span className={`state ${tones[met ? 'done' : r.status] ?? ''}`}>{met ? t.rq.met : t.rq.states[r.status]}</span>}
         {waits && r.mine && <ActionButton label={t.rq.takeBack} change={approvals.withdraw(r.id)} />}
-        {!isInline && r.about.type === 'promotion_plan' && r.result_id && <Link to="/promotions/plans/$id" params={{ id: r.result_id }}>{t.promotionPlan.toJob}</Link>}
+        {!isInline && appliedPlan && <Link to="/promotions/plans/$id" params={{ id: appliedPlan }}>{t.promotionPlan.toJob}</Link>}
         {children}
         {isReady(r) && <DownloadExport request={r} />}
         {r.about.type === 'voucher' && !r.about.id && r.result_id && may('code') && <Link to="/codes/$id" params={{ id: r.result_id }}>{t.rq.open}</Link>}

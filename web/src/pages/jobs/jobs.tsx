@@ -22,6 +22,23 @@ type ExportType = NonNullable<components['schemas']['ExportCreate']['exported_ob
 
 const route = getRouteApi('/in/jobs')
 
+/** Links to a job by its type, or by its plan's name. */
+function JobName({ job }: { job: components['schemas']['AsyncAction'] }) {
+  const { t } = useText()
+  const { file } = job
+
+  const type = t.j.types[kindOf(job)] ?? job.type
+  const fileName = file?.name ?? (file?.code && t.j.beginsWith(file.code))
+  const [title, subtitle] = job.promotion_plan ? [file?.name || type, t.promotionPlan.subject] : [type, fileName]
+
+  return (
+    <>
+      <Link to="/jobs/$id" params={{ id: job.id }} className="row">{title}</Link>
+      {file && <span className="sub">{subtitle}</span>}
+    </>
+  )
+}
+
 /** Background jobs and exports. */
 export function Jobs() {
   const { t } = useText()
@@ -42,7 +59,7 @@ export function Jobs() {
         <tbody>
           {jobs?.map((j) => (
             <tr key={j.id}>
-              <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{(j.promotion_plan && j.file?.name) || (t.j.types[kindOf(j)] ?? j.type)}</Link>{j.file && <span className="sub">{j.promotion_plan ? t.promotionPlan.subject : j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
+              <td className="a1"><JobName job={j} />{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
               <td className="a2"><JobState job={j} /></td>
               <td className="nowrap a3">{f.time(j.created_at)}</td>
               <td className="num a4">{f.count(j.result?.done_count)}{j.result?.requested_count != null && <span className="dim"> / {f.count(j.result.requested_count)}</span>}</td>

@@ -12,7 +12,7 @@ const yearDays = 366
 const storesMax = 3
 
 /** The most reduced product of each promotion, in the server's order. */
-export function PlanPrices({ plan: { prices = [], currency } }: { plan: Plan }) {
+export function PlanPrices({ plan: { prices = [], currency, async_action_id: jobId } }: { plan: Plan }) {
   const { t } = useText()
   const text = t.promotionPlan.prices
   const f = useFormat()
@@ -20,7 +20,7 @@ export function PlanPrices({ plan: { prices = [], currency } }: { plan: Plan }) 
   return (
     <PagedTable
       title={text.title}
-      aside={text.help}
+      aside={jobId ? text.helpApplied : text.help}
       rows={prices}
       columns={[
         { name: t.p.offer, cell: (row) => <Name promotion={row} /> },
