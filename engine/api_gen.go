@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/events"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -3213,6 +3214,9 @@ func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.
 	return e.core.EndRequest(ctx, &c, failure)
 }
 
+// BorrowedOrder is an order whose lines are in reused memory.
+type BorrowedOrder = orders.BorrowedOrder
+
 // Order reads an order by its id or source id.
 func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalculated, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
@@ -3328,6 +3332,16 @@ func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.
 		return nil, failure
 	}
 	r0, failure := e.orders.UpdateOrder(ctx, c, ref, req)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
+// UpdateOrderBorrowed is UpdateOrder for a caller that encodes the order at once, and then releases it.
+func (e *Engine) UpdateOrderBorrowed(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*BorrowedOrder, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.orders.UpdateOrderBorrowed(ctx, c, ref, req)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

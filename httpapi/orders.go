@@ -27,9 +27,24 @@ func updateOrder(x *exchange) error {
 	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return err
 	}
-	return x.runBlocking(func(x *exchange) error {
+	return x.runBlocking(func(x *exchange) error { return x.writeUpdatedOrder(id, req) })
+}
+
+// writeUpdatedOrder updates an order and writes the response.
+func (x *exchange) writeUpdatedOrder(id string, req *wire.OrderPut) error {
+	// A type that embeds the engine may override UpdateOrder.
+	lender, isEngine := x.server.engine.(*engine.Engine)
+	if !isEngine {
 		return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
-	})
+	}
+
+	updated, err := lender.UpdateOrderBorrowed(x.ctx, x.call, id, req)
+	if err != nil {
+		return err
+	}
+	defer updated.Release()
+
+	return x.respond(updated.Order, nil)
 }
 
 // changeOrder handles POST /v1/orders/{orderId}/changes.

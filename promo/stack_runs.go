@@ -86,6 +86,14 @@ func (s *Stack) startRuns() {
 	s.runs.current, s.runs.steps, s.runs.valid = runs, 0, true
 }
 
+// RankLike saves s from sorting its lines if other has sorted the same ones. It affects no result.
+func (s *Stack) RankLike(other *Stack) {
+	if state := &s.runs; !state.isRanked && other.runs.isRanked {
+		state.ranked = append(state.ranked[:0], other.runs.ranked...)
+		state.ranks = append(state.ranks[:0], other.runs.ranks...)
+	}
+}
+
 // rankLines computes the rank of each line.
 func (s *Stack) rankLines() {
 	lines, state := len(s.order.Items), &s.runs

@@ -15,7 +15,7 @@ import (
 // reserve replaces the session's reservation with the order.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
-	created.quote = slices.Clone(o.Quote)
+	created.quote, created.parts = slices.Clone(o.Quote), slices.Grow(created.parts, len(o.Parts))
 	if o.MultiCapture {
 		created.until, created.paying, created.multiCapture = o.ReserveUntil, true, true
 		created.order = orderDigest(o.Project, DetailOf(o.orderDetails(), TagOrderSource))

@@ -9,7 +9,10 @@ import (
 func Verify(cmd []byte) error { return new(Verifier).Verify(cmd) }
 
 // Verifier reuses memory for many calls of Verify. The zero value is ready for use.
-type Verifier struct{ parts []Part }
+type Verifier struct {
+	order    Order
+	customer Customer
+}
 
 // Verify is like the function Verify.
 func (v *Verifier) Verify(cmd []byte) error {
@@ -29,11 +32,7 @@ func (v *Verifier) verifyBody(kind Kind, body []byte) error {
 		return verifyBody(kind, body)
 	}
 
-	order := Order{Parts: v.parts}
-	err := decodeOrder(body, &order, new(Customer))
-	v.parts = order.Parts
-
-	return err
+	return decodeOrder(body, &v.order, &v.customer)
 }
 
 func verifyBody(kind Kind, body []byte) error {

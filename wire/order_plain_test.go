@@ -90,7 +90,7 @@ func checkPlainObject(t *testing.T, name, fields string) {
 	if wantErr != nil {
 		return
 	}
-	if stored, err := DecodeRecordItems(AppendItems(nil, want), nil); err != nil || !reflect.DeepEqual(stored, want) {
+	if stored, err := DecodeRecordItems(nil, AppendItems(nil, want), nil); err != nil || !reflect.DeepEqual(stored, want) {
 		t.Fatalf("%s from a record = %v, %v; want %v", plain, stored, err, want)
 	}
 }

@@ -26,7 +26,7 @@ func DecodeItems(stored []byte) ([]OrderItem, error) {
 	if err := r.start(slices.Concat([]byte(`{"items":`), stored, []byte("}"))); err != nil {
 		return nil, err
 	}
-	o := Order{Items: itemsFor(stored)}
+	o := Order{Items: itemsFor(nil, stored)}
 	var space []byte
 	if err := r.finish(o.decode(&r, &space)); err != nil {
 		return nil, err
@@ -35,16 +35,16 @@ func DecodeItems(stored []byte) ([]OrderItem, error) {
 }
 
 // itemsFor returns an empty slice with room for the stored lines.
-func itemsFor(stored []byte) []OrderItem {
-	return make([]OrderItem, 0, min(bytes.Count(stored, []byte("},{"))+1, OrderItemsMax))
+func itemsFor(buffer []OrderItem, stored []byte) []OrderItem {
+	return slices.Grow(buffer[:0], min(bytes.Count(stored, []byte("},{"))+1, OrderItemsMax))
 }
 
 // DecodeRecordItems is DecodeItems for the lines of a journal record, whose encoding and depth were checked
 // when they were written. If metadata is not nil, it is a JSON array with an object or null for each line,
-// and an object replaces the line's metadata. The result aliases both arguments.
-func DecodeRecordItems(stored, metadata []byte) ([]OrderItem, error) {
+// and an object replaces the line's metadata. The result aliases all arguments; buffer may be nil.
+func DecodeRecordItems(buffer []OrderItem, stored, metadata []byte) ([]OrderItem, error) {
 	r := reader{d: scanner{buf: stored}, body: stored, ownsBody: true}
-	o := Order{Items: itemsFor(stored)}
+	o := Order{Items: itemsFor(buffer, stored)}
 
 	var space []byte
 

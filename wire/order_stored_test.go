@@ -34,13 +34,13 @@ func TestRecordItemsTakeTheirMetadata(t *testing.T) {
 	const stored = `[{"source_id":"a","metadata":{"sale":true}},{"source_id":"b","metadata":{"size":4}},{"source_id":"c","metadata":{}}]`
 	const want = `[{"source_id":"a","metadata":{"note":"é","sale":true}},{"source_id":"b","metadata":{"size":4}},{"source_id":"c","metadata":{"a":"x","b":"y"}}]`
 
-	items, err := DecodeRecordItems([]byte(stored), []byte(`[{"note":"é","sale":true},null,{"b":"y","a":"x"}]`))
+	items, err := DecodeRecordItems(nil, []byte(stored), []byte(`[{"note":"é","sale":true},null,{"b":"y","a":"x"}]`))
 	if got := string(AppendItems(nil, items)); err != nil || got != want {
 		t.Errorf("lines = %s, %v; want %s", got, err, want)
 	}
 
 	for _, malformed := range []string{`{}`, `[1]`, `[{"a":"x"}`, `[null null]`, `[]x`} {
-		if _, err := DecodeRecordItems([]byte(stored), []byte(malformed)); err == nil {
+		if _, err := DecodeRecordItems(nil, []byte(stored), []byte(malformed)); err == nil {
 			t.Errorf("metadata %s was accepted", malformed)
 		}
 	}

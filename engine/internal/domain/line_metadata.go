@@ -115,7 +115,7 @@ func appendLineMetadata(dst []byte, items []wire.OrderItem) []byte {
 
 // redactLines removes the free-form strings from encoded lines. It returns nil if they cannot be decoded.
 func (t *MetadataCipher) redactLines(stored []byte) []byte {
-	items, err := wire.DecodeRecordItems(stored, nil)
+	items, err := wire.DecodeRecordItems(nil, stored, nil)
 	if err != nil {
 		return nil
 	}

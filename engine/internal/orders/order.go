@@ -58,6 +58,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if err != nil {
 		return nil, err
 	}
+	was.UseMemory(ch.Memory)
 	if ch.Customer.Missing != nil {
 		return nil, ch.Customer.Missing
 	}

@@ -212,6 +212,9 @@ type OrderWrite struct {
 	OverLimit     ledger.OverLimits
 	ReportedItems []wire.OrderItem
 
+	// Memory holds the lines of the order and of the response, unless it is nil.
+	Memory *render.OrderMemory
+
 	assumesBuyer bool // only checks a quote, whose redemption will have a customer
 }
 

@@ -23,6 +23,7 @@ type requestRecords struct {
 	lines  *render.Lines       // nil until decoded
 	steps  []promo.Step        // of the children, if the caller has them
 	stored *render.StoredOrder // nil until decoded
+	memory *render.OrderMemory // see ShopOrder.UseMemory
 }
 
 // readRequest reads the request to which a record belongs.
@@ -59,7 +60,7 @@ func (r *requestRecords) decodeLines() (*render.Lines, error) {
 		return r.lines, nil
 	}
 
-	return render.ReadLines(&r.parent)
+	return r.memory.ReadLines(&r.parent)
 }
 
 // has reports whether one of the codes has a sequence number.
@@ -133,7 +134,7 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 
 	s := &render.StoredOrder{Parent: &request.parent, Children: request.codes}
 	if s.Parent.Kind == shard.KindOrder {
-		s.OrderSteps, err = lines.Steps(s.Parent, s.Children, request.steps)
+		s.OrderSteps, err = lines.Steps(request.memory, s.Parent, s.Children, request.steps)
 	} else {
 		s.OrderSteps, err = singleSteps(s.Parent, lines.Items)
 	}
@@ -144,6 +145,17 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 	request.lines, request.stored = lines, s
 
 	return s, nil
+}
+
+// UseMemory makes the order decode and render its lines in m, which may be nil.
+func (o *ShopOrder) UseMemory(m *render.OrderMemory) {
+	o.memory = m
+
+	for i := range o.Redemptions {
+		if request := o.Redemptions[i].request; request != nil {
+			request.memory = m
+		}
+	}
 }
 
 // Stored returns the records of one of the ledger's requests. Ledger or Purchase must have succeeded.
@@ -172,7 +184,7 @@ func (o *ShopOrder) linesOfSale() ([]wire.OrderItem, error) {
 		return known.Items, nil
 	}
 
-	lines, err := render.ReadLines(o.Sale)
+	lines, err := o.memory.ReadLines(o.Sale)
 	if err != nil {
 		return nil, err
 	}

@@ -26,9 +26,10 @@ type ShopOrder struct {
 	Sale        *shard.Record // the latest write, or nil
 	Redemptions []RedeemedOn
 
-	writes    []*shard.Record // cached by Writes
-	saleLines *render.Lines   // see linesOfSale
-	draft     *shard.Record   // see markDraft
+	writes    []*shard.Record     // cached by Writes
+	saleLines *render.Lines       // see linesOfSale
+	draft     *shard.Record       // see markDraft
+	memory    *render.OrderMemory // see UseMemory
 	until     cutoff
 }
 

@@ -116,7 +116,7 @@ func (svc *Service) renderAmounts(o *ShopOrder, l *ledger.Ledger) (*wire.OrderCa
 
 	out := o.renderTotals(l)
 
-	out.Items = slices.Grow(out.Items, len(l.Lines))[:len(l.Lines)]
+	out.Items = o.memory.NewItems(len(l.Lines))
 	for i := range l.Lines {
 		renderLine(&out.Items[i], &l.Lines[i])
 	}

@@ -149,6 +149,7 @@ func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []Appli
 		alone = priceCodes(&codes, r.ws)
 	}
 
+	r.Cart.Stack.RankLike(&alone.Cart.Stack)
 	sets := []codeSet{codeSetOf(alone)}
 
 	addWithout := func(leaveOut func(selection.Class) bool) {

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -171,8 +172,10 @@ const typicalChildDetailsBytes = 96
 
 func (b *commandBuilder) recordSteps(q *shard.Order) error {
 	// Store the undiscounted lines; the steps hold the discounts.
-	if decline := promo.Replay(b.cart.OrNil(), nil, &b.cart.Undiscounted); decline != coupon.OK {
-		return core.Declined(b.Call, decline, "")
+	if b.sendsLines() {
+		if decline := promo.Replay(b.cart.OrNil(), nil, &b.cart.Undiscounted); decline != coupon.OK {
+			return core.Declined(b.Call, decline, "")
+		}
 	}
 	q.Details = b.withChange(b.withResponseOrder(b.withPriorDeduction(b.appendOmitted(b.encodeDetails(&b.cart.Undiscounted)))))
 	q.Details = b.withTerms(b.withSelection(q.Details))
@@ -187,7 +190,7 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 		if sendsSteps {
 			b.scratch.step = promo.AppendStep(b.scratch.step, &steps[i])
 		}
-		p.Use.Details = make([]byte, 0, len(b.scratch.step)+typicalChildDetailsBytes)
+		p.Use.Details = b.scratch.children.Empty(len(b.scratch.step) + typicalChildDetailsBytes)
 		if b.req.Order != nil { // for lookup by order
 			p.Use.Details = b.withOrderName(shard.AppendDetail(p.Use.Details, shard.TagOrderSource, []byte(b.req.Order.SourceID)))
 		}
@@ -207,12 +210,14 @@ type commandBuilder struct {
 	scratch struct {
 		details, items, allocation, step, quote []byte
 		lines                                   []int64
+		children                                slab.Slab[byte] // the details of stacked codes
 	}
 }
 
 func (b *commandBuilder) release() {
 	pool := &b.Service.builders
 	b.checkout, b.cart = nil, nil
+	b.scratch.children.Reset()
 
 	if cap(b.scratch.items)+cap(b.scratch.details)+cap(b.scratch.quote) <= pricing.PooledBytesMax {
 		pool.Put(b)

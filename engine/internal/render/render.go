@@ -39,7 +39,7 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 		ID: svc.IDAndOrder(b, rec, order), Object: "redemption", Date: wire.Time(domain.HappenedAt(rec)), Past: rec.IsPast(),
 		TrackingID: wire.Nullable(b.String(shard.DetailOf(details, shard.TagTracking))),
 		Metadata:   b.metadata(shard.DetailOf(details, shard.TagMetadata)),
-		Parent:     wire.Nullable(b.ID(svc, coupon.PrefixRedemption, rec.Ref)),
+		Parent:     wire.Nullable(b.repeatedID(svc, roleParent, rec.Ref)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: svc.Channel(c, v, rec.Actor),
 		Order:   order,
@@ -78,7 +78,7 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 // IDAndOrder returns the public ID of a redemption, and sets its order's unless the caller gave one.
 func (svc *Service) IDAndOrder(b *Buffer, rec *shard.Record, order *wire.OrderCalculated) string {
 	if order != nil && order.ID == "" && rec.ID.Seq != 0 {
-		order.ID = b.ID(svc, coupon.PrefixOrder, rec.OrderID())
+		order.ID = b.repeatedID(svc, roleOrder, rec.OrderID())
 	}
 	return b.ID(svc, coupon.PrefixRedemption, domain.FormerID(rec, rec.ID))
 }
@@ -138,7 +138,7 @@ func (svc *Service) SimpleCustomer(project uint32, id coupon.ID) *wire.SimpleCus
 
 func (svc *Service) renderCustomer(b *Buffer, project uint32, id coupon.ID) *wire.SimpleCustomer {
 	out, v := b.newCustomer()
-	*out = wire.SimpleCustomer{ID: b.ID(svc, coupon.PrefixCustomer, id), Object: "customer"}
+	*out = wire.SimpleCustomer{ID: b.repeatedID(svc, roleCustomer, id), Object: "customer"}
 	var known domain.DecryptedProfile
 	if b != nil {
 		known = b.Profile

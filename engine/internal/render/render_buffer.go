@@ -47,8 +47,29 @@ type ResponseMemory struct {
 
 	discount      *promo.Discount // the last discount rendered
 	discountShown *wire.Discount
-	voucher       coupon.ID // the last voucher rendered
-	voucherShown  []byte
+
+	// A sale repeats its code, and the children of a redemption repeat the others.
+	lastIDs [idRoles]formattedID
+}
+
+// idRole is a place in a response whose ID is often the same as the last time.
+type idRole int
+
+const (
+	roleVoucher idRole = iota
+	roleCustomer
+	roleOrder
+	roleParent
+	idRoles
+)
+
+func (r idRole) prefix() string {
+	return [idRoles]string{coupon.PrefixVoucher, coupon.PrefixCustomer, coupon.PrefixOrder, coupon.PrefixRedemption}[r]
+}
+
+type formattedID struct {
+	id   coupon.ID
+	text []byte
 }
 
 // voucherLists are the summaries that every full voucher points to.
@@ -209,15 +230,18 @@ func (b *Buffer) ID(e *Service, prefix string, id coupon.ID) string {
 	return b.String(e.core.Secret.AppendID(stack[:0], prefix, id))
 }
 
-// voucherID is ID for a voucher. It caches the last one, since a sale repeats its code.
-func (b *Buffer) voucherID(svc *Service, id coupon.ID) string {
+// repeatedID is ID with a cache of the last one in each role.
+func (b *Buffer) repeatedID(svc *Service, role idRole, id coupon.ID) string {
 	if b == nil || id.Seq == 0 {
-		return b.ID(svc, coupon.PrefixVoucher, id)
+		return b.ID(svc, role.prefix(), id)
 	}
-	if b.voucher != id {
-		b.voucher, b.voucherShown = id, svc.core.Secret.AppendID(b.voucherShown[:0], coupon.PrefixVoucher, id)
+
+	last := &b.lastIDs[role]
+	if last.id != id {
+		last.id, last.text = id, svc.core.Secret.AppendID(last.text[:0], role.prefix(), id)
 	}
-	return b.String(b.voucherShown)
+
+	return b.String(last.text)
 }
 
 // voucherURL returns the path of a list below a voucher.

@@ -148,15 +148,18 @@ func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, ite
 		return s, err
 	}
 
-	return orderWithSteps(b, parent, children, items, steps), nil
+	s = orderWithSteps(b, parent, children, items, steps)
+	s.Order.Items = b.cartOf(items)
+
+	return s, nil
 }
 
+// orderWithSteps leaves Order.Items to the caller.
 func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem, steps []promo.Step) OrderSteps {
 	s := OrderSteps{buffer: b, Items: items, Steps: steps}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
 	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
-	s.Order.Items = b.cartOf(s.Items)
 	return s
 }
 
@@ -166,6 +169,10 @@ func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error
 		return b.Steps, nil
 	}
 
+	return decodeSteps(children)
+}
+
+func decodeSteps(children []shard.Record) (steps []promo.Step, err error) {
 	steps = make([]promo.Step, len(children))
 
 	for i := range children {

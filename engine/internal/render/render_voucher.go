@@ -66,7 +66,7 @@ func (svc *Service) Voucher(v catalog.View, code *shard.CodeView) *wire.Voucher 
 }
 
 func (svc *Service) renderVoucher(b *Buffer, v catalog.View, code *shard.CodeView) *wire.Voucher {
-	id := b.voucherID(svc, svc.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
+	id := b.repeatedID(svc, roleVoucher, svc.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
 	lists := b.newVoucherLists()
 	lists.assignments = *wire.NoAssignments()
 	lists.publish = wire.PublishSummary{Object: "list", URL: b.voucherURL(id, "/publications?page=1&limit=10")}

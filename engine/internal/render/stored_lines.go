@@ -25,13 +25,6 @@ type Lines struct {
 	details, decrypted []byte // of the record
 }
 
-// ReadLines decodes the lines of a record from domain.Record.
-func ReadLines(rec *shard.Record) (*Lines, error) {
-	items, size, err := decodeLines(rec)
-
-	return WrittenLines(rec, items, size), err
-}
-
 // WrittenLines is ReadLines for a caller that has the items, which take at most size bytes as JSON.
 func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
 	l := &Lines{Holder: rec.ID, Customer: rec.Customer, details: rec.Details, decrypted: rec.Decrypted}
@@ -49,12 +42,12 @@ func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
 
 // StoredItems is ReadLines for a caller that may modify the lines.
 func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
-	items, _, err := decodeLines(rec)
+	items, _, err := decodeLines(nil, rec)
 
 	return items, err
 }
 
-func decodeLines(rec *shard.Record) (items []wire.OrderItem, size int, err error) {
+func decodeLines(buffer []wire.OrderItem, rec *shard.Record) (items []wire.OrderItem, size int, err error) {
 	stored := shard.CopyDetail(nil, rec.Details, shard.TagItems) // the details may be in a pooled buffer
 	if len(stored) == 0 {
 		if _, refers := rec.LinesOf(); refers {
@@ -65,7 +58,7 @@ func decodeLines(rec *shard.Record) (items []wire.OrderItem, size int, err error
 	}
 
 	metadata := shard.DetailOf(rec.Decrypted, shard.TagItems)
-	items, err = wire.DecodeRecordItems(stored, metadata)
+	items, err = wire.DecodeRecordItems(buffer, stored, metadata)
 
 	return items, len(stored) + len(metadata), err
 }
@@ -101,13 +94,18 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 }
 
 // Steps is ReadSteps for the parent record that has these lines. It decodes the children's steps
-// unless known has them.
-func (l *Lines) Steps(parent *shard.Record, children []shard.Record, known []promo.Step) (OrderSteps, error) {
-	if len(known) == len(children) && known != nil {
-		return orderWithSteps(nil, parent, children, l.Items, known), nil
+// unless they are given.
+func (l *Lines) Steps(m *OrderMemory, parent *shard.Record, children []shard.Record, steps []promo.Step) (s OrderSteps, err error) {
+	if steps == nil || len(steps) != len(children) {
+		if steps, err = decodeSteps(children); err != nil {
+			return s, err
+		}
 	}
 
-	return readStepsWith(nil, parent, children, l.Items)
+	s = orderWithSteps(nil, parent, children, l.Items, steps)
+	s.Order.Items = m.cartOf(l.Items)
+
+	return s, nil
 }
 
 // Order is OrderFor for the parent or single redemption that has these lines.
