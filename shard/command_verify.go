@@ -9,10 +9,7 @@ import (
 func Verify(cmd []byte) error { return new(Verifier).Verify(cmd) }
 
 // Verifier reuses memory for many calls of Verify. The zero value is ready for use.
-type Verifier struct {
-	order    Order
-	customer Customer
-}
+type Verifier struct{ parts []Part }
 
 // Verify is like the function Verify.
 func (v *Verifier) Verify(cmd []byte) error {
@@ -32,7 +29,11 @@ func (v *Verifier) verifyBody(kind Kind, body []byte) error {
 		return verifyBody(kind, body)
 	}
 
-	return decodeOrder(body, &v.order, &v.customer)
+	order := Order{Parts: v.parts}
+	err := decodeOrder(body, &order, new(Customer))
+	v.parts = order.Parts
+
+	return err
 }
 
 func verifyBody(kind Kind, body []byte) error {

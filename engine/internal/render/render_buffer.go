@@ -30,6 +30,9 @@ type Buffer struct {
 	result   promo.Result
 	children slab[shard.Record]
 	cart     slab[promo.Item]
+
+	// A sale repeats its code, and the children of a redemption repeat the others.
+	lastIDs [idRoles]formattedID
 }
 
 // ResponseMemory is the part of a Buffer that a response points into.
@@ -47,9 +50,6 @@ type ResponseMemory struct {
 
 	discount      *promo.Discount // the last discount rendered
 	discountShown *wire.Discount
-
-	// A sale repeats its code, and the children of a redemption repeat the others.
-	lastIDs [idRoles]formattedID
 }
 
 // idRole is a place in a response whose ID is often the same as the last time.
