@@ -85,10 +85,11 @@ func (s *Step) unallocated(discounted units.Runs) []int64 {
 }
 
 // onOrderedUnits returns the amount of each line without the value of the units that the step added.
+// Those come first, so a cap below their value leaves nothing for the others.
 func (s *Step) onOrderedUnits() []int64 {
 	amounts := slices.Clone(s.Lines)
 	for _, u := range s.Units {
-		amounts[u.Line] -= u.Cost
+		amounts[u.Line] = max(amounts[u.Line]-u.Cost, 0)
 	}
 
 	return amounts
