@@ -20,11 +20,9 @@ flags=(-vet=off "${@:2}")
 plain() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
 
 # The race detector needs cgo. The tag keeps Pebble on the Go compressor that releases use.
-# Inlining takes over a quarter of the compile time, so it is off where tests gain little from it.
+# All packages must be inlined alike: the linker keeps one copy of each generic function, and its callers
+# rely on the escape analysis of their own.
 race_flags=(-race -tags 'e2e,pebblegozstd')
-for prefix in ./engine google.golang.org github.com/{getsentry,gogo,jackc,minio/minio-go,nats-io,twmb}; do
-	race_flags+=("-gcflags=$prefix/...=-l -dwarf=false")
-done
 
 race() {
 	GORACE="atexit_sleep_ms=0 ${GORACE:-}" CGO_ENABLED=1 \
