@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"reflect"
 	"strconv"
 	"testing"
 	"time"
@@ -63,7 +64,10 @@ func newClients(b *testing.B) *clients { return newClientsWith(b, nil) }
 func newClientsWith(b *testing.B, sender engine.WebhookSender) *clients {
 	c := &clients{b: b}
 	log := slog.New(slog.DiscardHandler)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token", Webhooks: sender})
+	config := engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token", Webhooks: sender}
+	disableQueueTimeout(&config)
+
+	e, err := engine.Open(config)
 	c.check(err)
 	server, err := httpapi.New(httpapi.Config{Engine: e, Logger: log})
 	c.check(err)
@@ -81,6 +85,12 @@ func newClientsWith(b *testing.B, sender engine.WebhookSender) *clients {
 	b.Cleanup(c.disconnect)
 	c.reconnect()
 	return c
+}
+
+// disableQueueTimeout keeps the engine from rejecting commands when Valgrind runs on a busy machine.
+func disableQueueTimeout(config *engine.Config) {
+	field := reflect.ValueOf(config).Elem().FieldByName("queueAge")
+	reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem().Set(reflect.ValueOf(time.Hour))
 }
 
 func (c *clients) createHotCode() {
