@@ -27,12 +27,13 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 
 	subject, targets, subjectErr := r.parseSubject(cells)
 	start, startErr := cells.Time(planfile.Start, r.dateOrder, zone)
+	stores, storesErr := r.parseStores(cells)
 
-	if err := cmp.Or(subjectErr, startErr); err != nil {
+	if err := cmp.Or(subjectErr, startErr, storesErr); err != nil {
 		return err
 	}
 
-	parts := []string{subject.products, planfile.FormatTime(planfile.Start, start, zone), subject.stores, subject.collections}
+	parts := []string{subject.products, planfile.FormatTime(planfile.Start, start, zone), r.formatStores(stores), subject.collections}
 
 	id := priceIDPrefix + strings.TrimRight(strings.Join(parts, ":"), ":")
 	if len(id) > priceIDBytesMax {
@@ -57,12 +58,10 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	return nil
 }
 
-// parseSubject returns the exact, sorted names of a row's targets and stores.
+// parseSubject returns the exact, sorted names of a row's targets.
 func (r *rowReader) parseSubject(cells planfile.Cells) (priceSubject, []wire.DiscountTarget, error) {
-	targets, targetsErr := r.parseTargets(cells, nil)
-	stores, storesErr := r.parseStores(cells)
-
-	if err := cmp.Or(targetsErr, storesErr); err != nil {
+	targets, err := r.parseTargets(cells, nil)
+	if err != nil {
 		return priceSubject{}, nil, err
 	}
 
@@ -72,7 +71,7 @@ func (r *rowReader) parseSubject(cells planfile.Cells) (priceSubject, []wire.Dis
 
 	products, collections := r.formatTargets(targets)
 
-	return priceSubject{products, collections, r.formatStores(stores)}, targets, nil
+	return priceSubject{products, collections}, targets, nil
 }
 
 // titleOf returns the name by which customers know an existing target.

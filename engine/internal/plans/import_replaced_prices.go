@@ -43,22 +43,22 @@ func (s span) trim(others []span) span {
 	return s
 }
 
-// priceSubject is what a row of a price list reduces, and where.
-type priceSubject struct{ products, collections, stores string }
+// priceSubject is what a row of a price list reduces.
+type priceSubject struct{ products, collections string }
 
 func subjectOf(cells planfile.Cells) priceSubject {
-	return priceSubject{cells[planfile.Products], cells[planfile.Collections], cells[planfile.Stores]}
+	return priceSubject{cells[planfile.Products], cells[planfile.Collections]}
 }
 
 // conditionsOf identifies the other terms of a row, such as its type and budget. A price that has other
-// conditions is no replacement: one that applies only online would leave the stores without any.
+// conditions is no replacement: one with a budget would leave the product without any once that is spent.
 func conditionsOf(cells planfile.Cells) string {
 	var conditions []string
 
 	for _, column := range planfile.Columns() {
 		switch column {
 		case planfile.ID, planfile.Name, planfile.Value, planfile.Start, planfile.End, planfile.Priority:
-		case planfile.Products, planfile.Collections, planfile.Stores:
+		case planfile.Products, planfile.Collections, planfile.Stores, planfile.InStore:
 		default:
 			conditions = append(conditions, cells[column])
 		}
@@ -70,6 +70,7 @@ func conditionsOf(cells planfile.Cells) string {
 // listedPrice is a row of a price list.
 type listedPrice struct {
 	span
+	channels   *catalog.Campaign // only its InStore and Branches
 	conditions string
 	isBlank    bool // the row has no value, and stands for all conditions in its list
 }
@@ -78,6 +79,7 @@ type listedPrice struct {
 type priceList struct {
 	rows       map[priceSubject][]listedPrice
 	conditions map[string]bool
+	inStore    bool // some row applies in a store
 	whole      span // from the first start to the last end
 }
 
@@ -120,10 +122,13 @@ func (r *rowReader) priceListOf(edits []*edit) *priceList {
 		}
 
 		cells := r.cellsOf(e.promotion, &e.after)
-		subject, row := subjectOf(cells), listedPrice{span: spanOf(e.after.Start, e.after.End, now), conditions: conditionsOf(cells)}
+		subject := subjectOf(cells)
+		channels := &catalog.Campaign{InStore: e.after.InStore, Branches: e.after.Stores}
+		row := listedPrice{span: spanOf(e.after.Start, e.after.End, now), channels: channels, conditions: conditionsOf(cells)}
 
 		list.rows[subject] = append(list.rows[subject], row)
 		list.conditions[row.conditions] = true
+		list.inStore = list.inStore || e.after.InStore
 		list.whole = span{min(list.whole.start, row.start), max(list.whole.end, row.end)}
 	}
 
@@ -141,13 +146,15 @@ func (r *rowReader) addBlankRow(list *priceList, cells planfile.Cells) error {
 	zone := r.domain.ZoneOf(r.project, new(catalog.Campaign))
 	start, startErr := cells.Time(planfile.Start, r.dateOrder, zone)
 	end, endErr := cells.Time(planfile.End, r.dateOrder, zone)
+	stores, storesErr := r.parseStores(cells)
 
-	if err := cmp.Or(startErr, endErr); err != nil {
+	if err := cmp.Or(startErr, endErr, storesErr); err != nil {
 		return err
 	}
 
 	dates := span{cmp.Or(start, list.whole.start), cmp.Or(end, list.whole.end)}
-	list.rows[subject] = append(list.rows[subject], listedPrice{span: dates, isBlank: true})
+	channels := &catalog.Campaign{InStore: list.inStore || len(stores) > 0, Branches: stores}
+	list.rows[subject] = append(list.rows[subject], listedPrice{span: dates, channels: channels, isBlank: true})
 
 	return nil
 }
@@ -175,7 +182,8 @@ func (r *rowReader) replacePrice(p *promotion, list *priceList) error {
 	var replacements []span
 
 	for _, row := range rows {
-		if row.conditions == conditions || row.isBlank && list.conditions[conditions] {
+		isAlike := row.conditions == conditions || row.isBlank && list.conditions[conditions]
+		if isAlike && coversChannels(row.channels, p.campaign) {
 			replacements = append(replacements, row.span)
 		}
 	}
@@ -183,7 +191,7 @@ func (r *rowReader) replacePrice(p *promotion, list *priceList) error {
 	before := spanOf(p.terms.Start, p.terms.End, r.view.Time())
 	rest := before.trim(replacements)
 
-	if slices.ContainsFunc(rows, func(row listedPrice) bool { return row.overlaps(rest) }) {
+	if slices.ContainsFunc(rows, func(row listedPrice) bool { return row.overlaps(rest) && shareChannel(row.channels, p.campaign) }) {
 		r.notes.unreplaced = append(r.notes.unreplaced, idOf(p.campaign))
 	}
 

@@ -1,11 +1,13 @@
 package plans
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +43,7 @@ func TestNewerPriceListReplacesEarlierPrices(t *testing.T) {
 			s.apply(priceListHeader + test.earlier)
 
 			notes := s.preview(priceListHeader + test.newer).Notes
-			if got := slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "still apply") }); got != test.keepsRunning {
+			if warnsOfEarlierPrice(notes) != test.keepsRunning {
 				t.Errorf("notes = %q, want a warning: %t", notes, test.keepsRunning)
 			}
 
@@ -76,4 +78,48 @@ func TestPlansWithIDsReplaceNothing(t *testing.T) {
 
 	s.apply(priceListHeader + "TEA,1.00,,,")
 	s.wantCounts(s.preview("id,type,value,products,sale\nB,unit_price,4.00,TEA,yes\n"), wire.PlanCounts{New: 1})
+}
+
+func TestPriceListReplacesOnlyInAllPlacesOfAPrice(t *testing.T) {
+	const header, tea = "SKU,From,Sale price,stores,in_store\n", "\nTEA,,4.00,,yes"
+
+	for name, test := range map[string]struct {
+		earlier, newer string
+		ended          int64
+		keepsRunning   bool
+	}{
+		"more stores":        {"north,", "7.00,north|south,", 1, false},
+		"fewer stores":       {"north|south,", "7.00,north,", 0, true},
+		"another store":      {"north,", "7.00,south,", 0, false},
+		"store, then all":    {"north,", "7.00,,yes", 1, false},
+		"store, then online": {"north,", "7.00,,no", 0, false},
+		"online, then all":   {",no", "7.00,,yes", 1, false},
+		"online, then store": {",no", "7.00,north,", 0, false},
+		"all, then online":   {",yes", "7.00,,no", 0, true},
+		"blank in one store": {",yes", ",south," + tea, 0, true},
+		"blank everywhere":   {"north|south,", ",," + tea, 1, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTeaShop(t)
+
+			for _, store := range []string{"north", "south"} {
+				body := fmt.Sprintf(`{"name":%[1]q,"source_id":%[1]q}`, store)
+				_, err := s.Campaigns.PutBranch(t.Context(), s.Call, "", bootstraptest.Decode[wire.BranchPut](t, body))
+				s.OK(err)
+			}
+
+			s.apply(header + "MUG,2027-01-14,1.00," + test.earlier)
+
+			plan := s.preview(header + "MUG,," + test.newer)
+			s.wantCounts(plan, wire.PlanCounts{New: 1, Ended: test.ended})
+
+			if warnsOfEarlierPrice(plan.Notes) != test.keepsRunning {
+				t.Errorf("notes = %q, want a warning: %t", plan.Notes, test.keepsRunning)
+			}
+		})
+	}
+}
+
+func warnsOfEarlierPrice(notes []string) bool {
+	return slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "still apply") })
 }

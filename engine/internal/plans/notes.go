@@ -100,7 +100,7 @@ func (n *fileNotes) appendTo(notes []string) []string {
 	add(n.free, "Rows that make their products free: %s")
 	add(n.steep, "Rows that reduce a price by 90 percent or more: %s")
 	add(n.replaced, "Earlier prices that this list ends or shortens: %s")
-	add(n.unreplaced, "Earlier prices that still apply on the dates of this list: %s. They have other conditions, or run both before and after it. End them if they are wrong")
+	add(n.unreplaced, "Earlier prices that still apply on the dates of this list: %s. They have other stores or conditions, or run both before and after it. End them if they are wrong")
 	add(n.reopened, "Rows that reopen an ended promotion: %s")
 	add(n.resumed, "Rows that resume a paused promotion: %s")
 	add(n.tiny, "Rows with less than one percent off: %s. Write 20 for twenty percent, not 0.2")

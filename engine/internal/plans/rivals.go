@@ -46,6 +46,18 @@ func channelsOf(m *catalog.Campaign, running []*qualification.Contender) (channe
 	return channels
 }
 
+// coversChannels reports whether a is offered wherever b is.
+func coversChannels(a, b *catalog.Campaign) bool {
+	return !slices.ContainsFunc(channelsOf(b, nil), func(ch channel) bool { return !ch.offers(a) })
+}
+
+// shareChannel reports whether some cart is offered both a and b.
+func shareChannel(a, b *catalog.Campaign) bool {
+	channels := append(channelsOf(a, nil), channelsOf(b, nil)...)
+
+	return slices.ContainsFunc(channels, func(ch channel) bool { return ch.offers(a) && ch.offers(b) })
+}
+
 // rivalsOf yields the sets of running promotions that a cart can be offered together with c, including c:
 // in each channel, once if the cart meets none of the others' rules, and once if it meets all.
 func rivalsOf(c *qualification.Contender, running []*qualification.Contender) iter.Seq[[]*qualification.Contender] {

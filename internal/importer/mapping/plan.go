@@ -166,7 +166,7 @@ func (p *planReader) checkPriceList(r *wire.ImportReport) {
 	case l.with(planfile.Products) == nil && l.with(planfile.Collections) == nil:
 		r.Refused = append(r.Refused, "The file has no column id, which identifies each promotion")
 	case len(r.Refused) == 0 && !slices.ContainsFunc(l, (*planColumn).holdsValue):
-		r.Refused = append(r.Refused, "The file has no sale price or discount")
+		r.Refused = append(r.Refused, "The file has no sale price or discount. To withdraw a price, end its promotion")
 	}
 }
 

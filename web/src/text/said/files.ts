@@ -28,8 +28,8 @@ export const files: Record<string, string> = {
     'Die Spalte {1} kann reguläre oder reduzierte Preise enthalten: Ordnen Sie sie dem Aktionspreis zu, oder ignorieren Sie sie',
   'The column {} may hold the stock or the size of a set: map it to ignore, or to quantity':
     'Die Spalte {1} kann den Bestand oder die Größe eines Sets enthalten: Ignorieren Sie sie, oder ordnen Sie sie der Menge zu',
-  'The file has no sale price or discount':
-    'Die Datei enthält weder Aktionspreise noch Rabatte',
+  'The file has no sale price or discount. To withdraw a price, end its promotion':
+    'Die Datei enthält weder Aktionspreise noch Rabatte. Um einen Preis zurückzunehmen, beenden Sie seine Aktion',
   'columns ignored because they only describe the product: {}':
     'Ignorierte Spalten, die nur das Produkt beschreiben: {1}',
   'numbers rounded to the precision of their field: {}, the first in line {}':

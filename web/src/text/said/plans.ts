@@ -41,8 +41,8 @@ export const plans: Record<string, string> = {
   'Products whose variants are separate products: {}. List the variants to reduce their prices':
     'Produkte, deren Varianten eigene Produkte sind: {1}. Führen Sie die Varianten auf, um deren Preise zu senken',
   'Earlier prices that this list ends or shortens: {}': 'Frühere Preise, die diese Liste beendet oder verkürzt: {1}',
-  'Earlier prices that still apply on the dates of this list: {}. They have other conditions, or run both before and after it. End them if they are wrong':
-    'Frühere Preise, die im Zeitraum dieser Liste weiter gelten: {1}. Sie haben andere Bedingungen oder gelten sowohl davor als auch danach. Beenden Sie sie, wenn sie falsch sind',
+  'Earlier prices that still apply on the dates of this list: {}. They have other stores or conditions, or run both before and after it. End them if they are wrong':
+    'Frühere Preise, die im Zeitraum dieser Liste weiter gelten: {1}. Sie haben andere Filialen oder Bedingungen oder gelten sowohl davor als auch danach. Beenden Sie sie, wenn sie falsch sind',
   'Rows that reopen an ended promotion: {}': 'Zeilen, die eine beendete Aktion wieder starten: {1}',
   'Rows that resume a paused promotion: {}': 'Zeilen, die eine pausierte Aktion fortsetzen: {1}',
   'Prices were checked for only {} products, so others may be reduced further':

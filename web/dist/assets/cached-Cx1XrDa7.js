@@ -1,0 +1,1 @@
+import{ji as e}from"./index-hvISdKlg.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};
