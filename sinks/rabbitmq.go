@@ -160,13 +160,17 @@ func (r *rabbitSink) closeError(reason *amqp.Error, m *Message) error {
 // channel opens a channel in confirm mode.
 func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel, error) {
 	defer context.AfterFunc(ctx, r.abort)()
+	defer context.AfterFunc(r.paused, r.abort)() // a blocking broker does not respond
+
 	ch, err := r.conn.Channel()
+	if err == nil {
+		err = ch.Confirm(false)
+	}
+
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(context.Cause(r.paused), err)
 	}
-	if err := ch.Confirm(false); err != nil {
-		return nil, err
-	}
+
 	// The library blocks on a full listener, so there is room to return every message in flight.
 	return &rabbitChannel{ch, ch.NotifyReturn(make(chan amqp.Return, inFlight)), ch.NotifyClose(make(chan *amqp.Error, 1))}, nil
 }

@@ -105,6 +105,15 @@ func TestSystemRabbitMQ(t *testing.T) {
 		return err != nil
 	})
 	fails(err, "the broker is blocking messages: low on disk")
+
+	// The broker may block after a confirmation, when the next message needs a new channel.
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+
+	_, err = q.(*rabbitSink).channel(ctx, 1)
+	fails(err, "the broker is blocking messages: low on disk")
+	ok(ctx.Err())
+
 	q.Close()
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000]")
 	q, err = Open(t.Context(), to, anywhere)
