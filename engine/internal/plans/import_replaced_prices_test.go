@@ -123,3 +123,16 @@ func TestPriceListReplacesOnlyInAllPlacesOfAPrice(t *testing.T) {
 func warnsOfEarlierPrice(notes []string) bool {
 	return slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "still apply") })
 }
+
+func TestResultsOfAPriceListOmitReplacedPrices(t *testing.T) {
+	s := newTeaShop(t)
+	s.apply(priceListHeader + "MUG,1.00,2027-01-14,,")
+	s.sell("first", "MUG")
+
+	results, err := s.plans.PromotionPlanResults(t.Context(), s.Call, s.apply(priceListHeader+"MUG,7.00,2027-01-22,,"))
+	s.OK(err)
+
+	if len(results.Data) != 1 || results.Data[0].Currencies[0].Uses != 0 {
+		t.Errorf("results = %v, want only the new price, without uses", results.Data)
+	}
+}

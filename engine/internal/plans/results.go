@@ -26,10 +26,21 @@ func (svc *Service) PromotionPlanResults(ctx context.Context, c core.Call, id st
 		return nil, core.AsWire(&c, err)
 	}
 
+	var preview wire.PromotionPlan
+	if err := v.ReadPlan(plan, partPreview, &preview); err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+
+	// A change that no row requests replaces a price, whose sales belong to an earlier list.
+	isReplaced := map[string]bool{}
+	for _, change := range preview.Changes {
+		isReplaced[change.ID] = preview.Origin == wire.PlanOfFile && change.Line == 0
+	}
+
 	var promotions []*catalog.Campaign
 
 	for _, r := range reversals {
-		if m := r.campaignIn(v, plan); m != nil && m.Deleted == 0 {
+		if m := r.campaignIn(v, plan); m != nil && m.Deleted == 0 && !isReplaced[r.ID] {
 			promotions = append(promotions, m)
 		}
 	}
