@@ -73,7 +73,7 @@ func TestAccountantWithEveryOffer(t *testing.T) {
 }
 
 // auditShop runs one shop on a new server. It skips the barriers, since no invariant depends on
-// when points are earned.
+// when points are earned. Later orders spend those points, so a failure may take several runs to repeat.
 func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
 	repricing := cmp.Or(shopsim.Repricing(*simRepricing), shopsim.RepricingOf(seed))
 	workload := shopsim.GenerateOrders(seed, ordersPerShop, repricing)

@@ -164,3 +164,34 @@ func staysIdle(p *Verdict, picked []*Verdict) bool {
 
 	return p.isSale() || !slices.ContainsFunc(picked, func(other *Verdict) bool { return other.Look.View.Campaign == p.Look.View.Campaign })
 }
+
+// releaseAlternatives puts the alternatives of a campaign on today's terms if it has become a sale for an
+// added unit. On their old terms they would count against the stacking limits and exclude each other, so
+// the unit could cost more than its page shows.
+func (r *Result) releaseAlternatives(tiers []*Verdict) {
+	change := r.Cart.cartChange()
+	if change == nil || !change.addsUnits() || !r.Input.selectsPromotions() {
+		return
+	}
+
+	added := r.Cart.Stack.Runs().In(change.lastUnits(change.added))
+
+	for _, p := range tiers {
+		campaign := p.Look.View.Campaign
+
+		hasBecomeSale := p.isAlternative() && !p.isSale() && p.current.IsSale() && p.IsRunning()
+		if !hasBecomeSale || change.TierOf(campaign, p.soldCode()) != nil {
+			continue
+		}
+
+		if r.Cart.Stack.Bid(p.current).Savings(added).Off() == 0 {
+			continue
+		}
+
+		for _, tier := range tiers {
+			if tier.isAlternative() && tier.Look.View.Campaign == campaign {
+				tier.Held, tier.Discount = nil, tier.current
+			}
+		}
+	}
+}

@@ -33,6 +33,8 @@ func (r *Result) screenTiers() (tiers []*Verdict, sales []AppliedSale) {
 	r.restart()
 
 	tiers = r.Promotions()
+	r.releaseAlternatives(tiers)
+
 	states := r.memory.states.Make(len(tiers))
 
 	for i, p := range tiers {

@@ -393,3 +393,25 @@ func TestEndedOfferMayCoverMoreOfTheOldUnits(t *testing.T) {
 		s.wantUsed(code, 2)
 	})
 }
+
+func TestAddedUnitGetsAnAlternativeThatHasBecomeASale(t *testing.T) {
+	t.Parallel()
+
+	for name, steps := range map[string][]string{
+		"added unit": {
+			"select 1*shoe@10000 1*boot@1000 = 700", "select 1*shoe@10000 1*boot@1000 = 0", "RECOMPUTE boot = -700",
+		},
+		"undone":      {"select 1*shoe@10000 1*boot@1000 = 700", "select 1*shoe@10000 = -700"},
+		"other goods": {"select 1*shoe@10000 1*cap@1000 = 1000"},
+	} {
+		eachRepricing(t, name, func(s termsShop) {
+			s.setStacking(catalog.StackingPatch{Applicable: catalog.Set[int64](1)})
+			s.promotion("shoes", percentOffItems(50, "shoe"))
+			s.promotion("footwear", percentOffItems(30, "shoe boot"))
+			sale := s.sellPaid("1*shoe@10000")
+
+			s.editPromotion("footwear", onSale)
+			s.wantSteps(sale, steps...)
+		})
+	}
+}
