@@ -1,6 +1,7 @@
 package sinks
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -55,47 +56,60 @@ func (n *natsSink) canChain(ctx context.Context, stream string) bool {
 	return json.Unmarshal(reply.Data, &info) == nil && info.Config.Replicas == 1
 }
 
-// pipeline sends the messages grouped by key, then waits for their acknowledgments. If chainIn
-// names a stream, a message is stored only directly after its predecessor with the same key, so a
+// pipeline sends the messages, then waits for their acknowledgments. If chainIn names a stream, they
+// are grouped by key, and each is stored only directly after its predecessor with the same key, so a
 // rejection also rejects the rest of that key.
-func (n *natsSink) pipeline(ctx context.Context, batch []*Message, confirmed []bool, chainIn string) error {
+func (n *natsSink) pipeline(ctx context.Context, batch []*Message, confirmed []bool, chainIn string) (err error) {
 	order := make([]int, len(batch))
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return strings.Compare(batch[a].Key, batch[b].Key) })
-	futures := make([]jetstream.PubAckFuture, 0, len(batch))
+
+	if chainIn != "" {
+		slices.SortStableFunc(order, func(a, b int) int { return strings.Compare(batch[a].Key, batch[b].Key) })
+	}
+
+	acks, err := subscribeToAcks(n.conn, len(batch))
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, acks.subscription.Unsubscribe()) }()
+
 	var previous *Message
+
+	out := &nats.Msg{Header: nats.Header{}}
+
 	for _, i := range order {
 		m := batch[i]
-		header := nats.Header{jetstream.MsgIDHeader: {m.ID}}
-		if m.Shared {
-			header.Set(jetstream.MsgIDHeader, n.qualifiedID(m))
-		}
+		n.fill(out, m)
+
 		if chainIn != "" && previous != nil && previous.Key == m.Key {
-			header.Set(jetstream.ExpectedStreamHeader, chainIn)
-			header.Set(jetstream.ExpectedLastMsgIDHeader, previous.ID)
+			out.Header.Set(jetstream.ExpectedStreamHeader, chainIn)
+			out.Header.Set(jetstream.ExpectedLastMsgIDHeader, previous.ID)
 		}
-		future, err := n.js.PublishMsgAsync(&nats.Msg{Subject: n.subject + "." + m.Type, Header: header, Data: m.Body})
+
+		err := acks.publish(n.conn, i, out)
 		if errors.Is(err, nats.ErrMaxPayload) {
 			break
 		}
 		if err != nil {
 			return err
 		}
-		futures, previous = append(futures, future), m
+
+		previous = m
 	}
-	for i, future := range futures {
-		select {
-		case ack := <-future.Ok():
-			// An unqualified duplicate may belong to another subject, which Publish checks.
-			confirmed[order[i]] = !ack.Duplicate || batch[order[i]].Shared
-		case <-future.Err(): // Publish reports the cause if it persists
-		case <-n.closed:
-			return nats.ErrConnectionClosed
-		case <-ctx.Done():
-			return withDenial(n.conn, ctx.Err())
-		}
+
+	return n.awaitAcks(ctx, acks, batch, confirmed)
+}
+
+// fill replaces the subject, headers and body of out with those of m.
+func (n *natsSink) fill(out *nats.Msg, m *Message) {
+	id := m.ID
+	if m.Shared {
+		id = n.qualifiedID(m)
 	}
-	return nil
+
+	clear(out.Header)
+	out.Header.Set(jetstream.MsgIDHeader, id)
+	out.Subject, out.Data = n.subject+"."+m.Type, m.Body
 }

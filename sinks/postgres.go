@@ -305,7 +305,7 @@ func execInSavepoint(ctx context.Context, tx pgx.Tx, sql string, rows any) error
 		return err
 	}
 	return pgx.BeginFunc(ctx, tx, func(tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, sql, string(stripNUL(text)))
+		_, err := tx.Exec(ctx, sql, stripNUL(text))
 		return err
 	})
 }
