@@ -129,17 +129,20 @@ func (svc *Service) CheckOrderSchemas(v catalog.View, c *core.Call, o *wire.Orde
 	if !v.HasDocuments() {
 		return nil
 	}
-	return CheckOrderMetadata(o, prefix, func(object, field string, metadata []byte) error {
+	return svc.CheckOrderMetadata(v, c, o, prefix, func(object, field string, metadata []byte) error {
 		return svc.CheckSchema(v, c, object, field, metadata)
 	})
 }
 
-// CheckOrderMetadata calls check for the metadata of an order and of each line that has any.
-func CheckOrderMetadata(o *wire.Order, prefix string, check func(object, field string, metadata []byte) error) error {
+// CheckOrderMetadata calls check for the metadata of an order and, if lines have a schema, of each line.
+func (svc *Service) CheckOrderMetadata(v catalog.View, c *core.Call, o *wire.Order, prefix string, check func(object, field string, metadata []byte) error) error {
 	if len(o.Metadata) > 0 {
 		if err := check(SchemaOrder, prefix+"metadata", o.Metadata); err != nil {
 			return err
 		}
+	}
+	if svc.schemaOf(v, c.Caller.Project, schemaOrderItem) == nil {
+		return nil
 	}
 	for i := range o.Items {
 		if len(o.Items[i].Metadata) == 0 || IsPlaceholder(o.Items[i].Metadata) {

@@ -28,5 +28,5 @@ func (in *requestState) checkSchemas() error {
 	if in.req.Order == nil {
 		return nil
 	}
-	return domain.CheckOrderMetadata(in.req.Order, "order.", check)
+	return in.Service.domain.CheckOrderMetadata(in.View, in.Call, in.req.Order, "order.", check)
 }
