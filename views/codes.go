@@ -66,7 +66,11 @@ func (v *Views) Codes(q CodeQuery) (page CodePage, err error) {
 	if q.IncludeFormer {
 		selected = selectAll
 	}
-	err = v.read(func(sn *snapshot) error {
+	exposed := withOwnOrders
+	if held {
+		exposed = withoutOwnOrders
+	}
+	err = v.readWith(exposed, (*snapshot).open, func(sn *snapshot) error {
 		var streams []*stream
 		for i := range v.followers {
 			l, err := sn.list(i, s, classCodes)

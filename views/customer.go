@@ -23,7 +23,7 @@ type CustomerSums struct {
 // CustomerPast returns a customer's counts for evaluating a redemption, excluding the named order.
 // Other customers' orders that they redeemed on are counted without amounts.
 func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
-	err = v.readUndated(func(sn *snapshot) error {
+	err = v.readHistory(func(sn *snapshot) error {
 		for _, id := range ids {
 			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
 				return err
@@ -48,7 +48,7 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 // RoughPast is CustomerPast for a caller that asks only whether the customer has an order. It reads none
 // of a regular customer's records, so it can count an order twice, or miss one beyond the first.
 func (v *Views) RoughPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
-	err = v.readUndated(func(sn *snapshot) error {
+	err = v.readHistory(func(sn *snapshot) error {
 		for _, id := range ids {
 			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
 				return err

@@ -59,9 +59,10 @@ type follower struct {
 	exists atomic.Pointer[existenceFilter] // that of p
 	recent atomic.Pointer[recentOrders]    // that of p
 
-	projected  atomic.Uint64 // newest record that exists and recent cover
-	committing atomic.Uint64 // newest record that the store may have; published follows it
-	exposed    atomic.Uint64 // see Expose
+	projected    atomic.Uint64 // newest record that exists and recent cover
+	committing   atomic.Uint64 // newest record that the store may have; published follows it
+	exposed      atomic.Uint64 // see Expose and ExposeOwnOrder
+	exposedToAll atomic.Uint64 // see Expose
 
 	mu        sync.Mutex
 	published watermark     // guarded by mu

@@ -145,6 +145,9 @@ func (p *listPlan) streams(sn *snapshot) (streams []*stream, keep func(*item) (b
 func (p *listPlan) openScope(sn *snapshot, s scope) (streams []*stream, n int64, err error) {
 	for i := range sn.v.followers {
 		for _, c := range p.classes {
+			if sn.lacksList(i, s, c) {
+				continue
+			}
 			l, err := sn.list(i, s, c)
 			if err != nil {
 				return nil, 0, err

@@ -195,6 +195,47 @@ func TestQueriesIncludeExposedRecords(t *testing.T) {
 	}
 }
 
+func TestHistoryDoesNotWaitForOwnOrders(t *testing.T) {
+	t.Parallel()
+
+	history := func(v *Views) error {
+		_, err := v.CustomerPast(1, nil)
+		return err
+	}
+	list := func(v *Views) error {
+		_, err := v.List(ListQuery{Project: 1, Limit: 10})
+		return err
+	}
+
+	for name, tc := range map[string]struct {
+		expose    func(v *Views, shard int, seq uint64)
+		query     func(*Views) error
+		committed uint64
+	}{
+		"history after an own order":   {(*Views).ExposeOwnOrder, history, 0},
+		"history after a shared order": {(*Views).Expose, history, 4},
+		"list after an own order":      {(*Views).ExposeOwnOrder, list, 4},
+	} {
+		f, _ := bufferCheckouts(t)
+		tc.expose(f.v, 0, 4)
+
+		var isDone atomic.Bool
+		var following sync.WaitGroup
+		following.Go(func() {
+			for !isDone.Load() && f.step() {
+			}
+		})
+
+		err := tc.query(f.v)
+		isDone.Store(true)
+		following.Wait()
+
+		if committed, _ := f.v.Watermark(0); err != nil || committed != tc.committed {
+			t.Errorf("%s: committed = %d, %v, want %d", name, committed, err, tc.committed)
+		}
+	}
+}
+
 func TestExposedRecordDoesNotFailQueriesOnLowDisk(t *testing.T) {
 	t.Parallel()
 

@@ -23,21 +23,22 @@ type snapshot struct {
 
 // read runs a query on a snapshot, blocking store replacement meanwhile.
 func (v *Views) read(query func(*snapshot) error) error {
-	return v.readWith((*snapshot).open, query)
+	return v.readWith(withOwnOrders, (*snapshot).open, query)
 }
 
-// readUndated is read for a query that uses none of asOf, behind and marks. It saves a lookup per shard.
-func (v *Views) readUndated(query func(*snapshot) error) error {
+// readHistory is read for the history of a customer at checkout. It sets none of asOf, behind and marks,
+// which saves a lookup per shard.
+func (v *Views) readHistory(query func(*snapshot) error) error {
 	open := func(sn *snapshot) error {
 		sn.s = sn.v.db.NewSnapshot()
 		return nil
 	}
 
-	return v.readWith(open, query)
+	return v.readWith(withoutOwnOrders, open, query)
 }
 
-func (v *Views) readWith(open, query func(*snapshot) error) error {
-	v.commitExposed()
+func (v *Views) readWith(exposed exposure, open, query func(*snapshot) error) error {
+	v.commitExposed(exposed)
 
 	v.mu.RLock()
 	defer v.mu.RUnlock()
@@ -133,12 +134,18 @@ func (sn *snapshot) iter(from, until []byte) (*pebble.Iterator, error) {
 	return it, err
 }
 
+// lacksList reports, without allocating, that a list is certainly empty.
+func (sn *snapshot) lacksList(shard int, s scope, c class) bool {
+	var space [keyBytesMax]byte
+
+	return sn.v.followers[shard].exists.Load().lacks(append(appendList(space[:0], shard, s, c), partHead))
+}
+
 func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {
 	l := &list{r: sn.s, prefix: appendList(nil, shard, s, c)}
-	key := append(slices.Clip(l.prefix), partHead)
 	var err error
-	if !sn.v.followers[shard].exists.Load().lacks(key) {
-		err = sn.value(key, &l.head)
+	if !sn.lacksList(shard, s, c) {
+		err = sn.value(append(slices.Clip(l.prefix), partHead), &l.head)
 	}
 	if err == nil {
 		sn.lists = append(sn.lists, l)

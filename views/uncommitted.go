@@ -31,7 +31,21 @@ func (v *Views) RecentOrder(ctx context.Context, project uint32, name []byte, se
 
 // Expose makes later queries include a shard's record, without waiting for it now. If the views do not
 // reach the record within a second, queries lag as usual. Use WaitFor where that is not acceptable.
-func (v *Views) Expose(shard int, seq uint64) { raise(&v.followers[shard].exposed, seq) }
+func (v *Views) Expose(shard int, seq uint64) {
+	raise(&v.followers[shard].exposed, seq)
+	raise(&v.followers[shard].exposedToAll, seq)
+}
+
+// ExposeOwnOrder is Expose for the write of an order on which only its customer has redeemed. CustomerPast,
+// RoughPast and a holder's Codes do not wait for it, or each checkout would wait for the commit of the one
+// before. The write changes no code, and a reader of a history waits for its customer's newest record.
+func (v *Views) ExposeOwnOrder(shard int, seq uint64) { raise(&v.followers[shard].exposed, seq) }
+
+// An exposure selects the newest record that a query must include.
+type exposure func(*follower) *atomic.Uint64
+
+func withOwnOrders(f *follower) *atomic.Uint64    { return &f.exposed }
+func withoutOwnOrders(f *follower) *atomic.Uint64 { return &f.exposedToAll }
 
 func raise(n *atomic.Uint64, to uint64) {
 	for was := n.Load(); was < to && !n.CompareAndSwap(was, to); {
@@ -40,16 +54,16 @@ func raise(n *atomic.Uint64, to uint64) {
 }
 
 // commitExposed waits until the store has the exposed records.
-func (v *Views) commitExposed() {
+func (v *Views) commitExposed(exposed exposure) {
 	for i, f := range v.followers {
-		seq := f.exposed.Load()
+		seq := exposed(f).Load()
 		if committed, _ := v.Watermark(i); committed >= seq || !f.isReady() {
 			continue
 		}
 
 		ctx, cancel := context.WithTimeout(v.running, exposeWaitMax)
 		if v.WaitFor(ctx, i, seq) != nil {
-			f.exposed.CompareAndSwap(seq, 0) // a stalled follower must not delay every query
+			exposed(f).CompareAndSwap(seq, 0) // a stalled follower must not delay every query
 		}
 		cancel()
 	}

@@ -141,7 +141,7 @@ func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catal
 		return svc.finishFromViews(ctx, c, p, g, rec, was)
 	}
 
-	svc.domain.Views.Expose(g.Index, rec.Seq)
+	svc.orderState.ExposeWrite(g, rec.Seq, rec.Customer, was)
 
 	written := *was
 	out, err := svc.renderWrite(ctx, c, g, &written, rec)

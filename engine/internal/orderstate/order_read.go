@@ -70,6 +70,30 @@ func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	return o, svc.ReadRecords(c, p, o, first)
 }
 
+// FindIndexedOrder is FindOrder for a caller that has waited for the views. Waiting for each order of a batch
+// would make the views commit a few records at a time.
+func (svc *Service) FindIndexedOrder(c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
+	o, first, err := svc.resolveOrder(c, p, ref)
+	if first == nil {
+		return o, err
+	}
+
+	return o, svc.ReadRecords(c, p, o, first)
+}
+
+// ExposeWrite makes later queries include a customer's write of an order. was has the order's earlier
+// records, or is nil if they are unknown.
+func (svc *Service) ExposeWrite(g *core.ShardGroup, seq uint64, customer coupon.ID, was *ShopOrder) {
+	isOfAnother := func(on RedeemedOn) bool { return on.Rec.Customer != customer }
+
+	if was == nil || len(svc.core.Shards) > 1 || slices.ContainsFunc(was.Redemptions, isOfAnother) {
+		svc.domain.Views.Expose(g.Index, seq)
+		return
+	}
+
+	svc.domain.Views.ExposeOwnOrder(g.Index, seq)
+}
+
 // resolveOrder returns an order that has only its name. first is the record that ref identifies: empty
 // for a source ID, and nil for an unknown ID or after an error.
 func (svc *Service) resolveOrder(c *core.Call, p *catalog.Project, ref string) (o *ShopOrder, first *RedeemedOn, err error) {

@@ -177,6 +177,6 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 func (co *checkout) renderPayment(out *wire.RedeemResponse) {
 	if out.Paid = co.payment.isRecorded; out.Paid && out.Order != nil {
 		out.Order.Status = co.req.Order.Status // a replayed record may have another
-		co.Service.domain.Views.Expose(co.Group.Index, co.verified().LastSeq())
+		co.Service.orderState.ExposeWrite(co.Group, co.verified().LastSeq(), co.Customer.ID, co.payment.order)
 	}
 }
