@@ -92,8 +92,8 @@ func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 	return s, r.Rest(), nil
 }
 
-// isGiftStep reports whether an encoded step has a UNIT discount.
-func isGiftStep(src []byte) bool {
+// IsGiftStep reports whether the output of AppendStep has a UNIT discount.
+func IsGiftStep(src []byte) bool {
 	const flagsAt, kindAt = 1, 3
 
 	return len(src) > kindAt && src[flagsAt] != 0 && Kind(src[kindAt]) == Unit

@@ -58,7 +58,7 @@ func DecodeCoverage(step, allocation []byte, taken int64, ordered []Volume) (Vol
 		allocated += one.Count * one.off
 	}
 
-	if taken > 0 && allocated == taken && !isGiftStep(step) {
+	if taken > 0 && allocated == taken && !IsGiftStep(step) {
 		var total Volume
 		for _, line := range s.allocation.linesInto(make([]int, 0, typicalLinesMax)) {
 			s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))

@@ -128,15 +128,29 @@ func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role
 // readCustomer renders a customer. uncounted is the error that prevented a summary.
 func (svc *Service) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAnswer, uncounted, err error) {
 	var v shard.CustomerView
-	var requested wire.Customer
-	if !svc.core.ShardOf(id.Slot).State.Customer(c.Caller.Project, id, &v) {
-		return nil, nil, core.Missing(c, "customer", svc.domain.CustomerID(id))
+	if out, err = svc.readProfile(c, id, &v); err != nil {
+		return nil, nil, err
 	}
-	if err := domain.DecryptProfile(&v, &requested); err != nil {
-		return nil, nil, core.AsWire(c, err)
-	}
-	out = svc.render.CustomerResponse(v.ID, &requested, v.Created, v.Updated)
+
 	return out, svc.customerCounts(c, v.ID, out), nil
+}
+
+// Profile renders a customer from this node's state, without the summary. It checks no permissions.
+func (svc *Service) Profile(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
+	return svc.readProfile(c, id, new(shard.CustomerView))
+}
+
+func (svc *Service) readProfile(c *core.Call, id coupon.ID, v *shard.CustomerView) (*wire.CustomerAnswer, error) {
+	if !svc.core.ShardOf(id.Slot).State.Customer(c.Caller.Project, id, v) {
+		return nil, core.Missing(c, "customer", svc.domain.CustomerID(id))
+	}
+
+	var requested wire.Customer
+	if err := domain.DecryptProfile(v, &requested); err != nil {
+		return nil, core.AsWire(c, err)
+	}
+
+	return svc.render.CustomerResponse(v.ID, &requested, v.Created, v.Updated), nil
 }
 
 // changedCustomer renders a customer after a change. If they were erased before a retry, it returns

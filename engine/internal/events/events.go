@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -30,7 +29,6 @@ type Events struct {
 	lists      *lists.Service
 	customers  *customers.Service
 	redemption *redemption.Service
-	orders     *orders.Service
 	orderState *orderstate.Service
 	vouchers   *vouchers.Service
 	campaigns  *campaigns.Service
@@ -67,7 +65,7 @@ type loyaltyService interface {
 // New returns the event service. A nil sender disables webhooks.
 func New(b *bootstrap.Base, access accessService, loyalty loyaltyService, to WebhookSender, queues SinkOpener) *Events {
 	e := &Events{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
-		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, orderState: b.OrderState, vouchers: b.Vouchers,
+		customers: b.Customers, redemption: b.Redemption, orderState: b.OrderState, vouchers: b.Vouchers,
 		campaigns: b.Campaigns, reports: b.Reports, access: access, loyalty: loyalty, queues: queues}
 	e.webhookQueue.total, e.webhookQueue.sender = newWebhooksTotal(b.Core.Registerer), to
 	e.sinks.total, e.sources.total = newSinksTotal(b.Core.Registerer), newSourcesTotal(b.Core.Registerer)

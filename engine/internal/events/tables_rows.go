@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -30,10 +31,11 @@ func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks
 		return nil, err
 	}
 	for id := range t.orders {
-		if err := r.order(ctx, id); err != nil {
+		if err := r.order(id); err != nil {
 			return nil, err
 		}
 	}
+	r.out.Redemptions = slices.Grow(r.out.Redemptions, len(t.redemptions))
 	for _, red := range t.redemptions {
 		if err := r.redemption(red); err != nil {
 			return nil, err
@@ -44,7 +46,7 @@ func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks
 			return nil, err
 		}
 	}
-	if err := r.customers(ctx, t); err != nil {
+	if err := r.customers(t); err != nil {
 		return nil, err
 	}
 	return r.out, nil
@@ -131,12 +133,9 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 }
 
 // order reads the order that a record belongs to, once.
-func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
-	records, err := r.e.orders.ReadOrder(ctx, r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
-	if core.IsKey(err, wire.KeyNotFound) {
-		return nil // no order
-	}
-	if err != nil {
+func (r *rowReader) order(id coupon.ID) error {
+	records, err := r.e.orderState.FindIndexedOrder(r.c, r.p, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
+	if err != nil || records.ID == (coupon.ID{}) {
 		return err
 	}
 	o, err := r.e.orderState.RenderSummary(records)
@@ -211,13 +210,13 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 	return nil
 }
 
-func (r *rowReader) customers(ctx context.Context, t *touched) error {
+func (r *rowReader) customers(t *touched) error {
 	for id, now := range t.merged {
 		delete(t.customers, id)
 		r.out.Customers = append(r.out.Customers, sinks.Customer{ID: r.e.domain.CustomerID(id), MergedInto: r.e.domain.CustomerID(now)})
 	}
 	for id := range t.customers {
-		customer, err := r.e.customers.Customer(ctx, *r.c, r.e.domain.CustomerID(id))
+		customer, err := r.e.customers.Profile(r.c, id)
 		if core.IsKey(err, wire.KeyNotFound) {
 			continue // erased since
 		}

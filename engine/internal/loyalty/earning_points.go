@@ -168,6 +168,10 @@ func (ly *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document,
 
 // pointsOfOrder returns 0 if the validation rule fails or is unreadable.
 func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
+	if err := o.loadLinesFor(r); err != nil {
+		return 0, err
+	}
+
 	if r.Rule != "" {
 		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
 		rules, ok := ly.redemption.Rules.Of(rule)

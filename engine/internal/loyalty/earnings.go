@@ -26,6 +26,7 @@ type earningOrder struct {
 	*orderstate.ShopOrder
 	state           *ledger.Ledger // nil for the estimate of a cart
 	goods           earningGoods
+	isOutline       bool // state and goods may lack the lines; see loadLinesFor
 	customer        coupon.ID
 	requestCustomer *wire.Customer // for estimates; may not exist yet
 	counts          bool           // counts toward the customer's orders
@@ -181,6 +182,11 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) error {
 		return err
 	}
 
+	return ly.summarizeState(c, o)
+}
+
+// summarizeState is summarizeOrder for an order whose ledger has been read.
+func (ly *Loyalty) summarizeState(c *core.Call, o *earningOrder) error {
 	for i := range o.state.Requests {
 		request := &o.state.Requests[i]
 

@@ -6,8 +6,10 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // settlePlain settles a stored record of a plain order, and reports whether it could. Such an order is
@@ -33,7 +35,45 @@ func (ly *Loyalty) settlePlain(ctx context.Context, c *core.Call, g *core.ShardG
 		return false, nil
 	}
 
-	return true, ly.earnForRequest(ctx, c, g, stored.ID, seen)
+	return true, ly.earnForRequest(ctx, c, g, stored, seen)
+}
+
+// readOutline is readGoods for a plain order, without its lines.
+func (o *earningOrder) readOutline() (err error) {
+	if o.state, err = o.Outline(); err != nil {
+		return err
+	}
+
+	o.amount, o.isOutline = o.state.Amount, true
+	o.goods = earningGoods{Order: o.AsPlaced(o.state), total: o.state.Totals().Net()}
+
+	return o.checkStillPlain()
+}
+
+// loadLinesFor completes an outline if a rule needs more than the order's amounts and metadata.
+func (o *earningOrder) loadLinesFor(r *domain.EarningContent) error {
+	ofWholeOrder := []string{wire.EarnByOrderAmount, wire.EarnByOrderTotal, wire.EarnByOrderMetadata}
+	ratesLines := r.Loyalty.Type != wire.EarnFixed && !slices.Contains(ofWholeOrder, r.Loyalty.CalculationType)
+
+	if needsLines := ratesLines || r.Rule != ""; !needsLines || !o.isOutline {
+		return nil
+	}
+
+	if err := o.readGoods(o.ShopOrder); err != nil {
+		return err
+	}
+
+	o.isOutline = false
+
+	return o.checkStillPlain()
+}
+
+func (o *earningOrder) checkStillPlain() error {
+	if o.state.HasRollbacks() || len(o.state.Returns) > 0 {
+		return errEarningsConflict
+	}
+
+	return nil
 }
 
 func (ly *Loyalty) isReferralProgram(ordinal uint32) bool {
@@ -68,23 +108,18 @@ func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *shard.Record) (bool, erro
 	return false, nil
 }
 
-// earnForRequest credits a plain order that had no earnings up to seen. It ignores the payment, like a
-// worker that runs before it (L1).
-func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, id coupon.ID, seen uint64) error {
-	request, err := ly.record(id)
-	if err != nil {
-		return err
-	}
-
-	records := &orderstate.ShopOrder{Name: request.OrderName(), ID: id, Redemptions: []orderstate.RedeemedOn{{Group: g, Rec: *request}}}
+// earnForRequest credits the stored request of a plain order that had no earnings up to seen. It ignores
+// the payment, like a worker that runs before it (L1).
+func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record, seen uint64) error {
+	records := &orderstate.ShopOrder{Name: request.OrderName(), ID: request.ID, Redemptions: []orderstate.RedeemedOn{{Group: g, Rec: *request}}}
 	o := &earningOrder{ShopOrder: records, seen: []uint64{seen}}
 
-	if err := ly.summarizeOrder(c, o); err != nil {
+	if err := o.readOutline(); err != nil {
 		return err
 	}
 
-	if o.state.HasRollbacks() || len(o.state.Returns) > 0 { // it has just ceased to be plain
-		return errEarningsConflict
+	if err := ly.summarizeState(c, o); err != nil {
+		return err
 	}
 
 	return ly.earn(ctx, c, o, o, earnTrigger{rec: request, purchase: request, placed: true})

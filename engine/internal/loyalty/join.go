@@ -23,7 +23,7 @@ func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer
 		return nil, err
 	}
 
-	given, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
+	given, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, OnlyIDs: true, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
 		Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
 	var card *shard.Look
 	if err == nil {

@@ -15,6 +15,8 @@ type keySet struct {
 	ly      *Loyalty
 	project uint32
 	keys    []follower.Key
+
+	lastCustomer coupon.ID // most records of an order have the same
 }
 
 // earningKeys returns the orders, customers and cards that settleRecord may read or change.
@@ -61,7 +63,9 @@ func (ly *Loyalty) referralKeys(rec *shard.Record) ([]follower.Key, error) {
 }
 
 func (s *keySet) addCustomer(id coupon.ID) {
-	s.keys = append(s.keys, follower.CustomerKeys(s.ly.core, id)...)
+	if id != s.lastCustomer {
+		s.keys, s.lastCustomer = append(s.keys, follower.CustomerKeys(s.ly.core, id)...), id
+	}
 }
 
 func (s *keySet) addHolder(slot uint16, ordinal uint32) {

@@ -46,13 +46,21 @@ func (ly *Loyalty) readPlainOrder(rec *shard.Record, found views.OrderRecords) (
 
 // readOnlyRequest returns nil if the redemptions belong to several requests, or to an import or a change.
 func (ly *Loyalty) readOnlyRequest(redemptions []views.Ref) (*plainOrder, error) {
-	o := new(plainOrder)
+	o := &plainOrder{campaigns: make([]uint32, 0, len(redemptions))}
+
+	first, err := follower.Stored(ly.core, redemptions[0])
+	if err != nil {
+		return nil, err
+	}
+
+	if o.request, err = follower.OrderHead(ly.core, first); err != nil {
+		return nil, err
+	}
+
+	var scanner domain.RecordScanner
 
 	for _, ref := range redemptions {
-		redemption, err := follower.Stored(ly.core, ref)
-		if err == nil && o.request == nil {
-			o.request, err = follower.OrderHead(ly.core, redemption)
-		}
+		redemption, err := follower.Scan(&scanner, ly.core, ref)
 		if err != nil || redemption.OrderID() != o.request.ID {
 			return nil, err
 		}

@@ -39,8 +39,8 @@ func TestPlainOrderIsDecryptedOnce(t *testing.T) {
 		w.OK(w.loyalty.settleOrders(t.Context(), new(earningsRun)))
 	}
 
-	if got := decrypted.Load(); got != 2 {
-		t.Errorf("decrypted records = %d, want 2: the member's request and its redemption", got)
+	if got := decrypted.Load(); got != 1 {
+		t.Errorf("decrypted records = %d, want 1: the member's request", got)
 	}
 
 	w.Ledger(card, 5)

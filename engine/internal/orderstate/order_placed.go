@@ -94,5 +94,5 @@ func (o *ShopOrder) headRecord(l *ledger.Ledger) *shard.Record {
 		return o.Sale
 	}
 
-	return o.Stored(l.Basis).Parent
+	return &o.Redemptions[l.Basis].request.parent
 }

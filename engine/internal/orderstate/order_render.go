@@ -79,7 +79,7 @@ func (svc *Service) RenderSummary(o *ShopOrder) (*wire.OrderCalculated, error) {
 		return svc.RenderOrder(o)
 	}
 
-	l, err := svc.ledgerWithPositions(o)
+	l, err := o.Outline()
 	if err != nil {
 		return nil, err
 	}

@@ -17,22 +17,31 @@ import (
 // channelAPI is the default channel.
 const channelAPI = "API"
 
+func (svc *Service) voucherIDs(codes []shard.CodePlace) []string {
+	ids := make([]string, len(codes))
+	for i, place := range codes {
+		ids[i] = svc.domain.VoucherID(place.Slot, place.Ordinal)
+	}
+
+	return ids
+}
+
 // renderPublication renders a publication record with the current state of its codes.
 func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wire.Publication {
 	out := &wire.Publication{
 		ID: svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID), Object: "publication", CreatedAt: wire.Time(rec.Stamp),
 		CustomerID: svc.domain.CustomerID(rec.Customer), Customer: &wire.PublishedTo{SimpleCustomer: *svc.render.SimpleCustomer(rec.Project, rec.Customer)},
 		SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)), Channel: string(shard.DetailOf(rec.Details, shard.TagChannel)),
-		Metadata: domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)), Result: wire.ResultSuccess, VouchersID: []string{},
+		Metadata: domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)), Result: wire.ResultSuccess,
 	}
 	if out.TrackingID = out.Customer.SourceID; out.Channel == "" {
 		out.Channel = channelAPI
 	}
 	v := svc.core.Catalog.View()
 	codes := shard.Published(nil, rec)
+	out.VouchersID = svc.voucherIDs(codes)
 	var l shard.Look
 	for _, place := range codes {
-		out.VouchersID = append(out.VouchersID, svc.domain.VoucherID(place.Slot, place.Ordinal))
 		g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
 		switch {
 		case !l.View.Found:

@@ -43,6 +43,7 @@ type Request struct {
 	declined   []shard.CodePlace // declined by the shard
 	Paid       bool              // bought with points, so the campaign's join_once does not apply
 	Joins      bool              // enrollment in a program whose cards start empty
+	OnlyIDs    bool              // the caller reads only VouchersID from the result
 	collisions int               // collisions of generated codes
 }
 
@@ -346,6 +347,9 @@ func (pub *Request) render(ctx context.Context, r *shard.Reply) (*wire.Publicati
 	}
 	if !r.Replayed {
 		pub.Service.vouchers.AuditIssuedCards(ctx, pub.Call, &rec)
+	}
+	if pub.OnlyIDs {
+		return &wire.Publication{VouchersID: pub.Service.voucherIDs(shard.Published(nil, &rec))}, nil
 	}
 	out := pub.Service.renderPublication(pub.Group, &rec)
 	out.Replayed = r.Replayed

@@ -1,0 +1,55 @@
+package redemption_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestOutlineHasTheTotalsOfTheLedger(t *testing.T) {
+	t.Parallel()
+
+	const gift = `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`
+
+	for name, tc := range map[string]struct {
+		discount, step string
+		hasLines       bool
+	}{
+		"item discount":           {percentOffItems(30, "shoe"), "", false},
+		"order discount":          {percentOffOrder(10), "", false},
+		"no offer":                {percentOffItems(30, "boot"), "", false},
+		"gift":                    {gift, "", true},
+		"return":                  {percentOffItems(30, "shoe"), "KEEP shoe", true},
+		"return without an offer": {percentOffItems(30, "boot"), "KEEP cap", true},
+		"change":                  {percentOffItems(30, "shoe"), "select 2*shoe@10000", true},
+		"rewritten":               {percentOffItems(30, "shoe"), `{"source_id":"o","amount":2000,"items":[]}`, false},
+	} {
+		eachRepricing(t, name, func(s termsShop) {
+			s.Product(`{"source_id":"mug","price":4000}`)
+			s.promotion("offer", tc.discount)
+			sale := s.sellPaid("1*shoe@10000 1*cap@2000")
+
+			if strings.HasPrefix(tc.step, "{") {
+				s.PutOrder(tc.step)
+			} else if tc.step != "" {
+				s.perform(sale, tc.step)
+			}
+
+			order, err := s.Orders.ReadOrder(s.Context(), &s.Call, "o")
+			s.OK(err)
+
+			outline, err := order.Outline()
+			s.OK(err)
+
+			full, err := order.Ledger()
+			s.OK(err)
+
+			if outline.Totals() != full.Totals() || outline.Amount != full.Amount {
+				s.Errorf("totals = %v of %d, want %v of %d", outline.Totals(), outline.Amount, full.Totals(), full.Amount)
+			}
+
+			if hasLines := len(outline.Lines) > 0; hasLines != tc.hasLines {
+				s.Errorf("has lines = %t, want %t", hasLines, tc.hasLines)
+			}
+		})
+	}
+}
