@@ -76,9 +76,7 @@ func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 	if n := r.count(); n > 0 {
 		s.Lines = make([]int64, n)
 	}
-	for i := range s.Lines {
-		s.Lines[i] = r.number()
-	}
+	r.sparseNumbers(s.Lines)
 	for n := r.count(); n > 0 && r.Ok(); n-- {
 		u := StepUnits{Line: int(r.number()), Free: r.number(), Added: r.number(), Cost: r.number()}
 		if r.flag() {

@@ -48,6 +48,21 @@ func (r *reader) number() int64 {
 	return int64(n)
 }
 
+// sparseNumbers reads a number into each element of a zeroed slice. It skips runs of zeros, since most
+// promotions discount few of an order's lines.
+func (r *reader) sparseNumbers(into []int64) {
+	for len(into) > 0 {
+		rest, zeros := r.Rest(), 0
+		for zeros < min(len(rest), len(into)-1) && rest[zeros] == 0 {
+			zeros++
+		}
+
+		r.Take(zeros)
+		into[zeros] = r.number()
+		into = into[zeros+1:]
+	}
+}
+
 // count reads the length of a list. Each element takes a byte at least.
 func (r *reader) count() int {
 	n := r.number()

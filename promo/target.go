@@ -128,6 +128,9 @@ func (t *Target) validate(path string) error {
 		return invalid(path+".id", "is required unless source_id identifies the product or SKU")
 	}
 
+	if isValidText(t.ID) && isValidText(t.SourceID) {
+		return nil
+	}
 	return cmp.Or(validateText(path+".id", t.ID), validateText(path+".source_id", t.SourceID))
 }
 

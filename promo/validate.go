@@ -131,6 +131,8 @@ func (d *Discount) validateSize() error {
 	return nil
 }
 
+func isValidText(text string) bool { return text == "" || validateText("", text) == nil }
+
 func validateText(field, text string) error {
 	if len(text) > refBytesMax {
 		return invalid(field, "is longer than 255 bytes")

@@ -156,8 +156,7 @@ func (rs *reservations) addMeter(name coupon.Hash, by int64) {
 	if by == 0 {
 		return
 	}
-	previous := rs.meters[name]
-	sum := previous + by
+	sum := rs.meters[name] + by
 	if sum < 0 {
 		carry := int64(1)
 		if by < 0 {
@@ -166,7 +165,7 @@ func (rs *reservations) addMeter(name coupon.Hash, by int64) {
 		addTo(rs.carried, name, carry)
 		sum &= math.MaxInt64
 	}
-	addTo(rs.meters, name, sum-previous)
+	setOrDelete(rs.meters, name, sum)
 }
 
 // reservedSumMax caps reported totals. It exceeds every limit, yet adding usage cannot overflow.
@@ -241,7 +240,13 @@ func (res *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 
 // addTo adjusts m[k] and deletes it at zero.
 func addTo[K comparable](m map[K]int64, k K, by int64) {
-	if v := m[k] + by; v != 0 {
+	if by != 0 {
+		setOrDelete(m, k, m[k]+by)
+	}
+}
+
+func setOrDelete[K comparable](m map[K]int64, k K, v int64) {
+	if v != 0 {
 		m[k] = v
 	} else {
 		delete(m, k)

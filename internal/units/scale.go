@@ -2,6 +2,7 @@ package units
 
 import (
 	"cmp"
+	"math"
 	"math/bits"
 	"slices"
 )
@@ -103,6 +104,41 @@ func divideAmongArticles(articles []articleShare, total, weight, coin int64) {
 	}
 }
 
+// nthLargest returns the nth largest of some non-negative values, counting from 1. It may reorder them.
+func nthLargest(values []int64, n int) int64 {
+	// Counting has no branch to mispredict, so it is faster than sorting for the lines of most carts.
+	const countedMax = 32
+
+	if len(values) > countedMax {
+		slices.Sort(values)
+		return values[len(values)-n]
+	}
+
+	// The result is the smallest value that fewer than n others exceed.
+	tooSmall, result := int64(-1), int64(math.MaxInt64)
+
+	for _, candidate := range values {
+		if candidate <= tooSmall || candidate >= result {
+			continue
+		}
+
+		larger := 0
+		for _, value := range values {
+			if value > candidate {
+				larger++
+			}
+		}
+
+		if larger < n {
+			result = candidate
+		} else {
+			tooSmall = candidate
+		}
+	}
+
+	return result
+}
+
 // roundUpArticles adds a coin to the count articles with the largest remainders. Ties go to the first
 // product, and then to the smaller weight.
 func roundUpArticles(articles []articleShare, count int, coin int64) {
@@ -113,8 +149,7 @@ func roundUpArticles(articles []articleShare, count int, coin int64) {
 		remainders = append(remainders, articles[i].remainder)
 	}
 
-	slices.Sort(remainders)
-	threshold := remainders[len(remainders)-count]
+	threshold := nthLargest(remainders, count)
 
 	tied := make([]int, 0, typicalArticles)
 

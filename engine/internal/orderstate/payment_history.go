@@ -150,18 +150,21 @@ func (h *paymentHistory) sortUses(p *Payment) {
 		fixed = len(p.Returned.ReturnBasis)
 	}
 
-	var discounts, cards []render.PaidUse
+	sorted := append(make([]render.PaidUse, 0, len(p.Uses)), p.Uses[:fixed]...)
+
+	var cards []render.PaidUse
 	for _, use := range p.Uses[fixed:] {
 		switch s, i := h.find(use); {
 		case use.Amount == 0 && s.RolledBackAt[i] != ledger.Moment{}:
 		case isCardPayment(s.Children[i]):
 			cards = append(cards, use)
 		default:
-			discounts = append(discounts, use)
+			sorted = append(sorted, use)
 		}
 	}
 
-	p.Uses = slices.Concat(p.Uses[:fixed], discounts, cards)
+	sorted = append(sorted, cards...)
+	p.Uses = sorted
 }
 
 // isCardPayment reports whether a redemption spent a gift card's balance or points.
