@@ -326,7 +326,7 @@ bin/measure:
 	go build -C bench/measure -trimpath -buildvcs=false -o ../../$@ .
 
 .PHONY: bench-pgo
-bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (one minute)
+bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (three minutes)
 	scripts/bench-pgo.sh
 
 .PHONY: crash

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-seconds=${PGO_SECONDS:-45} # in total
+seconds=${PGO_SECONDS:-120} # in total; the profile is flat, so a short one misses many calls
 dir=$(mktemp -d)
 server=
 
