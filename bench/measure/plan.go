@@ -34,7 +34,7 @@ type planSeconds struct {
 
 // measure exports the running promotions, and imports and undoes copies of them. Every copy overlaps
 // with its original, which is the worst case of a preview. prefix must be unique.
-func (p *planSeconds) measure(ctx context.Context, api *client.Client, prefix string, rows int) error {
+func (p *planSeconds) measure(ctx context.Context, api *client.Client, prefix string, rows int, expectedNotes ...string) error {
 	var export bytes.Buffer
 	if err := timeInto(&p.Export, func() error { return api.ExportPromotions(ctx, 0, 0, &export) }); err != nil {
 		return err
@@ -49,7 +49,7 @@ func (p *planSeconds) measure(ctx context.Context, api *client.Client, prefix st
 		return err
 	}
 
-	if err := timeInto(&p.Preview, func() error { return previewPlan(ctx, api, file, rows) }); err != nil {
+	if err := timeInto(&p.Preview, func() error { return previewPlan(ctx, api, file, rows, expectedNotes...) }); err != nil {
 		return err
 	}
 
@@ -82,15 +82,20 @@ func timeInto(seconds *[]float64, step func() error) error {
 	return err
 }
 
-// previewPlan fails unless the preview is complete, and has the given number of changes.
-func previewPlan(ctx context.Context, api *client.Client, file []byte, changes int) error {
+// previewPlan fails unless the preview has the given number of changes. It must be complete, except for
+// notes that start with one of expectedNotes.
+func previewPlan(ctx context.Context, api *client.Client, file []byte, changes int, expectedNotes ...string) error {
 	plan, err := api.PreviewPromotions(ctx, bytes.NewReader(file), wire.PlanImport{})
 	if err != nil {
 		return err
 	}
 
 	// The retailer's promotions have budgets, and it sells in one currency.
-	isUnexpected := func(note string) bool { return !strings.HasPrefix(note, "Rows with a percentage and a budget") }
+	expectedNotes = append(expectedNotes, "Rows with a percentage and a budget")
+
+	isUnexpected := func(note string) bool {
+		return !slices.ContainsFunc(expectedNotes, func(start string) bool { return strings.HasPrefix(note, start) })
+	}
 
 	if plan.Selection == "" || len(plan.Changes) != changes || slices.ContainsFunc(plan.Notes, isUnexpected) {
 		return fmt.Errorf("the preview has %d changes, want %d; %d errors, notes %q", len(plan.Changes), changes, len(plan.Errors), plan.Notes)
@@ -164,7 +169,8 @@ func (z *zonesRun) measurePlan(ctx context.Context) (err error) {
 		}
 		defer api.Close()
 
-		return row.Plan.measure(ctx, api, fmt.Sprintf("plan-%v-%d-", row.Delay, n), rows)
+		// This small shop's plan has some 30 copies of each promotion, so the search for prices reaches its limit.
+		return row.Plan.measure(ctx, api, fmt.Sprintf("plan-%v-%d-", row.Delay, n), rows, "Prices were checked for only")
 	})
 
 	return err
