@@ -27,13 +27,47 @@ func (o *ShopOrder) itemize(l *ledger.Ledger, result *promo.Result) (*render.Sto
 		return nil, err
 	}
 
-	fits := promo.Replay(&sale.Order, sale.Steps, result) == coupon.OK && l.IsPricedAs(&sale.Order, result)
+	if promo.Replay(&sale.Order, sale.Steps, result) != coupon.OK {
+		return nil, nil
+	}
+
+	fits := l.IsPricedAs(&sale.Order, result)
+	if !fits && omitAddedUnits(result) {
+		fits = l.IsPricedAs(&sale.Order, result)
+	}
 
 	if followsRolledBack := sale.Before > 0 && result.TotalAmount > 0; !fits || followsRolledBack {
 		return nil, nil
 	}
 
 	return sale, nil
+}
+
+// omitAddedUnits removes the units that offers added, with their discounts, because the shop's own lines
+// lack them. It returns false, and leaves r unusable, if one of them was not free.
+func omitAddedUnits(r *promo.Result) bool {
+	for i := range r.Lines {
+		line := &r.Lines[i]
+
+		cost := line.Amount - line.InitialAmount
+		if line.DiscountAmount < cost {
+			return false
+		}
+
+		line.DiscountQuantity -= line.Quantity - line.InitialQuantity
+		line.DiscountAmount -= cost
+		line.Quantity, line.Amount = line.InitialQuantity, line.InitialAmount
+
+		r.Amount -= cost
+		r.ItemsDiscountAmount -= cost
+		r.TotalDiscountAmount -= cost
+		r.ItemsAppliedDiscountAmount -= cost
+		r.TotalAppliedDiscountAmount -= cost
+	}
+
+	r.Lines, r.Added = r.Lines[:len(r.Lines)-len(r.Added)], r.Added[:0]
+
+	return true
 }
 
 // Subtotals returns the cost of each of the ledger's purchased lines after its item discounts, as far
