@@ -19,7 +19,7 @@ import (
 // sparse. Once the last one is full, false positives gradually increase.
 //
 // After a start, every key may exist until scan has loaded the stored ones. Only the follower
-// writes the filter; lacks is safe for concurrent use.
+// writes the filter; lacksLists is safe for concurrent use.
 type existenceFilter struct {
 	layers atomic.Pointer[[][]filterBlock]
 	growth []int       // sizes of the layers still to be added, in blocks
@@ -53,12 +53,18 @@ type keyHash struct {
 
 func hashKey(key []byte) keyHash {
 	end := 3 + scopeBytes(key[3])
-	h := xxhash.Sum64(key[3:end])
-	variant := uint64(0)
+	owner := xxhash.Sum64(key[3:end])
 	if key[0] == keyList {
-		variant = 1 + uint64(key[end]) // the class
+		return hashHead(owner, class(key[end]))
 	}
-	return keyHash{scope: uint32(h >> 32), key: (h + variant) * 0x9e3779b97f4a7c15}
+	return hashInScope(owner, 0)
+}
+
+func hashHead(owner uint64, c class) keyHash { return hashInScope(owner, 1+uint64(c)) }
+
+// hashInScope derives the hash of a key from that of its scope.
+func hashInScope(owner, variant uint64) keyHash {
+	return keyHash{scope: uint32(owner >> 32), key: (owner + variant) * 0x9e3779b97f4a7c15}
 }
 
 // bit is the key's bit in one word of its block.
@@ -107,8 +113,21 @@ func (s *existenceFilter) prefetch(owner scope) {
 	}
 }
 
-// lacks reports that no projected record has created the key.
-func (s *existenceFilter) lacks(key []byte) bool { return s.whole.Load() && !s.has(hashKey(key)) }
+// lacksLists reports that no projected record has created any of these lists of a scope.
+func (s *existenceFilter) lacksLists(owner scope, classes ...class) bool {
+	if !s.whole.Load() {
+		return false
+	}
+
+	hash := xxhash.Sum64(owner.bytes())
+	for _, c := range classes {
+		if s.has(hashHead(hash, c)) {
+			return false
+		}
+	}
+
+	return true
+}
 
 func (s *existenceFilter) has(h keyHash) bool {
 	for _, layer := range *s.layers.Load() {

@@ -120,6 +120,56 @@ func TestCacheKeepsHotEntries(t *testing.T) {
 	}
 }
 
+func TestExistenceFilterFindsListsByScope(t *testing.T) {
+	t.Parallel()
+
+	s := newExistenceFilter(0, 1)
+	if s.lacksLists(projectScope(1), classSpend) {
+		t.Error("a filter that is still loading ruled out a list")
+	}
+
+	s.whole.Store(true)
+
+	for name, owner := range map[string]scope{
+		"project":  projectScope(1),
+		"campaign": campaignScope(1, 2),
+		"code":     codeScope(1, Place{Slot: 3, Ordinal: 4}),
+		"customer": customerScope(1, customerID(5)),
+		"gifts":    giftScope(1, customerID(5), 840),
+		"order":    orderScope(1, []byte("o")),
+	} {
+		s.insert(hashKey(append(appendList(nil, 0, owner, classSales), partHead)))
+
+		if s.lacksLists(owner, classSpend, classSales) {
+			t.Errorf("%s: an inserted list was ruled out", name)
+		}
+
+		if !s.lacksLists(owner, classSpend, classLedger) {
+			t.Errorf("%s: its other lists were not ruled out", name)
+		}
+	}
+}
+
+func TestOrderScopeCache(t *testing.T) {
+	t.Parallel()
+
+	var (
+		orders orderScopeCache
+		name   []byte // reused, like the buffer of a record
+	)
+
+	for _, order := range []struct {
+		project uint32
+		name    string
+	}{{0, ""}, {1, "a"}, {1, "a"}, {1, "b"}, {2, "b"}} {
+		name = append(name[:0], order.name...)
+
+		if got, want := orders.scope(order.project, name), orderScope(order.project, name); got != want {
+			t.Errorf("scope of %v = %x, want %x", order, got.bytes(), want.bytes())
+		}
+	}
+}
+
 func TestExistenceFilterIsAccurateAndBounded(t *testing.T) {
 	t.Parallel()
 	const followers = 256

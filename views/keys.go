@@ -1,6 +1,7 @@
 package views
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 
@@ -177,6 +178,23 @@ func orderScope(project uint32, source []byte) scope {
 	var space [128]byte
 	sum := sha256.Sum256(append(append(space[:0], b[:]...), source...))
 	return newScope(scopeOfOrder, sum[:orderHashBytes]...)
+}
+
+// orderScopeCache holds the last result of orderScope. The records of a checkout are consecutive, and each
+// needs it several times.
+type orderScopeCache struct {
+	project uint32
+	source  []byte
+	last    scope
+}
+
+func (c *orderScopeCache) scope(project uint32, source []byte) scope {
+	if c.last.n == 0 || c.project != project || !bytes.Equal(c.source, source) {
+		c.project, c.source = project, append(c.source[:0], source...)
+		c.last = orderScope(project, source)
+	}
+
+	return c.last
 }
 
 // formerScope identifies the record, or stack of records, that had id before a restore.

@@ -1,7 +1,6 @@
 package views
 
 import (
-	"bytes"
 	"errors"
 	"slices"
 
@@ -69,22 +68,20 @@ func (v *Views) HasOrder(project uint32, name []byte) (bool, error) {
 
 func (v *Views) hasOnOrder(project uint32, name []byte, classes []class) (bool, error) {
 	s := orderScope(project, name)
-	var space [keyBytesMax]byte
 	for i, f := range v.followers {
 		if !f.isReady() {
 			return false, ErrNotReady
 		}
 		filter := f.exists.Load()
 		for _, c := range classes {
-			key := append(appendList(space[:0], i, s, c), partHead)
-			if filter.lacks(key) {
+			if filter.lacksLists(s, c) {
 				continue
 			}
 			upTo := f.committing.Load()
 			if recent, ok := f.orderInMemory(s, upTo); ok && len(v.followers) == 1 {
 				return len(recent.appendRefs(nil, upTo, classes...)) > 0, nil
 			}
-			if found, err := v.has(bytes.Clone(key)); found || err != nil {
+			if found, err := v.has(append(appendList(nil, i, s, c), partHead)); found || err != nil {
 				return found, err
 			}
 		}

@@ -57,7 +57,7 @@ func placeOf(rec *shard.Record) Place { return Place{rec.ID.Slot, rec.Ordinal} }
 func entryOf(rec *shard.Record) run { return run{count: 1, seq: rec.Seq, stamp: rec.Stamp} }
 
 // scopesOf appends the scopes that list a redemption.
-func scopesOf(scopes []scope, rec *shard.Record) []scope {
+func (p *projector) scopesOf(scopes []scope, rec *shard.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), codeScope(rec.Project, placeOf(rec)))
 	if rec.Campaign != 0 {
 		scopes = append(scopes, campaignScope(rec.Project, rec.Campaign))
@@ -67,7 +67,7 @@ func scopesOf(scopes []scope, rec *shard.Record) []scope {
 	}
 	for _, tag := range [...]shard.Tag{shard.TagOrderSource, shard.TagOrderName} { // an order has one of them, or none
 		if name := shard.DetailOf(rec.Details, tag); len(name) > 0 {
-			scopes = append(scopes, orderScope(rec.Project, name))
+			scopes = append(scopes, p.orders.scope(rec.Project, name))
 			break
 		}
 	}
@@ -119,7 +119,7 @@ func withoutMoney(rec *shard.Record) *shard.Record {
 }
 
 func (p *projector) redeem(rec *shard.Record) error {
-	p.scopes = scopesOf(p.scopes[:0], rec)
+	p.scopes = p.scopesOf(p.scopes[:0], rec)
 	p.exists.prefetch(p.scopes[len(p.scopes)-1]) // usually the order, which is new
 	all, campaign, err := p.orderCounted(rec)
 	if err == nil && !all {
@@ -209,7 +209,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 		return unreadable("the rolled back redemption")
 	}
 	end := rec.Flags&shard.RecordEnd != 0
-	p.scopes = scopesOf(p.scopes[:0], &red)
+	p.scopes = p.scopesOf(p.scopes[:0], &red)
 	for _, s := range p.scopes {
 		if _, err := p.append(s, rollbackClass(rec, &red), entryOf(rec)); err != nil {
 			return err

@@ -115,7 +115,7 @@ func (p *projector) change(rec *shard.Record) error {
 		return err
 	}
 	if _, ok := rec.Earned(); ok {
-		if _, err := p.append(orderScope(rec.Project, rec.OrderName()), classLedger, entryOf(rec)); err != nil {
+		if _, err := p.append(p.orders.scope(rec.Project, rec.OrderName()), classLedger, entryOf(rec)); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ func (p *projector) beginRequest(rec *shard.Record) error {
 		return nil
 	}
 
-	order := orderScope(rec.Project, rec.OrderName())
+	order := p.orders.scope(rec.Project, rec.OrderName())
 	if repeats, err := p.hasRequests(order); !repeats {
 		return err
 	}
@@ -46,7 +46,7 @@ func (p *projector) endRequest(rec *shard.Record) error {
 		return nil
 	}
 
-	edit, err := p.editRepeated(rec.Project, orderScope(rec.Project, rec.OrderName()))
+	edit, err := p.editRepeated(rec.Project, p.orders.scope(rec.Project, rec.OrderName()))
 	if err != nil {
 		return err
 	}
@@ -80,6 +80,10 @@ func (p *projector) endRequests(project uint32, order scope) error {
 }
 
 func (p *projector) hasRequests(order scope) (bool, error) {
+	if p.exists.lacksLists(order, requestClasses()...) {
+		return false, nil
+	}
+
 	for _, c := range requestClasses() {
 		if n, err := p.lengthOf(order, c); n > 0 || err != nil {
 			return err == nil, err

@@ -18,7 +18,7 @@ import (
 
 // sale projects a new state of an order.
 func (p *projector) sale(rec *shard.Record) error {
-	order, before := orderScope(rec.Project, rec.OrderName()), rec.Before()
+	order, before := p.orders.scope(rec.Project, rec.OrderName()), rec.Before()
 	known, err := p.lengthOf(order, classSales)
 	if err != nil {
 		return err
@@ -161,7 +161,7 @@ func (p *projector) redemptionsOf(order scope) ([]Ref, error) {
 	}
 
 	for _, c := range requestClasses() {
-		if _, key := p.locateHead(order, c); p.exists.lacks(key) {
+		if p.exists.lacksLists(order, c) {
 			continue // opening the list would add it to the filter
 		}
 
@@ -256,7 +256,7 @@ func (p *projector) isSettled(red *shard.Record) (taken bool, by coupon.ID, err 
 	if n, err := p.lengthOf(projectScope(red.Project), classSales); n == 0 || err != nil {
 		return false, by, err
 	}
-	order := orderScope(red.Project, red.OrderName())
+	order := p.orders.scope(red.Project, red.OrderName())
 	if n, err := p.lengthOf(order, classSales); n == 0 || err != nil {
 		return false, by, err
 	}

@@ -8,8 +8,8 @@ import (
 // An empty selection (shard.Record.IsEmptySelection) is listed as an order and counts as one for its
 // customer. It redeemed nothing, so the sums of projects, campaigns and stores omit it.
 
-func scopesOfSelection(scopes []scope, rec *shard.Record) []scope {
-	scopes = append(scopes, projectScope(rec.Project), orderScope(rec.Project, rec.OrderName()))
+func (p *projector) scopesOfSelection(scopes []scope, rec *shard.Record) []scope {
+	scopes = append(scopes, projectScope(rec.Project), p.orders.scope(rec.Project, rec.OrderName()))
 	if rec.Customer != (coupon.ID{}) {
 		scopes = append(scopes, customerScope(rec.Project, rec.Customer))
 	}
@@ -27,7 +27,7 @@ func (p *projector) emptySelection(rec *shard.Record) error {
 		return err
 	}
 
-	p.scopes = scopesOfSelection(p.scopes[:0], rec)
+	p.scopes = p.scopesOfSelection(p.scopes[:0], rec)
 	for _, s := range p.scopes {
 		if _, err := p.append(s, classEmpty, entryOf(rec)); err != nil {
 			return err
@@ -60,7 +60,7 @@ func (p *projector) endOfEmptySelection(rec *shard.Record) error {
 		return unreadable("the rolled back selection")
 	}
 
-	p.scopes = scopesOfSelection(p.scopes[:0], &selection)
+	p.scopes = p.scopesOfSelection(p.scopes[:0], &selection)
 	for _, s := range p.scopes {
 		if _, err := p.markSeq(s, classEmpty, selection.Seq, 0); err != nil {
 			return err

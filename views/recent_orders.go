@@ -148,11 +148,9 @@ func (p *projector) trackOrder(s scope, c class, seq uint64) error {
 		return nil
 	}
 
-	o, tracked := p.recent.find(s)
-	if !tracked {
-		if isNew, err := p.isNewOrder(s); !isNew {
-			return err
-		}
+	o, isComplete, err := p.entriesOfOrder(s)
+	if !isComplete {
+		return err
 	}
 
 	if o.add(c, seq) {
@@ -162,6 +160,22 @@ func (p *projector) trackOrder(s scope, c class, seq uint64) error {
 	}
 
 	return nil
+}
+
+// entriesOfOrder returns an order's projected entries, if it is tracked or new.
+func (p *projector) entriesOfOrder(order scope) (o recentOrder, isComplete bool, err error) {
+	// The filter's block is already in the CPU cache, unlike the buckets of the maps.
+	if p.exists.lacksLists(order, recentClasses[:]...) {
+		return o, true, nil
+	}
+
+	if tracked, ok := p.recent.find(order); ok {
+		return tracked, true, nil
+	}
+
+	isNew, err := p.isNewOrder(order)
+
+	return o, isNew, err
 }
 
 // isNewOrder reports whether an order is known to have no entries. While the existence filter loads,

@@ -136,9 +136,7 @@ func (sn *snapshot) iter(from, until []byte) (*pebble.Iterator, error) {
 
 // lacksList reports, without allocating, that a list is certainly empty.
 func (sn *snapshot) lacksList(shard int, s scope, c class) bool {
-	var space [keyBytesMax]byte
-
-	return sn.v.followers[shard].exists.Load().lacks(append(appendList(space[:0], shard, s, c), partHead))
+	return sn.v.followers[shard].exists.Load().lacksLists(s, c)
 }
 
 func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {

@@ -108,14 +108,7 @@ func (f *follower) orderInMemory(order scope, seq uint64) (recentOrder, bool) {
 		return o, true
 	}
 
-	var space [keyBytesMax]byte
-	for _, c := range recentClasses {
-		if !filter.lacks(append(appendList(space[:0], f.shard, order, c), partHead)) {
-			return recentOrder{}, false
-		}
-	}
-
-	return recentOrder{}, true
+	return recentOrder{}, filter.lacksLists(order, recentClasses[:]...)
 }
 
 // awaitProjection suspends throttling until a record is projected, and reports whether it is.

@@ -73,6 +73,7 @@ type projector struct {
 
 	key    []byte // scratch
 	scopes []scope
+	orders orderScopeCache
 	card   shard.Look
 	family family
 	refs   []Ref
@@ -188,10 +189,10 @@ func (p *projector) append(s scope, c class, r run) (int64, error) {
 
 // lengthOf returns the number of entries in a list.
 func (p *projector) lengthOf(s scope, c class) (int64, error) {
-	heads, key := p.locateHead(s, c)
-	if p.exists.lacks(key) {
+	if p.exists.lacksLists(s, c) {
 		return 0, nil
 	}
+	heads, key := p.locateHead(s, c)
 	h, err := heads.edit(p.db, key)
 	return h.n, err
 }
