@@ -105,7 +105,8 @@ func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
 	case shard.TagMetadata, shard.TagOrderMetadata:
 		return isPacked || HasStrings(v)
 	case shard.TagItems:
-		return isPacked || bytes.Contains(v, []byte(`"metadata":`))
+		// The search stops at each occurrence of its first byte, and quotes are frequent.
+		return isPacked || bytes.Contains(v, []byte(`metadata":`))
 	}
 	return false
 }

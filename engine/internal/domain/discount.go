@@ -5,9 +5,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"hash/crc32"
 	"sync/atomic"
 	"time"
+
+	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -93,7 +94,7 @@ func (d *discountCache) Of(c *catalog.Campaign, v *shard.CodeView) (*promo.Disco
 }
 
 func (d *discountCache) decode(encoded []byte) (*promo.Discount, bool) {
-	slot := &d.codes[uint8(crc32.ChecksumIEEE(encoded))]
+	slot := &d.codes[uint8(xxhash.Sum64(encoded))]
 	if cached := slot.Load(); cached != nil && cached.encoded == string(encoded) {
 		return &cached.discount, true
 	}

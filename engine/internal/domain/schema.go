@@ -134,6 +134,16 @@ func (svc *Service) CheckOrderSchemas(v catalog.View, c *core.Call, o *wire.Orde
 	})
 }
 
+func hasLineMetadata(o *wire.Order) bool {
+	for i := range o.Items {
+		if len(o.Items[i].Metadata) > 0 {
+			return true
+		}
+	}
+
+	return false
+}
+
 // CheckOrderMetadata calls check for the metadata of an order and, if lines have a schema, of each line.
 func (svc *Service) CheckOrderMetadata(v catalog.View, c *core.Call, o *wire.Order, prefix string, check func(object, field string, metadata []byte) error) error {
 	if len(o.Metadata) > 0 {
@@ -141,7 +151,7 @@ func (svc *Service) CheckOrderMetadata(v catalog.View, c *core.Call, o *wire.Ord
 			return err
 		}
 	}
-	if svc.schemaOf(v, c.Caller.Project, schemaOrderItem) == nil {
+	if !hasLineMetadata(o) || svc.schemaOf(v, c.Caller.Project, schemaOrderItem) == nil {
 		return nil
 	}
 	for i := range o.Items {
