@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -58,7 +59,7 @@ func (t *tableWriter) head(r *Report) {
 	m, s := &r.Machine, &r.Settings
 	t.line("Scenario\t%s: %s", r.Scenario, r.About)
 	t.line("Machine\t%s, %d cores, %d MiB, %s", m.CPU, m.Cores, m.MemoryMiB, m.Kernel)
-	t.line("Versions\tscrip bench %s, %s, GOMAXPROCS %d; target %s", r.Version, m.Go, m.GOMAXPROCS, r.Target.Version)
+	t.line("Versions\tscrip bench %s, %s, GOMAXPROCS %d; target %s", r.Version, m.Go, m.GOMAXPROCS, cmp.Or(r.Target.Version, "unknown"))
 	t.line("Target\t%s", strings.TrimSpace(r.Target.Name+" "+r.Target.Address))
 	t.line("Durability\t%s", r.Target.Durability)
 	t.line("fdatasync\t%s", deviceText(&r.Device))
