@@ -34,22 +34,49 @@ func TestOutlineHasTheTotalsOfTheLedger(t *testing.T) {
 				s.perform(sale, tc.step)
 			}
 
-			order, err := s.Orders.ReadOrder(s.Context(), &s.Call, "o")
-			s.OK(err)
-
-			outline, err := order.Outline()
-			s.OK(err)
-
-			full, err := order.Ledger()
-			s.OK(err)
-
-			if outline.Totals() != full.Totals() || outline.Amount != full.Amount {
-				s.Errorf("totals = %v of %d, want %v of %d", outline.Totals(), outline.Amount, full.Totals(), full.Amount)
-			}
-
-			if hasLines := len(outline.Lines) > 0; hasLines != tc.hasLines {
-				s.Errorf("has lines = %t, want %t", hasLines, tc.hasLines)
-			}
+			s.wantOutline(tc.hasLines)
 		})
+	}
+}
+
+func TestOutlineOfReportedSale(t *testing.T) {
+	t.Parallel()
+
+	five := gave("FIVE", 300, 200)
+
+	for name, tc := range map[string]struct {
+		codes    []string
+		hasLines bool
+	}{
+		"card":            {[]string{five, "CARD" + paidBy(3000)}, false},
+		"overdrawn card":  {[]string{five, "CARD" + paidBy(5000)}, true},
+		"over-limit code": {[]string{five, gave("USED", 3000, 2000)}, true},
+	} {
+		eachRepricing(t, name, func(s termsShop) {
+			newOverLimitShop(s).report(tc.codes...)
+			s.wantOutline(tc.hasLines)
+		})
+	}
+}
+
+// wantOutline compares the outline of order "o" with its ledger.
+func (s termsShop) wantOutline(wantLines bool) {
+	s.Helper()
+
+	order, err := s.Orders.ReadOrder(s.Context(), &s.Call, "o")
+	s.OK(err)
+
+	outline, err := order.Outline()
+	s.OK(err)
+
+	full, err := order.Ledger()
+	s.OK(err)
+
+	if outline.Totals() != full.Totals() || outline.Amount != full.Amount {
+		s.Errorf("totals = %v of %d, want %v of %d", outline.Totals(), outline.Amount, full.Totals(), full.Amount)
+	}
+
+	if hasLines := len(outline.Lines) > 0; hasLines != wantLines {
+		s.Errorf("has lines = %t, want %t", hasLines, wantLines)
 	}
 }
