@@ -3,21 +3,30 @@ package raftstore
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/hashicorp/raft"
 )
+
+// yieldToCallers lets the other callers queue during a disk operation. On one processor they would otherwise
+// run only if the scheduler notices the system call in time, so the number of batches would vary.
+func yieldToCallers(errorfs.Op) error {
+	runtime.Gosched()
+	return nil
+}
 
 // BenchmarkPropose is one caller, then many, on the disk under the test's temporary
 // directory. What it says depends on that disk's fsync.
 func BenchmarkPropose(b *testing.B) {
 	run := func(name string, callers int) {
 		b.Run(name, func(b *testing.B) {
-			cfg := testConfig(b, vfs.Default, nil)
+			cfg := testConfig(b, errorfs.Wrap(vfs.Default, errorfs.InjectorFunc(yieldToCallers)), nil)
 			cfg.Dir = b.TempDir()
 			cfg.SnapshotLogBytes = 1 << 30
 			n := start(b, cfg)
