@@ -14,12 +14,17 @@ import (
 func TestRefundsEqualThoseOfTheLastRelease(t *testing.T) {
 	t.Parallel()
 
-	const want = "f54c8e97b3ae221823e237bdb55c27566eae82ff4aa6cb84d6207ee99a960bcb"
+	const want = "625768e441a50995767184425f09e04092e012bc17b8ced276f61b921056dcc9"
 
 	digest := sha256.New()
 
+	// Here that release moved a cent between lines; see owed.TestBookKeepsTheListPriceOfEachLine.
+	corrected := map[uint64]bool{1651: true, 4376: true, 4671: true}
+
 	for seed := range uint64(5000) {
-		returnAtRandom(t, rand.New(rand.NewPCG(seed, 0)), digest)
+		if !corrected[seed] {
+			returnAtRandom(t, rand.New(rand.NewPCG(seed, 0)), digest)
+		}
 	}
 
 	if got := fmt.Sprintf("%x", digest.Sum(nil)); got != want {

@@ -69,16 +69,27 @@ func (l *Ledger) Book(books Books, previous *Ledger) {
 	previous.FoldCards(books.Kinds)
 
 	rises := l.risesOver(previous.Totals(lines).Cash)
-	for k, share := range Divide(min(uncollected, Sum(rises)), rises, 1) {
+	uncovered := Divide(min(uncollected, Sum(rises)), rises, 1)
+
+	for k, share := range uncovered {
 		l.Entries[k].Paid -= share
 	}
 
 	released := difference(previous.DiscountedUnits(), l.DiscountedUnits())
 
 	for step, granted := range difference(books.Steps, price.Steps) {
-		if books.Kinds[step] != Card && granted > 0 {
-			l.grant(step, Divide(granted, rises, 1), max(released[step], 0))
+		if books.Kinds[step] == Card || granted <= 0 {
+			continue
 		}
+
+		// Each discount covers what the earlier ones left, so that rounding changes no entry's list price.
+		shares := Divide(granted, rises, 1)
+		if granted <= Sum(uncovered) {
+			shares = Divide(granted, uncovered, 1)
+			uncovered = difference(uncovered, shares)
+		}
+
+		l.grant(step, shares, max(released[step], 0))
 	}
 }
 
