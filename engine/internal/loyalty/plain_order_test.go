@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -21,8 +22,17 @@ func (w *world) countDecrypted() *atomic.Int32 {
 	return count
 }
 
+// awaitRecentOrders waits until the views have loaded their filter. Until then, they keep no order in memory.
+func (w *world) awaitRecentOrders() {
+	await.Until(w, "the views to rule out an unknown order", func() bool {
+		_, isInMemory := w.loyalty.domain.Views.RecentOrder(w.Context(), 0, []byte("unknown"), 0)
+		return isInMemory
+	})
+}
+
 func TestPlainOrderIsDecryptedOnce(t *testing.T) {
 	w := newWorld(t, 1)
+	w.awaitRecentOrders()
 	card := w.club(pointForEuro)
 	w.Create(discountCode, tenPercent)
 
@@ -48,6 +58,7 @@ func TestPlainOrderIsDecryptedOnce(t *testing.T) {
 
 func TestOnlyAnUnchangedOrderIsPlain(t *testing.T) {
 	w := newWorld(t, 1)
+	w.awaitRecentOrders()
 	w.referral("")
 	w.club(pointForEuro)
 	w.Create(discountCode, tenPercent)
