@@ -298,13 +298,18 @@ func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by
 
 // adjustment returns the ledger entry that brings an order's points up to date, or nil if they are.
 func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (points int64, entry *shard.Earned, err error) {
-	due, err := ly.pointsDue(ctx, c, o, by, cause)
+	isNewReturn, err := ly.isNewReturn(by, cause)
+	if err != nil {
+		return 0, nil, err
+	}
+
+	due, err := ly.pointsDue(ctx, c, o, by, isNewReturn)
 	last := &by.newest
 	entry = &shard.Earned{Rule: last.Rule, Cause: cause.ID, First: last.First, Of: last.Of, Stands: due}
 	switch {
 	case err != nil:
 		return 0, nil, err
-	case due == last.Stands && due > o.due(last) && cause.Kind == shard.KindReturn && by.pending.Amount == 0:
+	case due == last.Stands && due > o.due(last) && isNewReturn && by.pending.Amount == 0:
 		return 0, entry, nil // marks the return as settled, in case it is replayed after the rule is deleted
 	case due == last.Stands && (!by.recalculated || by.pending.Amount > 0):
 		return 0, nil, nil

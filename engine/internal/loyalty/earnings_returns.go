@@ -29,8 +29,25 @@ func (o *earningOrder) leavesToLaterReturn(by *ruleEarnings, rec *shard.Record) 
 	return o.counts && !by.canceled && slices.ContainsFunc(o.state.Returns, isLater)
 }
 
+// isNewReturn reports whether rec is a return that no entry for a later record includes. Unlike
+// hasSettled, it reads those records, because IDs order only the records of one slot.
+func (ly *Loyalty) isNewReturn(by *ruleEarnings, rec *shard.Record) (bool, error) {
+	if rec.Kind != shard.KindReturn {
+		return false, nil
+	}
+
+	for _, id := range by.causes {
+		cause, err := ly.record(id)
+		if err != nil || ledger.MomentOf(rec).IsBefore(cause) {
+			return false, err
+		}
+	}
+
+	return true, nil
+}
+
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
-func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, isNewReturn bool) (int64, error) {
 	if isReferral(by.newest.Rule) {
 		return ly.refereeCreditDue(c, o, by)
 	}
@@ -46,7 +63,7 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 		return points, err
 	}
 	// An estimate must not overturn the result of an earlier return.
-	if cause.Kind != shard.KindReturn && by.newest.Of-o.amount <= o.returned {
+	if !isNewReturn && by.newest.Of-o.amount <= o.returned {
 		return by.newest.Stands, nil
 	}
 	return min(points, by.newest.Stands), nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -226,4 +227,43 @@ func TestGiftEarnsNoPointsBySubtotal(t *testing.T) {
 
 	w.returnOne(sale.ID, "sofa")
 	w.points(10)
+}
+
+// The rollback's entry includes the return before it, although the two records are in different slots.
+func TestReplayedReturnKeepsALaterEntry(t *testing.T) {
+	t.Parallel()
+
+	for name, deletesRule := range map[string]bool{"same rule": false, "deleted rule": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
+			w := newWorld(t, 1)
+			w.referral("")
+			w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
+			rule := w.earningRules("club", pointForEuroPaid)[0]
+			order := w.newReferredOrder("order-0")
+
+			var earnings earningsRun
+			for _, actions := range [][]string{{"card", "return", "pay", "grow", "return"}, {"undo-card"}} {
+				for _, action := range actions {
+					w.Advance(time.Minute)
+					w.OK(orderActions[action](order))
+				}
+
+				w.runWorkers("e", &earnings)
+			}
+
+			if deletesRule {
+				w.OK(w.loyalty.DeleteEarningRule(t.Context(), w.Call, "club", rule.ID))
+			}
+			w.settleAll()
+
+			if got := order.earned().points; got != 20 {
+				t.Errorf("points = %d, want 20", got)
+			}
+			if got := w.countEntries(order.name); got != 2 {
+				t.Errorf("ledger entries = %d, want 2", got)
+			}
+		})
+	}
 }
