@@ -30,8 +30,10 @@ type orderBook struct {
 	cancelRollsBack bool
 	lostPoints      func(*quote) bool
 
+	amount    int // before discounts and returns; zero if a change left only gifts
+	hasAmount bool
+
 	uses    []*use
-	amount  int   // before discounts and returns
 	units   []int // not yet returned, per line; nil if no response lists all lines
 	till    till
 	quote   *quote
@@ -160,11 +162,11 @@ func (b *orderBook) recordWrite(x *exchange) {
 // recordAmount notes the amount that a request states. If it differs from the known one, the shop has
 // altered the order without an order change, and no response shows what it charged.
 func (b *orderBook) recordAmount(amount int) {
-	if b.amount != 0 && amount != b.amount {
+	if b.hasAmount && amount != b.amount {
 		b.till.bypassed = true
 	}
 
-	b.amount = amount
+	b.amount, b.hasAmount = amount, true
 }
 
 func (b *orderBook) recordLines(order pricedOrder) {
@@ -273,7 +275,7 @@ func (b *orderBook) recordChange(x *exchange) {
 	b.endUses()
 	b.addUses(x)
 	b.recordLines(x.reply.Order)
-	b.amount = x.reply.Order.Initial
+	b.amount, b.hasAmount = x.reply.Order.Initial, true
 
 	if len(x.sent.Order.Items) > 0 {
 		b.isRearranged, b.isOverwritten = false, false
