@@ -45,6 +45,10 @@ type cartState struct {
 	priorSteps  []PriorStep // of earlier requests, on the current lines
 	stepsBefore int         // leading steps of Stack that belong to earlier requests
 	saleSaving  int64       // of Input.Sales, whose steps count among those
+
+	// deferredCards is what the cards among priorSteps paid for a reported sale. They are not replayed,
+	// because they limit the total of its discounts, but not their split by line.
+	deferredCards int64
 }
 
 func (c *Cart) load(in *Input, ws *Workspace) {

@@ -67,7 +67,7 @@ func (p *Earlier) affectsResult() bool {
 // replayPriorSteps applies the earlier steps, except as far as the request's amount already reflects
 // them.
 func (c *Cart) replayPriorSteps(sequence []*Verdict) {
-	c.Order.AlreadyPaid, c.stepsBefore, c.saleSaving = 0, 0, 0
+	c.Order.AlreadyPaid, c.stepsBefore, c.saleSaving, c.deferredCards = 0, 0, 0, 0
 	if c.Outcome != coupon.OK || !c.HasOrder {
 		return
 	}
@@ -77,6 +77,8 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 		less := min(deducted, prior.Off)
 		deducted -= less
 		switch off := prior.Off - less; {
+		case prior.Discount == nil && c.in.isReport():
+			c.deferredCards += off
 		case less == 0 && ledger.AddsNothing(&prior.Step) && c.sameLines(prior.OrderItems):
 			c.Stack.Repeat(&prior.Step, true)
 		case off <= 0:

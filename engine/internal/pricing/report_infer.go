@@ -60,6 +60,12 @@ func applyReportedAmount(u *limiter, p *Verdict) coupon.Outcome {
 		return coupon.InvalidAmount
 	}
 
+	if p.Report.Amount > 0 && u.cart.Stack.Result().TotalAmount < u.cart.deferredCards {
+		u.cart.Stack.Undo()
+
+		return coupon.InvalidAmount
+	}
+
 	if p.Units.Counted {
 		countReportedUnits(u, p)
 	}

@@ -63,3 +63,39 @@ func TestOfflineSaleSizeLimits(t *testing.T) {
 		})
 	}
 }
+
+// A card pays for the whole order, so its share of a line does not limit a discount that is reported later.
+func TestOfflineSaleReportsADiscountAfterItsCard(t *testing.T) {
+	t.Parallel()
+
+	for _, position := range []string{wire.CardsLast, wire.CardsRequested} {
+		t.Run(position, func(t *testing.T) {
+			s := newOverLimitShop(newTermsShop(t, wire.RepricingFresh))
+			s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(position)})
+
+			sale := s.report("CARD" + paidBy(3000))
+
+			s.report(gave("FIVE", 6000, 0))
+			s.wantCash(1000)
+
+			s.takeBack(0, sale, "a", wire.PolicyKeep)
+			s.takeBack(500, sale, "b", wire.PolicyKeep)
+			s.takeBack(500, sale, "b", wire.PolicyKeep)
+			s.Ledger("CARD", 3000)
+		})
+	}
+}
+
+func TestOfflineDiscountMustFitAfterAPrecedingCard(t *testing.T) {
+	t.Parallel()
+
+	s := newOverLimitShop(newTermsShop(t, wire.RepricingFresh))
+	s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(wire.CardsRequested)})
+	s.report("CARD" + paidBy(3000))
+
+	_, err := s.redeemAll(isSold, naming(gave("FIVE", 6000, 1001)), orderOf("o", "1*a@6000 2*b@2000"))
+	s.Wants(err, wire.KeyInvalidAmount)
+
+	s.report(gave("FIVE", 6000, 1000))
+	s.wantCash(0)
+}
