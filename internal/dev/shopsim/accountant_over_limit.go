@@ -18,6 +18,8 @@ type overLimitSale struct {
 	id, redemption string
 	prices, units  []int // by line
 	cash, card     int   // paid and not refunded
+
+	settledChange string // the ID of the latest order change
 }
 
 // checkOverLimitSales reports sales, then changes and returns them at random until nothing is left.
@@ -103,9 +105,27 @@ func (s *overLimitSale) grant(code string, percentages ...int) object {
 	return object{"object": "voucher", "id": code, "given": object{"amount": amount, "items": shares}}
 }
 
+// exchangeLine replaces a line's product, and then retries the change.
 func (s *overLimitSale) exchangeLine() {
 	s.prices[s.IntN(len(s.prices))] = s.between(500, 9000)
-	s.settle(s.send(kindChange, post("/v1/orders/"+s.id+"/changes", object{"order": s.order()})))
+
+	first := s.changeOrder()
+	retry := s.changeOrder()
+	s.evidence.require(retriesReplay, retry == first, "the retry has ID %q, want %q", retry, first)
+}
+
+// changeOrder sends the current lines, and returns the ID of the change. It settles each change once:
+// a request without a key that equals the latest change gets the same response, refund included.
+func (s *overLimitSale) changeOrder() string {
+	x := s.send(kindChange, post("/v1/orders/"+s.id+"/changes", object{"order": s.order()}))
+	id := x.resultID()
+
+	if id != s.settledChange {
+		s.settle(x)
+		s.settledChange = id
+	}
+
+	return id
 }
 
 func (s *overLimitSale) returnUnits() {
