@@ -7,6 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -28,10 +29,18 @@ type heldFS struct {
 	release func()
 }
 
-func newHeldFS() *heldFS {
+// newHeldWorld opens a world on a heldFS. The sync is held for as long as the test needs, so the
+// engine must not mistake it for a stalled disk.
+func newHeldWorld(t *testing.T, shards int) (*world, *heldFS) {
+	t.Helper()
+
 	h := &heldFS{FS: vfs.NewMem(), reached: make(chan struct{}), goOn: make(chan struct{})}
 	h.release = sync.OnceFunc(func() { close(h.goOn) })
-	return h
+
+	w := newWorldOn(t, h, shards, func(c *Config) { c.StallLimit = time.Hour })
+	t.Cleanup(h.release) // before the engine closes, which waits for the job
+
+	return w, h
 }
 
 func (h *heldFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
@@ -61,9 +70,7 @@ func (f *heldFile) Sync() error {
 func TestAnImportContinuesAfterARestore(t *testing.T) {
 	suite.Parallel(t)
 	ctx := context.Background()
-	fs := newHeldFS()
-	w := newWorldOn(t, fs, 1)
-	t.Cleanup(fs.release) // before the engine closes, which waits for the job
+	w, fs := newHeldWorld(t, 1)
 	camp := w.shop().TenPercent("Imp", "", "").ID
 	w.shop().Add(camp, "TAKEN", `{}`)
 	var b strings.Builder

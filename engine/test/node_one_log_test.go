@@ -280,9 +280,7 @@ func (w *twoDays) goesOn() {
 // Without this an import that each log was half through with is never finished, or makes its codes twice.
 func TestLogsAreNotMergedWhileJobRuns(t *testing.T) {
 	suite.Parallel(t)
-	fs := newHeldFS()
-	w := newWorldOn(t, fs, 4)
-	t.Cleanup(fs.release)
+	w, fs := newHeldWorld(t, 4)
 	w.shop().TenPercent("Many", "", "")
 	w.shop().Add("Many", "TAKEN", `{}`)
 	file := "code\nTAKEN\n"
