@@ -9,11 +9,13 @@ import (
 // Since returns the log version that a command requires, and proposers wait for it (see
 // RaiseVersion in raftstore).
 //
-// New kinds require the newest version automatically. A new field needs a tag such as `since:"7"`
+// New kinds require the newest version automatically. A new field needs a tag such as `since:"8"`
 // and must be omitted from JSON when empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
-	NewestVersion = Format7
+	NewestVersion = Format8
+	// Format8 gates everything that v1.6.0 cannot read or would apply differently.
+	Format8 = 8
 	// Format7 gates everything that v1.5.0 cannot read or would apply differently.
 	Format7 = 7
 	// Format6 gates everything that v1.4.0 cannot read or would apply differently.
@@ -40,6 +42,7 @@ var newestKinds = [NewestVersion]struct {
 	Format4:       {KindCancelJob, DocumentBacktestReport},
 	Format5:       {KindCancelJob, DocumentBacktestReport},
 	Format6:       {KindApplyPlan, DocumentPlanPage},
+	Format7:       {KindEndChangeRun, DocumentPlanPage},
 }
 
 // sinceKind returns the first version that satisfies the predicate, or NewestVersion.

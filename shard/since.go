@@ -2,10 +2,10 @@ package shard
 
 import "encoding/binary"
 
-// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 to 6.
+// The last command kind of each released format. Formats 1 and 2 have the same kinds, as do 3 to 7.
 const (
 	lastKindOfFormat2 = KindPending
-	lastKindOfFormat6 = KindTakeOver
+	lastKindOfFormat7 = KindTakeOver
 )
 
 // Since returns the first active version in which every node can read cmd, which starts with a
@@ -16,7 +16,9 @@ const (
 // existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat6 || cmd[1]&versionHistoryMayGrow != 0:
+	case kind > lastKindOfFormat7:
+		return 8
+	case cmd[1]&versionHistoryMayGrow != 0:
 		return 7
 	case cmd[1]&versionAfterBarrier != 0:
 		return 6

@@ -44,7 +44,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 		}
 	}
 	var known []string
-	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt", "testdata/since/version5.txt", "testdata/since/version6.txt", "testdata/since/version7.txt"} {
+	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt", "testdata/since/version5.txt", "testdata/since/version6.txt", "testdata/since/version7.txt", "testdata/since/version8.txt"} {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -53,7 +53,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	}
 	for name := range names {
 		if !slices.Contains(known, name) {
-			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, catalog.Format7) in the engine before it is written. Then add the name to testdata/since/version7.txt", name)
+			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, catalog.Format8) in the engine before it is written. Then add the name to testdata/since/version8.txt", name)
 		}
 	}
 }
@@ -89,5 +89,5 @@ func TestNewKindsWaitForAllNodes(t *testing.T) {
 	}
 	f(KindWithdraw, 3)
 	f(KindTakeOver, 3)
-	f(KindTakeOver+1, 7)
+	f(KindTakeOver+1, 8)
 }
