@@ -88,6 +88,8 @@ test_values() {
 	use_namespace values
 	kubectl apply -f tools/packaging/testdata/prometheus-kinds.yaml
 	kubectl wait --for=condition=Established --all crd
+	kubectl create priorityclass checkout --value 1000
+	kubectl create serviceaccount backups
 	helm install shop "$chart" --values tools/packaging/testdata/values.yaml
 
 	local node='.spec.containers[0]'
@@ -100,6 +102,14 @@ test_values() {
 	expect podmonitor/shop '{.metadata.labels.team} {.spec.selector.matchLabels.app}' 'checkout shop'
 	expect prometheusrule/shop '{.spec.groups[*].rules[*].alert}' "$(sed -n 's/.*- alert: //p' monitoring/alerts.yaml | xargs)"
 
+	local pod
+	for pod in pod/shop-4 pod/shop-peak-0; do
+		expect "$pod" '{.metadata.annotations.owner} {.metadata.labels.tier} {.metadata.labels.app}' 'checkout sales shop'
+		expect "$pod" '{.spec.nodeSelector.pool} {.spec.tolerations[0].key}' 'databases dedicated'
+		expect "$pod" '{.spec.priorityClassName} {.spec.serviceAccountName}' 'checkout backups'
+		expect "$pod" '{.spec.securityContext.fsGroup} {.spec.securityContext.runAsUser}' '2000 65532'
+	done
+
 	# An upgrade leaves the restart of voters to the operator.
 	helm upgrade shop "$chart" --reuse-values --set image.tag=v9.1.0,autoscaling.enabled=false
 	kubectl wait statefulset/shop '--for=jsonpath={.status.observedGeneration}=2'
@@ -110,7 +120,8 @@ test_values() {
 
 test_invalid_values() {
 	local value output
-	for value in voters=2 storage.size=1Ti backup.to=/data/backup autoscaling.maxReplica=3; do
+	for value in voters=2 storage.size=1Ti backup.to=/data/backup autoscaling.maxReplica=3 \
+		pod.nodeSelector.pool=a pod.metadata.labels.app=a 'pod.spec.containers[0].name=a'; do
 		if output=$(helm template "$chart" --set "$value" 2>&1) || [[ $output != *"${value%%[.=]*}"* ]]; then
 			fail "$value is not rejected by name"
 		fi

@@ -24,6 +24,14 @@ resources:
   requests: {cpu: "2", memory: 4Gi}
   limits: {memory: 4Gi}
 
+# Merged into the pod template of every node: maps are merged, and lists are replaced. The labels app
+# and vote, containers and volumes are the chart's own, and cannot be set.
+pod:
+  # Annotations and labels.
+  metadata: {}
+  # For example nodeSelector, tolerations, priorityClassName and serviceAccountName.
+  spec: {}
+
 backup:
   # An s3:// URL. Without it, or SCRIP_BACKUP_TO in the secret, there is no backup.
   to: ""

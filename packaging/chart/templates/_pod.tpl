@@ -104,3 +104,13 @@ volumes:
 {{- $requests := dict "ephemeral-storage" (printf "%dGi" (add $dataGi 2)) -}}
 {{- merge (dict "requests" $requests) (deepCopy .root.Values.resources) | toYaml -}}
 {{- end }}
+
+{{/* scrip.overlay merges the value "pod" into a pod template, which it takes as text in pod. */}}
+{{- define "scrip.overlay" -}}
+{{- $overlay := .root.Values.pod | default dict -}}
+{{- if or $overlay.metadata $overlay.spec -}}
+{{- mergeOverwrite (fromYaml .pod) (deepCopy $overlay) | toYaml -}}
+{{- else -}}
+{{- .pod -}}
+{{- end -}}
+{{- end }}

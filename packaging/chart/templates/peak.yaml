@@ -12,16 +12,20 @@ spec:
   selector:
     matchLabels: {app: "{{ .Release.Name }}", vote: "no"}
   template:
-    metadata:
-      labels: {app: "{{ .Release.Name }}", vote: "no"}
-    spec:
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels: {app: "{{ .Release.Name }}"}
-      {{- include "scrip.pod" (dict "root" . "isVoter" false) | nindent 6 }}
+    {{- include "scrip.overlay" (dict "root" . "pod" (include "scrip.peakPod" .)) | nindent 4 }}
+{{- end }}
+
+{{- define "scrip.peakPod" -}}
+metadata:
+  labels: {app: "{{ .Release.Name }}", vote: "no"}
+spec:
+  affinity:
+    podAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 100
+          podAffinityTerm:
+            topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels: {app: "{{ .Release.Name }}"}
+  {{- include "scrip.pod" (dict "root" . "isVoter" false) | nindent 2 }}
 {{- end }}

@@ -24,24 +24,7 @@ spec:
   selector:
     matchLabels: {app: "{{ .Release.Name }}"}
   template:
-    metadata:
-      labels: {app: "{{ .Release.Name }}"}
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {app: "{{ .Release.Name }}"}
-                matchExpressions: [{key: vote, operator: DoesNotExist}]
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {app: "{{ .Release.Name }}"}
-            matchExpressions: [{key: vote, operator: DoesNotExist}]
-      {{- include "scrip.pod" (dict "root" . "isVoter" true) | nindent 6 }}
+    {{- include "scrip.overlay" (dict "root" . "pod" (include "scrip.voterPod" .)) | nindent 4 }}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -52,3 +35,24 @@ spec:
         {{- end }}
         resources:
           requests: {storage: "{{ .Values.storage.size }}"} # immutable: see "Grow a volume" in docs/operations/capacity.md
+
+{{- define "scrip.voterPod" -}}
+metadata:
+  labels: {app: "{{ .Release.Name }}"}
+spec:
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels: {app: "{{ .Release.Name }}"}
+            matchExpressions: [{key: vote, operator: DoesNotExist}]
+  topologySpreadConstraints:
+    - maxSkew: 1
+      topologyKey: topology.kubernetes.io/zone
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels: {app: "{{ .Release.Name }}"}
+        matchExpressions: [{key: vote, operator: DoesNotExist}]
+  {{- include "scrip.pod" (dict "root" . "isVoter" true) | nindent 2 }}
+{{- end }}

@@ -6,6 +6,16 @@ storage: {size: 200Gi, className: fast}
 resources:
   requests: {cpu: "4", memory: 8Gi}
   limits: {memory: 8Gi}
+pod:
+  metadata:
+    annotations: {owner: checkout}
+    labels: {tier: sales}
+  spec:
+    nodeSelector: {pool: databases}
+    tolerations: [{key: dedicated, operator: Exists}]
+    priorityClassName: checkout
+    serviceAccountName: backups
+    securityContext: {fsGroup: 2000}
 backup: {to: "s3://backups/shop", keep: 720h, secret: bucket}
 autoscaling: {minReplicas: 2, maxReplicas: 9, cpuUtilization: 50}
 prometheus: {namespace: metrics, podMonitor: true, rules: true, labels: {team: checkout}}
