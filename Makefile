@@ -94,34 +94,35 @@ cluster: build ## run three nodes on this machine, and redeem while you kill one
 	@bin/scrip cluster demo --port $(CLUSTER_PORT)
 
 .PHONY: test-deps
-test-deps: ## install test dependencies: npm packages inside the repository, a C compiler
+test-deps: ## install the npm packages of the end-to-end tests, inside the repository
 	@scripts/test-deps.sh
+
+.PHONY: race-deps
+race-deps:
+	@scripts/race-deps.sh
 
 # The test tiers are described in docs/contributing/testing.md.
 .PHONY: test
-test: build test-deps ## run all Go and end-to-end tests, then the concurrent core under the race detector
+test: build test-deps ## run all Go and end-to-end tests
 	@scripts/test.sh all -timeout $(TEST_TIMEOUT)
-	@scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-unit
-test-unit: ## run the packages without end-to-end tests; `make test` then reuses the results
+test-unit: ## run the packages without whole-node or end-to-end tests; `make test` then reuses the results
 	@scripts/test.sh unit -timeout $(TEST_TIMEOUT)
 
-# JOBS is the number of test targets that run at once; SIZE=quick shortens test-norace and test-race.
-JOBS ?= 2
+.PHONY: test-release
+test-release: ## run every check at full size on fixed seeds, except those that passed with the same inputs; needs Debian and root
+	@.ci/run --release --resume
+
+# SIZE=quick shortens test-norace and test-race.
 SIZE ?= full
 
-.PHONY: test-release
-test-release: ## run every test at full size, with the race detector throughout; needs Linux and root
-	$(MAKE) test-norace
-	$(MAKE) test-race
-	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure test-chart
-	$(MAKE) sim
-	$(MAKE) nemesis-short
-	$(MAKE) explore
+.PHONY: test-race-core
+test-race-core: build race-deps ## run the concurrent core under the race detector; needs a C compiler
+	@scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-race
-test-race: build test-deps ## run all concurrent packages at full size under the race detector
+test-race: build test-deps race-deps ## run all concurrent packages at full size under the race detector
 	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh race -timeout 1h
 
 .PHONY: test-norace
@@ -136,11 +137,11 @@ test-repeat: build ## run the concurrency and cluster tests COUNT times (10); an
 
 .PHONY: test-shards
 test-shards: ## run all tests with one in-memory shard, then with four
-	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=1
-	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=4
+	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test test-race-core SHARDS=1
+	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test test-race-core SHARDS=4
 
 .PHONY: test-measure
-test-measure: build ## test the database comparison harness
+test-measure: build race-deps ## test the database comparison harness
 	cd bench/measure && CGO_ENABLED=1 go test -vet=off -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
 
 .PHONY: test-connectors
@@ -184,7 +185,7 @@ endif
 
 # The steps with which .ci/run prepares the targets that it runs side by side.
 .PHONY: ci-deps test-binaries previous-release race-packages
-ci-deps: system-deps test-deps
+ci-deps: system-deps test-deps race-deps
 	@scripts/bench-check-deps.sh
 	@scripts/connectors.sh php-deps
 
@@ -193,7 +194,7 @@ test-binaries: build bin/scrip-wrongclock
 previous-release:
 	@scripts/previous-release.sh
 
-race-packages:
+race-packages: race-deps
 	@scripts/test.sh race-build
 
 # A release build whose clock tests can skew. It differs only in linker flags, so it compiles nothing.

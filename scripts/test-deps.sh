@@ -1,34 +1,9 @@
 #!/usr/bin/env bash
-# make test-deps: installs npm packages inside the repository and checks for the C compiler that the
-# race detector needs. It needs no root; as root on Debian, it installs a missing compiler.
+# make test-deps: installs the npm packages of the end-to-end tests, inside the repository.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "test-deps: $1" >&2; exit 1; }
-
-# Compiles and links a program, to detect missing libc headers too.
-compiles() {
-	local cc scratch result=0
-	cc=$(go env CC)
-	scratch=$(mktemp -d)
-	printf '#include <stdlib.h>\nint main(void) { return EXIT_SUCCESS; }\n' >"$scratch/probe.c"
-	$cc -o "$scratch/probe" "$scratch/probe.c" 2>/dev/null || result=1
-	rm -r "$scratch"
-	return $result
-}
-
-need_compiler() {
-	if compiles; then
-		return
-	fi
-	if [ "$(id -u)" = 0 ] && [ -f /etc/debian_version ]; then
-		echo "test-deps: installing gcc for the race detector"
-		apt-get update -q
-		DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends gcc libc6-dev
-		compiles && return
-	fi
-	fail "the race detector needs a C compiler and its libc headers (Debian: gcc libc6-dev); tried '$(go env CC)'"
-}
 
 # A package-lock.json must not name a registry host, so that any mirror works.
 need_packages() {
@@ -49,7 +24,6 @@ need_packages() {
 	fi
 }
 
-need_compiler
 # Skip the console, whose build output is committed, and the connectors, which have their own targets.
 while read -r manifest; do
 	need_packages "$manifest"

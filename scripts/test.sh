@@ -2,7 +2,7 @@
 # test.sh PASS [FLAG...]: runs one pass over the Go tests, with these flags for go test.
 #
 #   all        every test, without the race detector
-#   unit       the packages without end-to-end tests; `all` finds their results in the test cache
+#   unit       the packages without whole-node or end-to-end tests; `all` finds their results in the cache
 #   race-core  the core packages and the engine's concurrency tests, with the race detector
 #   race-build only compiles the packages of race-core
 #   race       every package that starts goroutines, with the race detector
@@ -66,8 +66,8 @@ all)
 	plain ./test ./engine/test ./... # the longest start first
 	;;
 unit)
-	end_to_end=$(search -l '^//go:build e2e' . | xargs dirname | sort -u | xargs go list -tags e2e)
-	unit=$(go list ./engine/test ./... | grep -vFx "$end_to_end")
+	whole=$(search -lE '^//go:build e2e|engine\.Open\(' . | xargs dirname | sort -u | grep -v '^./bench/measure' | xargs go list -tags e2e)
+	unit=$(go list ./... | grep -vFx "$whole")
 	mapfile -t packages <<<"$unit"
 	plain "${packages[@]}"
 	;;

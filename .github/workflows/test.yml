@@ -27,7 +27,7 @@ jobs:
           node-version: 20
 
       - if: github.event_name != 'schedule'
-        run: make test
+        run: make test test-race-core
       - if: github.event_name == 'schedule'
         run: make explore
 
