@@ -326,6 +326,8 @@ const (
 	TagReduced   Tag = 103 // sale: it is first paid, with a lower amount than it was redeemed on
 	TagLinesOf   Tag = 104 // sale without TagItems: see Record.LinesOf
 	TagStaged    Tag = 105 // reported order: see pricing.Result.HasStagedCodes
+
+	TagProvisional Tag = 110 // order or single redemption: no write inherits its TagOrderStatus
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

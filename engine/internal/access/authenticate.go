@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/staff"
 )
 
 // Authenticate returns the Caller for an app ID and token. It does not allocate.
@@ -73,8 +72,8 @@ func (e *Service) caller(v catalog.View, k *catalog.Key, token *catalog.Digest25
 	}
 	caller := core.Caller{Project: k.Project, Key: k.Ordinal, Role: k.Role}
 	core.CallerState(&caller).Token = token.Mark()
-	if tableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
-		caller.Limits, caller.Bound = limitsOf(k), len(k.Networks) > 0
+	if core.TableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
+		caller.Limits, caller.Bound = core.LimitsOf(k), len(k.Networks) > 0
 		caller.LegacyRights = e.core.HasLegacyRights(p, k)
 	}
 	if class == catalog.ManagementKey {
@@ -98,19 +97,6 @@ func (p *Service) ActsAs(project uint32, key string) (core.Caller, bool) {
 		p.keyUses.record(k.Ordinal, p.core.Clock.UnixMilli())
 	}
 	return caller, ok
-}
-
-func limitsOf(k *catalog.Key) staff.Limits { return staff.KeyLimits(tableRole(k.Role), k.Scopes) }
-
-// tableRole maps a key role to its role in the permission table, or 0.
-func tableRole(role string) staff.Role {
-	switch role {
-	case core.RoleCheckout:
-		return staff.Checkout
-	case core.RoleShop:
-		return staff.Shop
-	}
-	return 0
 }
 
 // OpensFrom reports whether a Bound caller's IP allowlist includes addr.

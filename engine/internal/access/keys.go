@@ -92,7 +92,7 @@ func (p *Service) validateNewKey(c *core.Call, req *wire.APIKeyCreate) error {
 	}
 	for i, scope := range wire.Elements(req.Scopes) {
 		a, _, err := staff.ParseScope(scope)
-		if err == nil && !limitsOf(&catalog.Key{Role: req.Role, Scopes: []string{scope}}).May(a, staff.Own) {
+		if err == nil && !core.LimitsOf(&catalog.Key{Role: req.Role, Scopes: []string{scope}}).May(a, staff.Own) {
 			err = fmt.Errorf("a key with the role %s has no permissions in %s", req.Role, a)
 		}
 		if err != nil {

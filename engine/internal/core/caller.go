@@ -34,6 +34,27 @@ func (c *Caller) May(a staff.Area, right staff.Right) bool {
 	return c.Limits.May(a, right)
 }
 
+// MayWriteOrders reports whether the caller may create orders and decide their status.
+func (c *Caller) MayWriteOrders() bool {
+	isShopper := c.Role == RoleClient || c.state.Shopper != nil
+
+	return !isShopper && c.May(staff.Redemptions, staff.Change)
+}
+
+// LimitsOf returns the restrictions of an API key's role and scopes, or 0 for none.
+func LimitsOf(k *catalog.Key) staff.Limits { return staff.KeyLimits(TableRole(k.Role), k.Scopes) }
+
+// TableRole maps a key role to its role in the permission table, or 0.
+func TableRole(role string) staff.Role {
+	switch role {
+	case RoleCheckout:
+		return staff.Checkout
+	case RoleShop:
+		return staff.Shop
+	}
+	return 0
+}
+
 // EchoesOnly reports whether the caller is a key whose responses may contain only the customer data
 // of its own request.
 func (c *Caller) EchoesOnly() bool {

@@ -30,6 +30,8 @@ type change struct {
 	write  *orderWrite // nil if the order has no record of its own, and needs none
 	paid   payment     // before the change
 
+	writtenStatus string // for the order's own record
+
 	unlisted []wire.OrderItem // see ledger.Request
 }
 

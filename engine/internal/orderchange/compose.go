@@ -48,6 +48,10 @@ func (ch *change) compose() error {
 	target.Items, target.Amount = slices.Clone(ch.Held.Items), wire.Some(ch.Held.Amount)
 	ch.target = &target
 
+	if err := ch.decideStatus(); err != nil {
+		return domain.HistoryError(ch.call, err)
+	}
+
 	ch.unlisted = current.UnlistedGifts(&ch.Held.Kept)
 
 	if requested := ch.Request.Order; requested != nil {
@@ -63,6 +67,19 @@ func (ch *change) compose() error {
 	}
 
 	return ch.composeWrite()
+}
+
+// decideStatus sets the status of the changed order.
+func (ch *change) decideStatus() (err error) {
+	var requested string
+	if ch.Request.Order != nil {
+		requested = ch.Request.Order.Status
+	}
+
+	ch.status, ch.writtenStatus, err = ch.orderState.StatusOfChange(ch.call, ch.Project, requested, ch.target.Status, ch.Order)
+	ch.target.Status = ch.status.Shown
+
+	return err
 }
 
 // withoutEchoedAmount drops an amount that was merely echoed from a response, because it includes returned
@@ -161,7 +178,6 @@ func (ch *change) edit(requested *wire.Order) error {
 	}
 
 	order := ch.target
-	order.Status = cmp.Or(requested.Status, order.Status)
 	order.Metadata = order.Metadata.Patch(requested.Metadata)
 
 	if len(requested.Items) > 0 {

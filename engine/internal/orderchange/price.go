@@ -46,6 +46,7 @@ func (rep *replaced) reprice(ctx context.Context, change pricing.Change, req *wi
 		Order:        rep.Order,
 		Group:        rep.Group,
 		Key:          rep.key,
+		Status:       rep.status,
 		TierIDs:      rep.automaticTiers(),
 		WasAutomatic: hasPromotions || isStaged || rep.hasLosingCampaign(),
 		IsDry:        req.Dry,

@@ -31,6 +31,8 @@ type replaced struct {
 
 	empty     []*orderstate.OrderRequest // the active empty selections
 	cardsPaid int64
+
+	status orderstate.RequestStatus // for the change's record
 }
 
 // loadReplaced reads the active redemptions of an order.

@@ -22,7 +22,7 @@ type orderWrite struct {
 
 // composeWrite builds the updated order record. If no redemptions remain, it is the order's only record.
 func (ch *change) composeWrite() error {
-	order := wire.Order{Status: ch.target.Status, Items: ch.target.Items, Amount: ch.target.Amount, Metadata: ch.target.Metadata}
+	order := wire.Order{Status: ch.writtenStatus, Items: ch.target.Items, Amount: ch.target.Amount, Metadata: ch.target.Metadata}
 	request := &orderstate.OrderWrite{Ref: string(ch.Order.Name), Req: &wire.OrderPut{Order: order}, ID: ch.id, RedeemsAgain: true}
 
 	sale, err := ch.orderState.ComposeSale(ch.call, ch.Project, request, ch.Order)

@@ -25,6 +25,11 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
+	if was.Sale == nil {
+		if now.Status, err = svc.decidedStatus(was); err != nil {
+			return nil, core.AsWire(c, err)
+		}
+	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
 	// everything was returned
 	if ch.RedeemsAgain && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
@@ -127,16 +132,11 @@ func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
 }
 
-// stateFromRedemptions derives the order from its redemptions, without free items.
+// stateFromRedemptions derives the order from its redemptions, without free items and status.
 func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
-	basis := &o.Redemptions[0]
-
-	if len(o.Redemptions) > 1 {
-		l, err := o.Ledger()
-		if err != nil {
-			return nil, coupon.ID{}, err
-		}
-		basis = &o.Redemptions[l.Basis]
+	basis, err := o.basis()
+	if err != nil {
+		return nil, coupon.ID{}, err
 	}
 
 	sold, err := basis.sale()
@@ -145,11 +145,25 @@ func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
 	}
 
 	order := &wire.Order{
-		SourceID: sold.Head.SourceID, Status: sold.Head.Status, Currency: sold.Head.Currency, Metadata: sold.Head.Metadata,
+		SourceID: sold.Head.SourceID, Currency: sold.Head.Currency, Metadata: sold.Head.Metadata,
 		Items: purchasedLines(sold), Amount: wire.Some(sold.Order.Amount),
 	}
 
 	return order, basis.Rec.Customer, nil
+}
+
+// basis returns the request that describes an order with redemptions.
+func (o *ShopOrder) basis() (*RedeemedOn, error) {
+	if len(o.Redemptions) == 1 {
+		return &o.Redemptions[0], nil
+	}
+
+	l, err := o.Ledger()
+	if err != nil {
+		return nil, err
+	}
+
+	return &o.Redemptions[l.Basis], nil
 }
 
 // editOrder applies req to an order.

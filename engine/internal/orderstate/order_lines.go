@@ -13,7 +13,8 @@ import (
 
 // When a stored order and a redemption disagree on its lines:
 //
-//   - Until payment the newer cart wins, since the customer may change it at checkout.
+//   - Until payment the newer cart wins, since the customer may change it at checkout. A public
+//     key's does not.
 //   - A request without lines uses the stored ones if it has no amount either, or if gift cards
 //     would otherwise be discounted.
 //   - Sold items keep their price (AtPricesOf).
@@ -44,7 +45,7 @@ func (o *ShopOrder) sharedLines() (lines []wire.OrderItem, amount int64, err err
 // are exempt, because a shop may omit those when it redeems.
 func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 	isUnpaid := o.Sale != nil && !o.Sale.Counted().Settled
-	if !isUnpaid || !o.isRedeemedSinceWrite() || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+	if !isUnpaid || !svc.mayReplaceLines(o) || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
 		return nil
 	}
 
@@ -54,6 +55,11 @@ func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 	}
 
 	return err
+}
+
+// HasWrittenLines reports whether the lines of the order's ledger are those of the shop's write.
+func (o *ShopOrder) HasWrittenLines(l *ledger.Ledger) bool {
+	return l.Write != nil && len(l.Items) > 0 && len(l.Write.Items) > 0 && &l.Items[0] == &l.Write.Items[0]
 }
 
 func (o *ShopOrder) isRedeemedSinceWrite() bool {

@@ -12,34 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// PaidStatus is the effect of a paid status in a redemption.
-type PaidStatus uint8
-
-const (
-	statusIsStored  PaidStatus = iota // with the redemption, and nothing else happens
-	StatusPays                        // the order is marked as paid
-	StatusIsDropped                   // or the order's next write would inherit it
-)
-
-// EffectOfPaidStatus returns what a paid status does in a caller's redemptions. A paid order earns points and
-// issues gift cards, so that needs the permission of an order write. Team members never pay this way: the
-// point of sale undoes a sale with a rollback, which would leave its order paid.
-func EffectOfPaidStatus(c *core.Call, p *catalog.Project) PaidStatus {
-	isHistory := IsJobCall(c) || core.CallerState(&c.Caller).Reconciled != nil
-
-	switch {
-	case !domain.DefaultsOf(p).RedemptionPays, isHistory, c.Caller.Staff != 0:
-		return statusIsStored
-	case core.AsShopper(c) == nil && c.Caller.May(staff.Redemptions, staff.Change):
-		return StatusPays
-	}
-
-	return StatusIsDropped
-}
 
 // ReportsPayment reports whether a redemption has a paid status, and is no import.
 func ReportsPayment(req *wire.RedeemRequest) bool {

@@ -55,11 +55,7 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 			t = shard.AppendLong(t, shard.TagItems, b.scratch.items)
 		}
 		t = shard.AppendDetail(t, shard.TagOrderID, []byte(b.shownOrderID(o)))
-		status := o.Status
-		if status == "" || b.payment.isDenied {
-			status = orderstate.OrderCreated
-		}
-		t = shard.AppendDetail(t, shard.TagOrderStatus, []byte(status))
+		t = b.orderStatus().Append(t)
 		if len(b.result.Verdicts) > 0 && b.result.Verdicts[0].Look.View.InPoints() {
 			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(b.cart.Currency.String()))
 		}

@@ -75,6 +75,10 @@ func (co *checkout) encode(ctx context.Context, op operation) ([]byte, error) {
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
+	if co.req.Order != nil && !co.quote && co.orderStatus().IsProvisional {
+		return catalog.Format8
+	}
+
 	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
 	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
 	hasNewFields := co.payment.isRequested || co.wantsGrowingHistory()

@@ -25,7 +25,8 @@ type storedOrderState struct {
 	fixedCurrency coupon.Currency       // set if the order has active redemptions
 	checked       bool                  // the shard must verify that this is current
 	cached        bool                  // already loaded; reuse it
-	order         *orderstate.ShopOrder // nil if not stored
+	stored        *orderstate.ShopOrder // nil if not stored
+	order         *orderstate.ShopOrder // likewise, and nil if it is hidden from the caller
 	withLines     *wire.Order           // the request's order with stored lines; see withStoredLines
 	// sellsCards is set if the stored lines include gift cards.
 	sellsCards bool
@@ -33,6 +34,8 @@ type storedOrderState struct {
 	partial bool
 	// replayed is set if the request has already replayed one of the order's redemptions.
 	replayed bool
+	// excludesCaller is set if the request of a public key may not join the order.
+	excludesCaller bool
 }
 
 // orderCurrencyCode returns the order's currency, or "" for the project's.
@@ -74,6 +77,12 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 		return domain.WireError(ld.Call, err)
 	}
 	ld.endSpeculation()
+	ld.priorOrder.stored = o
+	if ld.isPublic() {
+		if ld.priorOrder.withLines, err = ld.admitToOrder(o); err != nil {
+			return err
+		}
+	}
 	if !ld.canSeeOrder(o) {
 		return ld.pinHiddenOrderCurrency(o)
 	}
@@ -214,6 +223,10 @@ func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
 // completeOrder completes the request's order from the stored one, or returns nil if it needs no change.
 // A request that only names an order whose redemptions have all ended is for the goods that it still has.
 func (ld *loader) completeOrder(o *orderstate.ShopOrder) (*wire.Order, error) {
+	if admitted := ld.priorOrder.withLines; admitted != nil {
+		return admitted, nil
+	}
+
 	completed, err := ld.withStoredLines(o)
 	if completed != nil || err != nil {
 		return completed, err

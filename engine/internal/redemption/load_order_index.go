@@ -176,6 +176,10 @@ func (ld *loader) isSelfContainedDiscount() bool {
 		return false // a resent order must not get its promotions twice
 	}
 
+	if ld.isPublic() && !ld.quote {
+		return false // it may not join every order
+	}
+
 	for i := range ld.Codes {
 		if view := &ld.Codes[i].Look.View; view.Found && view.IsGift {
 			return false // a gift card or a loyalty card

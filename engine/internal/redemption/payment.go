@@ -17,7 +17,6 @@ import (
 // write is normally part of the redemption's command. Otherwise markPaid adds it, on a retry too.
 type payment struct {
 	isRequested bool
-	isDenied    bool // the caller may not pay, so the order stays unpaid
 	isRecorded  bool // the order is paid, provided that the last command succeeded
 
 	// These are nil unless the command includes the write.
@@ -25,14 +24,25 @@ type payment struct {
 	write *orderstate.OrderWrite
 }
 
+func (in *requestState) mayPay() bool {
+	return in.Service.orderState.EffectOfStatus(in.Call, in.Project) == orderstate.StatusPays
+}
+
+// orderStatus returns what the record of a request with an order stores as its status.
+func (in *requestState) orderStatus() orderstate.RequestStatus {
+	if in.replaces != nil {
+		return in.replaces.Status
+	}
+
+	return in.Service.orderState.StatusOfRedemption(in.Call, in.Project, in.req.Order.Status, in.priorOrder.stored)
+}
+
 func (r *Redemption) checkPayment() error {
 	if !orderstate.ReportsPayment(r.req) {
 		return nil
 	}
 
-	effect := orderstate.EffectOfPaidStatus(r.Call, r.Project)
-
-	r.payment = payment{isRequested: effect == orderstate.StatusPays, isDenied: effect == orderstate.StatusIsDropped}
+	r.payment = payment{isRequested: r.mayPay()}
 	if !r.payment.isRequested {
 		return nil
 	}
@@ -47,7 +57,7 @@ func (r *Redemption) checkPayment() error {
 // checkCardSale rejects a quote whose paid redemption would fail for its gift cards, before the customer pays.
 func (val validation) checkCardSale(ctx context.Context) error {
 	isPaying := val.req.Session != nil && val.req.Session.Paying
-	if !isPaying || orderstate.EffectOfPaidStatus(val.Call, val.Project) != orderstate.StatusPays || !val.result.Cart.SellsCards() {
+	if !isPaying || !val.mayPay() || !val.result.Cart.SellsCards() {
 		return nil
 	}
 

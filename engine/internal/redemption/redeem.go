@@ -106,6 +106,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.loadOlderReceipts(ctx); err != nil {
 		return 0, err
 	}
+	if r.hasReceipt() && r.needsSeparateOrder() {
+		return 0, r.separateOrder(ctx)
+	}
 	if r.hasReceipt() {
 		return actionReplay, nil
 	}
@@ -130,6 +133,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	r.receipt = r.result.DuplicatePayment()
 	if r.hasReceipt() {
 		return r.concludeDuplicate()
+	}
+	if r.needsSeparateOrder() {
+		return 0, r.separateOrder(ctx)
 	}
 	action, err := r.conclude(ctx)
 	if err != nil || action == actionDecline {

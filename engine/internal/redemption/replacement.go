@@ -22,6 +22,8 @@ type Replacement struct {
 	Group *core.ShardGroup
 	Key   ChangeKey
 
+	Status orderstate.RequestStatus // for the change's record
+
 	TierIDs      []string // of the order's automatic promotions and their alternatives
 	WasAutomatic bool     // the order had automatic promotions or an empty selection
 	IsDry        bool

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // In a cluster, a redemption or reservation first speculates: it skips the barrier, and relies on the
@@ -117,14 +118,19 @@ func (ld *loader) awaitFences(ctx context.Context) error {
 
 // restart discards all that a speculation has read, and begins the request again.
 func (co *checkout) restart(ctx context.Context) error {
+	return co.restartWith(ctx, co.req, co.speculation.request)
+}
+
+// restartWith discards all state, and begins request with another body after the barrier.
+func (co *checkout) restartWith(ctx context.Context, req *wire.RedeemRequest, request restartable) error {
 	previous := *co
 
 	co.reset()
-	co.init(previous.Service, &previous.call, previous.req)
+	co.init(previous.Service, &previous.call, req)
 	co.quote, co.id = previous.quote, previous.id
 	co.viewsTimedOut, co.committing = previous.viewsTimedOut, previous.committing
 
-	return co.beginAfterBarrier(ctx, previous.speculation.request)
+	return co.beginAfterBarrier(ctx, request)
 }
 
 // checkSpeculation returns the error of a step, or errReload if the step must be repeated after the barrier.
