@@ -328,6 +328,7 @@ const (
 	TagStaged    Tag = 105 // reported order: see pricing.Result.HasStagedCodes
 
 	TagProvisional Tag = 110 // order or single redemption: no write inherits its TagOrderStatus
+	TagCopiedTexts Tag = 111 // order, single redemption or sale: metadata encrypted with the key of another customer
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

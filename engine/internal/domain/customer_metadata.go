@@ -59,6 +59,8 @@ type MetadataCipher struct {
 
 	// Lines are the decoded order lines of the details to encrypt. Details that have lines require them.
 	Lines []wire.OrderItem
+
+	hasCopies bool // EncryptCopied has added its field
 }
 
 func isMetadata(tag shard.Tag) bool {
@@ -143,25 +145,43 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 		return details
 	}
 	stored, original := t.split(details)
-	gcm, err := newGCM(key)
-	if len(original) == 0 || err != nil {
+	if len(original) == 0 {
 		return details
 	}
-	encrypted := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(original)+gcm.Overhead())
-	rand.Read(encrypted) // never fails
-	if stored = shard.AppendDetail(stored, shard.TagTexts, gcm.Seal(encrypted, encrypted, original, nil)); len(stored) > maximum {
+	encrypted, err := encryptMetadata(original, key)
+	if stored = shard.AppendDetail(stored, shard.TagTexts, encrypted); err != nil || len(stored) > maximum {
 		return details
 	}
 	return stored
 }
 
+func encryptMetadata(plain []byte, key *[shard.DataKeyBytes]byte) ([]byte, error) {
+	gcm, err := newGCM(key)
+	if err != nil {
+		return nil, err
+	}
+	nonce := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(plain)+gcm.Overhead())
+	rand.Read(nonce) // never fails
+	return gcm.Seal(nonce, nonce, plain, nil), nil
+}
+
 // split returns details without their free-form strings, and the fields to encrypt.
 func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
-	if !shard.HasField(details, shard.TagMetadata) && !shard.HasField(details, shard.TagOrderMetadata) {
-		return t.splitLines(details, nil)
+	stored, original = t.splitLines(t.splitMetadata(details, isMetadata))
+	if !t.hasCopies {
+		return stored, original
 	}
 
-	stored = shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, requested []byte) []byte {
+	return moveCopied(stored, original)
+}
+
+// splitMetadata is split for the selected metadata fields.
+func (t *MetadataCipher) splitMetadata(details []byte, selects func(shard.Tag) bool) (stored, original []byte) {
+	if !shard.HasField(details, shard.TagMetadata) && !shard.HasField(details, shard.TagOrderMetadata) {
+		return details, nil
+	}
+
+	stored = shard.ChangeDetails(details, selects, func(tag shard.Tag, requested []byte) []byte {
 		left := t.redact(tag, requested)
 		if !bytes.Equal(left, requested) {
 			original = shard.AppendLong(original, tag, requested)
@@ -170,7 +190,7 @@ func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
 		return left
 	})
 
-	return t.splitLines(stored, original)
+	return stored, original
 }
 
 // decryptFor decrypts the strings of a record, falling back to the keys of merged customers.
@@ -225,6 +245,15 @@ func (svc *Service) ownerOf(project uint32, id coupon.ID) (v shard.CustomerView,
 
 // decryptOrRedact decrypts a record's metadata strings, or removes them if the customer was erased.
 func (svc *Service) decryptOrRedact(rec *shard.Record) {
+	svc.decryptOwn(rec)
+
+	if shard.HasField(rec.Details, shard.TagCopiedTexts) || shard.HasField(rec.Decrypted, shard.TagCopiedTexts) {
+		svc.decryptCopied(rec)
+	}
+}
+
+// decryptOwn is decryptOrRedact for the key of the record's own customer.
+func (svc *Service) decryptOwn(rec *shard.Record) {
 	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
 		return
 	}

@@ -23,9 +23,9 @@ func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Ord
 	}
 
 	if domain.OrderHasStrings(&order) {
-		cipher := svc.domain.Cipher(shard.KindSale, sale.Project)
-		cipher.Lines = order.Items
-		details = cipher.EncryptFor(sale.Customer, details, domain.EncryptedDetailsBytesMax)
+		if details, err = svc.encryptOrder(sale, details, order.Items, was); err != nil {
+			return nil, domain.HistoryError(c, err)
+		}
 	}
 
 	if keepsLines {
@@ -33,6 +33,26 @@ func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Ord
 	}
 
 	return details, nil
+}
+
+// encryptOrder encrypts the strings in the details of a write. lines are those that the details contain.
+func (svc *Service) encryptOrder(sale *shard.Sale, details []byte, lines []wire.OrderItem, was *ShopOrder) ([]byte, error) {
+	cipher := svc.domain.Cipher(shard.KindSale, sale.Project)
+	cipher.Lines = lines
+
+	// A write raises no format. If the order's requests have copied strings, they have raised it.
+	if svc.core.CatLog.ActiveVersion() >= catalog.Format8 {
+		owner, err := svc.OtherOwner(was, sale.Customer)
+		if err != nil {
+			return nil, err
+		}
+
+		if owner != (coupon.ID{}) {
+			details = cipher.EncryptCopied(owner, details, domain.EncryptedDetailsBytesMax)
+		}
+	}
+
+	return cipher.EncryptFor(sale.Customer, details, domain.EncryptedDetailsBytesMax), nil
 }
 
 // holderOfLines returns the record that already stores an order's lines, if its write may refer to it.

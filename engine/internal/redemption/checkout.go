@@ -45,6 +45,7 @@ type checkout struct {
 	blamed  *pricing.Verdict // the code that a decline refers to
 
 	payment     payment
+	copiesFrom  coupon.ID        // see loadCopiesOwner
 	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
 	storedSteps []promo.Step     // its steps, or nil; see stepsForResponse

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -129,28 +128,6 @@ func (b *commandBuilder) lineShares(result *promo.Result) []int64 {
 		return nil
 	}
 	return shares
-}
-
-func (b *commandBuilder) encryptMetadata(q *shard.Order) {
-	if b.readOnly || !b.hasMetadataStrings() { // a dry run renders its command
-		return
-	}
-	details := &q.Details
-	if !b.isStacked() {
-		details = &q.Parts[0].Details
-	}
-	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
-	t.Lines = b.storedLines
-	if q.NewCustomer == nil {
-		*details = t.EncryptFor(q.Customer, *details, domain.EncryptedDetailsBytesMax)
-		return
-	}
-	q.NewCustomer.Fresh = true // a concurrent creation has a different key
-	*details = t.Encrypt(*details, &q.NewCustomer.DataKey, domain.EncryptedDetailsBytesMax)
-}
-
-func (co *checkout) hasMetadataStrings() bool {
-	return domain.HasStrings(co.req.Metadata) || domain.OrderHasStrings(co.result.Cart.Completed)
 }
 
 // withTier stores the tier's name with the redemption, since the tier may be deleted later.

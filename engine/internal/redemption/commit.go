@@ -54,6 +54,9 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 	if err := co.saveCustomer(ctx); err != nil {
 		return nil, err
 	}
+	if err := co.loadCopiesOwner(ctx); err != nil {
+		return nil, err
+	}
 	cmd, err := co.encode(ctx, op)
 	co.proposed = time.Now()
 	return cmd, err

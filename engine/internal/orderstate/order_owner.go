@@ -1,0 +1,40 @@
+package orderstate
+
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+)
+
+// OtherOwner returns the customer whose erasure must cover copies of the order's lines and metadata. It
+// returns zero if the copy's own customer provides that, or while older nodes could not read such a copy.
+func (svc *Service) OtherOwner(o *ShopOrder, customer coupon.ID) (coupon.ID, error) {
+	owner, err := o.owner()
+
+	isCovered := owner == coupon.ID{} || customer != coupon.ID{} && svc.domain.IsSameCustomer(customer, owner)
+	if err != nil || isCovered || !svc.core.AllowsVersion(catalog.Format8) {
+		return coupon.ID{}, err
+	}
+
+	return owner, nil
+}
+
+// owner returns the customer to whom the strings of the order's lines and metadata belong, or zero.
+func (o *ShopOrder) owner() (coupon.ID, error) {
+	if o.Sale != nil {
+		return cmp.Or(o.Sale.Customer, domain.OwnerOfCopies(o.Sale), o.Customer()), nil
+	}
+
+	if len(o.Redemptions) == 0 {
+		return coupon.ID{}, nil
+	}
+
+	basis, err := o.basis()
+	if err != nil {
+		return coupon.ID{}, err
+	}
+
+	return cmp.Or(domain.OwnerOfCopies(&basis.Rec), basis.Rec.Customer, o.Customer()), nil
+}
