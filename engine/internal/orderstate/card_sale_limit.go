@@ -26,6 +26,14 @@ type cardSales struct {
 	Sum int64  `json:"sum"`
 	// Last holds recent sales, so that a retry counts once.
 	Last []uint64 `json:"last"`
+	// Holds encodes a list of cardHold. It needs format 8.
+	Holds []byte `json:"holds,omitempty"`
+}
+
+// sellerSales is a cardSales with its holds decoded.
+type sellerSales struct {
+	cardSales
+	holds []cardHold
 }
 
 // recentSalesMax exceeds one seller's concurrent sales.
@@ -56,35 +64,102 @@ func (svc *Service) ChargeSalesLimit(ctx context.Context, c *core.Call, p *catal
 	if _, err := svc.core.LocationOf(c, svc.core.Catalog.View()); err != nil || sellsFreely(c) || core.CallerState(&c.Caller).DryRun {
 		return err // a closed register cannot sell
 	}
-	seller, name := strconv.FormatUint(uint64(svc.core.ShardActor(c)), 10), svc.saleFingerprint(ch, was)
+
+	name := svc.saleFingerprint(ch, was)
+	sale := cardHold{Session: ch.Session, Order: svc.orderMark(was.Name), Amount: ch.sells}
+
+	return svc.editSales(ctx, c, p, func(sales *sellerSales) (isChanged bool, err error) {
+		if slices.Contains(sales.Last, name) {
+			return false, nil
+		}
+
+		if err := svc.admitSale(ctx, c, p, sales, sale); err != nil {
+			return false, err
+		}
+
+		sales.Sum += ch.sells
+		sales.Last = append(sales.Last[max(0, len(sales.Last)+1-recentSalesMax):], name)
+
+		return !dry, nil
+	})
+}
+
+// admitSale checks that a sale fits its own hold or the rest of the limit, and removes that hold.
+func (svc *Service) admitSale(ctx context.Context, c *core.Call, p *catalog.Project, sales *sellerSales, sale cardHold) error {
+	if err := svc.dropEndedHolds(ctx, c, sales); err != nil {
+		return err
+	}
+
+	var own, others int64
+
+	for _, hold := range sales.holds {
+		if hold.isOfSameSale(sale) {
+			own += hold.Amount
+		} else {
+			others += hold.Amount
+		}
+	}
+
+	sales.holds = slices.DeleteFunc(sales.holds, sale.isOfSameSale)
+
+	left := max(p.CardSalesADay-sales.Sum-others, own)
+	if sale.Amount <= left {
+		return nil
+	}
+
+	details := fmt.Sprintf("These gift cards total %s, but only %s of card_sales_a_day remains today",
+		wire.Money(sale.Amount, p.Currency), wire.Money(left, p.Currency))
+
+	return core.Fail(c, wire.KeyForbidden, details)
+}
+
+// editSales applies edit to the caller's sales of today, and stores them if it reports a change. It
+// repeats edit after a concurrent write.
+func (svc *Service) editSales(ctx context.Context, c *core.Call, p *catalog.Project, edit func(*sellerSales) (isChanged bool, err error)) error {
+	seller := strconv.FormatUint(uint64(svc.core.ShardActor(c)), 10)
 	day := svc.core.Clock.Now().In(svc.domain.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly)
+
 	for range core.EditAttemptsMax {
-		var sold cardSales
-		d, ok := svc.core.Catalog.View().DocumentByRef(p.Ordinal, catalog.DocumentCardSales, seller)
-		if ok {
-			if err := domain.ReadContent(d.Body, &sold); err != nil {
-				return core.AsWire(c, err)
-			}
+		stored, _ := svc.core.Catalog.View().DocumentByRef(p.Ordinal, catalog.DocumentCardSales, seller)
+
+		sales, err := readSales(stored, day)
+		if err != nil {
+			return core.AsWire(c, err)
 		}
-		if sold.Day < day {
-			sold = cardSales{Day: day}
+
+		if isChanged, err := edit(sales); !isChanged || err != nil {
+			return err
 		}
-		if slices.Contains(sold.Last, name) {
-			return nil
+
+		if sales.Holds, err = binary.Append(nil, binary.LittleEndian, sales.holds); err != nil {
+			return core.AsWire(c, err)
 		}
-		if left := max(p.CardSalesADay-sold.Sum, 0); ch.sells > left {
-			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards total %s, but only %s of card_sales_a_day remains today",
-				wire.Money(ch.sells, p.Currency), wire.Money(left, p.Currency)))
-		}
-		if dry {
-			return nil
-		}
-		sold.Sum, sold.Last = sold.Sum+ch.sells, append(sold.Last[max(0, len(sold.Last)+1-recentSalesMax):], name)
-		if err := svc.core.PutSystemDocument(ctx, p.Ordinal, catalog.DocumentCardSales, seller, d, &sold); !core.IsWriteConflict(err) {
+
+		if err := svc.core.PutSystemDocument(ctx, p.Ordinal, catalog.DocumentCardSales, seller, stored, &sales.cardSales); !core.IsWriteConflict(err) {
 			return domain.WireError(c, err)
 		}
 	}
+
 	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent gift card sales with this key; try again")
+}
+
+// readSales decodes a seller's document, which may be nil. Holds carry over to a new day.
+func readSales(stored *catalog.Document, day string) (sales *sellerSales, err error) {
+	sales = new(sellerSales)
+
+	if stored != nil {
+		if err := domain.ReadContent(stored.Body, &sales.cardSales); err != nil {
+			return nil, err
+		}
+	}
+
+	if sales.Day < day {
+		sales.cardSales = cardSales{Day: day, Holds: sales.Holds}
+	}
+
+	sales.holds, err = decodeHolds(sales.Holds)
+
+	return sales, err
 }
 
 // saleFingerprint is equal for all attempts to write the same next record, of which the shard accepts

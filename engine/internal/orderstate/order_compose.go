@@ -218,9 +218,10 @@ type OrderWrite struct {
 	Creates      bool // if missing
 	Customer     customers.CustomerRef
 	ID           core.Identity
-	sells        int64  // value of newly sold gift cards; set by ComposeSale
-	Guard        uint16 // see OrderGuard
-	RedeemsAgain bool   // the write replaces the order's redemptions
+	Session      coupon.Hash // of the quote that the write pays, or zero
+	sells        int64       // value of newly sold gift cards; set by ComposeSale
+	Guard        uint16      // see OrderGuard
+	RedeemsAgain bool        // the write replaces the order's redemptions
 
 	// OverLimit has the amounts of an offline sale that redeemed nothing, on ReportedItems.
 	OverLimit     ledger.OverLimits

@@ -21,16 +21,21 @@ func ReportsPayment(req *wire.RedeemRequest) bool {
 }
 
 // CheckCardSale returns the error with which the gift cards of a quoted order would fail once it is paid.
-// The buyer may be a customer whom the request has yet to create.
-func (svc *Service) CheckCardSale(ctx context.Context, c *core.Call, p *catalog.Project, quoted *wire.Order, hasBuyer bool) error {
-	write, order := &OrderWrite{Req: &wire.OrderPut{Order: *quoted}}, &ShopOrder{Name: []byte(quoted.SourceID)}
+// The buyer may be a customer whom the request has yet to create. toHold is what they take of the caller's
+// daily limit.
+func (svc *Service) CheckCardSale(ctx context.Context, c *core.Call, p *catalog.Project, quoted *wire.Order, session coupon.Hash, hasBuyer bool) (toHold int64, err error) {
+	write, order := &OrderWrite{Req: &wire.OrderPut{Order: *quoted}, Session: session}, &ShopOrder{Name: []byte(quoted.SourceID)}
 	write.Req.Status, write.assumesBuyer = wire.OrderPaid, hasBuyer
 
 	if _, err := svc.ComposeSale(c, p, write, order); err != nil {
-		return err
+		return 0, err
 	}
 
-	return svc.ChargeSalesLimit(ctx, c, p, write, order, true)
+	if err := svc.ChargeSalesLimit(ctx, c, p, write, order, true); err != nil || sellsFreely(c) {
+		return 0, err
+	}
+
+	return write.sells, nil
 }
 
 // IsPaid reports whether the order's latest write has a paid status.

@@ -45,6 +45,7 @@ type checkout struct {
 	blamed  *pricing.Verdict // the code that a decline refers to
 
 	payment     payment
+	cardsToHold int64            // see checkCardSale
 	copiesFrom  coupon.ID        // see loadCopiesOwner
 	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command

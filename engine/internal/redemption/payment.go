@@ -54,26 +54,6 @@ func (r *Redemption) checkPayment() error {
 	return r.requireBarrier()
 }
 
-// checkCardSale rejects a quote whose paid redemption would fail for its gift cards, before the customer pays.
-func (val validation) checkCardSale(ctx context.Context) error {
-	isPaying := val.req.Session != nil && val.req.Session.Paying
-	if !isPaying || !val.mayPay() || !val.result.Cart.SellsCards() {
-		return nil
-	}
-
-	val.endSpeculation()
-
-	stored := val.priorOrder.order
-	if stored != nil && stored.IsPaid() {
-		return nil
-	}
-
-	orderHasBuyer := stored != nil && stored.Customer() != (coupon.ID{})
-	hasBuyer := orderHasBuyer || val.Customer.EffectiveID() != (coupon.ID{})
-
-	return val.Service.orderState.CheckCardSale(ctx, val.Call, val.Project, val.result.Cart.Completed, hasBuyer)
-}
-
 // loadPayment reads the order that the next command marks as paid. The command's guard covers this read.
 func (co *checkout) loadPayment(ctx context.Context) (err error) {
 	if !co.payment.isRequested {
@@ -99,6 +79,7 @@ func (co *checkout) loadPayment(ctx context.Context) (err error) {
 
 	if !order.IsPaid() {
 		co.payment.order, co.payment.write = order, orderstate.StatusWrite(order, co.req.Order.Status, co.Customer.ID)
+		co.payment.write.Session = co.session.name
 	}
 
 	return nil
@@ -123,7 +104,7 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 // chargeCardSales charges the gift cards that the command sells to the caller's daily limit.
 func (co *checkout) chargeCardSales(ctx context.Context) error {
 	if co.payment.write == nil {
-		return nil
+		return co.keepCardHold(ctx)
 	}
 
 	co.endSpeculation()
@@ -169,6 +150,7 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 	}
 
 	write := orderstate.StatusWrite(order, r.req.Order.Status, r.Customer.ID)
+	write.Session = r.session.name
 	if write.Req.DiscountAmount, err = order.UnrecordedDiscount(); err != nil {
 		return nil, domain.HistoryError(r.Call, err)
 	}

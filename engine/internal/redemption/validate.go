@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -130,7 +131,7 @@ func (val validation) start(ctx context.Context) error {
 	return val.enter(ctx, val)
 }
 
-// conclude records the result of the last attempt. It blocks only after a multi-capture reservation.
+// conclude records the result of the last attempt. It blocks only if writesAfterCommit.
 func (val validation) conclude(ctx context.Context, reply shard.Reply, err error) error {
 	val.session.until = reply.ReservedUntil
 	if err == nil {
@@ -139,7 +140,15 @@ func (val validation) conclude(ctx context.Context, reply shard.Reply, err error
 	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
 		val.session.until = val.Now + val.sessionTTL()
 	}
+	if err == nil && reply.Outcome == coupon.OK {
+		err = val.holdCards(ctx, reply.ReservedUntil != 0)
+	}
 	return err
+}
+
+// writesAfterCommit reports whether another write follows the reservation.
+func (val validation) writesAfterCommit() bool {
+	return val.session.multiCapture || val.cardsToHold > 0
 }
 
 // begin resolves the codes and the customer. Reserving requires the right to redeem.
@@ -172,7 +181,7 @@ func (val validation) begin(context.Context) error {
 
 // Attempt loads and evaluates the request once.
 func (val validation) Attempt(ctx context.Context) (Action, error) {
-	val.isRemainder = false
+	val.isRemainder, val.cardsToHold = false, 0
 
 	if err := val.load(ctx); err != nil {
 		return 0, err

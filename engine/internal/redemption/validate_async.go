@@ -76,7 +76,7 @@ func (r *asyncReservation) renderEarly() error {
 	val := r.val
 
 	hasDecline := slices.ContainsFunc(val.result.Sequence, func(p *pricing.Verdict) bool { return p.Check.Refuses })
-	if !val.automatic.enabled || hasDecline || val.session.multiCapture {
+	if !val.automatic.enabled || hasDecline || val.writesAfterCommit() {
 		return nil
 	}
 
@@ -104,7 +104,7 @@ func (r *asyncReservation) OnResult(reply shard.Reply, _ raftstore.Commit, err e
 
 	err = r.val.endCommit(err)
 	reserved := reply.Outcome == coupon.OK && !reply.Replayed
-	if err != nil || reserved && !r.val.session.multiCapture {
+	if err != nil || reserved && !r.val.writesAfterCommit() {
 		r.deliver(reply, err)
 		return
 	}
