@@ -37,10 +37,15 @@ type card struct {
 
 // cardsOf loads an order by ID or source ID, with its cards' current state.
 func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, []*card, error) {
+	return p.cardsBy(ctx, c, orderstate.ByID, ref)
+}
+
+// cardsBy is cardsOf for any kind of reference.
+func (p *project) cardsBy(ctx context.Context, c *core.Call, kind orderstate.RefKind, ref string) (*orderstate.ShopOrder, []*card, error) {
 	if err := p.core.Barrier(ctx, c); err != nil {
 		return nil, nil, err
 	}
-	o, err := p.orderState.FindOrder(ctx, c, p.settings(), ref)
+	o, err := p.orderState.FindOrderBy(ctx, c, p.settings(), kind, ref)
 	if err != nil {
 		return nil, nil, err
 	}

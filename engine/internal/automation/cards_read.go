@@ -45,7 +45,7 @@ func (s *Service) cardsFor(ctx context.Context, c *core.Call, order, role string
 		return nil, nil, err
 	}
 	p := s.project(c.Caller.Project)
-	o, cards, err := p.cardsOf(ctx, c, order)
+	o, cards, err := p.cardsBy(ctx, c, orderstate.ByPath, order)
 	if err == nil && o.ID == (coupon.ID{}) {
 		err = core.Missing(c, "order", order)
 	}

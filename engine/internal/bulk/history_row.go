@@ -41,7 +41,7 @@ func (b *Bulk) historyRow(c *core.Call, row []byte) (r parsedRow, err error) {
 
 // importOrder writes as much of an order as it can, and returns an error for the rest.
 func (b *Bulk) importOrder(ctx context.Context, c core.Call, o *orders.Order) error {
-	previous, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
+	previous, err := b.orderState.FindOrderBy(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), orderstate.ByNumber, o.Number)
 	if err != nil {
 		return err
 	}

@@ -78,7 +78,7 @@ func (svc *Service) begin(ctx context.Context, c *core.Call, ref string, req *wi
 		seen[i] = g.State.LastSeq()
 	}
 
-	order, err := svc.orderState.FindOrder(ctx, c, project, ref)
+	order, err := svc.orderState.FindOrderBy(ctx, c, project, orderstate.ByPath, ref)
 	if err != nil {
 		return nil, err
 	}

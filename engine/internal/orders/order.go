@@ -16,16 +16,16 @@ import (
 
 // PutOrder creates an order, or changes the one that has the id or source id of the request.
 func (svc *Service) PutOrder(ctx context.Context, c core.Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
-	ref := req.ID
-	if ref == "" {
-		ref = req.SourceID
+	if req.ID != "" {
+		return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: req.ID, RefKind: orderstate.ByID, Req: req})
 	}
-	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, Req: req, Creates: req.ID == ""})
+
+	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: req.SourceID, RefKind: orderstate.ByNumber, Req: req, Creates: true})
 }
 
 // UpdateOrder applies a partial update. Metadata is merged by key.
 func (svc *Service) UpdateOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
-	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, Req: req})
+	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, RefKind: orderstate.ByPath, Req: req})
 }
 
 func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (*wire.OrderCalculated, error) {
@@ -227,13 +227,13 @@ func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.
 	}
 	g = svc.core.Shards[0]
 	if len(svc.core.Shards) > 1 { // the order determines the shard
-		if o, err = svc.orderState.FindOrder(ctx, c, p, ch.Ref); err != nil {
+		if o, err = svc.orderState.FindOrderBy(ctx, c, p, ch.RefKind, ch.Ref); err != nil {
 			return nil, nil, 0, err
 		}
 		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))
 	}
 	seen = g.State.LastSeq()
-	if o, err = svc.orderState.FindRecentOrder(ctx, c, p, ch.Ref); err != nil {
+	if o, err = svc.orderState.FindRecentOrder(ctx, c, p, ch.RefKind, ch.Ref); err != nil {
 		return nil, nil, 0, err
 	}
 	if o.ID == (coupon.ID{}) && !ch.Creates {
@@ -265,7 +265,7 @@ func (svc *Service) ReadOrder(ctx context.Context, c *core.Call, ref string) (*o
 		return nil, err
 	}
 
-	o, err := svc.orderState.FindOrder(ctx, c, domain.ProjectOf(c, v), ref)
+	o, err := svc.orderState.FindOrderBy(ctx, c, domain.ProjectOf(c, v), orderstate.ByPath, ref)
 	if err == nil && o.ID == (coupon.ID{}) {
 		return nil, core.Missing(c, "order", ref)
 	}

@@ -34,7 +34,7 @@ func (svc *Service) UpdateOrderBorrowed(ctx context.Context, c core.Call, ref st
 		b = &BorrowedOrder{pool: &svc.borrowed}
 	}
 
-	order, err := svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, Req: req, Memory: &b.memory})
+	order, err := svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, RefKind: orderstate.ByPath, Req: req, Memory: &b.memory})
 	if err != nil {
 		return nil, err // the error may refer to the lines, so they are not reused
 	}

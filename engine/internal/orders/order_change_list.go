@@ -23,7 +23,7 @@ func (svc *Service) OrderChanges(ctx context.Context, c core.Call, ref string) (
 	if err != nil {
 		return nil, err
 	}
-	o, err := svc.orderState.FindOrder(ctx, &c, p, ref)
+	o, err := svc.orderState.FindOrderBy(ctx, &c, p, orderstate.ByPath, ref)
 	if err != nil {
 		return nil, err
 	}

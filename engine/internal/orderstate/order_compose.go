@@ -214,6 +214,7 @@ const (
 // OrderWrite holds the state of an in-flight order write.
 type OrderWrite struct {
 	Ref          string // ID or source ID; "" for a new order without either
+	RefKind      RefKind
 	Req          *wire.OrderPut
 	Creates      bool // if missing
 	Customer     customers.CustomerRef

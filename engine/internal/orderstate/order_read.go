@@ -55,19 +55,9 @@ func (svc *Service) HasOrder(c *core.Call, number string) bool {
 	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
 }
 
-// FindOrder reads an order by ID or source ID, including all writes that this node has applied. A
-// missing order has a zero ID.
-func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
-	o, first, err := svc.resolveOrder(c, p, ref)
-	if first == nil {
-		return o, err
-	}
-
-	if err := svc.customers.AwaitViews(ctx); err != nil {
-		return nil, domain.ViewError(c, err)
-	}
-
-	return o, svc.ReadRecords(c, p, o, first)
+// FindOrder is FindOrderBy for an ID.
+func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, id string) (*ShopOrder, error) {
+	return svc.FindOrderBy(ctx, c, p, ByID, id)
 }
 
 // FindIndexedOrder is FindOrder for a caller that has waited for the views. Waiting for each order of a batch

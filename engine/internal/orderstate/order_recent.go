@@ -10,18 +10,18 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// FindRecentOrder is FindOrder without a commit of the views if the order is recent or absent.
+// FindRecentOrder is FindOrderBy without a commit of the views if the order is recent or absent.
 // Afterwards the views cover the order's writes and rollbacks, from which its payment is derived, but
 // possibly nothing else.
-func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
-	o, first, err := svc.resolveOrder(c, p, ref)
+func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalog.Project, kind RefKind, ref string) (*ShopOrder, error) {
+	o, first, err := svc.resolveRef(ctx, c, p, kind, ref)
 	if first == nil {
 		return o, err
 	}
 
 	found, ok := svc.domain.Views.RecentOrder(ctx, p.Ordinal, o.Name, svc.newestRecord(p, o.Name))
 	if !ok {
-		return svc.FindOrder(ctx, c, p, ref)
+		return svc.FindOrderBy(ctx, c, p, kind, ref)
 	}
 
 	if err := svc.loadRecords(c, p, o, first, found); err != nil {
@@ -35,7 +35,7 @@ func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalo
 
 	// The shard does not track the changes of an order without a source ID.
 	if reversed || !o.HasSourceID() {
-		return svc.FindOrder(ctx, c, p, ref)
+		return svc.FindOrderBy(ctx, c, p, kind, ref)
 	}
 
 	if found.Sale != (views.Ref{}) {

@@ -25,7 +25,7 @@ func (r *Redemption) writeOverLimit(ctx context.Context) error {
 func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) {
 	orders, sourceID := r.Service.orderState, r.req.Order.SourceID
 
-	order, err := orders.FindOrder(ctx, r.Call, r.Project, sourceID)
+	order, err := orders.FindOrderBy(ctx, r.Call, r.Project, orderstate.ByNumber, sourceID)
 	if err != nil {
 		return nil, err
 	}

@@ -70,7 +70,7 @@ func (co *checkout) loadPayment(ctx context.Context) (err error) {
 
 	order := &orderstate.ShopOrder{Name: co.orderSourceID()}
 	if mayExist := co.priorOrder.order != nil || co.priorOrder.partial; mayExist {
-		if order, err = co.Service.orderState.FindRecentOrder(ctx, co.Call, co.Project, co.req.Order.SourceID); err != nil {
+		if order, err = co.Service.orderState.FindRecentOrder(ctx, co.Call, co.Project, orderstate.ByNumber, co.req.Order.SourceID); err != nil {
 			return err
 		}
 	}
@@ -135,7 +135,7 @@ func (r *Redemption) markPaid(ctx context.Context, reply *shard.Reply) error {
 func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.Sale, error) {
 	orders := r.Service.orderState
 
-	order, err := orders.FindOrder(ctx, r.Call, r.Project, r.req.Order.SourceID)
+	order, err := orders.FindOrderBy(ctx, r.Call, r.Project, orderstate.ByNumber, r.req.Order.SourceID)
 	if err != nil {
 		return nil, err
 	}
