@@ -23,14 +23,14 @@ import (
 type StatusEffect uint8
 
 const (
-	StatusIsStored  StatusEffect = iota // with the request, and the order's first write inherits it
+	statusIsStored  StatusEffect = iota // with the request, and the order's first write inherits it
 	StatusPays                          // likewise, and a paid status in a redemption writes the order
-	StatusIsShown                       // with the request, and no write inherits it
-	StatusIsIgnored                     // the request is handled as if it had none
+	statusIsShown                       // with the request, and no write inherits it
+	statusIsIgnored                     // the request is handled as if it had none
 )
 
-// Decides reports whether the caller's status becomes the order's.
-func (e StatusEffect) Decides() bool { return e == StatusIsStored || e == StatusPays }
+// decides reports whether the caller's status becomes the order's.
+func (e StatusEffect) decides() bool { return e == statusIsStored || e == StatusPays }
 
 // EffectOfStatus returns the effect of a caller's status. Team members never pay with a redemption: the
 // point of sale undoes a sale with a rollback, which would leave its order paid.
@@ -42,14 +42,14 @@ func (svc *Service) EffectOfStatus(c *core.Call, p *catalog.Project) StatusEffec
 	case mayWrite && pays:
 		return StatusPays
 	case mayWrite:
-		return StatusIsStored
+		return statusIsStored
 	case pays:
-		return StatusIsIgnored // the caller would take a paid status in the response for a payment
+		return statusIsIgnored // the caller would take a paid status in the response for a payment
 	case !svc.core.AllowsVersion(catalog.Format8):
-		return StatusIsIgnored // a write on an older node would inherit it
+		return statusIsIgnored // a write on an older node would inherit it
 	}
 
-	return StatusIsShown
+	return statusIsShown
 }
 
 // RequestStatus is the order status that a redemption or change records.
@@ -80,12 +80,12 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 	}
 
 	effect := svc.EffectOfStatus(c, p)
-	if requested != "" && effect != StatusIsIgnored {
+	if requested != "" && effect != statusIsIgnored {
 		status.Shown = requested
 	}
 
 	couldBeInherited := status.Shown != OrderCreated || followsRequest
-	status.IsProvisional = couldBeInherited && !effect.Decides() && svc.core.AllowsVersion(catalog.Format8)
+	status.IsProvisional = couldBeInherited && !effect.decides() && svc.core.AllowsVersion(catalog.Format8)
 
 	return status
 }
@@ -94,7 +94,7 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 // write. shown is the status that the order shows.
 func (svc *Service) StatusOfChange(c *core.Call, p *catalog.Project, requested, shown string, o *ShopOrder) (recorded RequestStatus, written string, err error) {
 	effect := svc.EffectOfStatus(c, p)
-	if requested != "" && effect.Decides() {
+	if requested != "" && effect.decides() {
 		return RequestStatus{Shown: requested}, requested, nil
 	}
 
@@ -107,7 +107,7 @@ func (svc *Service) StatusOfChange(c *core.Call, p *catalog.Project, requested, 
 	}
 
 	// A canceled status would also decline the order's codes.
-	if effect == StatusIsShown && requested != "" && requested != wire.OrderCanceled {
+	if effect == statusIsShown && requested != "" && requested != wire.OrderCanceled {
 		shown = requested
 	}
 
@@ -124,7 +124,7 @@ func (svc *Service) decidedStatus(o *ShopOrder) (string, error) {
 		return OrderCreated, nil
 	}
 
-	basis, err := o.basis()
+	basis, err := svc.basis(o)
 	if err != nil {
 		return "", err
 	}
@@ -177,6 +177,53 @@ func (svc *Service) isFromPublicKey(rec *shard.Record) bool {
 	key := svc.keyOf(rec)
 
 	return key != nil && key.Role == core.RoleClient
+}
+
+// basis returns the request from which an order's first write takes its lines and customer. That is the
+// basis of its ledger, unless a public key sent it and the shop has redeemed another cart: a visitor can
+// use an order number before the shop does.
+func (svc *Service) basis(o *ShopOrder) (*RedeemedOn, error) {
+	if len(o.Redemptions) == 1 {
+		return &o.Redemptions[0], nil
+	}
+
+	l, err := o.Ledger()
+	if err != nil {
+		return nil, err
+	}
+
+	basis := &o.Redemptions[l.Basis]
+	if !svc.isFromPublicKey(&basis.Rec) {
+		return basis, nil
+	}
+
+	var largest *ledger.Request
+
+	for i := range l.Requests {
+		request := &l.Requests[i]
+
+		statesCart := len(request.Items) > 0 || request.Amount() > 0 && request.Amount() < l.Amount
+		if !request.PricesOrder() || !statesCart || svc.isFromPublicKey(&o.Redemptions[i].Rec) {
+			continue
+		}
+
+		if largest == nil || ledger.CompareOrders(request.Order, largest.Order) >= 0 {
+			largest, basis = request, &o.Redemptions[i]
+		}
+	}
+
+	return basis, nil
+}
+
+// HasPublicLines reports whether the order's next write would inherit its lines from a public key.
+func (svc *Service) HasPublicLines(o *ShopOrder) (bool, error) {
+	if o.Sale != nil || len(o.Redemptions) == 0 {
+		return false, nil
+	}
+
+	basis, err := svc.basis(o)
+
+	return err == nil && svc.isFromPublicKey(&basis.Rec), err
 }
 
 // mayReplaceLines reports whether a request since the order's write may have replaced its lines.

@@ -21,7 +21,7 @@ import (
 
 // ComposeSale builds the order record that results from a write.
 func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder) (*shard.Sale, error) {
-	now, customer, err := was.currentState()
+	now, customer, err := svc.currentState(was)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
@@ -119,12 +119,12 @@ func newMetadata(requested, before []wire.OrderItem) []wire.OrderItem {
 
 // currentState returns the order and its customer, from the order record or else its redemptions.
 // The lines are shared.
-func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
+func (svc *Service) currentState(o *ShopOrder) (*wire.Order, coupon.ID, error) {
 	if o.Sale == nil {
 		if len(o.Redemptions) == 0 {
 			return &wire.Order{SourceID: string(o.Name), Status: OrderCreated}, coupon.ID{}, nil
 		}
-		return o.stateFromRedemptions()
+		return svc.stateFromRedemptions(o)
 	}
 	head, _ := render.OrderHead(nil, o.Sale)
 	items, amount, err := o.sharedLines()
@@ -133,8 +133,8 @@ func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 }
 
 // stateFromRedemptions derives the order from its redemptions, without free items and status.
-func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
-	basis, err := o.basis()
+func (svc *Service) stateFromRedemptions(o *ShopOrder) (*wire.Order, coupon.ID, error) {
+	basis, err := svc.basis(o)
 	if err != nil {
 		return nil, coupon.ID{}, err
 	}
@@ -150,20 +150,6 @@ func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
 	}
 
 	return order, basis.Rec.Customer, nil
-}
-
-// basis returns the request that describes an order with redemptions.
-func (o *ShopOrder) basis() (*RedeemedOn, error) {
-	if len(o.Redemptions) == 1 {
-		return &o.Redemptions[0], nil
-	}
-
-	l, err := o.Ledger()
-	if err != nil {
-		return nil, err
-	}
-
-	return &o.Redemptions[l.Basis], nil
 }
 
 // editOrder applies req to an order.

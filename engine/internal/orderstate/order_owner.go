@@ -11,7 +11,7 @@ import (
 // OtherOwner returns the customer whose erasure must cover copies of the order's lines and metadata. It
 // returns zero if the copy's own customer provides that, or while older nodes could not read such a copy.
 func (svc *Service) OtherOwner(o *ShopOrder, customer coupon.ID) (coupon.ID, error) {
-	owner, err := o.owner()
+	owner, err := svc.owner(o)
 
 	isCovered := owner == coupon.ID{} || customer != coupon.ID{} && svc.domain.IsSameCustomer(customer, owner)
 	if err != nil || isCovered || !svc.core.AllowsVersion(catalog.Format8) {
@@ -22,7 +22,7 @@ func (svc *Service) OtherOwner(o *ShopOrder, customer coupon.ID) (coupon.ID, err
 }
 
 // owner returns the customer to whom the strings of the order's lines and metadata belong, or zero.
-func (o *ShopOrder) owner() (coupon.ID, error) {
+func (svc *Service) owner(o *ShopOrder) (coupon.ID, error) {
 	if o.Sale != nil {
 		return cmp.Or(o.Sale.Customer, domain.OwnerOfCopies(o.Sale), o.Customer()), nil
 	}
@@ -31,7 +31,7 @@ func (o *ShopOrder) owner() (coupon.ID, error) {
 		return coupon.ID{}, nil
 	}
 
-	basis, err := o.basis()
+	basis, err := svc.basis(o)
 	if err != nil {
 		return coupon.ID{}, err
 	}

@@ -25,6 +25,7 @@ func (b *commandBuilder) encryptMetadata(q *shard.Order) {
 	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
 	t.Lines = b.storedLines
 	if b.copiesFrom != (coupon.ID{}) {
+		b.endSpeculation()
 		*details = t.EncryptCopied(b.copiesFrom, *details, domain.EncryptedDetailsBytesMax)
 	}
 	if q.NewCustomer == nil {
@@ -50,6 +51,10 @@ func (co *checkout) loadCopiesOwner(ctx context.Context) (err error) {
 
 	if stored == nil || co.quote || !co.mayCopyStrings() {
 		return nil
+	}
+
+	if err := co.requireBarrier(); err != nil {
+		return err
 	}
 
 	if co.copiesFrom, err = co.Service.orderState.OtherOwner(stored, co.Customer.ID); err != nil {

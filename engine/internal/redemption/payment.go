@@ -30,8 +30,11 @@ func (in *requestState) mayPay() bool {
 
 // orderStatus returns what the record of a request with an order stores as its status.
 func (in *requestState) orderStatus() orderstate.RequestStatus {
-	if in.replaces != nil {
+	switch {
+	case in.replaces != nil:
 		return in.replaces.Status
+	case in.quote: // a reservation has no record
+		return orderstate.RequestStatus{Shown: orderstate.OrderCreated}
 	}
 
 	return in.Service.orderState.StatusOfRedemption(in.Call, in.Project, in.req.Order.Status, in.priorOrder.stored)
@@ -153,6 +156,16 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 	write.Session = r.session.name
 	if write.Req.DiscountAmount, err = order.UnrecordedDiscount(); err != nil {
 		return nil, domain.HistoryError(r.Call, err)
+	}
+
+	// A replay leaves no record of the lines that the shop has charged for.
+	hasPublicLines, err := orders.HasPublicLines(order)
+	if err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
+
+	if paid := r.req.Order; hasPublicLines && len(paid.Items) > 0 {
+		write.Req.Items, write.Req.Amount, write.Req.InitialAmount = r.Service.domain.WithIDs(r.Project, paid.Items), paid.Amount, paid.InitialAmount
 	}
 
 	sale, err := r.composeAmendment(ctx, write, order)

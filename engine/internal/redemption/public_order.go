@@ -24,7 +24,7 @@ func (ld *loader) admitToOrder(o *orderstate.ShopOrder) (withLines *wire.Order, 
 	isStored := o.Sale != nil || len(o.Redemptions) > 0
 	isHiddenQuote := ld.quote && !ld.canSeeOrder(o)
 
-	// Only the number links a redemption to an order. A partial order is checked later.
+	// Only the number links a redemption to an order.
 	if ld.req.Order.SourceID == "" || !isStored || isHiddenQuote {
 		return nil, nil
 	}
@@ -90,6 +90,10 @@ func (r *Redemption) needsSeparateOrder() bool {
 
 // separateOrder begins the request again with a derived order number, and returns errReload.
 func (r *Redemption) separateOrder(ctx context.Context) error {
+	if err := r.requireBarrier(); err != nil {
+		return err
+	}
+
 	req, order, customer := *r.req, *r.req.Order, r.Customer.Mark()
 
 	digest := r.Service.core.Secret.KeyHash(fmt.Appendf(nil, "scrip/1/separate %d %x %x %s", r.Project.Ordinal, customer.Hi, customer.Lo, r.buf.order))
