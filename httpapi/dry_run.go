@@ -26,7 +26,7 @@ func (x *exchange) checkDryRun() error {
 	}
 
 	if args := x.http.QueryArgs(); args.Len() > 0 {
-		if err := x.acceptDryFlags(dryrun.InParams(args.All()), wire.KeyInvalidQueryParams); err != nil {
+		if err := x.acceptDryFlags(dryrun.InParams(args), wire.KeyInvalidQueryParams); err != nil {
 			return err
 		}
 	}
@@ -66,7 +66,7 @@ func dryFlagsIn(body []byte) []dryrun.Flag {
 	var form fasthttp.Args
 	form.ParseBytes(body)
 
-	return dryrun.InParams(form.All())
+	return dryrun.InParams(&form)
 }
 
 // acceptDryFlags rejects all but dry=true on a route that handles it.
@@ -129,7 +129,7 @@ func (x *exchange) checkTrailingParts(form *multipart.Reader) error {
 
 // checkOpsDryRun rejects the flag on the ops port, which has no previews.
 func checkOpsDryRun(ctx *fasthttp.RequestCtx) *wire.Error {
-	flags := append(dryrun.InParams(ctx.QueryArgs().All()), dryFlagsIn(ctx.PostBody())...)
+	flags := append(dryrun.InParams(ctx.QueryArgs()), dryFlagsIn(ctx.PostBody())...)
 	if len(flags) == 0 {
 		return nil
 	}

@@ -63,7 +63,7 @@ func dryRequestsOf(r *route) (requests []dryRequest) {
 		contentType = types[len(types)-1]
 	}
 
-	for _, flag := range []string{"dry=true", "dry_run=true", "dry-run=true", "dryRun=true", "dry=1", "dry_run=0", `dryRun=""`} {
+	for _, flag := range []string{"dry=true", "dry_run=true", "dry-run=true", "dryRun=true", "dry=1", "dry_run=2", `dryRun="no"`} {
 		name, value, _ := strings.Cut(flag, "=")
 		isDocumented := flag == "dry=true"
 		requests = append(requests, dryRequest{strings.Trim(flag, `"`), body, contentType, isDocumented})
@@ -179,6 +179,39 @@ func TestUnsetDryFlagsExecute(t *testing.T) {
 	n.has(n.want(200, "first", post, "/v1/vouchers/CARD-0001/balance?dry=false", `{"amount":1,`+unset), `"balance":9001`)
 	n.want(200, "first", post, "/v1/orders", `{"source_id":"1","amount":1,`+unset)
 	n.want(200, "first", post, "/v1/campaigns/{RUNS}/disable?dryRun=null", `{`+unset)
+}
+
+func TestValuesThatMeanNotDryExecute(t *testing.T) {
+	const payment = `{"redeemables":[{"object":"voucher","id":"CARD-0001"}],"order":{"amount":1}}`
+
+	n := startTeam(t, "null")
+	balance := 9000
+
+	pay := func(query, body string) string {
+		t.Helper()
+
+		response := n.want(200, "first", post, "/v1/redemptions"+query, body, "Idempotency-Key", fmt.Sprint(balance))
+		balance--
+		n.has(n.want(200, "first", get, "/v1/vouchers/CARD-0001", ""), fmt.Sprintf(`"balance":%d`, balance))
+
+		return decodeAs[wire.RedeemResponse](t, response).Redemptions[0].ID
+	}
+
+	for _, value := range []string{"", "0", "False", "FALSE", "%22false%22"} {
+		pay("?dry="+value, payment)
+		n.want(200, "first", post, "/v1/orders?dry="+value, `{"amount":1}`)
+	}
+
+	for _, value := range []string{`""`, `0`, `"0"`, `"False"`} {
+		for _, name := range []string{"dry", "dry_run"} {
+			id := pay("", withField(payment, name, value))
+			n.want(200, "first", post, "/v1/orders", withField(`{"amount":1}`, name, value))
+			n.want(200, "first", post, "/v1/redemptions/"+id+"/rollback", withField(`{}`, name, value))
+			n.want(200, "first", post, "/v1/vouchers/CARD-0001/balance", withField(`{"amount":-1}`, name, value))
+		}
+	}
+
+	n.has(n.want(400, "first", post, "/v1/redemptions?dry", payment), `"field":"dry"`)
 }
 
 func TestDryFlagInBatchesAndCommands(t *testing.T) {

@@ -239,6 +239,9 @@ func (d *reflectDecoder) object(v reflect.Value) *FieldError {
 	f := d.r.object(p.names)
 	f.keepNull, f.strict, f.checkUnknown, f.object = p.keepNull, true, p.checkUnknown, v.Type().Name()
 	for f.next() {
+		if f.skipDryOff() {
+			continue
+		}
 		if f.index >= len(p.fields) {
 			f.done(d.r.rejectUnsupported(p.typeName, p.names[f.index]))
 			continue

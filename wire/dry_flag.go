@@ -12,9 +12,22 @@ func (f *fields) noteDryFlag() {
 		return
 	}
 
-	first := f.r.d.peek()
-	isFalseOrNull := first == 'f' || first == 'n'
-	f.skippedDry = f.skippedDry || !isFalseOrNull
+	f.skippedDry = f.skippedDry || !f.r.isDryOff()
+}
+
+// isDryOff reports whether the next value makes a flag count as absent. It does not consume the value.
+func (r *reader) isDryOff() bool {
+	ahead := r.d
+	ahead.Next()
+
+	value, err := ahead.Raw()
+
+	return err == nil && dryrun.IsOff(value)
+}
+
+// skipDryOff consumes the value of the current field if that is a flag which counts as absent.
+func (f *fields) skipDryOff() bool {
+	return f.names[f.index] == dryrun.Name && f.r.isDryOff() && f.r.d.Skip() == nil
 }
 
 func errNoDryRun() *FieldError { return notSupported(dryrun.Name, dryrun.Unsupported) }

@@ -221,7 +221,9 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 		case 9:
 			f.done(r.Identifiers.decode(in))
 		case 10:
-			f.done(in.bool(&r.Dry))
+			if !f.skipDryOff() {
+				f.done(in.bool(&r.Dry))
+			}
 		case 11:
 			f.done(in.day(&r.Now))
 		case 12:

@@ -105,7 +105,9 @@ func (b *RollbackRequest) decode(r *reader) *FieldError {
 		case 6:
 			f.done(r.currency(&b.Currency))
 		default:
-			f.done(r.rejectUnsupported("", rollbackFields[f.index]))
+			if !f.skipDryOff() {
+				f.done(r.rejectUnsupported("", rollbackFields[f.index]))
+			}
 		}
 	}
 	if f.skippedDry && f.err == nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/dryrun"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -78,6 +79,9 @@ func (f *fields) unknown() *FieldError {
 			return nil
 		}
 		return prefixField(truncateCell(key), f.checkUnknown(key, value))
+	}
+	if m.intended == dryrun.Name && dryrun.IsOff(value) {
+		return nil
 	}
 	if !isEmptyValue(value) || m.intended == "active" && string(value) == "false" {
 		f.misspelt = append(f.misspelt, m)

@@ -1,6 +1,7 @@
 package dryrun
 
 import (
+	"bytes"
 	"iter"
 
 	"github.com/go-faster/jx"
@@ -28,21 +29,50 @@ func IsName(name []byte) bool {
 	return false
 }
 
-// IsSet reports whether a field requests a dry run. Only false and null do not, so that an unclear
-// value is never executed.
-func IsSet(name, value []byte) bool {
-	return IsName(name) && string(value) != "false" && string(value) != "null"
+// IsSet reports whether a field requests a dry run.
+func IsSet(name, value []byte) bool { return IsName(name) && !IsOff(value) }
+
+// IsOff reports whether a value counts as absent: null, or else empty, 0 or false, in any case and
+// quoted or not. No other value does, so that an unclear one is never executed.
+func IsOff(value []byte) bool {
+	if string(value) == "null" {
+		return true
+	}
+
+	if last := len(value) - 1; last > 0 && value[0] == '"' && value[last] == '"' {
+		value = value[1:last]
+	}
+
+	return len(value) == 0 || string(value) == "0" || bytes.EqualFold(value, []byte("false"))
 }
 
-// InParams returns the flags that are set in a query or form.
-func InParams(params iter.Seq2[[]byte, []byte]) (flags []Flag) {
-	for name, value := range params {
-		if IsSet(name, value) {
+// Params is a parsed query or form.
+type Params interface {
+	All() iter.Seq2[[]byte, []byte]
+	// QueryString encodes the parameters again.
+	QueryString() []byte
+}
+
+// InParams returns the flags that are set in a query or form. A bare name, as in "?dry", is set.
+func InParams(params Params) (flags []Flag) {
+	for name, value := range params.All() {
+		isBare := IsName(name) && len(value) == 0 && hasBareName(params, name)
+		if isBare || IsSet(name, value) {
 			flags = append(flags, Flag{string(name), string(value)})
 		}
 	}
 
 	return flags
+}
+
+func hasBareName(params Params, name []byte) bool {
+	for param := range bytes.SplitSeq(params.QueryString(), []byte("&")) {
+		if bytes.Equal(param, name) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // InJSON returns the flags that are set at the top level of an object, up to its first syntax error.
@@ -57,7 +87,8 @@ func InJSON(body []byte) (flags []Flag) {
 		var value jx.Raw
 		value, err = d.Raw()
 
-		if IsSet(name, value) {
+		isMalformed := IsName(name) && err != nil
+		if isMalformed || IsSet(name, value) {
 			flags = append(flags, Flag{string(name), string(value)})
 		}
 	}
