@@ -23,11 +23,16 @@ func identifiedBy(identifiers ...string) termQuery {
 	}
 }
 
-// ItemResolver finds the products and SKUs of one view by their identifiers.
+// ItemResolver finds the products and SKUs of one view by their identifiers. It is not safe for
+// concurrent use.
 type ItemResolver struct {
 	view           catalog.View
 	project        uint32
 	products, skus listindex.Column
+
+	// shared caches identifiers with many matches, such as a placeholder for missing barcodes, because
+	// the index visits all of them.
+	shared map[string][]*catalog.Document
 }
 
 // ItemResolver returns the resolver for a project.
@@ -42,7 +47,7 @@ func (svc *Service) ItemResolver(ctx context.Context, v catalog.View, project ui
 		return nil, err
 	}
 
-	return &ItemResolver{view: v, project: project, products: products, skus: skus}, nil
+	return &ItemResolver{view: v, project: project, products: products, skus: skus, shared: map[string][]*catalog.Document{}}, nil
 }
 
 // Resolve returns the product or else the SKU with an exact ID or source ID. Without one, it is Scan.
@@ -56,17 +61,37 @@ func (r *ItemResolver) Resolve(identifier string) []*catalog.Document {
 	return r.Scan(identifier)
 }
 
-// Scan returns all items with an identifier. A SKU takes precedence over its own product.
+// scanMatchesMax suffices to find an identifier ambiguous, even if the caller excludes one match.
+const scanMatchesMax = 3
+
+// Scan returns the first items with an identifier. A SKU takes precedence over its own product. The
+// caller must not modify the result.
 func (r *ItemResolver) Scan(identifier string) []*catalog.Document {
+	if items, isKnown := r.shared[identifier]; isKnown {
+		return items
+	}
+
 	var found listindex.Set
 
 	query := identifiedBy(identifier)
 	query(&found, r.products, allTerms)
 	query(&found, r.skus, allTerms)
 
-	items := objectsOf(found, r.view.Document)
+	isFound := func(sku *catalog.Document) bool { return found.Has(sku.Ordinal) }
 
-	return slices.DeleteFunc(slices.Clone(items), func(d *catalog.Document) bool {
-		return d.Kind == catalog.DocumentProduct && slices.ContainsFunc(items, func(sku *catalog.Document) bool { return sku.Parent == d.Ordinal })
-	})
+	var items []*catalog.Document
+
+	for ordinal := range found.All() {
+		item := r.view.Document(ordinal)
+		if item == nil || slices.ContainsFunc(r.view.DocumentsOfParent(ordinal), isFound) {
+			continue
+		}
+
+		if items = append(items, item); len(items) == scanMatchesMax {
+			r.shared[identifier] = items
+			break
+		}
+	}
+
+	return items
 }

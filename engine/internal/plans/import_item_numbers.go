@@ -40,7 +40,7 @@ func (r *rowReader) resolveItemNumbers(cells planfile.Cells) error {
 			continue
 		}
 
-		others := slices.DeleteFunc(r.items.Scan(number), func(d *catalog.Document) bool { return d.Ordinal == byID.Ordinal })
+		others := slices.DeleteFunc(slices.Clone(r.items.Scan(number)), func(d *catalog.Document) bool { return d.Ordinal == byID.Ordinal })
 		if len(others) != 1 {
 			const problem = "has %s, which is the source ID of the product with the SKU %q: correct it, or map the column to products"
 			return planfile.Invalid(planfile.Products, fmt.Sprintf(problem, planfile.Quote(number), own))

@@ -66,6 +66,7 @@ func TestAmbiguousLayoutsNameTheirCause(t *testing.T) {
 		"Promo ID,SKU,Discount %\nP,TEA,20\nP,COFFEE,20":      `3: `,
 		"Promo ID,SKU,Discount %\nP,TEA,20\nP,,20":            "column products differs",
 		xlsxtest.Workbook(t, "SKU,Sale price\nTEA,0.0000001"): `"0.0000001"`,
+		xlsxtest.Workbook(t, "SKU,Sale price\nTEA,=5*0.8"):    "the cell B2 has a formula without a result",
 	} {
 		plan := s.preview(file)
 
@@ -108,4 +109,32 @@ func TestOwnLayoutKeepsItsMeaning(t *testing.T) {
 	plan, err := s.plans.PreviewFile(t.Context(), &s.Call, second)
 	s.OK(err)
 	s.wantCounts(plan, wire.PlanCounts{Unchanged: 1})
+}
+
+func TestSharedBarcodeIsLookedUpOnceAndNotInFull(t *testing.T) {
+	const placeholder = "1111111111116"
+
+	s := newTeaShop(t)
+	for i := range 20 {
+		s.Product(fmt.Sprintf(`{"source_id":"P%d","metadata":{"EAN":%q}}`, i, placeholder))
+	}
+
+	s.SKU("P0", `{"source_id":"P0-S","metadata":{"EAN":"`+placeholder+`"}}`)
+
+	items, err := s.Lists.ItemResolver(t.Context(), s.Core.Catalog.View(), s.Call.Caller.Project)
+	s.OK(err)
+
+	first, second := items.Resolve(placeholder), items.Resolve(placeholder)
+	if len(first) != 3 {
+		t.Fatalf("matches = %d, want 3", len(first))
+	}
+
+	if &first[0] != &second[0] {
+		t.Error("the second lookup searched the index again")
+	}
+
+	problems := s.preview("EAN,Sale price\n" + placeholder + ",1").Errors
+	if want := `both "P1" and "P2"`; len(problems) != 1 || !strings.Contains(problems[0].Details, want) {
+		t.Errorf("errors = %v, want one with %s", problems, want)
+	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Workbook returns a file with the sheets "Week 1", "Week 2" and so on. Each is given as unquoted CSV,
-// whose numbers become numeric cells.
+// whose numbers become numeric cells. A cell that starts with = is a formula without a result.
 func Workbook(t testing.TB, sheets ...string) string {
 	t.Helper()
 
@@ -50,6 +50,8 @@ func rowsOf(sheet string) string {
 		for cell := range strings.SplitSeq(line, ",") {
 			if _, err := strconv.ParseFloat(cell, 64); err == nil {
 				xml = fmt.Appendf(xml, "<c><v>%s</v></c>", cell)
+			} else if formula, isFormula := strings.CutPrefix(cell, "="); isFormula {
+				xml = fmt.Appendf(xml, "<c><f>%s</f></c>", html.EscapeString(formula))
 			} else {
 				xml = fmt.Appendf(xml, `<c t="inlineStr"><is><t>%s</t></is></c>`, html.EscapeString(cell))
 			}

@@ -161,8 +161,11 @@ func (p *planReader) checkColumns(r *wire.ImportReport) (open map[string]string)
 func (p *planReader) checkPriceList(r *wire.ImportReport) {
 	l := p.layout
 
+	// Columns are recognized by their cells, so without a readable row only the cause is known.
+	hasOtherCause := len(p.Rows) == 0 && len(r.Refused)+len(p.Unreadable) > 0
+
 	switch {
-	case !l.isPriceList(), len(p.Rows) == 0 && len(r.Refused) > 0:
+	case !l.isPriceList(), hasOtherCause:
 	case l.with(planfile.Products) == nil && l.with(planfile.Collections) == nil:
 		r.Refused = append(r.Refused, "The file has no column id, which identifies each promotion")
 	case len(r.Refused) == 0 && !slices.ContainsFunc(l, (*planColumn).holdsValue):
