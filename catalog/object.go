@@ -88,6 +88,10 @@ type Project struct {
 	// Compatibility is the release whose behaviour an administrator has chosen. Empty means the
 	// one that the engine determined from the data.
 	Compatibility string `json:"compatibility,omitempty" since:"4"`
+	// PricingCompatibility and ImportCompatibility are the same for the differences between v1.5.0
+	// and v1.6.0.
+	PricingCompatibility string `json:"pricing_compatibility,omitempty" since:"8"`
+	ImportCompatibility  string `json:"import_compatibility,omitempty" since:"8"`
 	// Repricing is the API name of the policy that new sales record for their changes and returns.
 	// Empty means "fresh".
 	Repricing string `json:"repricing,omitempty" since:"6"`

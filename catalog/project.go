@@ -58,6 +58,9 @@ type UpdateProject struct {
 	Compatibility       Patch[string]   `json:"compatibility,omitzero" since:"4"`
 	Repricing           Patch[string]   `json:"repricing,omitzero" since:"6"`
 	SessionSeconds      Patch[int64]    `json:"session_ttl_max,omitzero" since:"7"`
+
+	PricingCompatibility Patch[string] `json:"pricing_compatibility,omitzero" since:"8"`
+	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero" since:"8"`
 }
 
 // sinceDefaults returns the version that a command's defaults need. Older nodes could store any name, but
@@ -134,6 +137,8 @@ func (b *UpdateProject) check() error {
 	c.wordOrNone("defaults", b.Defaults.value)
 	c.wordOrNone("repricing", b.Repricing.value)
 	c.wordOrNone("compatibility", b.Compatibility.value)
+	c.wordOrNone("pricing_compatibility", b.PricingCompatibility.value)
+	c.wordOrNone("import_compatibility", b.ImportCompatibility.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
 	c.atLeast("session_ttl_max", b.SessionSeconds.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
@@ -205,6 +210,8 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Compatibility.applyTo(&p.Compatibility, "compatibility", &changed)
 	b.Repricing.applyTo(&p.Repricing, "repricing", &changed)
 	b.SessionSeconds.applyTo(&p.SessionSeconds, "session_ttl_max", &changed)
+	b.PricingCompatibility.applyTo(&p.PricingCompatibility, "pricing_compatibility", &changed)
+	b.ImportCompatibility.applyTo(&p.ImportCompatibility, "import_compatibility", &changed)
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
 	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)

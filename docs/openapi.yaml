@@ -10837,7 +10837,7 @@ components:
         image_url: {type: [string, 'null'], maxLength: 1024}
         metadata: {type: [object, 'null']}
     ProductCollectionUpdate:
-      description: 'The collection fields to update. `products` replaces the list of a `STATIC` collection; an empty list counts as absent. `type` is immutable, but you can send back its current value.'
+      description: 'The collection fields to update. `products` replaces the list of a `STATIC` collection; an empty list counts as absent, and gets a notice. `type` is immutable, but you can send back its current value.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
@@ -10857,6 +10857,7 @@ components:
         filter: {type: object, description: 'Conditions on product fields. See `docs/guides/customers-and-products.md`.'}
         created_at: {type: string, format: date-time}
         object: {type: string, const: products_collection}
+        notices: {type: array, items: {type: string}, description: 'Warnings about the request that produced this response. They are not stored.'}
     CollectionItem:
       description: A reference to a product or SKU.
       type: object
@@ -12504,6 +12505,23 @@ components:
         send_again: {type: boolean, description: 'Whether the requester must upload the same file again after approval. Uploads are not stored with the request.'}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time, description: 'The deadline for the decision, or for downloading or uploading the file.'}
+        products: {$ref: '#/components/schemas/RequestProducts'}
+    RequestProducts:
+      description: 'All products and SKUs that a request adds to a collection or removes from it, except deleted ones. Returned only when you retrieve one request.'
+      type: object
+      required: [added, removed]
+      properties:
+        added: {type: array, items: {$ref: '#/components/schemas/RequestProduct'}}
+        removed: {type: array, items: {$ref: '#/components/schemas/RequestProduct'}}
+    RequestProduct:
+      description: A product or SKU in an approval request.
+      type: object
+      required: [id, name, object]
+      properties:
+        id: {type: string}
+        object: {type: string, enum: [product, sku]}
+        source_id: {type: string}
+        name: {type: string, description: 'The display name, or else the source ID or ID.'}
     RequestAbout:
       description: 'The subject of a request: a campaign, a card (by the end of its code), a promotion plan or the project. Objects that do not exist yet have no ID.'
       type: object
@@ -12706,6 +12724,8 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
         compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behavior the project follows where releases differ. Defaults to the release that last served the project.'}
+        pricing_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, `same: PRODUCT` counts each imported variant as a product, and generated IDs break ties between products.'}
+        import_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, product imports do not detect headers such as `Nom` and `List price`, and do not trim cells.'}
         sessions_take_over: {type: boolean, description: 'Whether a new session takes over the same customer''s other reservations, except those with a payment in progress.'}
         releases: {$ref: '#/components/schemas/Releases'}
         session_ttl_max: {type: integer, description: 'The longest reservation in seconds, unless a campaign has its own maximum.'}
@@ -12745,6 +12765,8 @@ components:
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
         compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an `ADMIN` key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
+        pricing_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, `same: PRODUCT` counts each imported variant as a product, and generated IDs break ties between products. Past sales keep their prices.'}
+        import_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, product imports do not detect headers such as `Nom` and `List price`, and do not trim cells.'}
         sessions_take_over: {type: [boolean, 'null']}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
         session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds. Needs format 7.'}

@@ -53,6 +53,10 @@ type Project struct {
 	SessionsTakeOver bool `json:"sessions_take_over"`
 	// Compatibility selects v1.1.0 or v1.2.0 behaviour where they differ.
 	Compatibility string `json:"compatibility,omitempty"`
+	// PricingCompatibility and ImportCompatibility select v1.5.0 or v1.6.0 behaviour: for variants
+	// and ties between products, and for the headers and cells of product files.
+	PricingCompatibility string `json:"pricing_compatibility,omitempty"`
+	ImportCompatibility  string `json:"import_compatibility,omitempty"`
 	// Releases defines which changes require approval.
 	Releases Releases `json:"releases"`
 	// DisplayName is the shop name shown to customers and the team.
@@ -92,6 +96,8 @@ type ProjectUpdate struct {
 	Releases              Opt[ReleasesUpdate]      `json:"releases,omitzero" null:"keep"`
 	DisplayName           Opt[string]              `json:"display_name,omitzero" null:"keep" max:"255"`
 	Compatibility         string                   `json:"compatibility,omitempty" enum:"v1.1.0,v1.2.0"`
+	PricingCompatibility  string                   `json:"pricing_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
+	ImportCompatibility   string                   `json:"import_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
 	// Currency and CaseSensitive are immutable but may be echoed back.
 	Currency      string      `json:"currency,omitempty"`
 	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`

@@ -229,6 +229,7 @@ func (r *release) checkCompatibility(t *testing.T, n *node) {
 		want = "v1.1.0"
 	}
 	apiClient{t, n, appID, appToken}.wantCompatibility(want)
+	r.checkProductCompatibility(t, n)
 }
 
 func unpackFixture(t *testing.T, name string) (dir string) {

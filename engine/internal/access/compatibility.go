@@ -25,6 +25,31 @@ func (p *Service) patchCompatibility(c *core.Call, release string, body *catalog
 	return nil
 }
 
+// patchProductCompatibility is patchCompatibility for the pricing and import of products.
+func (p *Service) patchProductCompatibility(c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
+	project := domain.ProjectOf(c, p.core.Catalog.View())
+
+	body.PricingCompatibility, err = patchRelease(c, "pricing_compatibility", p.core.PricingCompatibilityOf(project), req.PricingCompatibility)
+	if err != nil {
+		return err
+	}
+
+	body.ImportCompatibility, err = patchRelease(c, "import_compatibility", p.core.ImportCompatibilityOf(project), req.ImportCompatibility)
+
+	return err
+}
+
+func patchRelease(c *core.Call, field, current, requested string) (patch catalog.Patch[string], err error) {
+	switch requested {
+	case "", current:
+		return patch, nil
+	case core.ReleaseV150, core.ReleaseV160:
+		return catalog.Set(requested), nil
+	}
+
+	return patch, core.Field(c, wire.KeyInvalidPayload, field, "must be v1.5.0 or v1.6.0")
+}
+
 // auditAreasSinceV120 are the audited objects that v1.1.0 did not have. Their stored fields
 // include request bodies and are never listed unfiltered.
 var auditAreasSinceV120 = [...]string{"sink", "source", "automations", "loyalty_tier", "import_answer", "request", "kept_codes", "branch", "till"}

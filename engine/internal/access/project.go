@@ -62,6 +62,9 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	if err := p.patchCompatibility(&c, req.Compatibility, body); err != nil {
 		return nil, err
 	}
+	if err := p.patchProductCompatibility(&c, req, body); err != nil {
+		return nil, err
+	}
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
@@ -159,6 +162,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
 	out.Compatibility = e.core.CompatibilityOf(p)
+	out.PricingCompatibility, out.ImportCompatibility = e.core.PricingCompatibilityOf(p), e.core.ImportCompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

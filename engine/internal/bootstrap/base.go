@@ -129,6 +129,7 @@ func (b *Base) Open() error {
 	}
 
 	b.logLegacyProjects()
+	b.logProjectsOfV150()
 	b.Core.GoWork(b.Lists.RunIndexer)
 	if err := b.openViews(); err != nil {
 		return err

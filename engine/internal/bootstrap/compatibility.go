@@ -1,6 +1,7 @@
 package bootstrap
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -53,15 +54,22 @@ func (b *Base) recordUpgrade(ctx context.Context) error {
 	return nil
 }
 
-// writeUpgradeRecord retries across leader changes, which are common during a rolling upgrade.
 func (b *Base) writeUpgradeRecord(ctx context.Context, record core.UpgradeRecord) error {
+	write := func() error { return b.Core.WriteUpgradeRecord(ctx, record) }
+
+	return b.retryRecord(ctx, write, "compatibility", core.CompatibilityCurrent)
+}
+
+// retryRecord retries across leader changes, which are common during a rolling upgrade. Without the
+// record, the named setting has the value fallback.
+func (b *Base) retryRecord(ctx context.Context, write func() error, setting, fallback string) error {
 	for {
-		err := b.Core.WriteUpgradeRecord(ctx, record)
+		err := write()
 		var outcomeErr *core.OutcomeError
 		if errors.As(err, &outcomeErr) && outcomeErr.Outcome == coupon.CapacityExceeded {
 			// Only a running server can free space in the catalog.
-			b.Core.Log.Error("the catalog is too full to record which release last served the data; set compatibility with PUT /v1/project",
-				"default", core.CompatibilityCurrent)
+			b.Core.Log.Error("the catalog is too full to record which release last served the data; set "+setting+" with PUT /v1/project",
+				"default", fallback)
 			return nil
 		}
 		if b.Core.IsStandalone() || !errors.Is(err, raftstore.ErrNotProposed) && !errors.Is(err, raftstore.ErrUnknown) {
@@ -106,11 +114,24 @@ func (b *Base) lastRelease(v catalog.View) (string, error) {
 }
 
 // storedViewsFormat reads the format of the views from where v1.0.0 to v1.2.0 stored it.
-func (b *Base) storedViewsFormat() (_ uint64, err error) {
+func (b *Base) storedViewsFormat() (uint64, error) {
 	const formatKey = "\x01"
-	dir := b.Core.FS.PathJoin(b.cfg.Dir, "views", "db")
-	if _, err := b.Core.FS.Stat(dir); err != nil {
+	values, err := b.probeViews("db", formatKey)
+	if err != nil {
 		return 0, err
+	}
+	format, n := binary.Uvarint(values[0])
+	if n <= 0 {
+		return 0, errors.New("malformed format number")
+	}
+	return format, nil
+}
+
+// probeViews reads keys from a closed store of the views. The value of a missing key is nil.
+func (b *Base) probeViews(store string, keys ...string) (values [][]byte, err error) {
+	dir := b.Core.FS.PathJoin(b.cfg.Dir, "views", store)
+	if _, err := b.Core.FS.Stat(dir); err != nil {
+		return nil, err
 	}
 	db, err := pebble.Open(dir, &pebble.Options{
 		FS: b.Core.FS, ReadOnly: true, Logger: probeLogger{pebble.DefaultLogger, b.Core.Log},
@@ -118,18 +139,28 @@ func (b *Base) storedViewsFormat() (_ uint64, err error) {
 		EventListener: &pebble.EventListener{DataCorruption: func(pebble.DataCorruptionInfo) {}},
 	})
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	value, closer, err := db.Get([]byte(formatKey))
-	if err != nil {
-		return 0, err
+
+	values = make([][]byte, len(keys))
+
+	for i, key := range keys {
+		value, closer, err := db.Get([]byte(key))
+		if errors.Is(err, pebble.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+
+		values[i] = bytes.Clone(value)
+		if err := closer.Close(); err != nil {
+			return nil, err
+		}
 	}
-	format, n := binary.Uvarint(value)
-	if n <= 0 {
-		err = errors.New("malformed format number")
-	}
-	return format, errors.Join(err, closer.Close())
+
+	return values, nil
 }
 
 // probeLogger sends Pebble's non-fatal messages to the server's log.

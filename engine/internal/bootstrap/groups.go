@@ -36,6 +36,9 @@ func (b *Base) openCatalog() error {
 	if err := b.recordUpgrade(ctx); err != nil {
 		return fmt.Errorf("record which release last served the data: %w", err)
 	}
+	if err := b.recordProductUpgrade(ctx); err != nil {
+		return fmt.Errorf("record whether v1.6.0 served the data: %w", err)
+	}
 	return b.bootstrap(ctx)
 }
 

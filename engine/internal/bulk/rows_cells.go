@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/productkeys"
@@ -15,23 +16,26 @@ import (
 
 // cleanProductCells trims the cells of a product or SKU, rounds a computed price and drops a damaged
 // barcode. It leaves other rows and Scrip's own exports as they are.
-func cleanProductCells(v catalog.View, project uint32, k *rowKind, row *jobs.Row, currency string) []string {
+func (b *Bulk) cleanProductCells(c *core.Call, k *rowKind, row *jobs.Row, currency string) []string {
 	if !k.isProduct() || isDefaultExport(row.Header) || len(row.Cells) > len(row.Header) {
 		return row.Cells
 	}
 
 	cells, columns := make([]string, len(row.Cells)), k.columnsOf(row.Header)
+	v, keepsSpaces := b.core.Catalog.View(), b.importsAsV150(c)
 
 	for i, written := range row.Cells {
 		cell := strings.TrimSpace(written)
 
 		switch {
-		case cell != written && strings.HasSuffix(columns[i].Member, "_id") && hasItem(v, project, written):
+		case cell != written && strings.HasSuffix(columns[i].Member, "_id") && hasItem(v, c.Caller.Project, written):
 			cell = written // an earlier import stored this ID with its spaces
 		case columns[i].As == headers.Money && slices.Contains(row.Numeric, i):
 			cell, _ = roundPrice(cell, currency)
 		case productkeys.IsDamaged(cell) && isBarcodeColumn(row.Header[i]):
 			cell = ""
+		case keepsSpaces:
+			cell = written // trimming could move the product into or out of a collection
 		}
 
 		cells[i] = cell

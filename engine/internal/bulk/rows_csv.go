@@ -92,7 +92,7 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	if err != nil {
 		return nil, err
 	}
-	cells = cleanProductCells(v, c.Caller.Project, k, row, currency)
+	cells = b.cleanProductCells(c, k, row, currency)
 	object, metadata, address := map[string]any{}, map[string]json.RawMessage{}, map[string]string{}
 	own, unit := isDefaultExport(header), unitOfPrices(header, cells)
 	for i, cell := range cells {

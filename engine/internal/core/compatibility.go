@@ -22,7 +22,7 @@ type UpgradeRecord struct {
 	LastKey     uint32 `json:"last_key"`
 }
 
-// The record is written during a rolling upgrade, so it uses a document kind that older nodes
+// Records are written during a rolling upgrade, so they use a document kind that older nodes
 // replicate. They read that kind under one other key only.
 const (
 	upgradeRecordProject = 1
@@ -46,16 +46,24 @@ func (co *Core) LoadUpgradeRecord() (bool, error) {
 
 // WriteUpgradeRecord replicates the record. If several nodes write one, the first wins.
 func (co *Core) WriteUpgradeRecord(ctx context.Context, record UpgradeRecord) error {
+	if err := co.putUpgradeRecord(ctx, upgradeRecordKey, record); err != nil {
+		return err
+	}
+	_, err := co.LoadUpgradeRecord()
+	return err
+}
+
+// putUpgradeRecord stores a record, unless its key is taken.
+func (co *Core) putUpgradeRecord(ctx context.Context, key string, record any) error {
 	body, err := json.Marshal(record)
 	if err != nil {
 		return err
 	}
-	put := &catalog.PutDocument{Project: upgradeRecordProject, Kind: upgradeRecordKind, Key: upgradeRecordKey, Body: body}
+	put := &catalog.PutDocument{Project: upgradeRecordProject, Kind: upgradeRecordKind, Key: key, Body: body}
 	if _, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, put); err != nil && !IsDuplicate(err) {
 		return err
 	}
-	_, err = co.LoadUpgradeRecord()
-	return err
+	return nil
 }
 
 // ExpectNoUpgradeRecord spares requests the lookup of a record that no node will write.

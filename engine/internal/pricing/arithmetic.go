@@ -77,11 +77,15 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 	return found
 }
 
-// chooseTies keeps generated IDs out of the price, unless the order or an older node depends on them.
-// A cart without catalog products has none.
+// chooseTies keeps generated IDs out of the price, unless the order, the project or an older node
+// depends on them. A cart without catalog products has none.
 func (c *Cart) chooseTies() {
 	hasProducts := len(c.lines) > 0
 	if !hasProducts || !c.in.Decoded.AllowsFormat(catalog.Format7) || c.hasOlderTies() {
+		return
+	}
+
+	if c.in.Decoded.HasV150Pricing(c.in.Project) && !c.hasEarlierStep(func(step promo.Step) bool { return step.TiesBySource }) {
 		return
 	}
 
@@ -93,12 +97,17 @@ func (c *Cart) chooseTies() {
 func (c *Cart) hasOlderTies() bool {
 	isOlder := func(step promo.Step) bool { return step.Discount != nil && len(step.Lines) > 0 && !step.TiesBySource }
 
+	return c.hasEarlierStep(isOlder)
+}
+
+// hasEarlierStep reports whether a step of the order's earlier requests matches.
+func (c *Cart) hasEarlierStep(matches func(promo.Step) bool) bool {
 	if c.in.Change == nil {
-		return slices.ContainsFunc(c.priorSteps, func(prior PriorStep) bool { return isOlder(prior.Step) })
+		return slices.ContainsFunc(c.priorSteps, func(prior PriorStep) bool { return matches(prior.Step) })
 	}
 
 	return slices.ContainsFunc(c.in.Change.History, func(request *OrderRequest) bool {
-		return request.IsActive && slices.ContainsFunc(request.Steps, isOlder)
+		return request.IsActive && slices.ContainsFunc(request.Steps, matches)
 	})
 }
 

@@ -52,8 +52,8 @@ func (k *resolvedLine) Is(sku bool, id string) bool {
 	return k.Line.Is(sku, id) || k.sold != nil && k.sold.Is(sku, id)
 }
 
-// Family lets package promo count the variants of a product together. An order that was priced before
-// format 7 keeps them apart.
+// Family lets package promo count the variants of a product together. An order that is priced as in
+// v1.5.0 keeps them apart; see chooseTies.
 func (k *resolvedLine) Family() string {
 	switch {
 	case !k.cart.TiesBySource:

@@ -26,6 +26,10 @@ type Decoded interface {
 	// IsLegacy reports whether a project behaves as in v1.1.0.
 	IsLegacy(p *catalog.Project) bool
 
+	// HasV150Pricing reports whether a project counts each variant as a product, and breaks ties by
+	// generated IDs.
+	HasV150Pricing(p *catalog.Project) bool
+
 	// AllowsFormat reports whether every node can read a data format.
 	AllowsFormat(format uint32) bool
 }

@@ -201,6 +201,7 @@ type emptyCatalog struct{ Decoded }
 
 func (emptyCatalog) ZoneOf(*catalog.Project, *catalog.Campaign) *time.Location { return time.UTC }
 func (emptyCatalog) RulesOf(*catalog.ValidationRule) *promo.Rules              { return nil }
+func (emptyCatalog) HasV150Pricing(*catalog.Project) bool                      { return false }
 func (emptyCatalog) IsLegacy(*catalog.Project) bool                            { return false }
 func (emptyCatalog) AllowsFormat(uint32) bool                                  { return true }
 

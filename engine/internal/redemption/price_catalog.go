@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -43,6 +44,10 @@ func (decodedCatalog) HierarchyOf(category *catalog.Document) int64 {
 }
 
 func (d decodedCatalog) IsLegacy(p *catalog.Project) bool { return d.svc.core.IsLegacy(p) }
+
+func (d decodedCatalog) HasV150Pricing(p *catalog.Project) bool {
+	return d.svc.core.PricingCompatibilityOf(p) == core.ReleaseV150
+}
 
 func (d decodedCatalog) AllowsFormat(format uint32) bool { return d.svc.core.AllowsVersion(format) }
 

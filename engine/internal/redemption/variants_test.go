@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -67,5 +68,34 @@ func TestVariantsStayApartInOlderSales(t *testing.T) {
 
 	s.wantDue(0, orderOf("o", lines))
 	s.takeBack(1000, sale, "medium", wire.PolicyRecompute)
+	s.sell(4000, code, orderOf("later", lines))
+}
+
+func TestOrdersKeepTheirPricingCompatibility(t *testing.T) {
+	t.Parallel()
+
+	const lines = "1*small@1000 1*medium@1000 2*cap@3000"
+
+	s := newVariantShop(t, catalog.Format8)
+	code := withCodes(s.offer(twoForOneOfAProduct))
+
+	switchTo := func(release string) {
+		update := &catalog.UpdateProject{Project: s.Call.Caller.Project, PricingCompatibility: catalog.Set(release)}
+		_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
+		s.OK(err)
+	}
+
+	together := s.sell(4000, code, orderOf("together", lines))
+
+	switchTo(core.ReleaseV150)
+
+	apart := s.sell(5000, code, orderOf("apart", lines))
+	s.wantDue(0, orderOf("together", lines))
+	s.takeBack(0, together, "medium", wire.PolicyRecompute)
+
+	switchTo(core.ReleaseV160)
+
+	s.wantDue(0, orderOf("apart", lines))
+	s.takeBack(1000, apart, "medium", wire.PolicyRecompute)
 	s.sell(4000, code, orderOf("later", lines))
 }

@@ -1,0 +1,107 @@
+package bootstrap_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+)
+
+// forgetProductRecord leaves the catalog as v1.6.0 and earlier releases wrote it.
+func forgetProductRecord(w *bootstraptest.World) {
+	w.Helper()
+
+	record, found := w.Core.Catalog.View().DocumentByRef(1, catalog.DocumentBackup, "compatibility-v1.6.0")
+	if !found {
+		w.Fatal("a new directory has no upgrade record")
+	}
+
+	deletion := &catalog.DeleteDocument{Project: record.Project, Kind: record.Kind, Document: record.Ordinal}
+	_, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, deletion)
+	w.OK(err)
+}
+
+func restart(w *bootstraptest.World, withViews bool) {
+	w.Helper()
+	w.Close()
+
+	if !withViews {
+		w.OK(w.Core.FS.RemoveAll("data/views"))
+	}
+
+	w.Open()
+}
+
+func wantCompatibility(w *bootstraptest.World, project uint32, pricing, imports string) {
+	w.Helper()
+
+	p := w.Core.Catalog.View().Project(project)
+	if gotPricing, gotImports := w.Core.PricingCompatibilityOf(p), w.Core.ImportCompatibilityOf(p); gotPricing != pricing || gotImports != imports {
+		w.Errorf("%s prices as %s and imports as %s, want %s and %s", p.Name, gotPricing, gotImports, pricing, imports)
+	}
+}
+
+func TestProductCompatibilityOfOneServer(t *testing.T) {
+	t.Parallel()
+
+	for name, tc := range map[string]struct {
+		format              uint32
+		hasRecord, hasViews bool
+		want                string
+	}{
+		"new directory, restored": {catalog.Format4, true, false, core.ReleaseV160},
+		"served by v1.6.0":        {catalog.Format6, false, true, core.ReleaseV160},
+		"format 7, restored":      {catalog.Format7, false, false, core.ReleaseV160},
+		"format 6, restored":      {catalog.Format6, false, false, core.ReleaseV150},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := bootstraptest.New(t, 1)
+			w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+			w.OK(w.Core.VersionFor(t.Context(), tc.format))
+
+			if !tc.hasRecord {
+				forgetProductRecord(w)
+			}
+
+			restart(w, tc.hasViews)
+			wantCompatibility(w, 1, tc.want, tc.want)
+
+			later := w.Project("later", core.RoleAdmin).Caller.Project
+			w.OK(w.Core.VersionFor(t.Context(), catalog.NewestVersion))
+
+			restart(w, true)
+			wantCompatibility(w, 1, tc.want, tc.want)
+			wantCompatibility(w, later, core.ReleaseV160, core.ReleaseV160)
+		})
+	}
+}
+
+func TestProductCompatibilityInRollingUpgrade(t *testing.T) {
+	t.Parallel()
+
+	for name, tc := range map[string]struct {
+		firstHasStamp bool
+		imports       string
+	}{
+		"from v1.5.0":                {false, core.ReleaseV150},
+		"from v1.6.0, not finalized": {true, core.ReleaseV160},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := bootstraptest.NewCluster(t, 3)
+			for _, w := range c.Nodes {
+				wantCompatibility(w, 1, core.ReleaseV160, core.ReleaseV160)
+			}
+
+			forgetProductRecord(c.Lead(0))
+
+			// The second node follows the first, whatever its own views show.
+			restart(c.Nodes[1], tc.firstHasStamp)
+			restart(c.Nodes[2], !tc.firstHasStamp)
+
+			for _, w := range c.Nodes[1:] {
+				wantCompatibility(w, 1, core.ReleaseV150, tc.imports)
+			}
+		})
+	}
+}
