@@ -26,6 +26,7 @@ type Update = components['schemas']['ProjectUpdate']
 type Allowed = Project['public_keys']['allow'][number]
 
 const daySeconds = 86_400
+const reservationMinutesDefault = 15
 const reservationMinutesMax = 1440
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
@@ -172,6 +173,7 @@ function Edit({ project }: { project: Project }) {
           inputMode="numeric"
           onChange={(e) => set({ minutes: e.currentTarget.value })}
         />
+        {(readCount(form.minutes) ?? 0) > reservationMinutesDefault && <Note tone="warn">{t.u.publicReservations}</Note>}
         <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
