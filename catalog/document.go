@@ -87,7 +87,7 @@ const (
 	DocumentBacktestReport DocumentKind = 61 // a chunk of its report
 
 	DocumentPlan     DocumentKind = 62 // staged changes to promotions; see ApplyPlan
-	DocumentPlanPage DocumentKind = 63 // a chunk of their content
+	DocumentPlanPage DocumentKind = 63 // a chunk of their content, or of an approval request's edit
 )
 
 // documentKinds holds each kind's ID prefix and journal name. quiet, if nonzero, is the log version

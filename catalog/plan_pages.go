@@ -9,7 +9,8 @@ import (
 	"slices"
 )
 
-// PlanPart names a JSON value that is stored, compressed, in the pages of a plan.
+// PlanPart names a JSON value that is stored, compressed, in the pages of a plan or of an
+// approval request.
 type PlanPart string
 
 // PlanChanges is the list of PromotionChange. Other parts are opaque here.

@@ -4,8 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +54,7 @@ func TestCollectionEditChangesPricesButNoRefund(t *testing.T) {
 
 	n.want(200, "first", put, teasPath, `{"products":[{"id":"MINT"}]}`)
 	n.want(404, "first", put, teasPath, `{"products":[{"id":"TEA"},{"id":"UNKNOWN"}]}`)
-	n.want(200, "first", put, teasPath, `{"products":[]}`)
+	n.has(n.want(200, "first", put, teasPath, `{"products":[]}`), `"notices":["An empty products list`)
 	n.wantTeaTotal(1640)
 	n.has(n.want(200, "first", get, "/v1/product-collections?search={MINT}", ""), `"name":"Teas"`)
 
@@ -80,6 +82,88 @@ func TestCollectionEditNeedsApproval(t *testing.T) {
 	outdated := n.asks("ivo", put, teasPath, `{"products":[{"id":"TEA"}]}`)
 	n.want(200, "first", put, teasPath, `{"products":[{"id":"TEA"},{"id":"MINT"}]}`)
 	n.want(409, "olga", post, outdated+"/release", "")
+}
+
+// addProducts imports the products P0, P1 and so on, and returns them as the items of a list.
+func (n *team) addProducts(count int) (items []string) {
+	n.t.Helper()
+
+	file := []byte("source_id,name\n")
+	for i := range count {
+		file = fmt.Appendf(file, "P%d,%s %[1]d\n", i, strings.Repeat("Ü", 120))
+		items = append(items, fmt.Sprintf(`{"object":"product","id":"P%d"}`, i))
+	}
+
+	job := n.field(n.want(200, "first", post, "/v1/products/importCSV", string(file), "Content-Type", "text/csv"), "async_action_id")
+	await.Until(n.t, "the import", func() bool {
+		return n.field(n.want(200, "first", get, "/v1/async-actions/"+job, ""), "status") == wire.AsyncDone
+	})
+
+	return items
+}
+
+func listOf(name string, items ...string) string {
+	return fmt.Sprintf(`{"name":%q,"products":[%s]}`, name, strings.Join(items, ","))
+}
+
+func (n *team) wantRequestedProducts(request string, added, removed int) {
+	n.t.Helper()
+
+	var response wire.Request
+	n.decodeInto(n.want(200, "olga", get, request, ""), &response)
+
+	got := response.Products
+	if got == nil {
+		n.t.Fatal("the request lists no products")
+	}
+
+	if len(got.Added) != added || len(got.Removed) != removed {
+		n.t.Errorf("added %d and removed %d products, want %d and %d", len(got.Added), len(got.Removed), added, removed)
+	}
+}
+
+func TestLargeCollectionIsEditedUnderApproval(t *testing.T) {
+	const tea, mint = `{"id":"TEA"}`, `{"id":"MINT"}`
+
+	n := startTeaShop(t)
+	items := n.addProducts(1000)
+	n.want(200, "first", put, teasPath, listOf("Teas", append(items[:500:500], tea)...))
+	n.want(200, "olga", put, "/v1/project", `{"releases":{"campaigns":true}}`)
+
+	edit := listOf("Herbs", append(items[100:], mint)...)
+	request := n.asks("ivo", put, teasPath, edit)
+
+	if again := n.asks("ivo", put, teasPath, edit); again != request {
+		t.Errorf("a retry is the request %s, want %s", again, request)
+	}
+
+	n.wantRequestedProducts(request, 501, 101)
+	n.wantTeaTotal(1600)
+
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`)
+	n.wantRequestedProducts(request, 501, 101)
+	n.wantTeaTotal(1640)
+	n.has(n.want(200, "olga", get, "/staff/v1/audit?event=request.created", ""), strings.TrimPrefix(request, "/v1/requests/"))
+
+	if got := decodeAs[wire.ProductCollection](t, n.want(200, "olga", get, "/v1/product-collections/Herbs", "")); len(got.Products) != 901 {
+		t.Errorf("products = %d, want 901", len(got.Products))
+	}
+
+	outdated := n.asks("ivo", put, "/v1/product-collections/Herbs", listOf("Herbs", append(items[100:], mint, tea)...))
+	n.want(200, "first", del, "/v1/products/TEA", "")
+	n.want(409, "olga", post, outdated+"/release", "")
+}
+
+func TestLargeCollectionIsCreatedUnderApproval(t *testing.T) {
+	n := startTeaShop(t)
+	n.want(200, "olga", put, "/v1/campaigns/{RUNS}", `{"voucher":`+fmt.Sprintf(halfOff, "Later")+`}`)
+	n.want(200, "olga", put, "/v1/project", `{"releases":{"campaigns":true}}`)
+
+	request := n.asks("ivo", post, "/v1/product-collections", listOf("Later", n.addProducts(500)...))
+	n.wantRequestedProducts(request, 500, 0)
+
+	n.has(n.want(200, "olga", post, request+"/release", ""), `"status":"done"`)
+	n.has(n.want(200, "olga", get, "/v1/product-collections/Later/products", ""), `"total":500`)
 }
 
 func TestOverviewFlagsDeletedTargets(t *testing.T) {

@@ -109,6 +109,8 @@ type ProductCollection struct {
 	CreatedAt Time             `json:"created_at"`
 	UpdatedAt Time             `json:"updated_at,omitzero"`
 	Object    string           `json:"object"` // products_collection
+	// Notices warn about the request that produced this response. They are not stored.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // ProductCollectionUpdate is the body of PUT /v1/product-collections/{id}. Absent fields are
@@ -117,9 +119,9 @@ type ProductCollectionUpdate struct {
 	Name   string `json:"name,omitempty" max:"255"`
 	Filter Raw    `json:"filter,omitempty"`
 	// Type cannot change, and may be sent back as it was read. Products replaces the members of a
-	// static collection, unless it is empty.
+	// static collection, unless it is empty. An empty list that is not nil gets a notice.
 	Type     string           `json:"type,omitempty" enum:"STATIC,AUTO_UPDATE"`
-	Products []CollectionItem `json:"products,omitempty" most:"20000"`
+	Products []CollectionItem `json:"products,omitempty" most:"20000" null:"keep"`
 }
 
 // CollectionItem is a product or SKU of a static collection.

@@ -75,6 +75,23 @@ type Request struct {
 	CreatedAt Time `json:"created_at"`
 	// ExpiresAt is the deadline for approval, or for loading the file.
 	ExpiresAt Time `json:"expires_at,omitzero"`
+	// Products is set when a request that changes a collection's products is retrieved by its ID.
+	Products *RequestProducts `json:"products,omitempty"`
+}
+
+// RequestProducts lists all products and SKUs that a request adds to a collection or removes from it,
+// except those that have been deleted since.
+type RequestProducts struct {
+	Added   []RequestProduct `json:"added"`
+	Removed []RequestProduct `json:"removed"`
+}
+
+// RequestProduct names a product or SKU.
+type RequestProduct struct {
+	ID       string `json:"id"`
+	Object   string `json:"object"` // product or sku
+	SourceID string `json:"source_id,omitempty"`
+	Name     string `json:"name"`
 }
 
 // RequestSubject is the change shown to the approver. The approval covers nothing else.

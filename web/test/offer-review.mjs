@@ -86,10 +86,60 @@ async function requestedTerms(page) {
   }
 
   await examine(german, 'requested-terms')
+  await requestedProducts(page, german)
+}
+
+/** The approver can reach every product of a collection edit. */
+async function requestedProducts(page, requester) {
+  const products = []
+  for (let i = 0; i < 26; i++) {
+    const { id, object } = await asks(page, 'POST', '/v1/products', { source_id: `tea-${i}`, name: `Tea ${i}` })
+    products.push({ id, object })
+  }
+
+  const teas = await asks(page, 'POST', '/v1/product-collections', { name: 'Teas', products: products.slice(0, 1) })
+  const targets = [{ object: 'products_collection', id: teas.id }]
+  const action = { discount: { type: 'PERCENT', percent_off: 5, effect: 'APPLY_TO_ITEMS', applicable_to: targets } }
+
+  const launch = await requester.request.post(`${address}/v1/campaigns`, {
+    headers: { 'X-Scrip-Console': '1', 'X-Scrip-Ask': 'Launch' },
+    data: promotion('Tea week', 5, { action }),
+  })
+  await asks(page, 'POST', `/v1/requests/${(await launch.json()).resource_id}/release`)
+
+  await requester.request.put(`${address}/v1/product-collections/Teas`, {
+    headers: { 'X-Scrip-Console': '1', 'X-Scrip-Ask': 'New range' },
+    data: { products: products.slice(1) },
+  })
+
+  await page.goto(`${address}/console/requests`)
+  await page.getByRole('table', { name: 'Removed products' }).getByText('Tea 0').waitFor()
+  await examine(page, 'requested-products')
+
+  const added = page.getByRole('table', { name: 'Added products' })
+  await page.getByRole('button', { name: /^Next/ }).click()
+  await added.getByText('Tea 25').waitFor()
+
+  await page.getByRole('searchbox', { name: 'Search products' }).fill('tea-7')
+  await added.getByText('Tea 7').waitFor()
+  assert.equal(await added.locator('tbody tr').count(), 1)
+}
+
+async function longReservations(page) {
+  const warning = page.getByText('This also applies to public keys')
+  const minutes = page.getByRole('textbox', { name: 'Longest reservation' })
+
+  await page.goto(`${address}/console/settings`)
+  await minutes.fill('60')
+  await warning.waitFor()
+
+  await minutes.fill('15')
+  await warning.waitFor({ state: 'detached' })
 }
 
 await test(async () => {
   const page = await owner()
   await losingDraft(page)
   await requestedTerms(page)
+  await longReservations(page)
 })

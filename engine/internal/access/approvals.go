@@ -145,10 +145,7 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 	if err := p.checkRequestCapacity(c, body); err != nil {
 		return nil, err
 	}
-	if err := p.dropUnstorableTerms(ctx, c, body); err != nil {
-		return nil, err
-	}
-	d, err := p.putRequest(ctx, c, &catalog.Document{Key: key}, body)
+	d, err := p.createRequest(ctx, c, key, body)
 	if first, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, requestKind.Kind, key); ok && core.IsWriteConflict(err) {
 		return p.renderRequest(c, first), nil
 	}
@@ -199,14 +196,22 @@ func (p *Service) putRequest(ctx context.Context, c *core.Call, old *catalog.Doc
 		body.Call = nil
 	}
 	var err error
-	if put.Body, err = json.Marshal(body); err != nil {
+	if put.Body, err = encodeRequest(c, body); err != nil {
+		return nil, err
+	}
+	return p.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
+}
+
+func encodeRequest(c *core.Call, body *approvalRequest) ([]byte, error) {
+	text, err := json.Marshal(body)
+	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
 	// Leave space for the decision.
-	if body.Status == wire.RequestWaiting && len(put.Body) > waitingBytesMax {
+	if body.Status == wire.RequestWaiting && len(text) > waitingBytesMax {
 		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large for an approval request: split it up")
 	}
-	return p.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
+	return text, nil
 }
 
 // decisionBytesMax fits reasonCharsMax JSON-escaped characters and the other decision fields.
@@ -288,11 +293,17 @@ func (p *Service) Requests(ctx context.Context, c core.Call) (*wire.Requests, er
 
 // Request returns an approval request.
 func (p *Service) Request(ctx context.Context, c core.Call, id string) (*wire.Request, error) {
-	d, _, err := p.findRequest(ctx, &c, id, core.RoleViewer)
+	d, body, err := p.findRequest(ctx, &c, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return p.renderRequest(&c, d), nil
+
+	out := p.renderRequest(&c, d)
+	if out.Products, err = p.productsOf(d, body, out.Status); err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+
+	return out, nil
 }
 
 // findRequest returns a copy of the body.

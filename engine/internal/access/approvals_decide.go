@@ -184,7 +184,11 @@ func (p *Service) applyApproved(ctx context.Context, d *catalog.Document) (*cata
 // executeApproved runs the call with the requester's current permissions. Exports run as the approver.
 func (p *Service) executeApproved(ctx context.Context, d *catalog.Document, body *approvalRequest) (result string, err error) {
 	c := core.SystemCall(d.Project)
-	c.Key = cmp.Or(body.Call.Key, d.ID)
+	whole, err := p.withWholeCall(&c, d, body)
+	if err != nil {
+		return "", err
+	}
+	c.Key = cmp.Or(whole.Call.Key, d.ID)
 	if file := body.Call.File; file != nil {
 		core.CallerState(&c.Caller).Actor = body.Decider
 		export, err := p.exports.CreateExport(ctx, c, file)
@@ -194,7 +198,7 @@ func (p *Service) executeApproved(ctx context.Context, d *catalog.Document, body
 		body.Kept = export.KeptID
 		return export.ID, nil
 	}
-	return p.replayAsRequester(ctx, &c, body)
+	return p.replayAsRequester(ctx, &c, whole)
 }
 
 // replayAsRequester switches c to the requester and replays the call, which has no effect unless it

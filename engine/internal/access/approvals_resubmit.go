@@ -18,10 +18,18 @@ func (p *Service) companionsOf(project uint32, released *approvalRequest) (all [
 	if !editsCampaign(released) {
 		return nil
 	}
-	p.eachRequest(project, func(_ *catalog.Document, other *approvalRequest) {
+	p.eachRequest(project, func(d *catalog.Document, other *approvalRequest) {
 		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && other.complements(released) &&
 			other.Need.Campaign == released.Need.Campaign && other.Need.Version == released.Need.Version {
-			all = append(all, other)
+			c := core.SystemCall(project)
+
+			whole, err := p.withWholeCall(&c, d, other)
+			if err != nil {
+				p.core.Log.Info("cannot resubmit an approval request", "request", d.ID, "error", err)
+				return
+			}
+
+			all = append(all, whole)
 		}
 	})
 	return all

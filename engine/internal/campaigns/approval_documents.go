@@ -11,7 +11,7 @@ import (
 // documentEdit creates, changes or deletes a document.
 type documentEdit struct {
 	before, after *catalog.Document // nil if the document does not exist
-	members       int               // of a static set whose list is written
+	members       domain.Members    // of a static set whose list is written
 }
 
 // documentEditOf returns false for a command that affects no document.
@@ -27,7 +27,7 @@ func documentEditOf(v catalog.View, body catalog.Body) (edit documentEdit, ok bo
 			first := b.Documents[0]
 			edit.before = v.Document(first.Document)
 			edit.after = &catalog.Document{Project: b.Project, Kind: first.Kind, Key: first.Key, Body: first.Body}
-			edit.members = len(domain.MembersOf(b.Documents))
+			edit.members = domain.MembersOf(b.Documents)
 		}
 	}
 

@@ -34,8 +34,8 @@ func (e documentEdit) setChanges() []wire.RequestChange {
 	}
 
 	changes := fieldChanges(shownSetFields(e.before), shownSetFields(e.after))
-	if e.members > 0 {
-		changes = append(changes, vouchers.ChangeTo("members", e.members))
+	if len(e.members) > 0 {
+		changes = append(changes, vouchers.ChangeTo("members", len(e.members)))
 	}
 
 	return changes
@@ -73,7 +73,13 @@ func (svc *Service) checkSetApproval(c *core.Call, v catalog.View, rules catalog
 	n := svc.NewCampaignChange(v, users[0])
 	n.Kind = wire.RequestCampaign
 	n.Basis = fmt.Sprintf("%x", sha256.Sum256([]byte(domain.MustJSON(command))))
-	n.Changes = slices.Concat([]wire.RequestChange{vouchers.ChangeTo(setFields[set.Kind], set.Key)}, changes, svc.memberChanges(v, command), affectedCampaigns(users))
+
+	members := svc.memberEditOf(v, edit)
+	n.Changes = slices.Concat([]wire.RequestChange{vouchers.ChangeTo(setFields[set.Kind], set.Key)}, changes, memberChanges(v, members), affectedCampaigns(users))
+
+	if c.Ask != nil && writesCollection(&c.Ask.Again) {
+		n.Members = members
+	}
 
 	err := svc.vouchers.CheckApproval(c, n)
 	if core.IsKey(err, wire.KeyReleaseRequired) {

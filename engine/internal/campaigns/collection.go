@@ -123,7 +123,14 @@ func (svc *Service) UpdateProductCollection(ctx context.Context, c core.Call, re
 		return nil, err
 	}
 
-	return svc.render.Collection(svc.core.Catalog.View(), d), nil
+	out := svc.render.Collection(svc.core.Catalog.View(), d)
+
+	// Released clients send an empty list with other changes, so it cannot mean "remove all".
+	if isEmptyList := req.Products != nil && len(req.Products) == 0; isEmptyList && len(out.Products) > 0 {
+		out.Notices = []string{"An empty products list is ignored, so the collection keeps its products. To remove them all, delete the collection"}
+	}
+
+	return out, nil
 }
 
 // editCollection applies the name and filter of an update.

@@ -8,8 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -79,67 +77,33 @@ func (svc *Service) requestedMembers(c *core.Call, old *catalog.Document, req *w
 	return members, len(added)+len(removed) > 0, nil
 }
 
-// diffMembers compares a list with that of a static collection. It disregards deleted products.
-func (svc *Service) diffMembers(v catalog.View, collection *catalog.Document, after domain.Members) (added, removed []*catalog.Document) {
-	var before domain.Members
-	if set, isReadable := svc.domain.Sets.Of(v, collection); isReadable {
-		before = set.Members
-	}
-
+// diffMembers compares a list with that of a static collection, which is nil if it is new. It
+// disregards deleted products.
+func (svc *Service) diffMembers(v catalog.View, collection *catalog.Document, after domain.Members) (added, removed []uint32) {
+	before := svc.membersOf(v, collection)
 	after = after.Sorted()
 
 	return itemsOutside(v, after, before), itemsOutside(v, before, after)
 }
 
-func itemsOutside(v catalog.View, list, other domain.Members) (items []*catalog.Document) {
-	for _, member := range list {
-		if item := v.Document(uint32(member)); item != nil && !other.Has(member) {
-			items = append(items, item)
-		}
-	}
-
-	return items
-}
-
-// memberChanges shows an approver the products that a command adds to and removes from a collection.
-func (svc *Service) memberChanges(v catalog.View, command catalog.Body) []wire.RequestChange {
-	put, hasPages := command.(*catalog.PutDocuments)
-	if !hasPages {
-		return nil
-	}
-
-	collection := v.Document(put.Documents[0].Document)
+func (svc *Service) membersOf(v catalog.View, collection *catalog.Document) domain.Members {
 	if collection == nil {
 		return nil
 	}
 
-	added, removed := svc.diffMembers(v, collection, domain.MembersOf(put.Documents))
+	if set, isReadable := svc.domain.Sets.Of(v, collection); isReadable {
+		return set.Members
+	}
 
-	return slices.Concat(shownItems(v, "added_products", added), shownItems(v, "removed_products", removed))
+	return nil
 }
 
-// shownItems names the first items and counts the rest.
-func shownItems(v catalog.View, field string, items []*catalog.Document) (changes []wire.RequestChange) {
-	var names []string
-	for _, item := range items[:min(len(items), namesShownMax)] {
-		names = append(names, itemName(v, item))
+func itemsOutside(v catalog.View, list, other domain.Members) (items []uint32) {
+	for _, member := range list {
+		if v.Document(uint32(member)) != nil && !other.Has(member) {
+			items = append(items, uint32(member))
+		}
 	}
 
-	if len(names) > 0 {
-		changes = append(changes, vouchers.ChangeTo(field, names))
-	}
-
-	if more := len(items) - len(names); more > 0 {
-		changes = append(changes, vouchers.ChangeTo("more_"+field, more))
-	}
-
-	return changes
-}
-
-func itemName(v catalog.View, d *catalog.Document) string {
-	if product := render.CollectionProduct(v, d).Product; product != nil && product.Name != "" {
-		return string(product.Name)
-	}
-
-	return cmp.Or(d.Key, d.ID)
+	return items
 }

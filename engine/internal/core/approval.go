@@ -20,6 +20,17 @@ type PendingChange struct {
 	// Offer is nil if the change concerns no campaign, or was stored by v1.4.0 or earlier. Those
 	// releases ignore it, and compare the other fields with their own description of the change.
 	Offer *ReviewedOffer `json:"offer,omitempty"`
+	// Members is set if the call lists a collection's products. It is stored apart from the request,
+	// and Basis covers it.
+	Members *MemberEdit `json:"-"`
+}
+
+// MemberEdit creates a static collection, or changes its products. It holds document ordinals.
+type MemberEdit struct {
+	Collection uint32   `json:"collection,omitempty"` // 0 for a new one
+	Name       string   `json:"name"`                 // after the edit
+	Added      []uint32 `json:"added,omitempty"`
+	Removed    []uint32 `json:"removed,omitempty"`
 }
 
 // ReviewedOffer describes a campaign together with its tiers, rules and sets.

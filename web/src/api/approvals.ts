@@ -13,6 +13,13 @@ export const all = queryOptions({ queryKey: ['requests'], queryFn: ({ signal }) 
 
 const path = (requestId: string) => ({ params: { path: { requestId } } })
 
+/** The products that a request adds to and removes from a collection, or null. They never change, so they are not polled. */
+export const products = (id: string) => queryOptions({
+  queryKey: ['requested-products', id],
+  queryFn: async ({ signal }) => (await unwrap(api.GET('/v1/requests/{requestId}', { ...path(id), signal }))).products ?? null,
+  staleTime: Infinity,
+})
+
 /**
  * Resends a rejected change as an approval request (waits). If approval is no longer required, the
  * change is applied.

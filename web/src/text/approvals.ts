@@ -60,6 +60,7 @@ export const en = {
     unlimited: 'no limit',
     yes: 'yes',
     no: 'no',
+    productId: 'Product ID',
     fields: {
       goodwill: 'Store credit for', reason: 'Reason',
       starting_campaign: 'Campaign to start',
@@ -280,6 +281,7 @@ export const de: typeof en = {
     unlimited: 'unbegrenzt',
     yes: 'ja',
     no: 'nein',
+    productId: 'Produkt-ID',
     fields: {
       goodwill: 'Kulanz für', reason: 'Grund',
       starting_campaign: 'Zu startende Kampagne',

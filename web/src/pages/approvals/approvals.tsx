@@ -15,6 +15,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useDeadlines } from '../live/alerts'
 import { LatestBacktest } from '../backtests/backtest'
+import { CollectionProducts } from './collection-products'
 import { Facts } from './facts'
 import { ApprovalStacking } from './stacking'
 import { useExportCodes } from './export-count'
@@ -88,6 +89,7 @@ function PendingApproval({ request: r, also, rivals, deadline, first, tell }: { 
       <header><h2 id={r.id}><Subject request={r} /></h2><span className={deadline ? 'state warn' : 'state'}>{deadline ?? t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
+      <CollectionProducts request={r} />
       {starts(r) && r.about.id && <LatestBacktest campaignId={r.about.id} codes={r.codes_count} />}
       <ApprovalStacking request={r} />
       {balance !== undefined && <Note tone="warn">{t.rq.otherBalance(f.money(balance, r.currency))}</Note>}

@@ -13,6 +13,7 @@ import { StoredPlan } from '../promotions/plan-preview'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
 import { BeforeAfter } from './before-after'
+import { productSummaries, useRequestedProducts } from './collection-products'
 import { useExportCodes } from './export-count'
 import { useFieldValue } from './field-value'
 import { useMultiUseWarning } from './multi-use'
@@ -40,8 +41,7 @@ function useValue(r: Approval) {
 const Line = ({ name, children }: { name: string; children: ReactNode }) => <div><dt>{name}</dt><dd>{children}</dd></div>
 
 /** Fields that describe a change, and so have no previous value. */
-const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns',
-  'added_products', 'more_added_products', 'removed_products', 'more_removed_products']
+const withoutPrevious = ['tier', 'rule', 'goodwill', 'reason', 'collection', 'segment', 'members', 'deleted', 'campaigns', 'more_campaigns', ...productSummaries]
 
 const order = ['job', 'undoes', 'tier', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
 const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
@@ -51,6 +51,7 @@ export function Facts({ request: r }: { request: Approval }) {
   const { t } = useText()
   const f = useFormat()
   const value = useValue(r)
+  const listedInFull = useRequestedProducts(r).data ? productSummaries : []
   const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
   if (r.kind === 'file') return <FileFacts request={r} />
   if (r.about.type === 'promotion_plan' && r.about.id) return <StoredPlan id={r.about.id} />
@@ -59,7 +60,7 @@ export function Facts({ request: r }: { request: Approval }) {
   const plain = (c: Approval['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
   return (
     <dl className="sums">
-      {r.changes.filter((c) => !plain(c) && !listsParts(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
+      {r.changes.filter((c) => !plain(c) && !listsParts(c) && !listedInFull.includes(c.field)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
         <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
           {whole || withoutPrevious.includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
