@@ -134,9 +134,6 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 			return fmt.Errorf("set the time zone of the project: %w", err)
 		}
 	}
-	if err := b.recordNewDirectory(ctx); err != nil {
-		return fmt.Errorf("record which release created the data: %w", err)
-	}
 	first := Credentials{b.cfg.AppID, b.cfg.AppToken}
 	if first.AppID == "" {
 		first = Credentials{"app_" + core.RandomText(10), core.RandomText(core.TokenBytes)}

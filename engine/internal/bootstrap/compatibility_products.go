@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
@@ -20,8 +19,8 @@ func (b *Base) recordProductUpgrade(ctx context.Context) error {
 	}
 
 	v := b.Core.Catalog.View()
-	if first, exists := v.ProjectByRef(domain.DefaultProject); !exists || len(v.Keys(first.Ordinal)) == 0 {
-		return nil // see recordNewDirectory
+	if len(v.Projects()) == 0 {
+		return nil
 	}
 
 	served, err := b.wasServedByV160()
@@ -42,17 +41,9 @@ func (b *Base) recordProductUpgrade(ctx context.Context) error {
 		record.LastPricingProject = lastProject
 	}
 
-	return b.writeProductRecord(ctx, record)
-}
+	write := func() error { return b.Core.WriteProductRecord(ctx, record) }
 
-// recordNewDirectory keeps a backup or a joining node from taking a new directory, which starts in an
-// old format, for one of v1.5.0. It must run before the first key is created.
-func (b *Base) recordNewDirectory(ctx context.Context) error {
-	if needed, err := b.needsProductRecord(); !needed {
-		return err
-	}
-
-	return b.writeProductRecord(ctx, core.ProductRecord{})
+	return b.retryRecord(ctx, write, "pricing_compatibility and import_compatibility", core.ReleaseV160)
 }
 
 // needsProductRecord loads the record. Data in format 7 that has none was served by v1.6.0.
@@ -62,12 +53,6 @@ func (b *Base) needsProductRecord() (bool, error) {
 	found, err := b.Core.LoadProductRecord()
 
 	return isOlderFormat && !found && err == nil, err
-}
-
-func (b *Base) writeProductRecord(ctx context.Context, record core.ProductRecord) error {
-	write := func() error { return b.Core.WriteProductRecord(ctx, record) }
-
-	return b.retryRecord(ctx, write, "pricing_compatibility and import_compatibility", core.ReleaseV160)
 }
 
 // wasServedByV160 examines data in an old log format, which v1.6.0 can serve without raising it. That

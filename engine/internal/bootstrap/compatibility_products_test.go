@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 )
@@ -14,7 +15,7 @@ func forgetProductRecord(w *bootstraptest.World) {
 
 	record, found := w.Core.Catalog.View().DocumentByRef(1, catalog.DocumentBackup, "compatibility-v1.6.0")
 	if !found {
-		w.Fatal("a new directory has no upgrade record")
+		w.Fatal("the joining nodes wrote no upgrade record")
 	}
 
 	deletion := &catalog.DeleteDocument{Project: record.Project, Kind: record.Kind, Document: record.Ordinal}
@@ -22,6 +23,7 @@ func forgetProductRecord(w *bootstraptest.World) {
 	w.OK(err)
 }
 
+// restart opens the directory with the current release.
 func restart(w *bootstraptest.World, withViews bool) {
 	w.Helper()
 	w.Close()
@@ -30,7 +32,7 @@ func restart(w *bootstraptest.World, withViews bool) {
 		w.OK(w.Core.FS.RemoveAll("data/views"))
 	}
 
-	w.Open()
+	w.UpgradeTo(catalog.NewestVersion)
 }
 
 func wantCompatibility(w *bootstraptest.World, project uint32, pricing, imports string) {
@@ -46,23 +48,18 @@ func TestProductCompatibilityOfOneServer(t *testing.T) {
 	t.Parallel()
 
 	for name, tc := range map[string]struct {
-		format              uint32
-		hasRecord, hasViews bool
-		want                string
+		format   uint32
+		hasViews bool
+		want     string
 	}{
-		"new directory, restored": {catalog.Format4, true, false, core.ReleaseV160},
-		"served by v1.6.0":        {catalog.Format6, false, true, core.ReleaseV160},
-		"format 7, restored":      {catalog.Format7, false, false, core.ReleaseV160},
-		"format 6, restored":      {catalog.Format6, false, false, core.ReleaseV150},
+		"new directory, restored": {catalog.NewestVersion, false, core.ReleaseV160},
+		"served by v1.6.0":        {catalog.Format6, true, core.ReleaseV160},
+		"format 7, restored":      {catalog.Format7, false, core.ReleaseV160},
+		"format 6, restored":      {catalog.Format6, false, core.ReleaseV150},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := bootstraptest.New(t, 1)
+			w := bootstraptest.New(t, 1, bootstraptest.Older(tc.format))
 			w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
-			w.OK(w.Core.VersionFor(t.Context(), tc.format))
-
-			if !tc.hasRecord {
-				forgetProductRecord(w)
-			}
 
 			restart(w, tc.hasViews)
 			wantCompatibility(w, 1, tc.want, tc.want)
@@ -88,11 +85,15 @@ func TestProductCompatibilityInRollingUpgrade(t *testing.T) {
 		"from v1.6.0, not finalized": {true, core.ReleaseV160},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := bootstraptest.NewCluster(t, 3)
-			for _, w := range c.Nodes {
-				wantCompatibility(w, 1, core.ReleaseV160, core.ReleaseV160)
+			var c *bootstraptest.Cluster
+
+			reconnect := func(cfg *bootstrap.Config) {
+				if isRestart := c != nil; isRestart {
+					cfg.Membership.Network = c.Net.Node()
+				}
 			}
 
+			c = bootstraptest.NewCluster(t, 3, bootstraptest.Older(catalog.Format6), reconnect)
 			forgetProductRecord(c.Lead(0))
 
 			// The second node follows the first, whatever its own views show.

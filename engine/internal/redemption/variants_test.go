@@ -76,26 +76,30 @@ func TestOrdersKeepTheirPricingCompatibility(t *testing.T) {
 
 	const lines = "1*small@1000 1*medium@1000 2*cap@3000"
 
-	s := newVariantShop(t, catalog.Format8)
-	code := withCodes(s.offer(twoForOneOfAProduct))
+	for _, tc := range []struct {
+		before, after             string
+		total, refund, laterTotal int64
+	}{
+		{core.ReleaseV150, core.ReleaseV160, 5000, 1000, 4000},
+		{core.ReleaseV160, core.ReleaseV150, 4000, 0, 5000},
+	} {
+		t.Run("sold as "+tc.before, func(t *testing.T) {
+			s := newVariantShop(t, catalog.Format8)
+			code := withCodes(s.offer(twoForOneOfAProduct))
 
-	switchTo := func(release string) {
-		update := &catalog.UpdateProject{Project: s.Call.Caller.Project, PricingCompatibility: catalog.Set(release)}
-		_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
-		s.OK(err)
+			switchTo := func(release string) {
+				update := &catalog.UpdateProject{Project: s.Call.Caller.Project, PricingCompatibility: catalog.Set(release)}
+				_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
+				s.OK(err)
+			}
+
+			switchTo(tc.before)
+			sale := s.sell(tc.total, code, orderOf("o", lines))
+
+			switchTo(tc.after)
+			s.wantDue(0, orderOf("o", lines))
+			s.takeBack(tc.refund, sale, "medium", wire.PolicyRecompute)
+			s.sell(tc.laterTotal, code, orderOf("later", lines))
+		})
 	}
-
-	together := s.sell(4000, code, orderOf("together", lines))
-
-	switchTo(core.ReleaseV150)
-
-	apart := s.sell(5000, code, orderOf("apart", lines))
-	s.wantDue(0, orderOf("together", lines))
-	s.takeBack(0, together, "medium", wire.PolicyRecompute)
-
-	switchTo(core.ReleaseV160)
-
-	s.wantDue(0, orderOf("apart", lines))
-	s.takeBack(1000, apart, "medium", wire.PolicyRecompute)
-	s.sell(4000, code, orderOf("later", lines))
 }

@@ -15,7 +15,7 @@ const path = (requestId: string) => ({ params: { path: { requestId } } })
 
 /** The products that a request adds to and removes from a collection, or null. They never change, so they are not polled. */
 export const products = (id: string) => queryOptions({
-  queryKey: ['requested-products', id],
+  queryKey: ['requests', id, 'products'],
   queryFn: async ({ signal }) => (await unwrap(api.GET('/v1/requests/{requestId}', { ...path(id), signal }))).products ?? null,
   staleTime: Infinity,
 })
