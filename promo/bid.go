@@ -72,7 +72,7 @@ type Bids struct {
 // New is Stack.BidWith for a bid that is valid until Reset, as is its Use.
 func (m *Bids) New(s *Stack, d *Discount, use Use) *Bid {
 	b := &m.bids.Make(1)[0]
-	b.discount, b.stack, b.use = d, s, use
+	b.discount, b.stack, b.use = d.forShippingLines(s.order, &s.result), s, use
 	b.prepare(m)
 
 	return b

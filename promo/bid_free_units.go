@@ -3,8 +3,10 @@ package promo
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
@@ -23,6 +25,7 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 
 	g := grant{missing: make([]int64, len(gifts))}
 	allowed, perRound := d.unitsMax, int64(0)
+	lacksParcels := false
 
 	for i := range gifts {
 		gift := &gifts[i]
@@ -42,9 +45,16 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		freed, spare = b.freeOrdered(gift, pool.NotIn(g.discounted.Set()), wanted, spare)
 		g.discounted = append(g.discounted, freed...)
 
-		if !gift.isUnitemizedShipping(b.stack.order, &b.stack.result) {
+		switch {
+		case d.waivesLines(gift, b.stack.order, &b.stack.result):
+			lacksParcels = wanted > 0 && !slices.ContainsFunc(freed, isCharged)
+		case !gift.isUnitemizedShipping(b.stack.order, &b.stack.result):
 			g.missing[i] = max(wanted-freed.Count(), 0)
 		}
+	}
+
+	if lacksParcels && owed.Sum(g.missing) == 0 && !slices.ContainsFunc(g.discounted, isCharged) {
+		return grant{}, coupon.NoEffect
 	}
 
 	// The order's remaining total can be below the price of the units (M1).
@@ -55,6 +65,8 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 
 	return g, coupon.OK
 }
+
+func isCharged(run units.Run) bool { return !run.Is(units.Waived) }
 
 // giftOrder is the order in which units become free: the cheapest first, but those that are free
 // already or that another offer depends on last.

@@ -87,6 +87,9 @@ func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 	if err := r.err(); err != nil {
 		return Step{}, nil, err
 	}
+	if s.hasAddedShipment() {
+		d.addsShipment = true
+	}
 	return s, r.Rest(), nil
 }
 

@@ -54,6 +54,10 @@ type Discount struct {
 	// isSale is set by AsSale, and is stored with the allocation.
 	isSale bool
 
+	// addsShipment is set for the discount of a stored step that added a second shipment. Returns and
+	// changes evaluate it as the sale did, or they would charge for that unit.
+	addsShipment bool
+
 	// limitsUnits and unitsMax are set by AtMostUnits, and are not stored.
 	limitsUnits bool
 	unitsMax    int64

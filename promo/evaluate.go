@@ -21,7 +21,7 @@ func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 	}
 	outcome := o.price(r)
 	if outcome == coupon.OK {
-		outcome = d.apply(o, r)
+		outcome = d.forShippingLines(o, r).apply(o, r)
 	}
 	if outcome != coupon.OK {
 		r.reset()

@@ -13,7 +13,8 @@ func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 	if times == 0 {
 		return coupon.OrderRules
 	}
-	left := d.unitsMax
+	left, freeBefore := d.unitsMax, r.freeUnitCount()
+	lacksParcels := false
 	for i := range units {
 		wanted, ok := coupon.MulAmount(units[i].UnitOff, times)
 		if d.limitsUnits {
@@ -22,13 +23,32 @@ func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 		}
 		if ok {
 			wanted, spare = d.freeOrderedUnits(&units[i], o, r, wanted, spare)
-			ok = wanted == 0 || units[i].isUnitemizedShipping(o, r) || units[i].add(o, r, wanted)
 		}
-		if !ok {
+
+		switch {
+		case !ok:
+			return coupon.InvalidAmount
+		case wanted == 0, units[i].isUnitemizedShipping(o, r):
+		case d.waivesLines(&units[i], o, r):
+			lacksParcels = true
+		case !units[i].add(o, r, wanted):
 			return coupon.InvalidAmount
 		}
 	}
+
+	if lacksParcels && r.freeUnitCount() == freeBefore {
+		return coupon.NoEffect
+	}
+
 	return coupon.OK
+}
+
+func (r *Result) freeUnitCount() (count int64) {
+	for i := range r.Lines {
+		count += r.Lines[i].DiscountQuantity
+	}
+
+	return count
 }
 
 // freeOrderedUnits makes up to wanted ordered units free and returns the number still wanted (all, for

@@ -62,9 +62,13 @@ func (s *Stack) Discount(d *Discount) coupon.Outcome {
 		return s.outcome
 	case s.order == nil && d.NeedsOrder():
 		return coupon.MissingOrder
-	case s.allocates(d):
+	}
+
+	d = d.forShippingLines(s.order, &s.result)
+	if s.allocates(d) {
 		return s.discountByUnit(d)
 	}
+
 	d = d.forOrder(s.order, &s.names)
 	before, outcome := s.begin(), coupon.OK
 	if s.order != nil {
