@@ -224,6 +224,7 @@ func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	m.Active, m.Updated, m.Version = b.Enabled, x.next.now, x.next.index
 	m.Draft = false
 	m.Archived = m.Archived && !b.Enabled
+	x.retainProgram(old, &m)
 	x.next.putCampaign(old, &m)
 	x.record(toggleEvent("campaign", b.Enabled), m.Project, m.ID, summary{Name: m.Name})
 	if leavesHistory := old.Archived && b.Enabled; leavesHistory && x.version >= Format6 {

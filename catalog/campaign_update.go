@@ -152,6 +152,7 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 	if b.Dated {
 		m.recordTermsChange(old, x.next.now, x.next.index)
 	}
+	x.retainProgram(old, &m)
 	x.next.putCampaign(old, &m)
 	x.raiseFence(CampaignFence, m.Ordinal)
 	x.record("campaign.updated", m.Project, m.ID, summary{Name: m.Name, Changed: changed})

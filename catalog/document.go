@@ -220,6 +220,7 @@ func (b *PutDocument) apply(x *txn) Reply {
 		return reject(outcome)
 	}
 	x.retainTier(old, d)
+	x.retainProgramDocument(old, d)
 	x.next.putDocument(old, d)
 	x.raiseForDocument(b.Fence, d)
 	change := ".updated"
@@ -284,6 +285,7 @@ func (b *DeleteDocument) apply(x *txn) Reply {
 		return reject(coupon.ResourceNotFound)
 	}
 	x.retainTier(d, nil)
+	x.retainProgramDocument(d, nil)
 	x.next.dropDocument(d)
 	x.raiseForDocument(b.Fence, d)
 	x.recordDocument(d, ".deleted")

@@ -80,6 +80,7 @@ func (b *PutDocuments) apply(x *txn) Reply {
 			d.ID = x.mintDocument(d)
 		}
 		x.retainTier(old, d)
+		x.retainProgramDocument(old, d)
 		x.next.putDocument(old, d)
 		x.raiseForDocument(b.Fence, d)
 		put[i] = d

@@ -34,8 +34,12 @@ func (x *txn) raiseSoftFence(d *Document) {
 		return
 	}
 
+	x.raiseSoftFenceOf(d.Project)
+}
+
+func (x *txn) raiseSoftFenceOf(project uint32) {
 	var previous softFence
-	if stored, ok := x.next.softFences.Get(key32(d.Project)); ok {
+	if stored, ok := x.next.softFences.Get(key32(project)); ok {
 		previous = *stored
 	}
 
@@ -47,17 +51,17 @@ func (x *txn) raiseSoftFence(d *Document) {
 	}
 
 	view := View{&x.next}
-	if _, importing := view.SoftFence(d.Project); importing {
+	if _, importing := view.SoftFence(project); importing {
 		return
 	}
 
-	fence := &softFence{Project: d.Project, Index: x.next.index}
+	fence := &softFence{Project: project, Index: x.next.index}
 	if x.version >= Format7 {
 		fence.Run = previous.Run.withChange(x.next.now)
 	}
 
 	for _, job := range view.ActiveJobs() {
-		if job.Project == d.Project && job.writesProducts() {
+		if job.Project == project && job.writesProducts() {
 			fence.Import = job.Ordinal
 			break
 		}

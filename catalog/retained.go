@@ -21,6 +21,10 @@ const (
 	retainedRule    retainedKind = 1 // the definition
 	retainedTier    retainedKind = 2 // the length-prefixed ID, then the body
 	retainedProject retainedKind = 3 // pricingSettings as JSON
+
+	// The bucket of these is the project; see retained_programs.go.
+	retainedProgram         retainedKind = 4 // programSettings as JSON
+	retainedProgramDocument retainedKind = 5 // the Document as JSON, or nothing before its creation
 )
 
 // A tree entry takes more memory than a typical version, so versions are packed into pages. Both
@@ -81,11 +85,14 @@ func readVersion(in *binread.Reader) (ordinal, until uint64, content []byte) {
 
 // retain stores the version of an object that this command supersedes.
 func (x *txn) retain(kind retainedKind, ordinal uint32, content []byte) {
-	if x.version < Format6 {
-		return
+	if x.version >= Format6 {
+		x.retainIn(kind, ordinal/ordinalsPerBucket, ordinal, content)
 	}
+}
 
-	page := retainedPage{Kind: kind, Bucket: ordinal / ordinalsPerBucket}
+// retainIn appends a version to a bucket, and returns the number of its page.
+func (x *txn) retainIn(kind retainedKind, bucket, ordinal uint32, content []byte) uint32 {
+	page := retainedPage{Kind: kind, Bucket: bucket}
 
 	x.next.retained.Descend(retainedKey(kind, page.Bucket, math.MaxUint32), func(_ string, last *retainedPage) bool {
 		if last.Kind == kind && last.Bucket == page.Bucket {
@@ -106,6 +113,8 @@ func (x *txn) retain(kind retainedKind, ordinal uint32, content []byte) {
 
 	page.Versions = slices.Concat(page.Versions, header, content)
 	x.next.putRetainedPage(&page)
+
+	return page.Number
 }
 
 // retainRule retains old, unless next has the same definition.
@@ -166,7 +175,7 @@ func (r *root) supersededAfter(kind retainedKind, ordinal uint32, index uint64) 
 	}
 }
 
-// RetainedBytes returns the size of the superseded and deleted versions that sales can refer to.
+// RetainedBytes returns the size of the superseded and deleted versions that records can refer to.
 func (v View) RetainedBytes() int64 { return v.r.retainedBytes }
 
 // RuleAt returns the definition that a rule had at a catalog index, or nil. Like TierAt and ProjectAt,

@@ -15,7 +15,12 @@ import (
 // Change replicates a catalog command. An outcome other than OK is returned both in the reply and
 // as an error. A single server moves to format 6 if the command needs its room.
 func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
-	reply, err := co.changeIn(ctx, catalog.Since(b), h, b)
+	format := catalog.Since(b)
+	if co.Catalog.View().ChangesProgram(b) && co.AllowsVersion(catalog.Format8) {
+		format = max(format, catalog.Format8) // earlier orders need the old version
+	}
+
+	reply, err := co.changeIn(ctx, format, h, b)
 
 	rejected, ok := errors.AsType[*OutcomeError](err)
 	if ok && rejected.quota != nil && rejected.quota.isRaisedByFormat6() && co.AllowsVersion(catalog.Format6) {
