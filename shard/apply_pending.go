@@ -8,11 +8,14 @@ import (
 
 // ChangePending adds pending points to the card at (Header.Slot, Ordinal), or adjusts or activates
 // an existing entry. An entry adjusted to zero is removed.
+//
+// With TagShared in Details, which needs format 8, the entry no longer belongs to one order. Points
+// that are added to it extend its expiration to Until, so that none expire early.
 type ChangePending struct {
 	Ordinal, Project uint32
 	ID               coupon.ID // zero for a new entry
 	Amount           int64
-	From, Until      int64 // new entries only; see Pending
+	From, Until      int64 // new entries, and Until with TagShared; see Pending
 	Now              bool
 	Details          []byte // for this record and the activation record
 }
@@ -24,8 +27,9 @@ func (r *ChangePending) fields(c *coder) *coder {
 	c.bool(&r.Now)
 	c.bytes(&r.Details, pendingDetailsMax)
 	isNew := r.ID == coupon.ID{}
+	hasStrayDates := r.From != 0 || r.Until != 0 && !HasField(r.Details, TagShared)
 	if r.Amount < -coupon.AmountMax || r.Amount > coupon.AmountMax || r.Until < 0 || r.Until > stampMax || r.From < 0 || r.From > stampMax ||
-		isNew && (r.Amount <= 0 || r.From == 0 || r.Now) || !isNew && (r.From != 0 || r.Until != 0) || r.Now == (r.Amount != 0) {
+		isNew && (r.Amount <= 0 || r.From == 0 || r.Now) || !isNew && hasStrayDates || r.Now == (r.Amount != 0) {
 		c.in.Fail("pending points")
 	}
 	return c
@@ -69,6 +73,9 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	for i := range all { // the block may be reallocated
 		all[i].Details = slices.Clone(all[i].Details)
 	}
+	if at >= 0 && HasField(all[at].Details, TagShared) && !HasField(q.Details, TagShared) {
+		q.Details, q.Until = all[at].Details, all[at].Until // a manual change that read the entry before it was shared
+	}
 	s.recordDuePoints(h, row, v)
 	s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
 	rec := s.newRecord(h)
@@ -88,6 +95,9 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 		if e.Amount += q.Amount; len(q.Details) > 0 {
 			e.Details = q.Details
 		}
+		if HasField(q.Details, TagShared) {
+			e.share(&q)
+		}
 		if q.Now {
 			e.From = s.now
 		}
@@ -101,4 +111,15 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 		s.recordDuePoints(h, row, v)
 	}
 	return nil
+}
+
+// share removes the reference to an order from an entry that q has changed.
+func (e *Pending) share(q *ChangePending) {
+	e.Details = AppendDetail(nil, TagEarned, DetailOf(q.Details, TagEarned))
+	e.Details = AppendDetail(e.Details, TagShared, DetailOf(q.Details, TagShared))
+
+	expiresLater := e.Until != 0 && (q.Until == 0 || q.Until > e.Until)
+	if q.Amount > 0 && expiresLater {
+		e.Until = q.Until
+	}
 }

@@ -329,6 +329,8 @@ const (
 
 	TagProvisional Tag = 110 // order or single redemption: no write inherits its TagOrderStatus
 	TagCopiedTexts Tag = 111 // order, single redemption or sale: metadata encrypted with the key of another customer
+	TagShared      Tag = 112 // pending points or their activation: the entry holds the points of several orders
+	TagCreatedPaid Tag = 113 // sale: it creates the order as paid, and has an event for each
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to
