@@ -62,7 +62,7 @@ func newCollector(e *Engine) *collector {
 		timeLeapt: desc("engine", "replicated_time_leapt_seconds",
 			"Seconds by which replicated time advanced at startup."),
 		catalog:  desc("catalog", "state_bytes", "Bytes of catalog state (approximate)."),
-		retained: desc("catalog", "retained_bytes", "Bytes of superseded rules, tiers and settings that are kept for refunds."),
+		retained: desc("catalog", "retained_bytes", "Bytes of superseded rules, tiers, programs and settings that are kept for refunds and points."),
 		history:  describeHistory(desc),
 		health:   describeHealth(desc),
 		cluster:  describeCluster(desc),

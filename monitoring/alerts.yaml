@@ -318,6 +318,13 @@ groups:
           summary: Points, rewards, sold cards or automations are over a minute behind
           action: Search the leader's log for the consumer's error
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerlagging
+      - alert: ScripConsumerAbandoned
+        expr: increase(scrip_engine_consumer_abandoned_total[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: Points, a reward, a sold card or a message could not be issued or reversed
+          action: Find the cause in the leader's log, and correct the customer's balance
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerabandoned
       - alert: ScripEmailLagging
         expr: scrip_engine_mail_lag_seconds > 600
         for: 15m

@@ -299,6 +299,22 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerlagging
   - interval: 1m
     input_series:
+      - {series: 'scrip_engine_consumer_abandoned_total{instance="a", consumer="earnings"}', values: '0 1x90'}
+      - {series: 'scrip_engine_consumer_abandoned_total{instance="a", consumer="referrals"}', values: '3x91'}
+    alert_rule_test:
+      - alertname: ScripConsumerAbandoned
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {instance: a, consumer: earnings, severity: ticket}
+            exp_annotations:
+              summary: Points, a reward, a sold card or a message could not be issued or reversed
+              action: Find the cause in the leader's log, and correct the customer's balance
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripconsumerabandoned
+      - alertname: ScripConsumerAbandoned
+        eval_time: 90m
+        exp_alerts: []
+  - interval: 1m
+    input_series:
       - {series: 'scrip_engine_webhooks_total{instance="a", outcome="ended"}', values: '0 1x30'}
       - {series: 'scrip_engine_webhooks_total{instance="retried", outcome="failed"}', values: '0 1x30'}
     alert_rule_test:

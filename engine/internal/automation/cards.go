@@ -198,6 +198,7 @@ func (p *project) transition(ctx context.Context, k *card) error {
 	if domain.IsPermanentError(err) && errors.As(err, &rejection) && !k.isActive() && !isTransient(rejection) {
 		failed := k.newAction(wire.EventCardFailed, k.Amount, code)
 		failed.Text = core.SendError(cmp.Or(rejection.Details, rejection.Message))
+		p.abandonedCards.Inc()
 		p.core.Log.Warn("failed to issue a paid gift card", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
 		err = p.recordAction(ctx, k.actionName(k.transitions), failed)
 	}

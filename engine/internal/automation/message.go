@@ -87,6 +87,7 @@ func (p *project) publishCode(ctx context.Context, kind, campaign, name string, 
 	})
 	var rejection *wire.Error
 	if errors.As(err, &rejection) && !isTransient(rejection) && (domain.IsPermanentError(err) || rejection.Key == wire.KeyVoucherDisabled) {
+		p.abandonedMessages.Inc()
 		err = p.recordFailure(ctx, kind, cmp.Or(rejection.Details, rejection.Message))
 	}
 	if err != nil {

@@ -68,11 +68,27 @@ func applyTierMapping(m wire.TierMapping, points int64) int64 {
 
 // LoyaltyTiersOf returns a program's tiers, highest first.
 func (svc *Service) LoyaltyTiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) {
-	for _, d := range v.DocumentsOfCampaign(program) {
-		if d.Kind != catalog.DocumentLoyaltyTier {
+	return svc.tiersAmong(v, v.DocumentsOfCampaign(program), program)
+}
+
+// LoyaltyTiersAt returns the tiers that a card's program had at cause, or has now if cause is nil.
+func (svc *Service) LoyaltyTiersAt(v catalog.View, card *shard.CodeView, cause *shard.Record) ([]*LoyaltyTier, error) {
+	if cause == nil {
+		return svc.LoyaltyTiersOf(v, card.Campaign), nil
+	}
+
+	documents, err := v.ProgramDocumentsAt(card.Project, catalog.DocumentLoyaltyTier, cause.CatalogIndex)
+	documents = slices.DeleteFunc(documents, func(d *catalog.Document) bool { return d.Created > cause.Stamp })
+
+	return svc.tiersAmong(v, documents, card.Campaign), err
+}
+
+func (svc *Service) tiersAmong(v catalog.View, documents []*catalog.Document, program uint32) (tiers []*LoyaltyTier) {
+	for _, d := range documents {
+		if d.Kind != catalog.DocumentLoyaltyTier || d.Campaign != program {
 			continue
 		}
-		if content, ok := svc.LoyaltyTiers.Of(d); ok {
+		if content, ok := DecodeVersion(v, &svc.LoyaltyTiers, d); ok {
 			tiers = append(tiers, &LoyaltyTier{d, content})
 		}
 	}
@@ -155,12 +171,14 @@ func (svc *Service) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView,
 	if program == nil {
 		return nil, nil
 	}
-	tiers := svc.LoyaltyTiersOf(v, program.Ordinal)
-	if cause != nil {
-		tiers = slices.DeleteFunc(tiers, func(t *LoyaltyTier) bool { return t.Created > cause.Stamp })
+	tiers, err := svc.LoyaltyTiersAt(v, card, cause)
+	if len(tiers) == 0 || err != nil {
+		return nil, err
 	}
-	if len(tiers) == 0 {
-		return nil, nil
+	if cause != nil {
+		if program, err = ProgramAt(v, program.Ordinal, cause.CatalogIndex); program == nil {
+			return nil, err
+		}
 	}
 	s := &tierHistory{clock: svc.tierClockOf(v, program), cause: cause, at: max(svc.core.Clock.UnixMilli(), v.Time()), balance: card.Balance}
 	if cause != nil {

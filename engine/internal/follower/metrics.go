@@ -50,3 +50,24 @@ func (m *lagCollector) Collect(metrics chan<- prometheus.Metric) {
 		metrics <- prometheus.MustNewConstMetric(m.lag, prometheus.GaugeValue, g.lag().Seconds(), g.config.Name)
 	}
 }
+
+// NewAbandonedCounter returns the counter of the effects that a consumer gives up. reg may be nil.
+func NewAbandonedCounter(reg prometheus.Registerer, consumer string) prometheus.Counter {
+	total := prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "scrip_engine_consumer_abandoned_total",
+		Help: "Credits, reversals, rewards, sold cards and messages that a journal consumer gave up after a permanent rejection.",
+	}, []string{"consumer"})
+
+	if reg == nil {
+		return total.WithLabelValues(consumer)
+	}
+
+	var registered prometheus.AlreadyRegisteredError
+	if err := reg.Register(total); errors.As(err, &registered) {
+		total = registered.ExistingCollector.(*prometheus.CounterVec)
+	} else if err != nil {
+		panic(err) // like MustRegister
+	}
+
+	return total.WithLabelValues(consumer)
+}

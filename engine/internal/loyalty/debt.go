@@ -28,7 +28,7 @@ func (ly *Loyalty) debit(ctx context.Context, c *core.Call, card *shard.CodeView
 	if err != nil || recorded {
 		return amount - free, err
 	}
-	ly.core.Log.Warn("debt is not recorded before scrip cluster finalize", "voucher", ly.domain.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
+	ly.abandonedEarnings.add("debt is not recorded before scrip cluster finalize", "voucher", ly.domain.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
 	return 0, nil
 }
 
@@ -70,11 +70,7 @@ func (ly *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
 	if err == nil {
 		err = ly.collectDebts(ctx, rec)
 	}
-	if domain.IsPermanentError(err) {
-		ly.core.Log.Warn("cannot settle a debt", "record", rec.Seq, "error", err)
-		return nil
-	}
-	return err
+	return ly.abandonedEarnings.skip(err, "cannot settle a debt", rec)
 }
 
 // collectDebts repays the debts of a merged customer's loyalty cards from their other cards in the

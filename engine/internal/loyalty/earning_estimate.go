@@ -23,7 +23,7 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 		return nil, err
 	}
 	v := ly.core.Catalog.View()
-	now := &shard.Record{Project: program.Project, Stamp: max(ly.core.Clock.UnixMilli(), v.Time())}
+	now := &shard.Record{Project: program.Project, CatalogIndex: v.Index(), Stamp: max(ly.core.Clock.UnixMilli(), v.Time())}
 	var card *shard.CodeView
 	if o.customer != (coupon.ID{}) {
 		if card, err = ly.memberOf(program.Project, o.customer, program, now.Stamp); err != nil {
@@ -31,14 +31,17 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 		}
 	}
 	out := &wire.PointsEstimate{Campaign: wire.EstimatedProgram{ID: program.ID, Name: program.Name, Object: wire.ObjectCampaign}, Member: card != nil}
-	for _, d := range ly.rulesAt(v, now, "") {
-		if d.Campaign != program.Ordinal {
+	rules, err := ly.rulesAt(now, "")
+	if err != nil {
+		return nil, domain.WireError(&c, err)
+	}
+	for _, r := range rules {
+		if r.program.Ordinal != program.Ordinal {
 			continue
 		}
-		r, _ := ly.domain.Earnings.Of(d) // rulesAt has read it
 		points, err := ly.pointsOfOrder(ctx, &c, r, o, now)
 		if err == nil {
-			points, err = ly.applyTier(ctx, &c, card, d, nil, points)
+			points, err = ly.applyTier(ctx, &c, card, r.document, nil, points)
 		}
 		if err != nil {
 			return nil, err

@@ -41,23 +41,23 @@ func checkEarnedFor(event string, w *wire.EarnedPoints) (field, reason string) {
 	return ".calculation_type", "requires an order, but " + event + " is a custom event: use " + wire.EarnByEventMetadata
 }
 
-// settleEvent credits the points of every rule for an event. Events from public keys earn nothing,
+// settleEvent credits the points of an event's rules. Events from public keys earn nothing,
 // since anyone can repeat them.
-func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record) error {
+func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record, rules []*earningRule) error {
 	v := ly.core.Catalog.View()
 	if key := v.Key(rec.Actor); key != nil && key.Class == catalog.ClientKey {
 		return nil
 	}
-	for _, d := range ly.rulesAt(v, rec, string(shard.DetailOf(rec.Details, shard.TagEvent))) {
-		program := v.Campaign(d.Campaign)
-		card, err := ly.cardOfEvent(rec, program)
+	for _, r := range rules {
+		card, err := ly.cardOfEvent(rec, r.program)
 		if err != nil {
 			return err
 		}
-		if _, named := rec.Card(); card == nil && (named || !program.AutoJoin) {
+		if _, named := rec.Card(); card == nil && (named || !r.program.AutoJoin) {
 			continue
 		}
-		if err := ly.earnByEvent(ctx, c, program, d, card, rec); err != nil {
+		err = ly.earnByEvent(ctx, c, r, card, rec)
+		if err := ly.abandonedEarnings.skip(err, "failed to credit points", rec); err != nil {
 			return err
 		}
 	}
@@ -78,8 +78,8 @@ func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*s
 	return &l.View, nil
 }
 
-func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalog.Campaign, d *catalog.Document, card *shard.CodeView, rec *shard.Record) error {
-	r, _ := ly.domain.Earnings.Of(d)
+func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, r *earningRule, card *shard.CodeView, rec *shard.Record) error {
+	program, d := r.program, r.document
 	points, err := ly.pointsOfEvent(ctx, c, r, rec)
 	if err == nil && points > 0 && card == nil {
 		card, err = ly.join(ctx, program, ly.domain.CanonicalCustomerID(rec.Customer))
@@ -96,7 +96,7 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 	}
 	key := binary.LittleEndian.AppendUint32([]byte(ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
 	id := core.Identity{Key: ly.core.KeyHash(rec.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
-	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.domain.EarnedPointsExpiry(program, r, rec.Stamp),
+	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.domain.EarnedPointsExpiry(program, r.EarningContent, rec.Stamp),
 		Details: shard.AppendEarned(shard.AppendDetail(nil, shard.TagReason, shard.DetailOf(rec.Details, shard.TagEvent)), &entry)}
 	reply, err := ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
 		return shard.AppendBalance(ly.core.Command(c, shard.KindBalance, card.Slot, id, index), &q)
@@ -108,18 +108,11 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 }
 
 // pointsOfEvent returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *domain.EarningContent, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *earningRule, rec *shard.Record) (int64, error) {
 	metadata := domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
 	if r.Rule != "" {
-		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := ly.redemption.Rules.Of(rule)
-		if !ok {
-			ly.redemption.Metrics.RulesUnanswered.Inc()
-			return 0, nil
-		}
 		sample := &reports.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.domain.CustomerID(rec.Customer)}}}
-		result, err := ly.reports.TryRule(ctx, *c, rule, rules, sample)
-		if err != nil || !result.Valid {
+		if isMet, err := ly.meetsCondition(ctx, c, r, sample); !isMet {
 			return 0, err
 		}
 	}

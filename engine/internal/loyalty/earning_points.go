@@ -1,7 +1,6 @@
 package loyalty
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"math"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -31,62 +29,89 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 
 // earn credits the points of every rule that applied to the purchase. then is the order as of t.
 func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, t earnTrigger) error {
-	rec := t.rec
-	v := ly.core.Catalog.View()
-	cards := map[uint32]*shard.CodeView{}
-	for _, d := range ly.rulesAt(v, t.purchase, "") {
-		r, _ := ly.domain.Earnings.Of(d) // rulesAt has read it
-		program := v.Campaign(d.Campaign)
-		if o.has(d.Ordinal) {
-			continue
-		}
-		if d.Updated > t.purchase.Stamp && o.earnedBefore(d.Updated) {
-			continue // the rule may apply only because of the edit
-		}
-		card, cached := cards[program.Ordinal]
-		if !cached {
-			var err error
-			if card, err = ly.memberOf(rec.Project, o.customer, program, t.purchase.Stamp); err != nil {
-				return err
-			}
-			cards[program.Ordinal] = card
-		}
-		if card == nil && !program.AutoJoin {
-			continue
-		}
-		points, err := ly.pointsOfOrder(ctx, c, r, then, rec)
-		if err == nil && points > 0 && card == nil {
-			card, err = ly.join(ctx, program, o.customer)
-			cards[program.Ordinal] = card
-		}
-		if err == nil {
-			points, err = ly.applyTier(ctx, c, card, d, t.purchase, points)
-		}
-		if err != nil {
-			return err
-		}
-		if points == 0 || card == nil {
-			continue
-		}
-		entry := &shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Of: then.amount}
-		entry.Stands = o.due(entry)
-		if ly.reevaluates(c, o, entry) {
-			if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, entry, rec); err != nil {
-				return err
-			}
-		}
-		if entry.Stands == 0 {
-			if err := ly.recordLostPoints(ctx, c, o, card, entry); err != nil {
-				return err
-			}
-			continue
-		}
-		from := ly.activationTime(program, r, rec.Stamp)
-		if err := ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, from: from, until: ly.domain.EarnedPointsExpiry(program, r, max(from, rec.Stamp))}, entry.Stands, entry); err != nil {
-			return err
-		}
-		ly.ordersEarned.Inc()
+	rules, err := ly.rulesAt(t.purchase, "")
+	if err != nil {
+		return err
 	}
+
+	cards := programCards{}
+
+	for _, r := range rules {
+		d := r.document
+		mayOweToEdit := !r.isExact() && d.Updated > t.purchase.Stamp && o.earnedBefore(d.Updated)
+		if o.has(d.Ordinal) || mayOweToEdit {
+			continue
+		}
+
+		card, points, err := ly.pointsOfMember(ctx, c, r, o, then, t, cards)
+		if err == nil && points > 0 {
+			err = ly.creditOrder(ctx, c, o, r, card, t.rec, &shard.Earned{Rule: d.Ordinal, Cause: t.rec.ID, First: points, Of: then.amount})
+		}
+
+		if err := ly.abandonedEarnings.skip(err, "failed to credit points", t.rec); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
+// programCards holds a customer's card in each program that was searched, or nil if they have none.
+type programCards map[uint32]*shard.CodeView
+
+// pointsOfMember returns the card that a rule credits, and the points after its tier. It enrolls the
+// customer if the program does that, and otherwise returns no points without a card.
+func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningRule, o, then *earningOrder, t earnTrigger, cards programCards) (card *shard.CodeView, points int64, err error) {
+	card, isKnown := cards[r.program.Ordinal]
+	if !isKnown {
+		if card, err = ly.memberOf(t.rec.Project, o.customer, r.program, t.purchase.Stamp); err != nil {
+			return nil, 0, err
+		}
+		cards[r.program.Ordinal] = card
+	}
+
+	if card == nil && !r.program.AutoJoin {
+		return nil, 0, nil
+	}
+
+	points, err = ly.pointsOfOrder(ctx, c, r, then, t.rec)
+	if points == 0 || err != nil {
+		return nil, 0, err
+	}
+
+	if card == nil {
+		if card, err = ly.join(ctx, r.program, o.customer); card == nil {
+			return nil, 0, err
+		}
+		cards[r.program.Ordinal] = card
+	}
+
+	points, err = ly.applyTier(ctx, c, card, r.document, t.purchase, points)
+
+	return card, points, err
+}
+
+// creditOrder writes an order's first entry under a rule, with the points that it still retains.
+func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *shard.CodeView, cause *shard.Record, entry *shard.Earned) (err error) {
+	entry.Stands = o.due(entry)
+	if ly.reevaluates(c, o, entry) {
+		if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, r, entry, cause); err != nil {
+			return err
+		}
+	}
+
+	if entry.Stands == 0 {
+		return ly.recordLostPoints(ctx, c, o, card, entry)
+	}
+
+	by := &ruleEarnings{card: *card}
+	by.from, by.until = ly.validityOf(r, cause.Stamp)
+
+	if err := ly.changeEarned(ctx, c, o, by, entry.Stands, entry); err != nil {
+		return err
+	}
+	ly.ordersEarned.Inc()
+
 	return nil
 }
 
@@ -100,34 +125,18 @@ func (ly *Loyalty) recordLostPoints(ctx context.Context, c *core.Call, o *earnin
 	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card}, 0, entry)
 }
 
-// rulesAt returns the earning rules active at rec's time for a custom event, or for orders if event
-// is "".
-func (ly *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
-	at := rec.Stamp
-	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
-		r, ok := ly.domain.Earnings.Of(d)
-		program := v.Campaign(d.Campaign)
-		if ok && r.Event == event && isRuleActive(r, d, at) && program != nil && program.Active && !program.Draft &&
-			at >= program.Start && (program.End == 0 || at < program.End) && ly.isEarningTime(program, d, r, at) {
-			rules = append(rules, d)
-		}
-	})
-	return rules
-}
-
-// recalculate recalculates the points of an order paid again with a different amount. Points from a
-// deleted rule are kept.
+// recalculate recalculates the points of an order that was changed, placed again, or paid with a
+// different amount.
 func (ly *Loyalty) recalculate(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, t earnTrigger) error {
 	rec := t.rec
-	d := ly.core.Catalog.View().Document(by.newest.Rule)
-	if d == nil {
+	if isReferral(by.newest.Rule) {
 		isNewChange := orderstate.IsChange(rec) && by.writtenAt.IsBefore(rec)
-		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && isNewChange { // its reward does not depend on the amount
+		if by.newest.Stands > 0 && isNewChange { // its reward does not depend on the amount
 			by.recalculated, by.newest.Of = true, then.amount
 		}
 		return nil
 	}
-	points, ok, err := ly.pointsAtTrigger(ctx, c, d, o, then, by, t)
+	points, ok, err := ly.pointsAtTrigger(ctx, c, o, then, by, t)
 	if ok && err == nil {
 		by.recalculated, by.newest.First, by.newest.Of = true, points, then.amount
 		by.basis = rec.ID
@@ -151,41 +160,19 @@ func (o *earningOrder) earnedBy(rule uint32) *ruleEarnings {
 	return nil
 }
 
-// isRuleActive reports whether a rule is enabled and was in effect at the given time.
-func isRuleActive(r *domain.EarningContent, d *catalog.Document, at int64) bool {
-	return !r.Off && d.Created <= at && at >= r.Start && (r.End == 0 || at < r.End)
-}
-
-// isEarningTime reports whether a rule's schedule includes at. An unreadable schedule never does.
-func (ly *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *domain.EarningContent, at int64) bool {
-	schedule, err := domain.ReadSchedule(r.Schedule)
-	if schedule == nil || err != nil {
-		return err == nil
-	}
-	open, _ := schedule.At(at, cmp.Or(r.Start, d.Created), ly.domain.ZoneOf(ly.core.Catalog.View().Project(program.Project), program))
-	return open
-}
-
 // pointsOfOrder returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
-	if err := o.loadLinesFor(r); err != nil {
+func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *earningRule, o *earningOrder, rec *shard.Record) (int64, error) {
+	if err := o.loadLinesFor(r.EarningContent); err != nil {
 		return 0, err
 	}
 
 	if r.Rule != "" {
-		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := ly.redemption.Rules.Of(rule)
-		if !ok {
-			ly.redemption.Metrics.RulesUnanswered.Inc()
-			return 0, nil
-		}
 		order := o.goods.atSalePrices()
 		req := wire.RedeemRequest{Order: &order, Customer: &wire.Customer{ID: ly.domain.CustomerID(o.customer)}, Now: wire.Time(rec.Stamp)}
 		if o.requestCustomer != nil {
 			req.Customer = o.requestCustomer
 		}
-		result, err := ly.reports.TryRule(ctx, *c, rule, rules, &reports.RuleSample{Req: req})
-		if err != nil || !result.Valid {
+		if isMet, err := ly.meetsCondition(ctx, c, r, &reports.RuleSample{Req: req}); !isMet {
 			return 0, err
 		}
 	}
@@ -196,7 +183,7 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.Ea
 	if rate == nil || rate.Every.Value <= 0 {
 		return 0, nil
 	}
-	times := ly.rateBase(r, rate, o, rec) / rate.Every.Value
+	times := ly.rateBase(r.EarningContent, rate, o, rec) / rate.Every.Value
 	if times > coupon.AmountMax/max(rate.Points.Value, 1) {
 		return coupon.AmountMax, nil
 	}

@@ -245,7 +245,7 @@ func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string
 		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *ly.domain.RenderEarningRule(v, d) })
 }
 
-// UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
+// UpdateEarningRule updates the fields set in req. It applies to orders paid afterward.
 func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
 	if field, reason := checkPending(&req.PendingPoints.Value); reason != "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "pending_points"+field, reason)

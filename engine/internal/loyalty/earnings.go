@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -49,9 +50,11 @@ type ruleEarnings struct {
 	since  int64 // when the first entry was made
 	until  int64 // expiry of the points; 0 means never
 	from   int64 // activation time of new points; 0 means immediately
-	// pending holds the currently pending points. ruleEarnings.hadPending is set if there ever were any.
+	// pending holds the order's part of the entry that is still pending. ruleEarnings.hadPending is set if
+	// there ever was one.
 	pending    shard.Pending
 	hadPending bool
+	shares     []pendingShare // of the entries whose end the order's ledger does not show
 	// recalculated means that newest.First and newest.Of were recalculated but not yet written.
 	recalculated bool
 
@@ -107,7 +110,8 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 		if cause == nil && o.leavesToLaterReturn(by, rec) {
 			continue
 		}
-		if err := ly.adjust(ctx, c, o, by, cmp.Or(cause, rec)); err != nil {
+		err = ly.adjust(ctx, c, o, by, cmp.Or(cause, rec))
+		if err := ly.abandonedEarnings.skip(err, "failed to adjust points", rec); err != nil {
 			return err
 		}
 	}
@@ -157,6 +161,11 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 	}
 	if len(ly.core.Shards) > 1 && len(o.earned) > 0 { // the view of one journal may be behind that of another
 		if err := ly.customers.AwaitViews(ctx); err != nil {
+			return nil, err
+		}
+	}
+	for _, by := range o.earned {
+		if err := ly.resolvePending(ctx, by); err != nil {
 			return nil, err
 		}
 	}
@@ -291,7 +300,9 @@ func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by
 
 	restartsPending := by.hadPending && by.pending.Amount == 0 && by.sum == 0
 	if entry.Stands > by.newest.Stands && (restartsPending || !by.credited) {
-		by.from, by.until = ly.restoredValidity(by.newest.Rule, cause.Stamp)
+		if err := ly.restartValidity(c, o, by, cause); err != nil {
+			return err
+		}
 	}
 	return ly.changeEarned(ctx, c, o, by, points, entry)
 }
@@ -310,7 +321,7 @@ func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder
 	case err != nil:
 		return 0, nil, err
 	case due == last.Stands && due > o.due(last) && isNewReturn && by.pending.Amount == 0:
-		return 0, entry, nil // marks the return as settled, in case it is replayed after the rule is deleted
+		return 0, entry, nil // marks the return as settled, in case it is replayed without the rule's version
 	case due == last.Stands && (!by.recalculated || by.pending.Amount > 0):
 		return 0, nil, nil
 	case by.pending.Amount > 0:
@@ -370,13 +381,33 @@ func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog
 			if !v.Found || v.Deleted || !v.InPoints() || l.Now >= v.Until || v.Created > at+joinGraceMillis {
 				continue
 			}
-			if !v.Disabled {
+			switch isLater, err := ly.isAssignedAfter(v, at+joinGraceMillis); {
+			case err != nil:
+				return nil, err
+			case isLater:
+			case !v.Disabled:
 				return v, nil
-			}
-			if card == nil {
+			case card == nil:
 				card = v
 			}
 		}
 	}
 	return card, nil
+}
+
+// isAssignedAfter reports whether a card that existed at a time was first published later.
+func (ly *Loyalty) isAssignedAfter(card *shard.CodeView, at int64) (isLater bool, err error) {
+	if card.Updated <= at {
+		return false, nil
+	}
+
+	page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Publications, Project: card.Project, Limit: 1,
+		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
+	if len(page.Refs) == 0 || err != nil {
+		return false, err
+	}
+
+	first, err := follower.Stored(ly.core, page.Refs[0])
+
+	return err == nil && first.Stamp > at, err
 }

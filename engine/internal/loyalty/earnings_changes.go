@@ -2,55 +2,145 @@ package loyalty
 
 import (
 	"context"
+	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // pointsAtTrigger evaluates a rule by which o has earned before for then, the order as of t. A change,
-// or a payment of the same amount, keeps the rate of the purchase: if the rule no longer yields the
-// recorded points, they are rescaled as for a return. ok is false if the rule no longer matches the
-// original order.
-func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog.Document, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (points int64, ok bool, err error) {
-	rule, ok := ly.domain.Earnings.Of(d)
-	if !ok || !isRuleActive(rule, d, t.purchase.Stamp) {
-		return 0, false, nil
+// or a payment of the same amount, keeps the rule and tier by which the order earned. Any other trigger is
+// a new purchase. ok is false if the rule does not apply, which leaves the points as they are.
+func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (points int64, ok bool, err error) {
+	if keepsRate := orderstate.IsChange(t.rec) || !t.placed && then.amount == by.newest.Of; keepsRate {
+		return ly.pointsAtEarnedRate(ctx, c, o, then, by, t.rec)
 	}
-	var card shard.Look
-	ly.core.ShardOf(by.card.Slot).State.Look(&shard.Query{Project: t.rec.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal}, &card)
-	after, err := ly.pointsOfOrder(ctx, c, rule, then, t.rec)
+
+	rule, err := ly.ruleAt(by.newest.Rule, t.purchase)
+	if rule == nil || !ly.isInForce(rule, t.purchase.Stamp) {
+		return 0, false, err
+	}
+
+	if points, err = ly.pointsOfOrder(ctx, c, rule, then, t.rec); err != nil {
+		return 0, false, err
+	}
+
+	points, err = ly.applyTier(ctx, c, ly.cardOf(by), rule.document, t.purchase, points)
+
+	return points, true, err
+}
+
+// pointsAtEarnedRate evaluates then, the order as of rec, by the rule and tier of its recorded points.
+//
+// These may not reproduce the points, because collections, customers and versions before format 8 are not
+// retained. The points are then scaled: if 200 were recorded and the order now yields 100, an
+// order that yields 150 gets 300.
+func (ly *Loyalty) pointsAtEarnedRate(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, rec *shard.Record) (points int64, ok bool, err error) {
+	terms, err := ly.termsOf(c, o, by)
+	if err != nil || terms.rule == nil {
+		return 0, false, err
+	}
+
+	after, err := ly.pointsOfOrder(ctx, c, terms.rule, then, rec)
 	if err != nil {
 		return 0, false, err
 	}
-	points, err = ly.applyTier(ctx, c, &card.View, d, t.purchase, after)
-	keepsRate := orderstate.IsChange(t.rec) || !t.placed && then.amount == by.newest.Of
-	if err != nil || !keepsRate {
-		return points, true, err
-	}
-	basis, err := ly.record(by.basis)
+
+	_, before, err := ly.pointsAsOf(ctx, c, terms.rule, o, terms.basis)
 	if err != nil {
 		return 0, false, err
 	}
-	_, before, err := ly.pointsAsOf(ctx, c, rule, o, basis)
-	if err != nil {
-		return 0, false, err
-	}
-	reproduced, err := ly.applyTier(ctx, c, &card.View, d, t.purchase, before)
+
+	tier, err := ly.tierOf(ctx, c, ly.cardOf(by), terms.purchase)
+
 	switch {
-	case err != nil || reproduced == by.newest.First:
-		return points, true, err
+	case err != nil:
+		return 0, false, err
+	case tier.Earns(terms.rule.document, before) == by.newest.First:
+		return tier.Earns(terms.rule.document, after), true, nil
 	case before == 0:
 		return 0, false, nil
 	}
+
 	return rescale(by.newest.First, after, before), true, nil
 }
 
-// pointsAsOf returns the order as of rec and the points that the current rule gives for it.
-func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *domain.EarningContent, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
+func (ly *Loyalty) cardOf(by *ruleEarnings) *shard.CodeView {
+	return ly.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
+}
+
+// earnedTerms is what an order's points under one rule were evaluated by.
+type earnedTerms struct {
+	basis    *shard.Record // see ruleEarnings.basis
+	purchase *shard.Record // determines the rule's version and the tier
+	rule     *earningRule  // nil if no version is left
+}
+
+// termsOf finds the last trigger up to the basis that was a new purchase under the rule. An order that
+// earned at its redemption thus keeps that rate if the rule is edited before its payment.
+func (ly *Loyalty) termsOf(c *core.Call, o *earningOrder, by *ruleEarnings) (terms earnedTerms, err error) {
+	if terms.basis, err = ly.record(by.basis); err != nil {
+		return terms, err
+	}
+
+	triggers, err := ly.triggersOf(c, o, terms.basis)
+	if err != nil {
+		return terms, err
+	}
+
+	terms.purchase = terms.basis
+
+	for i := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == by.basis }); i >= 0; i-- {
+		terms.purchase = triggers[i].purchase
+		if i == 0 || triggers[i].rec.ID == by.causes[0] {
+			break
+		}
+
+		isNew, err := ly.isNewPurchase(c, o, by.newest.Rule, triggers[i-1], triggers[i])
+		if err != nil {
+			return terms, err
+		}
+		if isNew {
+			break
+		}
+	}
+
+	terms.rule, err = ly.ruleAt(by.newest.Rule, terms.purchase)
+
+	return terms, err
+}
+
+// isNewPurchase reports whether applyTriggers evaluates a rule anew at t, instead of keeping the rate of the
+// previous trigger.
+func (ly *Loyalty) isNewPurchase(c *core.Call, o *earningOrder, rule uint32, previous, t earnTrigger) (bool, error) {
+	if orderstate.IsChange(t.rec) || t.rec.Kind != shard.KindSale && !t.placed {
+		return false, nil
+	}
+
+	version, err := ly.ruleAt(rule, t.purchase)
+	if version == nil || !ly.isInForce(version, t.purchase.Stamp) {
+		return false, err
+	}
+
+	earlier, err := ly.orderAsOf(c, o, previous.rec)
+	if err != nil {
+		return false, err
+	}
+
+	then, err := ly.orderAsOf(c, o, t.rec)
+	if err != nil {
+		return false, err
+	}
+
+	restatesReturn := then.amount < earlier.amount && then.returned > 0
+
+	return t.placed || then.amount != earlier.amount && !restatesReturn, nil
+}
+
+// pointsAsOf returns the order as of rec and the points that a rule gives for it.
+func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *earningRule, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
 	then, err := ly.orderAsOf(c, o, rec)
 	if err != nil {
 		return nil, 0, err

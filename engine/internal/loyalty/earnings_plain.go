@@ -88,19 +88,21 @@ func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *shard.Record) (bool, erro
 		return false, nil
 	}
 
-	v := ly.core.Catalog.View()
+	rules, err := ly.rulesAt(trigger, "")
+	if err != nil {
+		return false, err
+	}
 
-	for _, rule := range ly.rulesAt(v, trigger, "") {
-		if slices.Contains(o.rules, rule.Ordinal) {
+	for _, rule := range rules {
+		if slices.Contains(o.rules, rule.document.Ordinal) {
 			continue
 		}
 
-		program := v.Campaign(rule.Campaign)
-		if program.AutoJoin {
+		if rule.program.AutoJoin {
 			return true, nil
 		}
 
-		if card, err := ly.memberOf(trigger.Project, trigger.Customer, program, trigger.Stamp); card != nil || err != nil {
+		if card, err := ly.memberOf(trigger.Project, trigger.Customer, rule.program, trigger.Stamp); card != nil || err != nil {
 			return card != nil, err
 		}
 	}

@@ -54,11 +54,11 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 	if !ly.reevaluates(c, o, &by.newest) {
 		return o.due(&by.newest), nil
 	}
-	basis, err := ly.record(by.basis)
+	terms, err := ly.termsOf(c, o, by)
 	if err != nil {
 		return 0, err
 	}
-	points, exact, err := ly.pointsAfterReturns(ctx, c, o, &by.newest, basis)
+	points, exact, err := ly.pointsAfterReturns(ctx, c, o, terms.rule, &by.newest, terms.basis)
 	if err != nil || exact || by.recalculated || by.canceled {
 		return points, err
 	}
@@ -71,9 +71,9 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 
 // pointsAfterReturns returns the points that an order with returns retains. If the shop has also lowered
 // its amount by more than the returns, that caps them in proportion.
-func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
 	if o.amount == entry.Of {
-		return ly.pointsOfKeptGoods(ctx, c, o, entry, basis)
+		return ly.pointsOfKeptGoods(ctx, c, o, rule, entry, basis)
 	}
 
 	records := *o.ShopOrder
@@ -87,7 +87,7 @@ func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earn
 	}
 	asSold.customer, asSold.counts = o.customer, o.counts
 
-	points, exact, err = ly.pointsOfKeptGoods(ctx, c, asSold, entry, basis)
+	points, exact, err = ly.pointsOfKeptGoods(ctx, c, asSold, rule, entry, basis)
 	if isLowered := entry.Of-o.amount > o.returned; isLowered {
 		points = min(points, o.due(entry))
 	}
@@ -97,11 +97,9 @@ func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earn
 
 // pointsOfKeptGoods evaluates a rule for the goods that the customer keeps. It scales the points earned at
 // basis by the ratio of the rule's results with and without the returns, which preserves the tier
-// and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
-func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
-	d := ly.core.Catalog.View().Document(entry.Rule)
-	rule, ok := ly.domain.Earnings.Of(d)
-	if !ok {
+// of the purchase. exact is false if the original evaluation cannot be reproduced. rule may be nil.
+func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+	if rule == nil {
 		return o.due(entry), false, nil
 	}
 	sold, whole, err := ly.pointsAsOf(ctx, c, rule, o, basis)
@@ -120,7 +118,7 @@ func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earni
 	case rule.Loyalty.CalculationType == wire.EarnByOrderMetadata: // a return does not update metadata
 		points = min(points, o.due(entry))
 	}
-	return points, d.Updated <= basis.Stamp, err
+	return points, rule.isExact(), err
 }
 
 // earningTotal returns the order's total without the codes and cards of requests made after it

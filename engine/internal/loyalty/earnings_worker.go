@@ -130,6 +130,10 @@ func movesPoints(rec *shard.Record) bool {
 
 // settleRecord applies a stored record to debts, rewards and points. An error is temporary.
 func (ly *Loyalty) settleRecord(ctx context.Context, rec *shard.Record) error {
+	if err := ly.awaitCatalog(ctx, rec); err != nil {
+		return err
+	}
+
 	err := ly.settleDebts(ctx, rec)
 	if err != nil || rec.Kind == shard.KindBalance || rec.Kind == shard.KindCustomer {
 		return err
@@ -141,18 +145,13 @@ func (ly *Loyalty) settleRecord(ctx context.Context, rec *shard.Record) error {
 		err = ly.settlePurchase(ctx, rec)
 	}
 
-	if domain.IsPermanentError(err) {
-		ly.core.Log.Warn("failed to credit points", "record", rec.Seq, "error", err)
-		return nil
-	}
-
-	return err
+	return ly.abandonedEarnings.skip(err, "failed to credit points", rec)
 }
 
 func (ly *Loyalty) settleStoredEvent(ctx context.Context, stored *shard.Record) error {
-	name := string(shard.DetailOf(stored.Details, shard.TagEvent))
-	if len(ly.rulesAt(ly.core.Catalog.View(), stored, name)) == 0 {
-		return nil
+	rules, err := ly.rulesAt(stored, string(shard.DetailOf(stored.Details, shard.TagEvent)))
+	if len(rules) == 0 {
+		return err
 	}
 
 	event, err := ly.record(stored.ID)
@@ -162,14 +161,15 @@ func (ly *Loyalty) settleStoredEvent(ctx context.Context, stored *shard.Record) 
 
 	c := core.SystemCall(event.Project)
 
-	return ly.settleEvent(ctx, &c, event)
+	return ly.settleEvent(ctx, &c, event, rules)
 }
 
 // settlePurchase settles the reward and the order of a stored record.
 func (ly *Loyalty) settlePurchase(ctx context.Context, stored *shard.Record) error {
 	g := ly.core.ShardOf(stored.ID.Slot)
 
-	if err := ly.settleReward(ctx, g, stored); err != nil && !domain.IsPermanentError(err) {
+	err := ly.settleReward(ctx, g, stored)
+	if err := ly.abandonedEarnings.skip(err, "failed to settle a reward", stored); err != nil {
 		return err
 	}
 

@@ -54,7 +54,10 @@ func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrd
 	key := binary.LittleEndian.AppendUint32([]byte(ly.domain.RedemptionID(entry.Cause)), entry.Rule)
 	id := core.Identity{Key: ly.core.KeyHash(by.card.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
 	if by.from != 0 || by.pending.Amount > 0 {
-		return ly.writePending(ctx, c, o, by, points, entry, id)
+		// Points that cannot be kept pending are credited at once.
+		if err := ly.writePending(ctx, c, o, by, points, entry, id); !errors.Is(err, errPendingFull) {
+			return err
+		}
 	}
 	for range domain.AttemptsMax {
 		q := shard.Balance{Ordinal: by.card.Ordinal, Project: by.card.Project, Amount: points, Until: by.until}

@@ -31,7 +31,7 @@ func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer
 	}
 	switch {
 	case isCodeUnavailable(err):
-		ly.core.Log.Warn("failed to enroll a customer; no points credited", "program", program.ID, "error", err)
+		ly.abandonedEarnings.add("failed to enroll a customer; no points credited", "program", program.ID, "error", err)
 		return nil, nil
 	case err != nil || card.Now >= card.View.Until:
 		return nil, err

@@ -40,6 +40,8 @@ type Loyalty struct {
 	referrals    *follower.Group
 	locks        follower.Locks // see lockOrder and lockReferrer
 	ordersEarned prometheus.Counter
+
+	abandonedEarnings, abandonedReferrals abandonedEffects
 }
 
 // New returns the loyalty service.
@@ -48,6 +50,7 @@ func New(b *bootstrap.Base, h *publications.Service) *Loyalty {
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
 		ordersEarned: newOrdersEarned(b.Core.Registerer)}
+	ly.abandonedEarnings, ly.abandonedReferrals = newAbandonedEffects(b.Core, "earnings"), newAbandonedEffects(b.Core, "referrals")
 	ly.earnings, ly.referrals = ly.newEarningsGroup(), ly.newReferralsGroup()
 
 	return ly

@@ -38,66 +38,6 @@ func checkPending(w *wire.PendingPeriod) (field, reason string) {
 	return "", ""
 }
 
-// activationTime returns when points earned at the given time activate; 0 means immediately.
-func (ly *Loyalty) activationTime(program *catalog.Campaign, r *domain.EarningContent, at int64) int64 {
-	if r == nil || r.Wait == 0 || program == nil {
-		return 0
-	}
-	zone := ly.domain.ZoneOf(ly.core.Catalog.View().Project(program.Project), program)
-	return time.UnixMilli(at).In(zone).AddDate(0, 0, int(r.Wait)).UnixMilli()
-}
-
-// restoredValidity returns the activation and expiry of restored points, or zeros if the rule was deleted.
-func (ly *Loyalty) restoredValidity(rule uint32, at int64) (from, until int64) {
-	v := ly.core.Catalog.View()
-	d := v.Document(rule)
-	if d == nil {
-		return 0, 0
-	}
-	r, _ := ly.domain.Earnings.Of(d)
-	program := v.Campaign(d.Campaign)
-	from = ly.activationTime(program, r, at)
-	return from, ly.domain.EarnedPointsExpiry(program, r, max(from, at))
-}
-
-// trackPending updates the pending state from a ledger entry.
-func (by *ruleEarnings) trackPending(rec *shard.Record) {
-	switch {
-	case rec.Kind == shard.KindPending && rec.Ref == (coupon.ID{}):
-		by.pending, by.hadPending = shard.Pending{ID: rec.ID, Amount: rec.Order}, true
-	case rec.Kind == shard.KindPending:
-		by.pending.Amount = rec.Order
-	case rec.Ref != (coupon.ID{}) && rec.Ref == by.pending.ID: // activated
-		by.pending, by.until = shard.Pending{}, domain.ExpiryOf(rec)
-	}
-	if by.pending.Amount == 0 {
-		by.pending = shard.Pending{}
-	}
-}
-
-// writePending creates or adjusts an order's pending points.
-func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *shard.Earned, id core.Identity) error {
-	q := shard.ChangePending{Ordinal: by.card.Ordinal, Project: by.card.Project, ID: by.pending.ID, Amount: points, Details: ly.detailsOfEarned(o, 1, entry)}
-	if q.ID == (coupon.ID{}) {
-		q.From, q.Until = by.from, by.until
-	}
-	g := ly.core.ShardOf(by.card.Slot)
-	reply, err := ly.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-		return shard.AppendChangePending(ly.commandSeen(c, shard.KindPending, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
-	})
-	switch {
-	case err != nil:
-		return err
-	case reply.Outcome == coupon.OK:
-		o.recordWrite(&by.card, reply.Seq)
-	case reply.Outcome == coupon.LookAgain: // also if the points have activated
-		return errEarningsConflict
-	case reply.Outcome != coupon.NotFound:
-		return core.Declined(c, reply.Outcome, "")
-	}
-	return nil
-}
-
 func (ly *Loyalty) proposePending(ctx context.Context, c *core.Call, slot uint16, id core.Identity, q *shard.ChangePending) (shard.Reply, error) {
 	return ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(slot), nil, func(index uint64) []byte {
 		return shard.AppendChangePending(ly.core.Command(c, shard.KindPending, slot, id, index), q)
@@ -185,8 +125,10 @@ func (ly *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.Pendin
 	}
 	rec := shard.Record{Kind: shard.KindPending, Details: p.Details}
 	if entry, ok := rec.Earned(); ok {
-		out.OrderID = wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderID))
-		out.Details.Order = &wire.OrderRef{ID: string(out.OrderID), SourceID: wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderSource))}
+		if !isShared(p) {
+			out.OrderID = wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderID))
+			out.Details.Order = &wire.OrderRef{ID: string(out.OrderID), SourceID: wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderSource))}
+		}
 		if rule := v.Document(entry.Rule); rule != nil {
 			out.Details.EarningRule = &wire.IDRef{ID: rule.ID}
 		}
@@ -236,6 +178,9 @@ func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, membe
 		q.Amount = -1 // a retry is replayed by its key; anything else fails
 	}
 	q.Details = found.Details // keeps the link to the order
+	if isShared(&found) {
+		q.Until = found.Until
+	}
 	input := ly.core.FingerprintOf(core.OpPending, []byte(id), []byte(act))
 	reply, err := ly.proposePending(ctx, c, l.View.Slot, ly.core.Identify(c, core.OpPending, input), &q)
 	switch {

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -56,9 +55,7 @@ func (ly *Loyalty) settleDeferredReferral(ctx context.Context, c *core.Call, pro
 	defer unlock()
 
 	err = ly.rewardAndIndex(ctx, c, program, referral)
-	if domain.IsPermanentError(err) {
-		ly.core.Log.Warn("failed to issue a referral reward", "record", referral.Seq, "error", err)
-	} else if err != nil {
+	if err := ly.abandonedReferrals.skip(err, "failed to issue a referral reward", referral); err != nil {
 		return err
 	}
 

@@ -84,7 +84,12 @@ func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, camp
 		return err
 	}
 
-	expiry := ly.domain.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, referral.Stamp)
+	program, err := domain.ProgramAt(ly.core.Catalog.View(), card.Campaign, referral.CatalogIndex)
+	if err != nil {
+		return err
+	}
+
+	expiry := ly.domain.EarnedPointsExpiry(program, nil, referral.Stamp)
 
 	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, until: expiry}, entry.Stands, entry)
 }
@@ -230,10 +235,7 @@ func (ly *Loyalty) issueSkippedRewards(ctx context.Context, c *core.Call, o *ear
 		if core.IsKey(err, wire.KeyVoucherDisabled) {
 			err = ly.deferReferral(ctx, c, campaign, referral)
 		}
-		if domain.IsPermanentError(err) {
-			ly.core.Log.Warn("failed to issue a referral reward", "record", referral.Seq, "error", err)
-			return nil
-		}
+		err = ly.abandonedReferrals.skip(err, "failed to issue a referral reward", referral)
 
 		return cmp.Or(err, ly.customers.AwaitViews(ctx))
 	})

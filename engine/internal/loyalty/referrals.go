@@ -111,10 +111,6 @@ func (ly *Loyalty) settleStoredReferral(ctx context.Context, program uint32, sto
 	c := core.SystemCall(rec.Project)
 
 	err = ly.settleReferral(ctx, &c, campaign, ly.core.ShardOf(rec.ID.Slot), rec)
-	if domain.IsPermanentError(err) {
-		ly.core.Log.Warn("failed to issue a referral reward", "record", rec.Seq, "error", err)
-		return nil
-	}
 
-	return err
+	return ly.abandonedReferrals.skip(err, "failed to issue a referral reward", rec)
 }

@@ -19,9 +19,12 @@ func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeVie
 }
 
 func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*domain.Ladder, error) {
-	v := ly.core.Catalog.View()
-	if card == nil || len(ly.domain.LoyaltyTiersOf(v, card.Campaign)) == 0 {
+	if card == nil {
 		return nil, nil
+	}
+	v := ly.core.Catalog.View()
+	if tiers, err := ly.domain.LoyaltyTiersAt(v, card, cause); len(tiers) == 0 || err != nil {
+		return nil, err
 	}
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(c, err)

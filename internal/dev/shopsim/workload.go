@@ -73,6 +73,7 @@ func Generate(seed uint64, operations int) Workload {
 	if seed >= FirstGrocerSeed {
 		g.addReportedOrders(&w)
 		g.addStockFeeds(&w)
+		g.addProgramEdits(&w)
 	}
 
 	return w
