@@ -99,12 +99,12 @@ func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
 	}
 	now := e.core.Clock.UnixMilli()
 	oldest := now
-	if records, _ := e.core.Catalog.View().JournalAfter(at[0], 1); len(records) > 0 {
+	if records, _ := e.core.Catalog.View().JournalAfter(at[0].Seq, 1); len(records) > 0 {
 		oldest = min(oldest, records[0].Stamp)
 	}
 	for i, g := range e.core.Shards {
 		var rec shard.Record
-		ok, err := domain.Record(g, at[i+1]+1, &rec)
+		ok, err := domain.Record(g, at[i+1].Seq+1, &rec)
 		if err != nil {
 			return 0, err
 		}

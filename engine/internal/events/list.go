@@ -1,6 +1,7 @@
 package events
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -38,7 +39,13 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (reports.EventCurso
 		if n <= 0 {
 			return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor", "was issued for a different number of shards; start again without a cursor")
 		}
-		at[i], b = v, b[n:]
+		at[i].Seq, b = v, b[n:]
+	}
+	if next, n := binary.Uvarint(b); next == reports.CursorPartsMark && len(b) == n+len(at) {
+		for i, part := range b[n:] {
+			at[i].Part = int(part)
+		}
+		b = nil
 	}
 	// logs were merged, or recovery has yet to change the generation
 	if len(b) > 0 || e.node.Recovery != nil && e.isCursorAhead(at) {
@@ -53,11 +60,11 @@ const eventScanMax = 10_000
 
 // hasEventsAfter reports whether any journal has records after the cursor.
 func (e *Events) hasEventsAfter(at reports.EventCursor) bool {
-	if at[0] < e.core.Catalog.View().JournalLast() {
+	if at[0].Seq < e.core.Catalog.View().JournalLast() {
 		return true
 	}
 	for i, g := range e.core.Shards {
-		if at[i+1] < g.State.LastSeq() {
+		if at[i+1].Seq < g.State.LastSeq() {
 			return true
 		}
 	}
@@ -66,9 +73,9 @@ func (e *Events) hasEventsAfter(at reports.EventCursor) bool {
 
 // isCursorAhead reports whether the cursor is past the end of any journal.
 func (e *Events) isCursorAhead(at reports.EventCursor) bool {
-	before := at[0] > e.core.Catalog.View().JournalLast()
+	before := at[0].Seq > e.core.Catalog.View().JournalLast()
 	for i, g := range e.core.Shards {
-		before = before || at[i+1] > g.State.LastSeq()
+		before = before || at[i+1].Seq > g.State.LastSeq()
 	}
 	return before
 }
@@ -89,11 +96,11 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 	scan := newEventScan(everyType)
 	limit = lists.SizeOf(lists.Page{Limit: limit})
 	for len(out.Data) < limit && !scan.isExhausted() {
-		ev, journal, err := e.nextEvent(&c, at, scan)
+		ev, place, err := e.nextEvent(&c, at, scan)
 		if err != nil {
 			return nil, domain.HistoryError(&c, err)
 		}
-		if journal == noJournal {
+		if place.journal == noJournal {
 			break
 		}
 		out.Data = append(out.Data, ev)
@@ -119,7 +126,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 		more, done := e.core.Applied.Wait()
 		for {
 			scan := newEventScan(everyType)
-			ev, journal, err := e.nextEvent(&c, at, scan)
+			ev, place, err := e.nextEvent(&c, at, scan)
 			if err != nil {
 				err = domain.HistoryError(&c, err)
 			} else {
@@ -129,10 +136,10 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 				done()
 				return err
 			}
-			if journal == noJournal && scan.isExhausted() && ctx.Err() == nil && e.core.Running.Err() == nil {
+			if place.journal == noJournal && scan.isExhausted() && ctx.Err() == nil && e.core.Running.Err() == nil {
 				continue // scan limit reached
 			}
-			if journal == noJournal {
+			if place.journal == noJournal {
 				break
 			}
 			if err := deliver(ev); err != nil {
@@ -171,81 +178,86 @@ func newEventScan(types []string) *eventScan { return &eventScan{types: types} }
 
 func (s *eventScan) isExhausted() bool { return s.records >= eventScanMax }
 
-// nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
-// advances at. It stops when the scan is exhausted. Errors are history read errors.
-func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scan *eventScan) (event wire.Event, journal int, err error) {
-	journal = noJournal
-	for i := range at {
-		ev, err := e.peekEvent(c, at, i, scan)
-		if err != nil && !errors.Is(err, errNoEvent) {
-			return event, noJournal, err
-		}
-		if err == nil && (journal == noJournal || ev.CreatedAt < event.CreatedAt) {
-			journal, event = i, ev
-		}
-	}
-	if journal != noJournal {
-		at[journal]++
-		event.Cursor = e.reports.EventCursorText(at)
-	}
-	return event, journal, nil
+// eventPlace locates an event in the journals.
+type eventPlace struct {
+	journal       int // as in an EventCursor, or noJournal
+	before, after reports.EventPosition
 }
 
-// eventAt rereads an event by journal and sequence. ok is false if it is no longer retained. before
+// nextEvent returns the project's oldest event after at, and advances at. It stops when the scan is
+// exhausted. Errors are history read errors.
+func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scan *eventScan) (event wire.Event, place eventPlace, err error) {
+	place.journal = noJournal
+	for i := range at {
+		ev, after, err := e.peekEvent(c, at, i, scan)
+		if err != nil && !errors.Is(err, errNoEvent) {
+			return event, eventPlace{journal: noJournal}, err
+		}
+		if err == nil && (place.journal == noJournal || ev.CreatedAt < event.CreatedAt) {
+			event, place = ev, eventPlace{i, at[i], after}
+		}
+	}
+	if place.journal != noJournal {
+		at[place.journal] = place.after
+		event.Cursor = e.reports.EventCursorText(at)
+	}
+	return event, place, nil
+}
+
+// eventAt rereads the event at a position of a journal. ok is false if it is no longer retained. before
 // is the cursor that precedes it.
-func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
+func (e *Events) eventAt(c *core.Call, journal int, position reports.EventPosition) (event wire.Event, before string, ok bool, err error) {
 	at, scan := make(reports.EventCursor, 1+len(e.core.Shards)), newEventScan(everyType)
-	at[journal] = seq - 1
-	event, err = e.peekEvent(c, at, journal, scan)
-	if errors.Is(err, errNoEvent) || err == nil && at[journal] != seq-1 {
+	at[journal] = position
+	event, after, err := e.peekEvent(c, at, journal, scan)
+	if errors.Is(err, errNoEvent) || err == nil && at[journal] != position {
 		return event, "", false, nil
 	}
 	if err != nil {
 		return event, "", false, err
 	}
-	event.Cursor = e.reports.CursorAt(journal, seq, int64(event.CreatedAt))
-	return event, e.reports.CursorAt(journal, seq-1, int64(event.CreatedAt)), true, nil
+	event.Cursor = e.reports.CursorAt(journal, after, int64(event.CreatedAt))
+	return event, e.reports.CursorAt(journal, position, int64(event.CreatedAt)), true, nil
 }
 
-// peekEvent returns the next event of one journal, skipping records not visible to the caller.
-func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scan *eventScan) (wire.Event, error) {
+// peekEvent returns the next event of one journal and the position after it. It moves at over the events
+// that are not visible to the caller.
+func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scan *eventScan) (event wire.Event, after reports.EventPosition, err error) {
 	if i == 0 {
-		return e.peekCatalog(c, at)
+		event, err = e.peekCatalog(c, at)
+		return event, reports.EventPosition{Seq: at[0].Seq + 1}, err
 	}
 	g := e.core.Shards[i-1]
-	for {
-		if scan.isExhausted() {
-			return wire.Event{}, errNoEvent
-		}
-		rec, ok, err := scan.reader.Read(g, at[i]+1)
-		switch {
-		case err != nil:
-			return wire.Event{}, err
-		case !ok:
-			return wire.Event{}, errNoEvent
+	for !scan.isExhausted() {
+		rec, ok, err := scan.reader.Read(g, at[i].Seq+1)
+		if err != nil || !ok {
+			return event, after, cmp.Or(err, errNoEvent)
 		}
 		scan.records++
-		if rec.Project == c.Caller.Project && includesType(scan.types, reports.TypeOfEvent(rec)) {
-			if ev, ok := e.reports.EventOf(c, g, rec); ok {
-				return ev, nil
+
+		after = at[i].Next(rec)
+		if rec.Project == c.Caller.Project && includesType(scan.types, reports.TypeOfEvent(rec, at[i].Part)) {
+			if ev, ok := e.reports.EventOf(c, g, rec, at[i].Part); ok {
+				return ev, after, nil
 			}
 		}
-		at[i]++
+		at[i] = after
 	}
+	return event, after, errNoEvent
 }
 
 func (e *Events) peekCatalog(c *core.Call, at reports.EventCursor) (wire.Event, error) {
 	v := e.core.Catalog.View()
 	for {
-		records, _ := v.JournalAfter(at[0], 1)
+		records, _ := v.JournalAfter(at[0].Seq, 1)
 		if len(records) == 0 {
 			return wire.Event{}, errNoEvent
 		}
 		r := records[0]
-		at[0] = r.Seq - 1
+		at[0].Seq = r.Seq - 1
 		if ev, ok := e.reports.CatalogEvent(c, v, r); ok && r.Project == c.Caller.Project {
 			return ev, nil
 		}
-		at[0] = r.Seq
+		at[0].Seq = r.Seq
 	}
 }

@@ -185,18 +185,18 @@ func (l *sinkWorker) readPage() *sinkPage {
 	c, scan := core.SystemCall(l.d.Project), newEventScan(everyType) // any event can end a replay
 
 	var (
-		event   wire.Event // large, and on the heap, so the page has only one
-		journal int
-		err     error
+		event wire.Event // large, and on the heap, so the page has only one
+		place eventPlace
+		err   error
 	)
 
 	for len(p.messages) < sinkBatch && !scan.isExhausted() && l.e.hasEventsAfter(p.end) {
-		event, journal, err = l.e.nextEvent(&c, p.end, scan)
-		if err != nil || journal == noJournal {
+		event, place, err = l.e.nextEvent(&c, p.end, scan)
+		if err != nil || place.journal == noJournal {
 			break // a failed read is retried, and shows as lag
 		}
 		if l.state.Back != "" && int64(event.CreatedAt) >= l.state.End {
-			p.end[journal]-- // unread the event
+			p.end[place.journal] = place.before // unread the event
 			p.endsReplay, p.more = len(p.messages) == 0, true
 			return p
 		}

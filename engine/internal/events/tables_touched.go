@@ -45,9 +45,9 @@ func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touche
 		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*shard.Record{}}
 	at := append(reports.EventCursor(nil), from...)
 	v := e.core.Catalog.View()
-	records, _ := v.JournalAfter(at[0], tableRows)
+	records, _ := v.JournalAfter(at[0].Seq, tableRows)
 	for _, r := range records {
-		if at[0] = r.Seq; r.Project == project {
+		if at[0].Seq = r.Seq; r.Project == project {
 			t.catalog(v, r)
 		}
 	}
@@ -55,14 +55,14 @@ func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touche
 		read := 0
 		for i, g := range e.core.Shards {
 			rec := new(shard.Record)
-			ok, err := domain.StoredRecord(g, at[i+1]+1, rec) // no row has the metadata of these records
+			ok, err := domain.StoredRecord(g, at[i+1].Seq+1, rec) // no row has the metadata of these records
 			if err != nil {
 				return nil, nil, err
 			}
 			if !ok {
 				continue
 			}
-			at[i+1]++
+			at[i+1] = reports.EventPosition{Seq: rec.Seq}
 			read++
 			if rec.Project == project {
 				if err := e.touch(t, g, rec); err != nil {

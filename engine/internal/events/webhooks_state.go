@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -71,6 +72,7 @@ func (s *webhookState) encode() (json.RawMessage, error) {
 type pendingEvent struct {
 	journal int // as in an EventCursor
 	seq     uint64
+	part    int // index among the events of the record
 	// since is the time of the first failure, or 0; next is the time of the next attempt.
 	since, next int64
 	tries       int
@@ -82,13 +84,22 @@ type pendingEvent struct {
 	inFlight bool
 }
 
+// position returns the position before the event.
+func (w *pendingEvent) position() reports.EventPosition {
+	return reports.EventPosition{Seq: w.seq - 1, Part: w.part}
+}
+
+// partShift places an event's part above its journal in one stored number. Only records of format 8 have
+// a second event, so older nodes never read one.
+const partShift = 16
+
 // appendPending encodes w in about 16 bytes.
 func appendPending(dst []byte, w *pendingEvent) []byte {
 	tries := uint64(w.tries) << 1
 	if w.passed {
 		tries |= 1
 	}
-	for _, v := range []uint64{uint64(w.journal), w.seq, uint64(w.since), tries, uint64(max(0, w.next-w.since))} {
+	for _, v := range []uint64{uint64(w.part<<partShift | w.journal), w.seq, uint64(w.since), tries, uint64(max(0, w.next-w.since))} {
 		dst = binary.AppendUvarint(dst, v)
 	}
 	return dst
@@ -105,7 +116,8 @@ func (s *webhookState) pending() (all []*pendingEvent) {
 			}
 			b = b[n:]
 		}
-		w := &pendingEvent{journal: int(v[0]), seq: v[1], since: int64(v[2]), tries: int(v[3] >> 1), passed: v[3]&1 != 0}
+		w := &pendingEvent{seq: v[1], since: int64(v[2]), tries: int(v[3] >> 1), passed: v[3]&1 != 0}
+		w.journal, w.part = int(v[0]&(1<<partShift-1)), int(v[0]>>partShift)
 		if w.since != 0 {
 			w.next = w.since + int64(v[4])
 		}

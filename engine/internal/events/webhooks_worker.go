@@ -143,9 +143,8 @@ func (l *webhookWorker) read(ctx context.Context) {
 		}
 	}
 	for first < webhookReadAhead && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
-		before := l.e.reports.EventCursorText(l.at)
-		event, journal, err := l.e.nextEvent(&c, l.at, scan)
-		if err != nil || journal == noJournal {
+		event, place, err := l.e.nextEvent(&c, l.at, scan)
+		if err != nil || place.journal == noJournal {
 			return // read errors are retried later
 		}
 		if !l.body.wants(&event) {
@@ -156,7 +155,13 @@ func (l *webhookWorker) read(ctx context.Context) {
 			continue
 		}
 		first++
-		l.pending = append(l.pending, &pendingEvent{journal: journal, seq: l.at[journal], event: &event, before: before})
+		before := slices.Clone(l.at) // it must follow the events of other types, or a redelivery would read one
+		before[place.journal] = place.before
+
+		l.pending = append(l.pending, &pendingEvent{
+			journal: place.journal, seq: place.before.Seq + 1, part: place.before.Part,
+			event: &event, before: l.e.reports.EventCursorText(before),
+		})
 	}
 }
 
@@ -199,7 +204,7 @@ func (l *webhookWorker) send(ctx context.Context) {
 func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
 	if w.event == nil {
 		c := l.call()
-		event, before, ok, err := l.e.eventAt(&c, w.journal, w.seq)
+		event, before, ok, err := l.e.eventAt(&c, w.journal, w.position())
 		if err != nil {
 			return
 		}
@@ -336,7 +341,9 @@ func (l *webhookWorker) snapshotState() *webhookState {
 func (l *webhookWorker) cursor() string {
 	first := slices.Clone(l.at)
 	for _, w := range l.pending {
-		first[w.journal] = min(first[w.journal], w.seq-1)
+		if w.position().IsBefore(first[w.journal]) {
+			first[w.journal] = w.position()
+		}
 	}
 
 	return l.e.reports.EventCursorText(first)

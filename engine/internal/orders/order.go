@@ -102,6 +102,9 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 			return nil, err
 		}
 	}
+	if err := svc.orderState.MarkCreatedPaid(ctx, c, sale); err != nil {
+		return nil, err
+	}
 	h := svc.core.Header(c, shard.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
 	h.Flags |= ch.Guard
 	h.Seen = seen

@@ -43,6 +43,10 @@ func (co *checkout) tryAmendOrder(ctx context.Context, format uint32, compose am
 		return coupon.OK, core.Replication(c, err)
 	}
 
+	if err := svc.orderState.MarkCreatedPaid(ctx, c, sale); err != nil {
+		return coupon.OK, err
+	}
+
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted | shard.FlagOrderGuard}
 	header := svc.core.Header(c, shard.KindSale, slot, id, svc.core.Catalog.View().Index())
 	header.Seen = seen

@@ -74,7 +74,7 @@ func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.Shard
 	v := svc.core.Catalog.View()
 	voucherifyShape := domain.DefaultsOf(domain.ProjectOf(c, v)).VoucherifyFormat
 	return func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
-		ev, ok := svc.EventOf(c, g, rec)
+		ev, ok := svc.EventOf(c, g, rec, 0)
 		name, campaign := activityOf(ev.Type, rec), v.Campaign(rec.Campaign)
 		switch {
 		case !ok, a.Category != "" && name.action != (a.Category == wire.ActivityAction),

@@ -3,6 +3,8 @@ package reports
 import (
 	"context"
 	"encoding/binary"
+	"math"
+	"slices"
 	"sort"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -20,9 +22,9 @@ func (svc *Service) EventsNow(ctx context.Context, c core.Call) (string, error) 
 		return "", err
 	}
 	at := make(EventCursor, 1+len(svc.core.Shards))
-	at[0] = v.JournalLast()
+	at[0].Seq = v.JournalLast()
 	for i, g := range svc.core.Shards {
-		at[i+1] = g.State.LastSeq()
+		at[i+1].Seq = g.State.LastSeq()
 	}
 	return svc.EventCursorText(at), nil
 }
@@ -34,22 +36,22 @@ func (svc *Service) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (
 		return "", err
 	}
 	cursor := make(EventCursor, 1+len(svc.core.Shards))
-	cursor[0] = catalogUpTo(v, int64(at)-1)
+	cursor[0].Seq = catalogUpTo(v, int64(at)-1)
 	for i, g := range svc.core.Shards {
-		cursor[i+1] = journalUpTo(g, int64(at)-1)
+		cursor[i+1].Seq = journalUpTo(g, int64(at)-1)
 	}
 	return svc.EventCursorText(cursor), nil
 }
 
-// cursorAfter returns the cursor just after rec.
+// cursorAfter returns the cursor just after the first event of rec.
 func (svc *Service) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
-	return svc.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
+	return svc.CursorAt(g.Index+1, EventPosition{Seq: rec.Seq - 1}.Next(rec), rec.Stamp)
 }
 
-// CursorAt returns a cursor with one journal at seq and the others at stamp. Like the stream, it
+// CursorAt returns a cursor with one journal at a position and the others at stamp. Like the stream, it
 // orders events by time, then by journal. Records appended later follow the cursor whatever their
 // stamp.
-func (svc *Service) CursorAt(journal int, seq uint64, stamp int64) string {
+func (svc *Service) CursorAt(journal int, position EventPosition, stamp int64) string {
 	at := make(EventCursor, 1+len(svc.core.Shards))
 	for i := range at {
 		upTo := stamp // earlier journals win ties
@@ -58,11 +60,11 @@ func (svc *Service) CursorAt(journal int, seq uint64, stamp int64) string {
 		}
 		switch i {
 		case journal:
-			at[i] = seq
+			at[i] = position
 		case 0:
-			at[i] = catalogUpTo(svc.core.Catalog.View(), upTo)
+			at[i].Seq = catalogUpTo(svc.core.Catalog.View(), upTo)
 		default:
-			at[i] = journalUpTo(svc.core.Shards[i-1], upTo)
+			at[i].Seq = journalUpTo(svc.core.Shards[i-1], upTo)
 		}
 	}
 	return svc.EventCursorText(at)
@@ -86,14 +88,46 @@ func catalogUpTo(v catalog.View, stamp int64) uint64 {
 	}))
 }
 
-// EventCursor holds the last sequence number seen in the catalog's journal, then in each shard's.
-type EventCursor []uint64
+// EventPosition is a place between two events of one journal.
+type EventPosition struct {
+	Seq  uint64 // of the last record whose events all precede it
+	Part int    // how many events of the next record precede it
+}
+
+// Next returns the position after the event at p, which belongs to rec.
+func (p EventPosition) Next(rec *shard.Record) EventPosition {
+	if TypeOfEvent(rec, p.Part+1) != "" {
+		return EventPosition{p.Seq, p.Part + 1}
+	}
+
+	return EventPosition{Seq: p.Seq + 1}
+}
+
+// IsBefore reports whether p precedes another position in its journal.
+func (p EventPosition) IsBefore(other EventPosition) bool {
+	return p.Seq < other.Seq || p.Seq == other.Seq && p.Part < other.Part
+}
+
+// EventCursor holds the position in the catalog's journal, then in each shard's.
+type EventCursor []EventPosition
+
+// CursorPartsMark follows the sequences of a cursor that is inside a record, and precedes the Part of each
+// position. No sequence is as large. Other cursors have the form that older releases read.
+const CursorPartsMark = math.MaxUint64
 
 func (svc *Service) EventCursorText(at EventCursor) string {
 	b := binary.AppendUvarint(nil, svc.Generations())
-	for _, v := range at {
-		b = binary.AppendUvarint(b, v)
+	for _, p := range at {
+		b = binary.AppendUvarint(b, p.Seq)
 	}
+
+	if slices.ContainsFunc(at, func(p EventPosition) bool { return p.Part > 0 }) {
+		b = binary.AppendUvarint(b, CursorPartsMark)
+		for _, p := range at {
+			b = append(b, byte(p.Part))
+		}
+	}
+
 	return svc.lists.SignCursor(lists.CursorEvents, b)
 }
 

@@ -29,13 +29,23 @@ func (svc *Service) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record
 		By: svc.domain.RenderActor(c, v, cmp.Or(r.Actor, core.ActorServer)), CreatedAt: wire.Time(r.Stamp), Data: wire.EventData{CampaignID: r.Object}}, true
 }
 
-// EventOf renders a journal record, or returns false if it is not an event.
-func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
-	kind, ok := eventType(rec)
-	if !ok {
+// secondEventBit distinguishes the ID of a record's second event. It is the highest of the 48 bits of a
+// sequence, which no slot reaches.
+const secondEventBit = 1 << 47
+
+// EventOf renders the event with an index in a journal record, or returns false if there is none.
+func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record, part int) (wire.Event, bool) {
+	kind := TypeOfEvent(rec, part)
+	if kind == "" {
 		return wire.Event{}, false
 	}
-	return svc.eventAs(c, g, rec, kind)
+
+	ev, ok := svc.eventAs(c, g, rec, kind)
+	if part > 0 {
+		ev.ID = svc.core.Secret.FormatID(coupon.PrefixEvent, coupon.ID{Slot: rec.ID.Slot, Seq: rec.ID.Seq | secondEventBit})
+	}
+
+	return ev, ok
 }
 
 // eventAs renders rec with a given type. It returns false if the project is gone.
@@ -176,8 +186,17 @@ func eventMetadata(g *core.ShardGroup, rec shard.Record) wire.Raw {
 	return append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
 }
 
-// TypeOfEvent returns the type of a record's event, or "" if it has none.
-func TypeOfEvent(rec *shard.Record) string {
+// TypeOfEvent returns the type of a record's event with an index, or "" if it has none. Only the creation
+// of a paid order has a second one.
+func TypeOfEvent(rec *shard.Record, part int) string {
+	if part == 1 && rec.Kind == shard.KindSale && shard.HasField(rec.Details, shard.TagCreatedPaid) {
+		return wire.EventOrderPaid
+	}
+
+	if part > 0 {
+		return ""
+	}
+
 	if name, isEvent := eventType(rec); isEvent {
 		return name
 	}
