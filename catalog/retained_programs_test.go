@@ -104,7 +104,9 @@ func TestOldestProgramVersionsAreDropped(t *testing.T) {
 	m := newShop(t)
 	m.version = Format8
 
-	pageOf := func(n int) []byte { return fmt.Appendf(nil, `{"%04d":%q}`, n, strings.Repeat("x", retainedPageBytes-len(`{"0000":""}`))) }
+	pageOf := func(n int) []byte {
+		return fmt.Appendf(nil, `{"%04d":%q}`, n, strings.Repeat("x", retainedPageBytes-len(`{"0000":""}`)))
+	}
 	rule := m.ok(&PutDocument{Project: 1, Kind: DocumentEarningRule, Campaign: m.program("club"), Body: pageOf(0)}).Ordinal
 
 	var indexes []uint64

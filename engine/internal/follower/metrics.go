@@ -55,7 +55,7 @@ func (m *lagCollector) Collect(metrics chan<- prometheus.Metric) {
 func NewAbandonedCounter(reg prometheus.Registerer, consumer string) prometheus.Counter {
 	total := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "scrip_engine_consumer_abandoned_total",
-		Help: "Credits, reversals, rewards, sold cards and messages that a journal consumer gave up after a permanent rejection.",
+		Help: "Credits, reversals, rewards, sold cards and messages that a journal consumer abandoned after a permanent rejection.",
 	}, []string{"consumer"})
 
 	if reg == nil {
