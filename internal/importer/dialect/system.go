@@ -3,6 +3,7 @@ package dialect
 import (
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // system defines an export format.
@@ -76,16 +77,35 @@ func (c *column) key() string {
 // column finds a column by folded name and returns the alias index.
 func (s *system) column(name string) (c *column, nth int) {
 	for i := range s.columns {
-		for n, alias := range strings.Split(s.columns[i].name, "|") {
-			if prefix, ok := strings.CutSuffix(alias, "*"); ok && strings.HasPrefix(name, fold(prefix)) || fold(alias) == name {
+		n := 0
+		for alias := range strings.SplitSeq(s.columns[i].name, "|") {
+			if matchesAlias(name, alias) {
 				return &s.columns[i], n
 			}
+			n++
 		}
 	}
 	if plain, utc := strings.CutSuffix(name, "utc"); utc { // Redeem By (UTC)
 		return s.column(plain)
 	}
 	return nil, 0
+}
+
+// matchesAlias reports whether a folded name is the alias, or starts with one that ends in "*".
+func matchesAlias(name, alias string) bool {
+	if name != "" && alias != "" {
+		// Folding every alias of every system would dominate header parsing.
+		first := unicode.ToLower(rune(alias[0]))
+		if 'a' <= first && first <= 'z' && first != rune(name[0]) {
+			return false
+		}
+	}
+
+	if prefix, ok := strings.CutSuffix(alias, "*"); ok {
+		return strings.HasPrefix(name, fold(prefix))
+	}
+
+	return fold(alias) == name
 }
 
 // score returns the header's detection score, or 0 for no match.

@@ -81,12 +81,23 @@ func IsName(list, folded string) bool {
 	if plain == "" {
 		return false
 	}
-	for name := range strings.SplitSeq(list, " ") { // normalizing the whole list would dominate header parsing
-		mayBe := name != "" && (name[0] == plain[0] || name[0] >= utf8.RuneSelf) && len(name) >= len(plain) && utf8.RuneCountInString(name) < len(name)
-		if mayBe && (withoutAccents.Replace(name) == plain || umlauts.Replace(name) == folded) {
+
+	// Normalizing the whole list would dominate header parsing, so visit only the names with accents.
+	for at := 0; at < len(list); at++ {
+		if list[at] < utf8.RuneSelf {
+			continue
+		}
+
+		start := strings.LastIndexByte(list[:at], ' ') + 1
+		name, _, _ := strings.Cut(list[start:], " ")
+		at = start + len(name)
+
+		mayMatch := (name[0] == plain[0] || name[0] >= utf8.RuneSelf) && len(name) >= len(plain)
+		if mayMatch && (withoutAccents.Replace(name) == plain || umlauts.Replace(name) == folded) {
 			return true
 		}
 	}
+
 	return false
 }
 
