@@ -25,15 +25,16 @@ var forTests = map[string]string{
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup ScanArchive WriteHistory",
 	"engine/internal/campaigns":  "AssignTierRule",
 	"engine/internal/domain":     "CustomerName FindCustomer RefByText Slot",
-	"engine/internal/orders":     "Command FindPendingRollbacks ItemReturn OrderToChange Redemption",
+	"engine/internal/orders":     "Command FindPendingRollbacks FinishOrderWrite ItemReturn OrderToChange Redemption",
 	"engine/internal/orderstate": "ComposeSale OrderWrite ReadSingleSteps SlotOfOrder",
 	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Cart Command Decide InSegment NewRedemption Past Prepare Propose " +
 		"Redemption Release ReloadsAfter Run SessionName Settle",
-	"engine/internal/render":     "OrderOf",
-	"engine/internal/reports":    "BackfillAudit",
-	"engine/internal/vouchers":   "ErasureProgress",
-	"engine/internal/bootstrap":  "FinishProject",
-	"engine/internal/automation": "Round",
+	"engine/internal/render":      "OrderOf",
+	"engine/internal/reports":     "BackfillAudit CountAtOnceMax",
+	"engine/internal/orderchange": "Begin RunFresh",
+	"engine/internal/vouchers":    "ErasureProgress",
+	"engine/internal/bootstrap":   "FinishProject",
+	"engine/internal/automation":  "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

@@ -51,7 +51,7 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 	}
 
 	for range domain.AttemptsMax {
-		ch, err := svc.begin(ctx, &c, ref, req)
+		ch, err := svc.Begin(ctx, &c, ref, req)
 		if err != nil {
 			return err
 		}
@@ -69,8 +69,8 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 	return core.Fail(&c, wire.KeyUnavailable, "The order was modified concurrently; try again")
 }
 
-// begin loads the order and derives the idempotency identity.
-func (svc *Service) begin(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*change, error) {
+// Begin loads the order and derives the idempotency identity.
+func (svc *Service) Begin(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*change, error) {
 	project := domain.ProjectOf(c, svc.core.Catalog.View())
 
 	seen := make([]uint64, len(svc.core.Shards))
@@ -112,13 +112,13 @@ func (ch *change) run(ctx context.Context, out *wire.RedeemResponse) (done bool,
 		return true, ch.render(ctx, receipt, true, out)
 	}
 
-	return ch.runFresh(ctx, out)
+	return ch.RunFresh(ctx, out)
 }
 
-// runFresh handles a change without a receipt. The order is read before its codes, so a result
+// RunFresh handles a change without a receipt. The order is read before its codes, so a result
 // that bypasses the log is valid only if the order has not changed in between. Otherwise a
 // concurrent first attempt could cause its own retry to be declined (P3).
-func (ch *change) runFresh(ctx context.Context, out *wire.RedeemResponse) (done bool, err error) {
+func (ch *change) RunFresh(ctx context.Context, out *wire.RedeemResponse) (done bool, err error) {
 	if done, err = ch.attempt(ctx, out); ch.proposed {
 		return done, err
 	}

@@ -46,7 +46,9 @@ func TestStaleOrderChangeRetries(t *testing.T) {
 		body := fmt.Sprintf(`{"redeemables":[{"object":"voucher","id":"TEN"},{"object":"voucher","id":%q}]%s}`, code, test.fields)
 		req := bootstraptest.Decode[wire.OrderChange](t, body)
 
-		finish, err := w.Changes.BeginChange(t.Context(), w.Keyed(test.key), number, req)
+		// The request reads the order and finds no receipt, before the first attempt commits.
+		call := w.Keyed(test.key)
+		change, err := w.Changes.Begin(t.Context(), &call, number, req)
 		w.OK(err)
 
 		if test.firstKey == "redeems" {
@@ -58,7 +60,12 @@ func TestStaleOrderChangeRetries(t *testing.T) {
 		}
 
 		out := new(wire.RedeemResponse)
-		w.OK(finish(out))
+		done, err := change.RunFresh(t.Context(), out)
+		w.OK(err)
+
+		if !done {
+			w.OK(w.Changes.ChangeOrder(t.Context(), call, number, req, out))
+		}
 
 		order, err := w.Orders.Order(t.Context(), w.Call, number)
 		w.OK(err)

@@ -125,12 +125,12 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if sale.GivesBack {
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	out, err := svc.finishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
+	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
 	return out, core.AfterCommit(c, err)
 }
 
-// finishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
-func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder, guarded bool) (*wire.OrderCalculated, error) {
+// FinishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
+func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder, guarded bool) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
 		return nil, domain.HistoryError(c, err)
@@ -165,7 +165,7 @@ func (svc *Service) finishOrderWrite(ctx context.Context, c *core.Call, p *catal
 	return out, nil
 }
 
-// finishFromViews is finishOrderWrite for an order that must be read again.
+// finishFromViews is FinishOrderWrite for an order that must be read again.
 func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	o, err := svc.orderState.FindOrder(ctx, c, p, svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 	if err != nil {

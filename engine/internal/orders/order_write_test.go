@@ -116,7 +116,9 @@ func (w *world) payInterrupted(order string, interrupt func()) (*wire.OrderCalcu
 	seq := w.find(order).Sale.Seq
 	interrupt()
 
-	return w.Orders.FinishWrite(w.Context(), &w.Call, was, seq)
+	project := domain.ProjectOf(&w.Call, w.Core.Catalog.View())
+
+	return w.Orders.FinishOrderWrite(w.Context(), &w.Call, project, w.Core.Shards[0], &shard.Reply{Seq: seq}, was, true)
 }
 
 func TestPaidOrderOmitsLinesDecodedBeforeAnErasure(t *testing.T) {

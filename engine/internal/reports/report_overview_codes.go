@@ -17,9 +17,9 @@ import (
 // the total, which redemptions do not change. Without a valid total it reports no limit.
 
 const (
-	// countAtOnceMax codes are counted synchronously, in a few milliseconds. More are counted in
+	// CountAtOnceMax codes are counted synchronously, in a few milliseconds. More are counted in
 	// the background.
-	countAtOnceMax = 2000
+	CountAtOnceMax = 2000
 	// countsPerMilli codes delay the next count by a millisecond. At about 1 µs per code, counting
 	// uses 1% of the time.
 	countsPerMilli = 10
@@ -105,7 +105,7 @@ func (svc *Service) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 	known, now := svc.codeSums.get(key), svc.core.Clock.UnixMilli()
 	switch {
 	case known.state == fresh.state && known.rolledBack == fresh.rolledBack && known.validityChanged == fresh.validityChanged && now < known.until && !known.approximate:
-	case codes <= countAtOnceMax:
+	case codes <= CountAtOnceMax:
 		return count(svc.core.Running)
 	case svc.codeSums.begin(key, now):
 		svc.core.GoWork(func(ctx context.Context) {

@@ -1,3 +1,0 @@
-package reports
-
-const CountAtOnceMax = countAtOnceMax
