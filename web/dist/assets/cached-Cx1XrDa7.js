@@ -1,1 +1,0 @@
-import{ji as e}from"./index-hvISdKlg.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{Vi as e,hi as t,kn as n,vi as r}from"./index-hvISdKlg.js";function i(){let{t:i}=r();return(r,a)=>e(n(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
