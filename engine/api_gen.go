@@ -3033,7 +3033,7 @@ func (e *Engine) UpdateAssignment(ctx context.Context, c Call, within, id string
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
+// UpdateEarningRule updates the fields set in req. It applies to orders paid afterward.
 func (e *Engine) UpdateEarningRule(ctx context.Context, c Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
