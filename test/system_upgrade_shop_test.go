@@ -51,6 +51,8 @@ type upgradeShop struct {
 
 	visits []atomic.Int64 // completed, by worker
 	jobs   int
+
+	createdPaid int64 // orders outside the visits
 }
 
 func startUpgradeShop(cluster *shift) *upgradeShop {
@@ -61,6 +63,7 @@ func startUpgradeShop(cluster *shift) *upgradeShop {
 	s.t.Cleanup(s.stop)
 
 	s.createOffers()
+	s.createProgram()
 	for worker := range upgradeNodes {
 		s.workers.Go(func() { s.work(worker) })
 	}
@@ -267,7 +270,7 @@ func (s *upgradeShop) audit(node string) {
 
 	check("paid orders", countListed(s.t, func(p client.Page) (*wire.List[wire.OrderCalculated], error) {
 		return c.Orders(ctx, client.OrderQuery{Page: p, Status: wire.OrderPaid})
-	}), visits)
+	}), visits+s.createdPaid)
 
 	check("products", countListed(s.t, func(p client.Page) (*wire.List[wire.Product], error) {
 		return c.Products(ctx, p)

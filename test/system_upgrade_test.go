@@ -29,6 +29,7 @@ func (u *upgrade) step(name string, action func()) {
 	action()
 	u.well(upgradeNodes...)
 
+	u.shop.writeByFormat()
 	u.shop.awaitCheckouts()
 	u.shop.awaitProductJob(job)
 	u.same()
@@ -92,7 +93,7 @@ func TestSystemUpgrade(t *testing.T) {
 
 	u.step("transfer leadership in the new format", func() { u.lead("n1") })
 	u.step("apply a plan to the old promotion", u.shop.applyPlan)
-	u.step("edit a list in the new format", func() { u.shop.ok(u.shop.editList("n1", "Late")) })
+	u.step("use a setting of the new format", func() { u.shop.ok(u.shop.useNewSetting("n1")) })
 	u.step("kill the leader, which replays both formats", func() { u.restart("n1", syscall.SIGKILL, u.newer) })
 
 	u.shop.stop()
