@@ -1,0 +1,12 @@
+package reports
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+func TestMain(m *testing.M) {
+	suite.SeedProperties()
+	m.Run()
+}
