@@ -56,6 +56,7 @@ export const counter: Record<string, string> = {
   'The order\'s gift cards were added or repriced after redemption. First recalculate its codes with POST /v1/orders/{id}/changes': 'Die Bestellung verkauft Geschenkkarten, die sie beim Einlösen nicht oder zu einem anderen Preis hatte. Ändern Sie sie zuerst: Dann werden ihre Codes neu gerechnet',
   'The order was cancelled. If it has since been paid, update its status first': 'Die Bestellung ist storniert. Wenn sie doch bezahlt ist, ändern Sie zuerst ihren Stand',
   'The order\'s source_id cannot be changed. Omit it, or send the original value': 'Die Bestellnummer kann nicht geändert werden',
+  '{} is the id of one order and the source_id of another. Use the source_id of the first, or the id of the second': '{1} ist die ID einer Bestellung und die Nummer einer anderen. Verwenden Sie die Nummer der ersten oder die ID der zweiten',
   'The order has redemptions on several shards, which cannot be changed together': 'Die Bestellung hat auf mehreren Shards eingelöst, die sich nicht zusammen ändern lassen',
   'The order and its redemptions are on different shards and cannot be changed together': 'Die Bestellung liegt auf einem anderen Shard als ihre Codes und lässt sich nicht mit ihnen zusammen ändern',
   'is on a different shard than the order\'s redemptions; stacking across shards is not supported': 'liegt auf einem anderen Shard als die Codes der Bestellung und geht nicht mit ihnen zusammen',
