@@ -34,6 +34,7 @@ function releases() {
     'connectors/node/test/server.ts',
     'connectors/testing/ports.cjs',
     'connectors/testing/defaults.cjs',
+    'connectors/testing/freeze.cjs',
   ]
 
   return [...changelog.matchAll(/^## (v\S+) .*\n\nCommit `(\w+)`/gm)]
