@@ -22,6 +22,7 @@ process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
 const expectedFindings = {
   'v1.2.0': ['evaluation'], // accepts only evaluation 2, and new projects have 3
   'v1.5.0': ['repricing'], // recommends as_sold, which is not the default
+  'v1.6.0': ['repricing'], // likewise
 }
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
