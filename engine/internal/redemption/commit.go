@@ -91,10 +91,17 @@ func (co *checkout) format() uint32 {
 	if co.result.Cart.Order.ByUnit {
 		return catalog.Format5
 	}
-	if co.session.multiCapture || co.result.Cart.Completed != nil && orderstate.HasTax(co.result.Cart.Completed.Items) || co.replaces != nil && co.replaces.IsPaidWithPoints() {
+	if co.needsFormat4() {
 		return catalog.Format4
 	}
 	return 0
+}
+
+func (co *checkout) needsFormat4() bool {
+	hasTax := co.result.Cart.Completed != nil && orderstate.HasTax(co.result.Cart.Completed.Items)
+	replacesPoints := co.replaces != nil && co.replaces.IsPaidWithPoints()
+
+	return co.session.multiCapture || hasTax || replacesPoints
 }
 
 // exceedsOlderSize reports whether the command lists more offers than nodes before format 7 can read.
