@@ -116,3 +116,20 @@ func TestSystemDisabledRewardCampaignFiresAlert(t *testing.T) {
 
 	monitor.fires("ScripConsumerLagging")
 }
+
+func TestSystemRejectedCreditFiresAlert(t *testing.T) {
+	t.Parallel()
+	s, monitor := monitored(t)
+
+	// No card can hold both its initial point and those of an order.
+	s.post("/v1/loyalties", `{"name":"Club","type":"AUTO_UPDATE","auto_join":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":1}}}`)
+	s.post("/v1/loyalties/Club/earning-rules",
+		`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":1,"points":1000000000}}}}]`)
+
+	// The alert needs an increase between two scrapes.
+	orders := 0
+	monitor.firesWhile(func() {
+		orders++
+		s.post("/v1/orders", fmt.Sprintf(`{"source_id":"order-%d","status":"PAID","customer":{"source_id":"ann"},"amount":100000000}`, orders))
+	}, "ScripConsumerAbandoned")
+}
