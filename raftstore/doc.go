@@ -86,6 +86,8 @@
 //     snapshot.
 //   - #696: a leadership transfer to an unresponsive node may hang. Only caught-up targets are
 //     allowed, and transferWatch exits the process.
+//   - A node that has missed a promotion denies its vote to the new voter, even if no other node
+//     can win. voterIDOf lifts that check.
 //   - A follower commits its own log up to the leader's commit index. decodeAppend caps that index
 //     at the entries just sent.
 //   - raft's metrics are process-global. They stay in the blackhole sink, and metrics.go provides

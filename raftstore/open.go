@@ -188,6 +188,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 		g.transport.currentLeader = func() (string, uint64) { return g.Leader(), g.raft.CurrentTerm() }
 		g.transport.onStaleCandidate, g.transport.dropSilentLeader = g.campaignAfterStaleCandidate, g.dropSilentLeader
 		g.transport.replicatesTo = g.replicatesTo
+		g.transport.voterIDOf = g.voterIDOf
 		transport = g.transport
 	}
 	r, err := raft.NewRaft(g.raftConfig(), f, g.log, g.stable, g.snapshots, transport)

@@ -46,6 +46,7 @@ type peerTransport struct {
 	preVotes         preVoteArbiter
 	dropSilentLeader func(candidate string)
 	replicatesTo     func(id raft.ServerID, term uint64) bool
+	voterIDOf        func(candidate raft.ServerID, lastLogIndex uint64) raft.ServerID
 }
 
 // inboxMax is ample: each current or stale leader has about two requests in flight.
@@ -233,12 +234,14 @@ func (t *peerTransport) handle(in inbound, q any) (any, error) {
 		return a, err
 	}
 	if pre, ok := q.(*raft.RequestPreVoteRequest); ok {
+		pre.ID = []byte(t.voterIDOf(raft.ServerID(in.from), pre.LastLogIndex))
 		return t.preVote(in, pre)
 	}
 	vote, ok := q.(*raft.RequestVoteRequest)
 	if !ok {
 		return t.toRaft(raft.RPC{Command: q}, in.deadline)
 	}
+	vote.ID = []byte(t.voterIDOf(raft.ServerID(in.from), vote.LastLogIndex))
 	leader, term := t.currentLeader()
 	a, err := t.toRaft(raft.RPC{Command: q}, in.deadline)
 	// In a new term, a vote is denied only if the candidate's log is behind.
