@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// ciMakefile stands in for the project's: each target logs its name and seed, and fails on request.
+// ciMakefile replaces the Makefile of the project: each target logs its name and seed, and fails on request.
 const ciMakefile = `Makefile: ;
 %:
 	@echo $@$(SEED)$(SCRIP_SEED) >>.cache/ran
