@@ -366,3 +366,41 @@ func TestPaidOrderHasTheLinesOfTheShop(t *testing.T) {
 	s.get("/v1/orders/smaller", jsonFields{"amount": "1000", "customer_id": s.get("/v1/customers/ann", nil)["id"]})
 	s.wantCards("smaller", 0)
 }
+
+func TestGiftCardOfAPageNeedsTheItemsOfTheShop(t *testing.T) {
+	s := startCardShop(t, "2027-01")
+
+	visit := func(number string, lines ...string) {
+		s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "ann", orderOf(number, "", lines...))), jsonFields{"key": ""})
+	}
+
+	for number, write := range map[string]string{
+		"status": `{"status":"PAID"}`,
+		"amount": `{"status":"PAID","amount":1000}`,
+		"note":   `{"metadata":{"carrier":"post"}}`,
+	} {
+		visit(number, mugLine, cardLine)
+
+		written := s.admin(put, "/v1/orders/"+number, write)
+		s.has(written, jsonFields{"items.0.source_id": "mug", "items.1.source_id": ""})
+
+		if !strings.Contains(written["notice"], "gift cards") {
+			t.Errorf("%s: notice = %q, want one about gift cards", number, written["notice"])
+		}
+
+		s.admin(put, "/v1/orders/"+number, `{"status":"PAID"}`)
+		s.wantCards(number, 0)
+
+		s.admin(put, "/v1/orders/"+number, `{"items":[`+mugLine+`,`+cardLine+`]}`)
+		s.wantCards(number, 1)
+	}
+
+	// The card has the price of what the shop sells, and the shop sends no lines.
+	for _, code := range []string{"OTHER", "ONE-OFF"} {
+		visit(code, cardLine, mugLine)
+
+		order := `"order":{"source_id":"` + code + `","status":"PAID","amount":51000}`
+		s.post("/v1/redemptions", redemptionOf(code, "ann", order), jsonFields{"paid": "true"})
+		s.wantCards(code, 0)
+	}
+}

@@ -126,6 +126,9 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
 	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
+	if err == nil {
+		out.Notice = domain.JoinSentences(out.Notice, requested.PublicCardsNotice())
+	}
 	return out, core.AfterCommit(c, err)
 }
 

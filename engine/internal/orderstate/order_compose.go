@@ -26,7 +26,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		return nil, core.AsWire(c, err)
 	}
 	if was.Sale == nil {
-		if now.Status, err = svc.decidedStatus(was); err != nil {
+		if err := svc.inheritFromRequests(p, ch, was, now); err != nil {
 			return nil, core.AsWire(c, err)
 		}
 	}
@@ -217,7 +217,8 @@ type OrderWrite struct {
 	// Memory holds the lines of the order and of the response, unless it is nil.
 	Memory *render.OrderMemory
 
-	assumesBuyer bool // only checks a quote, whose redemption will have a customer
+	assumesBuyer     bool // only checks a quote, whose redemption will have a customer
+	omitsPublicCards bool // set by ComposeSale
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.
