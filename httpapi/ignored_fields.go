@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// headerIgnoredFields names the unknown fields of a request, in projects that do not reject them.
+	// headerIgnoredFields names the fields of a request that were accepted without effect.
 	headerIgnoredFields   = "X-Scrip-Ignored-Fields"
 	ignoredFieldsBytesMax = 256
 )
@@ -61,15 +61,15 @@ func (x *exchange) checkDecoded(req selfDecoding, err error) error {
 	return nil
 }
 
-// checkIgnored rejects the first of a request's unknown fields if the project is strict. Otherwise it
-// lists them for the response header.
+// checkIgnored rejects the first of a request's unknown fields if the project is strict. It lists
+// all others for the response header.
 func (x *exchange) checkIgnored(fields []wire.IgnoredField) *wire.FieldError {
 	for _, field := range fields {
 		if field.Path == dryrun.Name {
 			continue // see checkDryRun
 		}
 
-		if x.rejectsUnknownFields() {
+		if !field.IsKnown && x.rejectsUnknownFields() {
 			return field.Reject()
 		}
 

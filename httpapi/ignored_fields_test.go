@@ -103,3 +103,31 @@ func (n *team) checkEcho(route, path string) {
 		n.t.Errorf("%s rejects its own response: %s", route, response)
 	}
 }
+
+func TestKnownFieldsWithoutEffectAreListed(t *testing.T) {
+	const both = "order.customer_id, order.discount_amount"
+
+	s := startRecommendedShop(t)
+
+	redeem := func(number, fields string) string {
+		return `{"redeemables":[{"object":"voucher","id":"TEN"}],"order":{"source_id":"` + number + `","amount":5000,` + fields + `}}`
+	}
+
+	for _, c := range []struct{ path, body, want string }{
+		{"/v1/validations", redeem("o", `"customer_id":"ann","discount_amount":500`), both},
+		{"/v1/validations", redeem("o", `"customer_id":null,"discount_amount":0`), ""},
+		{"/v1/redemptions", redeem("o", `"customer_id": "ann","discount_amount": 500`), both},
+		{"/v1/orders/o/changes", `{"order":{"customer_id":"ann","discount_amount":500,"amount":6000}}`, both},
+		{"/v1/redemptions", withFields(redeem("old", `"discount_amount":500`), `"past":true,"created_at":"2020-01-01T00:00:00Z"`), ""},
+		{"/v1/orders", `{"source_id":"written","customer_id":"ann","amount":5000,"discount_amount":500}`, ""},
+	} {
+		status, text, response := s.asStaff("", post, c.path, c.body, "X-App-Id", "first", "X-App-Token", goodToken)
+		if status != 200 {
+			t.Fatalf("%s %s: status = %d: %s", c.path, c.body, status, text)
+		}
+
+		if got := response.Header.Get(headerIgnoredFields); got != c.want {
+			t.Errorf("%s %s: header = %q, want %q", c.path, c.body, got, c.want)
+		}
+	}
+}

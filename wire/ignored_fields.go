@@ -9,11 +9,13 @@ import (
 	"github.com/go-faster/jx"
 )
 
-// IgnoredField is a field of a request body that neither the request nor its response defines. Fields of
-// the response are not reported, because clients send objects back.
+// IgnoredField is a field of a request body that has no effect. Fields of the response are not reported,
+// because clients send objects back, except for two that callers expect to change the price.
 type IgnoredField struct {
 	// Path locates its first occurrence, as in "order.items[0].productId".
 	Path string
+	// IsKnown is set for a field of the response, which no project rejects.
+	IsKnown bool
 
 	name  string
 	valid fieldNames // of the enclosing object
@@ -47,7 +49,15 @@ func DecodeRequest[Response, Request any](body []byte, into *Request) ([]Ignored
 }
 
 // IgnoredFields returns the fields that the last decoding has ignored.
-func (r *RedeemRequest) IgnoredFields() []IgnoredField { return r.in.ignoredFields(nil) }
+func (r *RedeemRequest) IgnoredFields() []IgnoredField {
+	ignored := r.in.ignoredFields(nil)
+	if !r.Past {
+		return ignored
+	}
+
+	// An imported redemption states its discount.
+	return slices.DeleteFunc(ignored, func(f IgnoredField) bool { return f.IsKnown && f.name == orderFields[orderDiscountField] })
+}
 
 // IgnoredFields returns the fields that Decode has ignored.
 func (o *OrderPut) IgnoredFields() []IgnoredField { return o.ignored }
@@ -94,12 +104,13 @@ func jsonName(field reflect.StructField) string {
 	return name
 }
 
-// skippedField is an unknown field. Its path is derived from the offset later, so that bodies without
+// skippedField is an ignored field. Its path is derived from the offset later, so that bodies without
 // one pay nothing.
 type skippedField struct {
-	offset int // of its value in the body
-	name   string
-	valid  fieldNames
+	offset  int // of its value in the body
+	name    string
+	valid   fieldNames
+	isKnown bool
 }
 
 // skippedFieldsMax bounds the distinct unknown fields that a reader records. It exceeds the fields of any
@@ -110,12 +121,40 @@ const skippedFieldsMax = 256
 func (f *fields) noteSkipped() {
 	r, name := f.r, alias(f.it.key)
 
-	isRepeated := func(s skippedField) bool { return s.name == name && slices.Equal(s.valid, f.names) }
-	if len(r.skipped) == skippedFieldsMax || f.isEchoed(name) || slices.ContainsFunc(r.skipped, isRepeated) {
-		return
+	isKnown := f.isOrderCustomerID(name)
+	if isKnown || !f.isEchoed(name) {
+		r.addSkipped(skippedField{offset: r.d.pos, name: name, valid: f.names, isKnown: isKnown})
+	}
+}
+
+func (r *reader) addSkipped(field skippedField) {
+	isRepeated := func(s skippedField) bool { return s.name == field.name && slices.Equal(s.valid, field.valid) }
+
+	if len(r.skipped) < skippedFieldsMax && !slices.ContainsFunc(r.skipped, isRepeated) {
+		r.skipped = append(r.skipped, field)
+	}
+}
+
+// isOrderCustomerID reports whether the current field names a customer inside the order of a checkout.
+func (f *fields) isOrderCustomerID(name string) bool {
+	if f.object != "Order" || name != "customer_id" {
+		return false
 	}
 
-	r.skipped = append(r.skipped, skippedField{offset: r.d.pos, name: name, valid: f.names})
+	ahead := f.r.d
+
+	return ahead.Next() != jx.Null
+}
+
+// decodeIgnoredDiscount reads the discount_amount of a checkout's order, which lowers no price.
+func (o *Order) decodeIgnoredDiscount(f *fields) {
+	field := skippedField{offset: f.r.d.pos, name: orderFields[orderDiscountField], valid: f.names, isKnown: true}
+
+	f.done(f.r.orderAmount(&o.DiscountAmount))
+
+	if o.DiscountAmount.Value != 0 {
+		f.r.addSkipped(field)
+	}
 }
 
 // isEchoed reports whether the current field may have been copied from a response.
@@ -166,8 +205,8 @@ func (p *pathFinder) visit(path []pathStep) {
 	if next := p.wanted[0]; p.body.pos >= next.offset {
 		p.wanted = p.wanted[1:]
 
-		if !hasPath(p.response, path) {
-			p.found = append(p.found, IgnoredField{Path: formatPath(path), name: next.name, valid: next.valid})
+		if next.isKnown || !hasPath(p.response, path) {
+			p.found = append(p.found, IgnoredField{Path: formatPath(path), IsKnown: next.isKnown, name: next.name, valid: next.valid})
 		}
 	}
 

@@ -89,12 +89,19 @@ var (
 // orderItemsBit is the bit of "items": an order with lines needs no amount.
 const orderItemsBit = 1 << 7
 
+// orderDiscountField is the index of "discount_amount" in orderFields.
+const orderDiscountField = 6
+
 func (o *Order) decode(r *reader, space *[]byte) *FieldError {
 	r.amounts = r.amounts[:0]
 	f := r.object(orderFields)
 	f.object, f.harmlessWith = "Order", orderItemsBit
 	for f.next() {
-		o.decodeField(&f, space)
+		if f.index == orderDiscountField {
+			o.decodeIgnoredDiscount(&f)
+		} else {
+			o.decodeField(&f, space)
+		}
 	}
 	if f.err == nil && len(r.amounts) > 0 {
 		return o.resolveLineAmounts(r)
@@ -117,7 +124,7 @@ func (o *Order) decodeField(f *fields, space *[]byte) {
 		f.done(r.orderAmount(&o.Amount))
 	case 5:
 		f.done(r.orderAmount(&o.InitialAmount))
-	case 6:
+	case orderDiscountField:
 		f.done(r.orderAmount(&o.DiscountAmount))
 	case 7:
 		f.done(o.decodeItems(r, space))
