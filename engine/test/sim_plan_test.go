@@ -60,6 +60,9 @@ func newSimPlan(seed uint64, steps int) simPlan {
 	if hasTwoCalls(seed) {
 		plan.useTwoCalls()
 	}
+	if seed >= shopsim.FirstGrocerSeed {
+		plan.workload = plan.workload.WithScenarios()
+	}
 
 	// Faults alternate with shorter healthy periods.
 	var episode *simEpisode

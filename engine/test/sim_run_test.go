@@ -114,11 +114,16 @@ func (s *simulation) runStep(step simStep) {
 
 	s.activity = step.String()
 	if step.lostResponse {
-		s.coverage.CountFault(simLostResponse)
-		s.sendAndForget(s.cluster.nodes[(step.node+1)%simClusterSize], step.op)
+		s.loseResponse(step.node, step.op)
 	}
 
 	s.compareStep(step)
+}
+
+// loseResponse sends an operation to another node than the one that will get its retry.
+func (s *simulation) loseResponse(retryNode int, op shopsim.Operation) {
+	s.coverage.CountFault(simLostResponse)
+	s.sendAndForget(s.cluster.nodes[(retryNode+1)%simClusterSize], op)
 }
 
 // compareStep runs a step's operation and extras. A request brings its node up to date, so each goes to
@@ -136,6 +141,10 @@ func (s *simulation) compareStep(step simStep) {
 		s.activity = fmt.Sprintf("%s\nat: %s", step, op)
 		s.lagShards(step.lag)
 		s.advance(op.Delay, s.twin, s.cluster)
+
+		if step.lostResponse && op.IsScripted() && s.twin.ids.CanSend(op) {
+			s.loseResponse(node, op)
+		}
 	}
 
 	if later := s.plan.steps[s.stepsStarted:]; len(later) > 0 && later[0].node != node {

@@ -16,12 +16,16 @@ var errUnindexedOrders = errors.New("the node has not indexed its archived order
 // compare runs an operation on the twin and on each deployment, starting at the given node, and
 // waits for the work that it starts in the background.
 func (s *simulation) compare(op shopsim.Operation, node int, faults []string, deployments ...*simDeployment) {
-	if _, bound := s.twin.ids.Resolve(op.Request); !bound {
+	if !s.twin.ids.CanSend(op) {
 		return
 	}
 
 	check := s.accountant.Watch(op)
 	want := s.expectInThreeCalls(op)
+
+	if !op.Eventual {
+		s.must(op.Verify(want))
+	}
 
 	for _, d := range deployments {
 		switch {
@@ -31,7 +35,8 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 			s.must(d.explain(s.perform(d, node, op).CompareStatus(want)))
 			s.converge(d, node, shopsim.Operation{Request: *op.Completion})
 		default:
-			s.must(s.withLedgers(d, op, d.explain(s.compareResponses(op, s.perform(d, node, op), want))))
+			got := s.perform(d, node, op)
+			s.must(s.withLedgers(d, op, d.explain(errors.Join(s.compareResponses(op, got, want), op.Verify(got)))))
 		}
 	}
 
@@ -59,10 +64,11 @@ func (s *simulation) expect(op shopsim.Operation) shopsim.Response {
 	return s.perform(s.twin, 0, op)
 }
 
-// converge repeats an eventually consistent read until it agrees with the twin.
+// converge repeats an eventually consistent read until it agrees with the twin and the workload.
 func (s *simulation) converge(d *simDeployment, node int, read shopsim.Operation) {
 	s.eventually(func() error {
-		err := s.perform(d, node, read).Compare(s.expect(read))
+		got := s.perform(d, node, read)
+		err := errors.Join(got.Compare(s.expect(read)), read.Verify(got))
 		node = d.failOver(node)
 		s.unblockWorkers()
 

@@ -43,23 +43,28 @@ func TestTwoCallsEqualThree(t *testing.T) {
 			plan := simPlan{seed: seed, workload: shopsim.GenerateOrders(seed, 20, shopsim.RepricingOf(seed))}
 			plan.useTwoCalls()
 
-			s := &simulation{t: t, plan: plan, clock: clock.NewFakeMilli(shopsim.Epoch), coverage: shopsim.NewCoverage(nil)}
-			defer s.stopMachines()
-
-			s.startTwin()
-			s.cluster = s.startStandalone(s.newNode(simTwoCalls, vfs.NewMem()), shopsim.IDs{})
-
-			for _, step := range slices.Concat(plan.workload.Setup, plan.workload.Traffic, plan.workload.Closing, plan.workload.Audit) {
-				for _, op := range append([]shopsim.Operation{step}, step.Extras...) {
-					s.activity = op.String()
-					s.advance(op.Delay, s.twin, s.cluster)
-					s.compare(s.choosePayment(op), 0, nil, s.cluster)
-				}
-			}
-
-			s.compareOrderEvents(s.cluster)
+			compareHealthyServers(t, plan)
 		})
 	}
+}
+
+// compareHealthyServers runs a plan's workload without its faults, on a single server in place of the cluster.
+func compareHealthyServers(t *testing.T, plan simPlan) {
+	s := &simulation{t: t, plan: plan, clock: clock.NewFakeMilli(shopsim.Epoch), coverage: shopsim.NewCoverage(nil)}
+	defer s.stopMachines()
+
+	s.startTwin()
+	s.cluster = s.startStandalone(s.newNode("server", vfs.NewMem()), shopsim.IDs{})
+
+	for _, step := range slices.Concat(plan.workload.Setup, plan.workload.Traffic, plan.workload.Closing, plan.workload.Audit) {
+		for _, op := range append([]shopsim.Operation{step}, step.Extras...) {
+			s.activity = op.String()
+			s.advance(op.Delay, s.twin, s.cluster)
+			s.compare(s.choosePayment(op), 0, nil, s.cluster)
+		}
+	}
+
+	s.compareOrderEvents(s.cluster)
 }
 
 // choosePayment decides whether op pays for its order. It must precede the first attempt.

@@ -1,6 +1,7 @@
 package shopsim
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -38,8 +39,8 @@ func (c *Client) Exchange(ctx context.Context, r Request) (status int, body []by
 	if strings.HasSuffix(request.URL.Path, "CSV") {
 		request.Header.Set("Content-Type", "text/csv")
 	}
-	request.Header.Set("X-App-Id", c.AppID)
-	request.Header.Set("X-App-Token", c.AppToken)
+	request.Header.Set("X-App-Id", cmp.Or(r.AppID, c.AppID))
+	request.Header.Set("X-App-Token", cmp.Or(r.AppToken, c.AppToken))
 	if r.Key != "" {
 		request.Header.Set("Idempotency-Key", r.Key)
 	}

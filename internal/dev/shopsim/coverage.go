@@ -16,6 +16,7 @@ var (
 	staffKinds     = []Kind{kindEdit, kindTopUp, kindErase}
 	catalogKinds   = []Kind{kindStartOffer, kindWithdraw, kindEditTier, kindEditRule, kindEditProduct, kindBulkEdit, kindPlan, kindEditCollection}
 	interludeKinds = []Kind{kindEditProfile, kindEcho, kindReopen}
+	scenarioKinds  = []Kind{kindProvisional, kindCardHold, kindCopiedLines}
 )
 
 // pair holds two names of features, operation kinds or faults, in sorted order.
@@ -39,7 +40,7 @@ func NewCoverage(faults []string) *Coverage {
 	features := names(allFeatures())
 
 	c.expect(features, slices.Concat(features, names(orderKinds), faults))
-	c.expect(faults, names(slices.Concat(orderKinds, staffKinds, catalogKinds, interludeKinds)))
+	c.expect(faults, names(slices.Concat(orderKinds, staffKinds, catalogKinds, interludeKinds, scenarioKinds)))
 
 	return c
 }

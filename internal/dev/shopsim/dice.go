@@ -20,6 +20,7 @@ const (
 	layoutStream     = 104
 	seasonStream     = 105
 	connectorStream  = 110
+	scenarioStream   = 140
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream)), seed} }

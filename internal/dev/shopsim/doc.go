@@ -7,8 +7,8 @@
 //	    to server-assigned IDs by name, and are skipped if the name was never bound.
 //	G3  Two correct servers with the same clock give equal outcomes, provided that the driver awaits
 //	    each operation's job and barriers before the next operation.
-//	G4  Mutants rely on the steps and faults of certain seeds. Variations, seasons and interludes
-//	    therefore draw on other random streams, and add their operations to an existing step.
+//	G4  Mutants rely on the steps and faults of certain seeds. Variations, seasons, interludes and
+//	    scenarios therefore draw on other random streams, and add their operations to an existing step.
 //
 // An Accountant checks the amounts in one server's responses.
 package shopsim

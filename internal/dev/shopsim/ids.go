@@ -20,6 +20,9 @@ const orderTotal = ".total"
 // an object.
 const returnedOrder = ".order"
 
+// appID and appToken extend the name of an API key to those of its credentials.
+const appID, appToken = ".app_id", ".app_token"
+
 var (
 	placeholderPattern = regexp.MustCompile(`@[\w.-]+`)
 	quotedValuePattern = regexp.MustCompile(`"(@[\w-]+\.(?:total|order))"`)
@@ -30,7 +33,7 @@ func placeholder(name string) string { return "@" + name }
 // Resolve replaces the placeholders in r. It reports false if one is unbound, because the request
 // that would have bound it was declined or removed.
 func (ids IDs) Resolve(r Request) (Request, bool) {
-	if !strings.Contains(r.Path, "@") && !strings.Contains(r.Body, "@") {
+	if !strings.Contains(r.Path, "@") && !strings.Contains(r.Body, "@") && r.AppID == "" {
 		return r, true
 	}
 
@@ -46,11 +49,27 @@ func (ids IDs) Resolve(r Request) (Request, bool) {
 	r.Body = quotedValuePattern.ReplaceAllString(r.Body, "$1")
 	r.Body = placeholderPattern.ReplaceAllStringFunc(r.Body, lookUp)
 
+	if r.AppID != "" {
+		r.AppID, r.AppToken = lookUp(r.AppID), lookUp(r.AppToken)
+	}
+
 	return r, complete
 }
 
-// Bind records the IDs that the response to op assigned.
+// CanSend reports whether op's placeholders are bound, and the earlier parts of its scenario have run.
+func (ids IDs) CanSend(op Operation) bool {
+	_, isBound := ids.Resolve(op.Request)
+	_, hasRun := ids[op.follows]
+
+	return isBound && (op.follows == "" || hasRun)
+}
+
+// Bind records the IDs that the response to op assigned, and the part of a scenario that op completes.
 func (ids IDs) Bind(op Operation, r Response) {
+	if op.completes != "" {
+		ids[op.completes] = ""
+	}
+
 	if op.Binds == "" || !r.Succeeded() {
 		return
 	}
@@ -58,6 +77,10 @@ func (ids IDs) Bind(op Operation, r Response) {
 	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"], r.Fields["async_action_id"]), r.Fields["redemptions.0.id"])
 	ids[placeholder(op.Binds+orderTotal)] = r.Fields["order.total_amount"]
 	ids.bindOrder(op.Binds, r.Body)
+
+	if op.Path == keysPath {
+		ids[placeholder(op.Binds+appID)], ids[placeholder(op.Binds+appToken)] = r.Fields["app_id"], r.Fields["app_token"]
+	}
 }
 
 // bindOrder names the order in a response, if there is one.

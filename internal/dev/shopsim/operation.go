@@ -14,11 +14,24 @@ type Request struct {
 	Path   string
 	Body   string
 	Key    string // idempotency key
+
+	// AppID and AppToken replace the client's API key, unless they are empty.
+	AppID, AppToken string
+}
+
+// as returns the request for the API key whose creation binds name.
+func (r Request) as(name string) Request {
+	r.AppID, r.AppToken = placeholder(name+appID), placeholder(name+appToken)
+
+	return r
 }
 
 // String formats the request on one line.
 func (r Request) String() string {
 	text := strings.TrimSpace(r.Method + " " + r.Path + " " + r.Body)
+	if r.AppID != "" {
+		text += " as=" + r.AppID
+	}
 	if r.Key == "" {
 		return text
 	}
@@ -58,6 +71,10 @@ type Operation struct {
 	ends       string // the campaign or tier that it ends, pauses or deletes
 	resumes    string // the campaign that it enables
 	isUnbooked bool   // the accountant ignores it
+
+	want      fields // see Verify
+	follows   string // the part of a scenario that must have run before it
+	completes string // the part that it ends
 }
 
 // Barrier awaits a background worker through the API. Workers follow the journal in order, so once
@@ -117,6 +134,13 @@ const (
 	kindEditProfile Kind = "edit profile"
 	kindEcho        Kind = "redeem echoed order"
 	kindReopen      Kind = "reopen referral"
+)
+
+// Operations of scenarios.
+const (
+	kindProvisional Kind = "provisional status"
+	kindCardHold    Kind = "card hold"
+	kindCopiedLines Kind = "copied lines"
 )
 
 // object is a JSON object under construction.

@@ -19,6 +19,7 @@ func (w Workload) WithRecommendedDefaults() Workload {
 
 	w.Setup = append([]Operation{{Kind: kindSetUp, Request: settings, Delay: stepDelay}}, w.Setup...)
 	w.Traffic, w.Closing = reverseByOrder(w.Traffic), reverseByOrder(w.Closing)
+	w.hasRecommendedDefaults = true
 
 	return w
 }

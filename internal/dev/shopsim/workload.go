@@ -59,8 +59,9 @@ type Workload struct {
 	// Barriers await all background workers that the shop uses.
 	Barriers []Barrier
 
-	seed      uint64
-	repricing Repricing
+	seed                   uint64
+	repricing              Repricing
+	hasRecommendedDefaults bool
 }
 
 // Generate returns the workload of a seed, with the given number of operations in its traffic.
@@ -172,10 +173,7 @@ func (g *generator) newActivity() []Operation {
 func (g *generator) schedule(op Operation) Operation {
 	op.Delay = stepDelay
 
-	takesKey := op.Method == http.MethodPost && !slices.Contains([]Kind{kindValidate, kindReserve, kindBatch}, op.Kind)
-	deletesFromCatalog := op.Method == http.MethodDelete && op.editsTerms()
-
-	if takesKey || deletesFromCatalog {
+	if op.takesKey() {
 		g.keys++
 		op.Key = fmt.Sprint("key-", g.keys)
 	}
@@ -183,6 +181,13 @@ func (g *generator) schedule(op Operation) Operation {
 	op.Extras = g.scheduleAll(op.Extras)
 
 	return op
+}
+
+func (op Operation) takesKey() bool {
+	isKeyedPost := op.Method == http.MethodPost && !slices.Contains([]Kind{kindValidate, kindReserve, kindBatch}, op.Kind)
+	deletesFromCatalog := op.Method == http.MethodDelete && op.editsTerms()
+
+	return isKeyedPost || deletesFromCatalog
 }
 
 func (g *generator) scheduleAll(operations []Operation) []Operation {
