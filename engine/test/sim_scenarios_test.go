@@ -26,7 +26,14 @@ func TestScenariosWithoutFaults(t *testing.T) {
 			}
 
 			plan.workload = plan.workload.WithScenarios()
-			compareHealthyServers(t, plan)
+			ids := compareHealthyServers(t, plan)
+
+			// A scenario's audit follows its last part.
+			for _, read := range plan.workload.Audit {
+				if !ids.CanSend(read) {
+					t.Errorf("the scenario of %s was skipped", read)
+				}
+			}
 		})
 	}
 }

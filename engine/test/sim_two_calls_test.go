@@ -49,7 +49,8 @@ func TestTwoCallsEqualThree(t *testing.T) {
 }
 
 // compareHealthyServers runs a plan's workload without its faults, on a single server in place of the cluster.
-func compareHealthyServers(t *testing.T, plan simPlan) {
+// It returns the IDs that the twin has assigned.
+func compareHealthyServers(t *testing.T, plan simPlan) shopsim.IDs {
 	s := &simulation{t: t, plan: plan, clock: clock.NewFakeMilli(shopsim.Epoch), coverage: shopsim.NewCoverage(nil)}
 	defer s.stopMachines()
 
@@ -65,6 +66,8 @@ func compareHealthyServers(t *testing.T, plan simPlan) {
 	}
 
 	s.compareOrderEvents(s.cluster)
+
+	return s.twin.ids
 }
 
 // choosePayment decides whether op pays for its order. It must precede the first attempt.
