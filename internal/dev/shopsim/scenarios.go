@@ -10,7 +10,7 @@ const (
 	scenarioInterval = 80
 
 	// The parts of a scenario are this many steps apart.
-	scenarioGapMin, scenarioGapMax = 4, 10
+	scenarioGapMin, scenarioGapMax = 8, 20
 
 	scenarioCode = "SCENARIO"
 )
