@@ -29,12 +29,13 @@ var forTests = map[string]string{
 	"engine/internal/orderstate": "ComposeSale OrderWrite ReadSingleSteps SlotOfOrder",
 	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Cart Command Decide InSegment NewRedemption Past Prepare Propose " +
 		"Redemption Release ReloadsAfter Run SessionName Settle",
-	"engine/internal/render":      "OrderOf",
-	"engine/internal/reports":     "BackfillAudit CountAtOnceMax",
-	"engine/internal/orderchange": "Begin RunFresh",
-	"engine/internal/vouchers":    "ErasureProgress",
-	"engine/internal/bootstrap":   "FinishProject",
-	"engine/internal/automation":  "Round",
+	"engine/internal/render":        "OrderOf",
+	"engine/internal/reports":       "BackfillAudit CountAtOnceMax",
+	"engine/internal/orderchange":   "Begin RunFresh",
+	"engine/internal/vouchers":      "ErasureProgress NewCreation",
+	"engine/internal/qualification": "ID MissingAmount Offers SelectTiers StoreCombination StoreStepsMax TryTogether",
+	"engine/internal/bootstrap":     "FinishProject",
+	"engine/internal/automation":    "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

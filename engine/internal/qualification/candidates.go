@@ -37,7 +37,7 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) (out []Offer, e
 		query.CreatedAt = cursor.UnixMilli()
 	}
 
-	out = slices.Concat(out, open, q.offers(query))
+	out = slices.Concat(out, open, q.Offers(query))
 
 	return slices.DeleteFunc(out, func(offer Offer) bool { return !q.considers(&offer) }), nil
 }

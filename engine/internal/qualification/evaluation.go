@@ -23,9 +23,9 @@ type Evaluation struct {
 	probe redemption.Probe
 }
 
-// missingAmount returns the additional order amount that the offer needs, or 0 if anything else
+// MissingAmount returns the additional order amount that the offer needs, or 0 if anything else
 // prevents it.
-func (ev *Evaluation) missingAmount() int64 {
+func (ev *Evaluation) MissingAmount() int64 {
 	if len(ev.Verdicts) != 1 {
 		return 0
 	}

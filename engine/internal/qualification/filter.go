@@ -55,7 +55,7 @@ func (q *Qualification) field(o *Offer, name string) string {
 	case "resource_type":
 		return o.Object()
 	case "resource_id":
-		return o.id()
+		return o.ID()
 	case "category":
 		return q.describe(o).Category
 	case "category_id":
@@ -65,7 +65,7 @@ func (q *Qualification) field(o *Offer, name string) string {
 	if o.Object() == wire.ObjectVoucher {
 		switch name {
 		case "code":
-			return o.id()
+			return o.ID()
 		case "holder_role":
 			return q.roleOf(o)
 		case "voucher_type":

@@ -43,7 +43,7 @@ func (s shop) fullScan(q qualification.Qualifier) (applicable, near []string) {
 
 	slices.Sort(applicable)
 	slices.SortFunc(misses, func(a, b qualification.Offer) int {
-		return cmp.Or(cmp.Compare(missing[a.ID()], missing[b.ID()]), cmp.Compare(b.Created(), a.Created()), cmp.Compare(a.ID(), b.ID()))
+		return cmp.Or(cmp.Compare(missing[a.ID()], missing[b.ID()]), cmp.Compare(b.Created, a.Created), cmp.Compare(a.ID(), b.ID()))
 	})
 
 	for _, offer := range misses[:min(len(misses), 5)] {
@@ -104,7 +104,7 @@ func (s shop) candidates(v catalog.View, cart *wire.RedeemRequest) (ids []string
 
 	q.UseView(v)
 
-	for _, offer := range qualification.Offers(q, offerindex.Query{Kinds: allKinds, NearMisses: true}) {
+	for _, offer := range q.Offers(offerindex.Query{Kinds: allKinds, NearMisses: true}) {
 		ids = append(ids, offer.ID())
 	}
 
@@ -295,9 +295,9 @@ func TestEvaluationStopsAtDeadline(t *testing.T) {
 	expired, cancel := context.WithCancel(t.Context())
 	cancel()
 
-	_, err := q.Try(expired, &qualification.Offers(q, offerindex.Query{Kinds: allKinds})[0])
+	_, err := q.Try(expired, &q.Offers(offerindex.Query{Kinds: allKinds})[0])
 	s.Wants(err, wire.KeyUnavailable)
 
-	_, err = qualification.TryTogether(q, expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
+	_, err = q.TryTogether(expired, []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: tier}})
 	s.Wants(err, wire.KeyUnavailable)
 }

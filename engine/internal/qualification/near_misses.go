@@ -45,7 +45,7 @@ func (q *Qualification) findUnmatchedNearMisses(ctx context.Context, candidates 
 
 	isCandidate := make(map[string]bool, len(candidates))
 	for i := range candidates {
-		isCandidate[candidates[i].id()] = true
+		isCandidate[candidates[i].ID()] = true
 	}
 
 	for _, ladder := range index.Ladders() {
@@ -88,7 +88,7 @@ func (s ladderSearch) run(ctx context.Context) error {
 			return err
 		}
 
-		if missing := ev.missingAmount(); missing > 0 {
+		if missing := ev.MissingAmount(); missing > 0 {
 			s.q.found = append(s.q.found, qualified{Offer: offer, missingAmount: missing})
 		}
 
@@ -126,7 +126,7 @@ func (s ladderSearch) orderAmount(ctx context.Context) (amount int64, known bool
 // offerOf returns nil for an entry that the search skips.
 func (s ladderSearch) offerOf(entry *offerindex.Entry) *Offer {
 	offer := s.q.offerOfEntry(entry)
-	if s.isCandidate[offer.id()] || !s.q.considers(&offer) {
+	if s.isCandidate[offer.ID()] || !s.q.considers(&offer) {
 		return nil
 	}
 

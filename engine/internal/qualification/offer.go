@@ -18,13 +18,13 @@ type Offer struct {
 	Campaign  uint32            // 0 for a standalone code
 	tier      *catalog.Document // may be nil
 	Stack     *catalog.Document // may be nil
-	created   int64
+	Created   int64
 }
 
 func (o *Offer) Object() string { return o.requested[0].Object }
 
-// id returns the code, or the ID of the tier, stack or campaign.
-func (o *Offer) id() string { return o.requested[0].ID }
+// ID returns the code, or the ID of the tier, stack or campaign.
+func (o *Offer) ID() string { return o.requested[0].ID }
 
 // offerOfCode returns the offer of an existing code.
 func (q Qualifier) offerOfCode(v *shard.CodeView) Offer {
@@ -34,7 +34,7 @@ func (q Qualifier) offerOfCode(v *shard.CodeView) Offer {
 		requested: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}},
 		Ref:       q.svc.domain.ResolveText(q.Project, code, nil),
 		Campaign:  v.Campaign,
-		created:   v.Created,
+		Created:   v.Created,
 	}
 }
 
@@ -61,12 +61,12 @@ func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Proj
 // offerOf returns the offer of a code that c could issue.
 func (svc *Service) offerOf(c *catalog.Campaign) Offer {
 	return Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: domain.CodeRef{Hypothetical: c, Group: svc.core.Shards[0]},
-		Campaign: c.Ordinal, created: c.Created}
+		Campaign: c.Ordinal, Created: c.Created}
 }
 
 // offerOfDocument returns the offer of a promotion tier or stack.
 func (svc *Service) offerOfDocument(p *catalog.Project, d *catalog.Document) Offer {
-	offer := Offer{Campaign: d.Campaign, created: d.Created}
+	offer := Offer{Campaign: d.Campaign, Created: d.Created}
 
 	if d.Kind == catalog.DocumentStack {
 		offer.requested[0] = wire.Redeemable{Object: wire.ObjectPromotionStack, ID: d.ID}

@@ -103,7 +103,7 @@ func (ev *Evaluation) previewSale(own *Offer) *previewSale {
 	}
 
 	for i := range ev.Verdicts {
-		if p := &ev.Verdicts[i]; p.Requested.ID == own.id() && !sale.applies(own) {
+		if p := &ev.Verdicts[i]; p.Requested.ID == own.ID() && !sale.applies(own) {
 			sale.loss = ev.lossOf(p)
 		}
 	}

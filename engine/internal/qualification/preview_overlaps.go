@@ -24,7 +24,7 @@ func (q Qualifier) CompletePreview(ctx context.Context, own *Offer, out *wire.Pr
 		return nil
 	}
 
-	others := q.offers(offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier, offerindex.Campaign}})
+	others := q.Offers(offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.ManualTier, offerindex.Campaign}})
 	others = slices.DeleteFunc(others, func(o Offer) bool { return o.Campaign == own.Campaign })
 
 	// The promotions of a redeemed order are final.

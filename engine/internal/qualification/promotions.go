@@ -29,7 +29,7 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 // applicableTiers evaluates each tier of the included campaigns alone.
 func (svc *Service) applicableTiers(ctx context.Context, q Qualifier, trackingID string, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
 	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: trackingID}
-	offers := q.offers(offerindex.Query{Kinds: Scenario{tiers: true}.kinds()})
+	offers := q.Offers(offerindex.Query{Kinds: Scenario{tiers: true}.kinds()})
 	for i := range offers {
 		if !include(q.View.Campaign(offers[i].Campaign)) {
 			continue

@@ -32,7 +32,7 @@ func (svc *Service) NewQualifier(ctx context.Context, c *core.Call, req *wire.Re
 // Try evaluates one offer.
 func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
 	if o.Stack != nil {
-		return q.tryTogether(ctx, o.requested[:])
+		return q.TryTogether(ctx, o.requested[:])
 	}
 
 	if err := q.SetOffers(o.requested[:], o.Ref); err != nil {
@@ -42,8 +42,8 @@ func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
 	return q.keep(q.PriceOffers(ctx))
 }
 
-// tryTogether evaluates redeemables as one request.
-func (q Qualifier) tryTogether(ctx context.Context, redeemables []wire.Redeemable) (*Evaluation, error) {
+// TryTogether evaluates redeemables as one request.
+func (q Qualifier) TryTogether(ctx context.Context, redeemables []wire.Redeemable) (*Evaluation, error) {
 	return q.keep(q.Probe.TryTogether(ctx, redeemables))
 }
 
@@ -65,8 +65,8 @@ func (q Qualifier) keep(result *pricing.Result, err error) (*Evaluation, error) 
 	return q.Last, nil
 }
 
-// offers returns the enabled, unexpired offers of the catalog that may apply to the order.
-func (q Qualifier) offers(query offerindex.Query) []Offer {
+// Offers returns the enabled, unexpired offers of the catalog that may apply to the order.
+func (q Qualifier) Offers(query offerindex.Query) []Offer {
 	entries := q.Entries(query)
 
 	offers := make([]Offer, len(entries))

@@ -111,7 +111,7 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 		candidate.discount, candidate.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
 		switch {
 		case !candidate.fits:
-			candidate.missingAmount = ev.missingAmount()
+			candidate.missingAmount = ev.MissingAmount()
 		case len(offers) <= wire.QualificationsDefault:
 			if candidate.shown, err = q.render(candidate.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
@@ -137,7 +137,7 @@ func (q *Qualification) matchesScenario() bool {
 // sort orders the offers by rule, which defaults to best deal first.
 func (q *Qualification) sort(rule string) {
 	slices.SortStableFunc(q.found, func(a, b qualified) int {
-		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.id(), b.id()))
+		newest := cmp.Or(cmp.Compare(b.Created, a.Created), strings.Compare(a.ID(), b.ID()))
 		switch rule {
 		case wire.SortNewest:
 			return newest
@@ -201,7 +201,7 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 // cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
 // ties.
 func (o *qualified) cursor() string {
-	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.id()))%999_999))
+	at := time.UnixMilli(o.Created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.ID()))%999_999))
 	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
 }
 
@@ -218,7 +218,7 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	}
 	timeOnly := at.Nanosecond()%int(time.Millisecond) == 0
 	for i := range q.found {
-		if candidate := &q.found[i]; candidate.created == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
+		if candidate := &q.found[i]; candidate.Created == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
 			if candidate.fits || o.SortingRule == wire.SortNewest {
 				return i + 1, nil
 			}

@@ -21,7 +21,7 @@ func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 
 // describe renders an offer without its effect on the order.
 func (q *Qualification) describe(o *Offer) wire.Qualified {
-	out := wire.Qualified{ID: o.id(), Object: o.Object(), CreatedAt: wire.Time(o.created), Metadata: domain.MetadataOr(nil),
+	out := wire.Qualified{ID: o.ID(), Object: o.Object(), CreatedAt: wire.Time(o.Created), Metadata: domain.MetadataOr(nil),
 		Assignments: wire.NoAssignments()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.CampaignID, out.CampaignName, out.Category, out.Assignments = c.ID, c.Name, c.Category, render.Assignments(q.View, c)

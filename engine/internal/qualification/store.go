@@ -36,9 +36,9 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 		leaveToSelection(q, out)
 	}
 
-	evaluate := func(together []wire.Redeemable) (storeCombination, error) { return tryCombination(ctx, q, together) }
+	evaluate := func(together []wire.Redeemable) (StoreCombination, error) { return tryCombination(ctx, q, together) }
 
-	out.Promotions, err = selectTiers(out.Promotions, req.Redeemables, len(q.Last.Cart.Order.Items), evaluate)
+	out.Promotions, err = SelectTiers(out.Promotions, req.Redeemables, len(q.Last.Cart.Order.Items), evaluate)
 	if err != nil {
 		return nil, err
 	}
@@ -48,14 +48,14 @@ func (svc *Service) StorePromotions(ctx context.Context, c core.Call, req *wire.
 	return out, nil
 }
 
-// storeStepsMax bounds the search for a combination. A step is one redeemable on one line. Selecting
+// StoreStepsMax bounds the search for a combination. A step is one redeemable on one line. Selecting
 // 30 tiers for 500 lines takes 232,500 steps if each fits at the first attempt.
-const storeStepsMax = 300_000
+const StoreStepsMax = 300_000
 
-// selectTiers adds tiers to the codes, in the given order. When it runs out of steps, it returns the
+// SelectTiers adds tiers to the codes, in the given order. When it runs out of steps, it returns the
 // selection so far, which is valid.
-func selectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int,
-	evaluate func([]wire.Redeemable) (storeCombination, error)) ([]wire.PromotionOffer, error) {
+func SelectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int,
+	evaluate func([]wire.Redeemable) (StoreCombination, error)) ([]wire.PromotionOffer, error) {
 	best, err := evaluate(codes)
 	if err != nil {
 		return nil, err
@@ -69,10 +69,10 @@ func selectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int
 		}
 
 		added := wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.ID}
-		together := slices.Insert(slices.Clone(best.redeemables), len(selected), added)
+		together := slices.Insert(slices.Clone(best.Redeemables), len(selected), added)
 
 		steps += len(together) * max(lines, 1)
-		if steps > storeStepsMax {
+		if steps > StoreStepsMax {
 			break
 		}
 
@@ -81,7 +81,7 @@ func selectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int
 			return nil, err
 		}
 
-		if next.accepted > best.accepted && next.discount > best.discount {
+		if next.Accepted > best.Accepted && next.Discount > best.Discount {
 			best = next
 			selected = append(selected, tier)
 		}
@@ -90,21 +90,21 @@ func selectTiers(tiers []wire.PromotionOffer, codes []wire.Redeemable, lines int
 	return selected, nil
 }
 
-// storeCombination is the result of evaluating redeemables together.
-type storeCombination struct {
-	redeemables []wire.Redeemable
-	accepted    int // tiers and cards, including cards that have nothing left to pay
-	discount    int64
+// StoreCombination is the result of evaluating redeemables together.
+type StoreCombination struct {
+	Redeemables []wire.Redeemable
+	Accepted    int // tiers and cards, including cards that have nothing left to pay
+	Discount    int64
 }
 
 // tryCombination accepts nothing if the redeemables cannot share a request.
-func tryCombination(ctx context.Context, q Qualifier, redeemables []wire.Redeemable) (storeCombination, error) {
-	out := storeCombination{redeemables: redeemables}
+func tryCombination(ctx context.Context, q Qualifier, redeemables []wire.Redeemable) (StoreCombination, error) {
+	out := StoreCombination{Redeemables: redeemables}
 	if len(redeemables) == 0 || len(redeemables) > wire.RedeemablesMax {
 		return out, nil
 	}
 
-	ev, err := q.tryTogether(ctx, redeemables)
+	ev, err := q.TryTogether(ctx, redeemables)
 	if isStackingError(err) {
 		return out, nil
 	}
@@ -112,7 +112,7 @@ func tryCombination(ctx context.Context, q Qualifier, redeemables []wire.Redeema
 		return out, err
 	}
 
-	out.discount, out.accepted = ev.TotalDiscount(), ev.acceptedTiersAndCards()
+	out.Discount, out.Accepted = ev.TotalDiscount(), ev.acceptedTiersAndCards()
 
 	return out, nil
 }

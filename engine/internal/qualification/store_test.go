@@ -1,9 +1,10 @@
-package qualification
+package qualification_test
 
 import (
 	"strconv"
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,19 +17,19 @@ func TestStoreSelectionIsBounded(t *testing.T) {
 	}
 
 	steps := 0
-	evaluate := func(together []wire.Redeemable) (storeCombination, error) {
+	evaluate := func(together []wire.Redeemable) (qualification.StoreCombination, error) {
 		steps += lines * len(together)
 		applied := min(len(together), accepted)
 
-		return storeCombination{redeemables: together, accepted: applied, discount: int64(applied)}, nil
+		return qualification.StoreCombination{Redeemables: together, Accepted: applied, Discount: int64(applied)}, nil
 	}
 
-	selected, err := selectTiers(tiers, nil, lines, evaluate)
+	selected, err := qualification.SelectTiers(tiers, nil, lines, evaluate)
 	if err != nil || len(selected) != accepted {
 		t.Errorf("selected %d tiers (%v), want %d", len(selected), err, accepted)
 	}
 
-	if steps > storeStepsMax {
-		t.Errorf("steps = %d, want at most %d", steps, storeStepsMax)
+	if steps > qualification.StoreStepsMax {
+		t.Errorf("steps = %d, want at most %d", steps, qualification.StoreStepsMax)
 	}
 }

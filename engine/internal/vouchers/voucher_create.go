@@ -36,10 +36,17 @@ type voucherCreation struct {
 	c        *core.Call
 	p        *catalog.Project
 	ref      string            // requested campaign; "" for none
-	campaign *catalog.Campaign // set by prepare; nil for none
+	campaign *catalog.Campaign // set by Prepare; nil for none
 	req      *wire.VoucherCreate
-	spec     shard.Spec // set by prepare
+	spec     shard.Spec // set by Prepare
 	id       core.Identity
+}
+
+// NewCreation begins a request to create a code. requested is the encoded request, which a retry must repeat.
+func (svc *Service) NewCreation(c *core.Call, p *catalog.Project, ref string, req *wire.VoucherCreate, requested []byte) *voucherCreation {
+	fingerprint := svc.core.FingerprintOf(core.OpCreate, requested, []byte(ref))
+
+	return &voucherCreation{e: svc, c: c, p: p, ref: ref, req: req, id: svc.core.Identify(c, core.OpCreate, fingerprint)}
 }
 
 // Issue creates one code. ref names its campaign, or is "" for a standalone code.
@@ -69,8 +76,7 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 		return nil, core.AsWire(c, err)
 	}
 	copied := svc.clearCopiedUsage(ctx, c, &req)
-	n := &voucherCreation{e: svc, c: c, p: domain.ProjectOf(c, v), ref: ref, req: req,
-		id: svc.core.Identify(c, core.OpCreate, svc.core.FingerprintOf(core.OpCreate, requested, []byte(ref)))}
+	n := svc.NewCreation(c, domain.ProjectOf(c, v), ref, req, requested)
 	if code == "" {
 		code = req.Code
 	}
@@ -78,7 +84,7 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 	if code == "" {
 		out, err = n.issueGenerated(ctx)
 	} else {
-		out, err = n.issueNamed(ctx, code)
+		out, err = n.IssueNamed(ctx, code)
 	}
 	if err == nil && req.DrawPIN {
 		svc.renderGeneratedPIN(c, out, n.id.Key)
@@ -98,13 +104,13 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 	return out, err
 }
 
-// issueNamed issues the caller's text, which anchors the idempotency key.
-func (vc *voucherCreation) issueNamed(ctx context.Context, code string) (*wire.Voucher, error) {
+// IssueNamed issues the caller's text, which anchors the idempotency key.
+func (vc *voucherCreation) IssueNamed(ctx context.Context, code string) (*wire.Voucher, error) {
 	parsed, err := domain.RulesOf(vc.p).Parse(code)
 	if err != nil {
 		return nil, core.Field(vc.c, wire.KeyInvalidCode, "code", strings.TrimPrefix(err.Error(), "the "))
 	}
-	t := vc.text(parsed)
+	t := vc.Text(parsed)
 	if out, err := vc.replay(&t); out != nil || err != nil {
 		return out, err // even if the word has since become reserved
 	}
@@ -129,10 +135,10 @@ func (vc *voucherCreation) attempt(ctx context.Context, t *codeText) (*wire.Vouc
 	if vc.e.domain.IsID(t.code.Folded) {
 		return nil, domain.ErrCodeIsID(vc.c)
 	}
-	if err := vc.prepare(ctx); err != nil {
+	if err := vc.Prepare(ctx); err != nil {
 		return nil, err
 	}
-	return vc.create(ctx, t)
+	return vc.Create(ctx, t)
 }
 
 // codeText is a candidate code with its lookup key.
@@ -141,7 +147,7 @@ type codeText struct {
 	ref  domain.CodeRef
 }
 
-func (vc *voucherCreation) text(code coupon.Code) codeText {
+func (vc *voucherCreation) Text(code coupon.Code) codeText {
 	h := vc.e.core.Secret.Hash(vc.p.ID, coupon.DomainCode, []byte(code.Folded))
 	r := domain.CodeRef{Known: true, Group: vc.e.core.ShardOf(h.Slot()), Query: shard.Query{Project: vc.p.Ordinal, Rules: domain.RulesOf(vc.p),
 		Hash: h, Folded: []byte(code.Folded), Kind: shard.KindCreate}}
@@ -161,9 +167,9 @@ func (vc *voucherCreation) replay(t *codeText) (*wire.Voucher, error) {
 	return vc.e.replayVoucher(vc.c, t.ref.Group, &l.Receipt, vc.id.Fingerprint)
 }
 
-// prepare resolves the campaign and compiles the code. It depends on current state and may create
+// Prepare resolves the campaign and compiles the code. It depends on current state and may create
 // the owner.
-func (vc *voucherCreation) prepare(ctx context.Context) (err error) {
+func (vc *voucherCreation) Prepare(ctx context.Context) (err error) {
 	if vc.campaign, err = vc.findCampaign(ctx); err != nil {
 		return err
 	}
@@ -217,7 +223,7 @@ func (vc *voucherCreation) findCampaign(ctx context.Context) (*catalog.Campaign,
 	return found, err
 }
 
-func (vc *voucherCreation) create(ctx context.Context, t *codeText) (*wire.Voucher, error) {
+func (vc *voucherCreation) Create(ctx context.Context, t *codeText) (*wire.Voucher, error) {
 	if err := vc.e.CreateTerms(ctx, vc.c, &t.ref, t.code.Issued, vc.campaign, vc.req); err != nil {
 		return nil, err
 	}

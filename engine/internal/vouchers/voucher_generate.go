@@ -37,12 +37,12 @@ const GenerateAttempts = 16
 
 func (vc *voucherCreation) issueGenerated(ctx context.Context) (*wire.Voucher, error) {
 	if vc.c.Key == "" {
-		return vc.generate(ctx)
+		return vc.Generate(ctx)
 	}
 	if out, err := vc.replayGenerated(ctx); out != nil || err != nil {
 		return out, err
 	}
-	out, rejection := vc.generate(ctx)
+	out, rejection := vc.Generate(ctx)
 	if rejection == nil {
 		return out, nil
 	}
@@ -56,8 +56,8 @@ func (vc *voucherCreation) issueGenerated(ctx context.Context) (*wire.Voucher, e
 	return nil, rejection
 }
 
-// claimSlot derives a slot from key bits that the slot's index does not use.
-func (vc *voucherCreation) claimSlot() uint16 { return coupon.Hash{Hi: vc.id.Key.Lo}.Slot() }
+// ClaimSlot derives a slot from key bits that the slot's index does not use.
+func (vc *voucherCreation) ClaimSlot() uint16 { return coupon.Hash{Hi: vc.id.Key.Lo}.Slot() }
 
 // claimFingerprint covers the request and the campaign that it resolved to.
 func (vc *voucherCreation) claimFingerprint(campaign *catalog.Campaign) uint64 {
@@ -72,7 +72,7 @@ func (vc *voucherCreation) claimFingerprint(campaign *catalog.Campaign) uint64 {
 // only after a read index. It uses the claimed campaign, which may have been deleted and its name
 // reused.
 func (vc *voucherCreation) replayGenerated(ctx context.Context) (*wire.Voucher, error) {
-	slot := vc.claimSlot()
+	slot := vc.ClaimSlot()
 	var rec shard.Record
 	if found, err := vc.e.core.ShardOf(slot).Receipt(shard.KeyRef{Kind: shard.KindClaim, Slot: slot, Key: vc.id.Key}, &rec); !found {
 		return nil, domain.WireError(vc.c, err)
@@ -100,12 +100,12 @@ func (vc *voucherCreation) replayGenerated(ctx context.Context) (*wire.Voucher, 
 	return created, err
 }
 
-// generate issues the first unused candidate.
-func (vc *voucherCreation) generate(ctx context.Context) (out *wire.Voucher, err error) {
-	if err := vc.prepare(ctx); err != nil {
+// Generate issues the first unused candidate.
+func (vc *voucherCreation) Generate(ctx context.Context) (out *wire.Voucher, err error) {
+	if err := vc.Prepare(ctx); err != nil {
 		return nil, err
 	}
-	if err := vc.claim(ctx); err != nil {
+	if err := vc.Claim(ctx); err != nil {
 		return nil, err
 	}
 	found, err := vc.eachCandidate(vc.campaign, func(t *codeText) (bool, error) {
@@ -120,7 +120,7 @@ func (vc *voucherCreation) generate(ctx context.Context) (out *wire.Voucher, err
 		if l.View.Found {
 			return false, nil
 		}
-		out, err = vc.create(ctx, t)
+		out, err = vc.Create(ctx, t)
 		if core.IsKey(err, wire.KeyDuplicateFound) || core.IsKey(err, wire.KeyCodeBlocked) {
 			return false, nil // lost a race
 		}
@@ -132,13 +132,13 @@ func (vc *voucherCreation) generate(ctx context.Context) (out *wire.Voucher, err
 	return out, err
 }
 
-// claim binds the caller's key to the request. Keyless requests cannot be retried and need no
+// Claim binds the caller's key to the request. Keyless requests cannot be retried and need no
 // claim.
-func (vc *voucherCreation) claim(ctx context.Context) error {
+func (vc *voucherCreation) Claim(ctx context.Context) error {
 	if vc.c.Key == "" {
 		return nil
 	}
-	slot, q := vc.claimSlot(), shard.Claim{Project: vc.p.Ordinal}
+	slot, q := vc.ClaimSlot(), shard.Claim{Project: vc.p.Ordinal}
 	if vc.campaign != nil {
 		q.Campaign = vc.campaign.Ordinal
 	}
@@ -171,7 +171,7 @@ func (vc *voucherCreation) eachCandidate(campaign *catalog.Campaign, use func(*c
 		if err != nil {
 			continue // a reserved word
 		}
-		t := vc.text(parsed)
+		t := vc.Text(parsed)
 		if done, err := use(&t); done || err != nil {
 			return true, err
 		}

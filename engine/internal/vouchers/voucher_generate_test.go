@@ -5,17 +5,38 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (w *world) drawnBy(c core.Call, n int) []string {
+func (w *world) project() *catalog.Project { return domain.ProjectOf(&w.Call, w.Core.Catalog.View()) }
+
+func (w *world) creationKey(c core.Call) coupon.Hash {
+	return w.Core.Identify(&c, core.OpCreate, 0).Key
+}
+
+// drawnBy lists the first texts that a key draws with the default pattern.
+func (w *world) drawnBy(c core.Call, n int) (texts []string) {
 	w.Helper()
-	texts, err := w.Vouchers.DrawnBy(c, n)
+
+	pattern, err := coupon.CodeConfig{}.Compile(domain.RulesOf(w.project()))
 	w.OK(err)
+
+	random := vouchers.NewCodeRand(w.Core.Secret, w.creationKey(c), true)
+
+	for range n {
+		text, err := pattern.Draw(random, nil)
+		w.OK(err)
+
+		texts = append(texts, string(text))
+	}
+
 	return texts
 }
 
@@ -40,7 +61,7 @@ func TestKeyGeneratesOneCode(t *testing.T) {
 			t.Errorf("drawn again: %q %v, first %q", again, err, code)
 		}
 		// One that looked before the first was answered, and draws only now.
-		v, err := w.Vouchers.Drawing(&key, camp).Draw(ctx)
+		v, err := w.Vouchers.NewCreation(&key, w.project(), camp, &wire.VoucherCreate{}, []byte(`{}`)).Generate(ctx)
 		if err != nil || v.Code != code {
 			t.Errorf("drawn late: %+v %v, first %q", v, err, code)
 		}
@@ -67,7 +88,9 @@ func TestACrashBetweenClaimAndCode(t *testing.T) {
 	ctx := context.Background()
 	camp := w.TenPercent("Crash", "", "").ID
 	c := w.Keyed("k")
-	w.OK(w.Vouchers.Drawing(&c, camp).Claim(ctx))
+	creation := w.Vouchers.NewCreation(&c, w.project(), camp, &wire.VoucherCreate{}, []byte(`{}`))
+	w.OK(creation.Prepare(ctx))
+	w.OK(creation.Claim(ctx))
 	w.Close()
 	w.Open()
 	_, err := w.issued(w.Keyed("k"), camp, "", `{"code_config":{"pattern":"X-########"}}`)
@@ -77,7 +100,8 @@ func TestACrashBetweenClaimAndCode(t *testing.T) {
 		t.Errorf("%q %v", code, err)
 	}
 	var rec shard.Record
-	if !w.Vouchers.Drawing(&c, camp).Claimed(&rec) || rec.Campaign != w.Core.Catalog.View().Campaign(1).Ordinal {
+	slot := creation.ClaimSlot()
+	if !w.Core.ShardOf(slot).State.Claimed(slot, w.creationKey(c), &rec) || rec.Campaign != w.Core.Catalog.View().Campaign(1).Ordinal {
 		t.Errorf("claim: %+v", rec)
 	}
 }
@@ -96,7 +120,16 @@ func TestReservedWordCodeIsReplayed(t *testing.T) {
 		camp := w.TenPercent("Older", "", "").ID
 		for _, word := range []string{"publish", "Enable"} {
 			c := w.Keyed("made-" + word)
-			made, again, err := w.Vouchers.Drawing(&c, camp).Former(t.Context(), word)
+			creation := w.Vouchers.NewCreation(&c, w.project(), camp, &wire.VoucherCreate{}, []byte(`{}`))
+			w.OK(creation.Prepare(t.Context()))
+
+			// An earlier release created the code without checking for reserved words.
+			code, err := domain.RulesOf(w.project()).Parse(word)
+			w.OK(err)
+			made, err := creation.Create(t.Context(), new(creation.Text(code)))
+			w.OK(err)
+
+			again, err := creation.IssueNamed(t.Context(), word)
 			if err != nil || again.ID != made.ID {
 				t.Errorf("the retry of %s: %v", word, err)
 			}
