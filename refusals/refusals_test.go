@@ -311,6 +311,7 @@ func TestStringsAreTruncated(t *testing.T) {
 // Without this a writer that was slow puts an old record over a newer one.
 func TestSlowWriterKeepsNewerRecord(t *testing.T) {
 	r := newRing(1)
+	r.prepare()
 	r.next.Store(5)
 	r.slots[0].turn, r.slots[0].ticket = 7, 7
 	r.put(&Refusal{Operation: Redemption, Project: 1}, 0, 6)

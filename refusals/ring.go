@@ -12,11 +12,13 @@ import (
 )
 
 // ring holds recent declines. Writers claim slots in turn and contend only after a full wraparound.
-// Slots are pointer-free, so the GC skips them.
+// Slots are pointer-free, so the GC skips them. They take megabytes, so the first decline allocates them.
 type ring struct {
-	next  atomic.Uint64 // turns claimed
-	slots []slot
-	saved uint64 // last turn written to disk; guarded by ringLog.mu
+	next     atomic.Uint64 // turns claimed
+	size     uint64
+	allocate sync.Once // precedes the first turn, so a reader that sees a turn also sees the slots
+	slots    []slot
+	saved    uint64 // last turn written to disk; guarded by ringLog.mu
 }
 
 // rings separates unknown codes and validations, so that neither can evict declined redemptions.
@@ -77,11 +79,18 @@ type entry struct {
 	text      [tailBytesMax + orderBytesMax + requestIDBytesMax]byte
 }
 
-func newRing(records int) *ring { return &ring{slots: make([]slot, records)} }
+func newRing(records int) *ring { return &ring{size: uint64(records)} }
 
-func (r *ring) slotOf(turn uint64) *slot { return &r.slots[(turn-1)%uint64(len(r.slots))] }
+// prepare must be called before a turn is claimed.
+func (r *ring) prepare() {
+	r.allocate.Do(func() { r.slots = make([]slot, r.size) })
+}
+
+func (r *ring) slotOf(turn uint64) *slot { return &r.slots[(turn-1)%r.size] }
 
 func (r *ring) put(n *Refusal, key uint16, ticket uint64) {
+	r.prepare()
+
 	turn := r.next.Add(1)
 	s := r.slotOf(turn)
 	s.mu.Lock()
@@ -143,7 +152,7 @@ func (r *ring) find(matches func(*slot) bool, to []ringMatch) []ringMatch {
 }
 
 // used returns the number of slots that were ever claimed.
-func (r *ring) used() uint64 { return min(r.next.Load(), uint64(len(r.slots))) }
+func (r *ring) used() uint64 { return min(r.next.Load(), r.size) }
 
 // remove clears the matching records and reports whether there were any.
 func (r *ring) remove(matches func(*entry) bool) (removed bool) {
@@ -159,7 +168,7 @@ func (r *ring) remove(matches func(*entry) bool) (removed bool) {
 }
 
 func (r *ring) dropped() uint64 {
-	return max(r.next.Load(), uint64(len(r.slots))) - uint64(len(r.slots))
+	return max(r.next.Load(), r.size) - r.size
 }
 
 // RecentQuery filters recent declines. Empty fields other than Project match everything.

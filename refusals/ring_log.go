@@ -64,6 +64,7 @@ func (l *ringLog) loadBlock(payload []byte) error {
 		return errDamaged
 	}
 	to := l.rings.all()[index]
+	to.prepare()
 	s := to.slotOf(turn)
 	s.turn, s.entry = turn, e
 	to.saved = max(to.saved, turn)
@@ -136,7 +137,7 @@ func (l *ringLog) appendRing(b []byte, index int, all bool) []byte {
 	if !all {
 		from = max(from, r.saved)
 	}
-	last := min(r.next.Load(), from+uint64(len(r.slots)))
+	last := min(r.next.Load(), from+r.size)
 	for turn := from + 1; turn <= last; turn++ {
 		s := r.slotOf(turn)
 		s.mu.Lock()
