@@ -138,14 +138,11 @@ func New(cfg Config) *Shard {
 	return s
 }
 
+// reset empties the shard. Its slots must be zero: they take megabytes, which a new shard need not clear.
 func (s *Shard) reset() {
 	for i := range s.slots {
-		s.slots[i] = slot{
-			useIndex:   index{wide: true},
-			meterIndex: index{wide: true},
-			receipts:   index{wide: true},
-			rollbacks:  index{wide: true},
-		}
+		t := &s.slots[i]
+		t.useIndex.wide, t.meterIndex.wide, t.receipts.wide, t.rollbacks.wide = true, true, true, true
 	}
 	s.openArenas()
 	s.journal.reset(s.arenas)

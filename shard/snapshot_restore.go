@@ -82,6 +82,7 @@ func (s *Shard) Restore(in io.Reader) error {
 	s.dropSnapshot()
 	invariant.Check(s.snapshot == nil, "S10: restored while a snapshot is written")
 	closeArenas(s.arenas)
+	clear(s.slots[:])
 	s.reset()
 	r := &snapshotReader{r: bufio.NewReaderSize(in, flushBytes)}
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {

@@ -32,7 +32,7 @@ type Arena struct {
 	regions   [regionsMax]*[RegionBytes]byte
 	n         int                     // regions taken
 	next      uint32                  // next free unit of the last region, counted over all regions
-	free      [][]Ref                 // by size in units, small sizes only
+	free      [][]Ref                 // by size in units, small sizes only; nil until a block is freed
 	large     []extent                // freed blocks above the free lists' sizes
 	used      int64                   // bytes of live blocks
 	ahead     chan *[RegionBytes]byte // delivers the preallocated region; nil if none is pending
@@ -54,7 +54,7 @@ const freeUnitsMax = 4096
 
 // New returns an empty arena. The caller must Close it.
 func New() *Arena {
-	return &Arena{free: make([][]Ref, freeUnitsMax+1), mapRegion: newRegion, stop: make(chan struct{}), mapFailed: make(chan struct{}, 1)}
+	return &Arena{mapRegion: newRegion, stop: make(chan struct{}), mapFailed: make(chan struct{}, 1)}
 }
 
 // Starved reports whether preallocation is failing. The owner must then reject growth, reserving
@@ -127,7 +127,7 @@ func (a *Arena) prepare() {
 }
 
 func (a *Arena) reuse(u uint32) Ref {
-	if u <= freeUnitsMax {
+	if int(u) < len(a.free) {
 		l := a.free[u]
 		if len(l) == 0 {
 			return 0
@@ -185,6 +185,10 @@ func (a *Arena) Free(r Ref, n int) {
 }
 
 func (a *Arena) release(r Ref, u uint32) {
+	if a.free == nil {
+		a.free = make([][]Ref, freeUnitsMax+1)
+	}
+
 	if u <= freeUnitsMax {
 		a.free[u] = append(a.free[u], r)
 		return
@@ -219,7 +223,7 @@ func (a *Arena) Close() {
 		a.regions[i] = nil
 	}
 	a.n, a.next, a.used = 0, 0, 0
-	a.free, a.large = make([][]Ref, freeUnitsMax+1), nil
+	a.free, a.large = nil, nil
 	a.stop = make(chan struct{})
 	a.starved.Store(false)
 }
