@@ -18,10 +18,10 @@ func Configure(m *testing.M) {
 	if given("test.bench") || given("test.fuzz") {
 		return
 	}
-	// An engine embeds sync.Pools, which keep it reachable for two collections after Close. At
-	// a GC percentage of 50 or more, closed engines would therefore grow the heap without bound.
+	// An engine embeds sync.Pools, which keep it reachable for about three collections after Close.
+	// At a GC percentage of 25, closed engines would therefore grow the heap to several gigabytes.
 	// The ballast, which is never touched and lives as long as m, keeps collections infrequent.
-	const gcPercent, ballastBytes = 25, 512 << 20
+	const gcPercent, ballastBytes = 15, 2 << 30
 	if requested := debug.SetGCPercent(gcPercent); requested < gcPercent {
 		debug.SetGCPercent(requested)
 	} else {
