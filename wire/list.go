@@ -63,34 +63,41 @@ type listHead struct {
 
 // MarshalJSON writes the list with its elements under their name.
 func (l List[T]) MarshalJSON() ([]byte, error) {
-	head, err := marshalPlain(listHead{
+	head := listHead{
 		Object: "list", DataRef: l.DataRef, Total: l.Total, TotalIsEstimate: l.TotalIsEstimate,
 		HasMore: l.HasMore, NextCursor: l.NextCursor, MoreStartingAfter: l.MoreStartingAfter,
 		AsOf: l.AsOf, VoucherUses: l.Uses, RefusalsKept: l.Kept,
-	})
+	}
+
+	return marshalList(&head, len(l.Data), func(i int) any { return &l.Data[i] })
+}
+
+// marshalList is not generic, because each package compiles List's methods again for every element type.
+func marshalList(head *listHead, count int, element func(int) any) ([]byte, error) {
+	out, err := marshalPlain(*head)
 	if err != nil {
 		return nil, err
 	}
-	out := append(head[:len(head)-1], ',')
-	if l.DataRef == ListSchemas { // newer clients expect "data"
-		if out, err = l.appendElements(append(out, `"data":`...)); err != nil {
+	out = append(out[:len(out)-1], ',')
+	if head.DataRef == ListSchemas { // newer clients expect "data"
+		if out, err = appendElements(append(out, `"data":`...), count, element); err != nil {
 			return nil, err
 		}
 		out = append(out, ',')
 	}
-	if out, err = l.appendElements(append(appendString(out, l.DataRef), ':')); err != nil {
+	if out, err = appendElements(append(appendString(out, head.DataRef), ':'), count, element); err != nil {
 		return nil, err
 	}
 	return append(out, '}'), nil
 }
 
-func (l *List[T]) appendElements(out []byte) (_ []byte, err error) {
+func appendElements(out []byte, count int, element func(int) any) (_ []byte, err error) {
 	out = append(out, '[')
-	for i := range l.Data {
+	for i := range count {
 		if i > 0 {
 			out = append(out, ',')
 		}
-		if out, err = appendElement(out, &l.Data[i]); err != nil {
+		if out, err = appendElement(out, element(i)); err != nil {
 			return nil, err
 		}
 	}
@@ -112,12 +119,8 @@ func appendElement(dst []byte, v any) ([]byte, error) {
 
 // UnmarshalJSON decodes the elements from the member named by data_ref.
 func (l *List[T]) UnmarshalJSON(b []byte) error {
-	var head listHead
-	if err := json.Unmarshal(b, &head); err != nil {
-		return err
-	}
-	var members map[string]json.RawMessage
-	if err := json.Unmarshal(b, &members); err != nil {
+	head, members, err := splitList(b)
+	if err != nil {
 		return err
 	}
 	*l = List[T]{
@@ -125,11 +128,26 @@ func (l *List[T]) UnmarshalJSON(b []byte) error {
 		HasMore: head.HasMore, NextCursor: head.NextCursor, MoreStartingAfter: head.MoreStartingAfter,
 		AsOf: head.AsOf, Uses: head.VoucherUses, Kept: head.RefusalsKept,
 	}
-	data, ok := members[head.DataRef]
-	if !ok {
-		return fmt.Errorf("list without the field %q that data_ref names", head.DataRef)
+	return unmarshalElements(members, head.DataRef, &l.Data)
+}
+
+func splitList(b []byte) (head *listHead, members map[string]json.RawMessage, err error) {
+	head = new(listHead)
+	if err := json.Unmarshal(b, head); err != nil {
+		return nil, nil, err
 	}
-	return json.Unmarshal(data, &l.Data)
+
+	err = json.Unmarshal(b, &members)
+
+	return head, members, err
+}
+
+func unmarshalElements(members map[string]json.RawMessage, name string, into any) error {
+	data, ok := members[name]
+	if !ok {
+		return fmt.Errorf("list without the field %q that data_ref names", name)
+	}
+	return json.Unmarshal(data, into)
 }
 
 // RedemptionEntry holds exactly one redemption, rollback or return. Returns appear only in lookups
