@@ -80,7 +80,7 @@ func detectUTF16(head []byte) (little, big bool) {
 // only their rows.
 func scanEncoding(file io.ReaderAt, size int64) (*textEncoding, error) {
 	in := io.NewSectionReader(file, 0, size)
-	buf := make([]byte, 0, 256<<10)
+	buf := make([]byte, 0, min(size+utf8.UTFMax, 256<<10))
 	whole, broken, seen := 0, 0, triples{}
 	for done := false; !done; {
 		n, err := in.Read(buf[len(buf):cap(buf)])

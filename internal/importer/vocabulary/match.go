@@ -74,7 +74,7 @@ func Words(name string) []string {
 
 // IsName is like Has but ignores accents.
 func IsName(list, folded string) bool {
-	plain := withoutAccents.Replace(folded)
+	plain := WithoutAccents(folded)
 	if Has(list, folded) || plain != folded && Has(list, plain) {
 		return true
 	}
@@ -93,12 +93,22 @@ func IsName(list, folded string) bool {
 		at = start + len(name)
 
 		mayMatch := (name[0] == plain[0] || name[0] >= utf8.RuneSelf) && len(name) >= len(plain)
-		if mayMatch && (withoutAccents.Replace(name) == plain || umlauts.Replace(name) == folded) {
+		if mayMatch && isSpellingOf(name, plain, folded) {
 			return true
 		}
 	}
 
 	return false
+}
+
+// isSpellingOf reports whether name is plain without its accents, or folded with its umlauts written out.
+func isSpellingOf(name, plain, folded string) bool {
+	// Removing accents keeps the number of letters, and each umlaut becomes as many bytes as it had.
+	if utf8.RuneCountInString(name) == utf8.RuneCountInString(plain) && withoutAccents.Replace(name) == plain {
+		return true
+	}
+
+	return len(name) == len(folded) && umlauts.Replace(name) == folded
 }
 
 var (
@@ -109,4 +119,10 @@ var (
 )
 
 // WithoutAccents strips accents from lowercase letters.
-func WithoutAccents(text string) string { return withoutAccents.Replace(text) }
+func WithoutAccents(text string) string {
+	if !strings.ContainsFunc(text, func(c rune) bool { return c >= utf8.RuneSelf }) {
+		return text // Replace would allocate
+	}
+
+	return withoutAccents.Replace(text)
+}
