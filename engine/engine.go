@@ -28,7 +28,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // Engine is an open data directory. It is safe for concurrent use.
@@ -149,7 +148,7 @@ func newEngine(cfg Config) *Engine {
 	e.base = bootstrap.New(bootstrap.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
-		Answer: func(h *raftstore.Host) { h.Handle(core.RPCGossip, e.access.HandleGossip) }})
+		Answer: func(h core.Host) { h.Handle(core.RPCGossip, e.access.HandleGossip) }})
 	b := e.base
 	h := publications.New(b)
 	e.core, e.node, e.publications = b.Core, b.Node, h

@@ -25,11 +25,11 @@ type CustomerSums struct {
 func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
 	err = v.readHistory(func(sn *snapshot) error {
 		for _, id := range ids {
-			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
+			if err := sn.addCustomer(&c, customerScope(project, id)); err != nil {
 				return err
 			}
 		}
-		if err := c.removeDuplicates(sn, project, order, ids); err != nil {
+		if err := sn.removeDuplicates(&c, project, order, ids); err != nil {
 			return err
 		}
 		elsewhere, err := sn.ordersElsewhere(project, order, ids)
@@ -40,7 +40,7 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 		if len(order) == 0 {
 			return nil
 		}
-		return c.excludeOrder(sn, orderScope(project, order), ids)
+		return sn.excludeOrder(&c, orderScope(project, order), ids)
 	})
 	return c, err
 }
@@ -50,13 +50,13 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 func (v *Views) RoughPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
 	err = v.readHistory(func(sn *snapshot) error {
 		for _, id := range ids {
-			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
+			if err := sn.addCustomer(&c, customerScope(project, id)); err != nil {
 				return err
 			}
 		}
 
 		if len(order) > 0 {
-			if err := c.excludeOrder(sn, orderScope(project, order), ids); err != nil {
+			if err := sn.excludeOrder(&c, orderScope(project, order), ids); err != nil {
 				return err
 			}
 		}
@@ -152,7 +152,7 @@ func (sn *snapshot) redeemedOnOthersOrder(order scope, ids []coupon.ID) (bool, e
 }
 
 // excludeOrder subtracts an order from its customer's sums.
-func (c *Counts) excludeOrder(sn *snapshot, order scope, ids []coupon.ID) error {
+func (sn *snapshot) excludeOrder(c *Counts, order scope, ids []coupon.ID) error {
 	newest, err := sn.newestSale(order)
 	if err != nil {
 		return err
@@ -191,7 +191,7 @@ func (c *Counts) excludeOrder(sn *snapshot, order scope, ids []coupon.ID) error 
 	return nil
 }
 
-func (c *Counts) addCustomer(sn *snapshot, s scope) error {
+func (sn *snapshot) addCustomer(c *Counts, s scope) error {
 	for i := range sn.v.followers {
 		var delta Counts
 		if err := sn.value(appendCounts(nil, i, s), &delta); err != nil {
@@ -209,10 +209,10 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 		var streams []*stream
 		for _, id := range ids {
 			s := customerScope(project, id)
-			if err := c.addCustomer(sn, s); err != nil {
+			if err := sn.addCustomer(&c.Counts, s); err != nil {
 				return err
 			}
-			if err := c.readGifts(sn, project, id); err != nil {
+			if err := sn.readGifts(&c, project, id); err != nil {
 				return err
 			}
 			lists := listPlan{classes: classesOf[Orders], sel: selectUnmarked}
@@ -225,17 +225,17 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 		if c.Orders == c.OrdersBack {
 			return nil
 		}
-		if err := c.removeDuplicates(sn, project, nil, ids); err != nil {
+		if err := sn.removeDuplicates(&c.Counts, project, nil, ids); err != nil {
 			return err
 		}
-		return c.findLastOrder(sn, newMerge(streams, true))
+		return sn.findLastOrder(&c, newMerge(streams, true))
 	})
 	return c, asOf, err
 }
 
 // findLastOrder scans active entries, newest first, for the latest order; the amount comes from the
 // latest in the project's currency. Historical orders are recorded later than they were placed.
-func (c *CustomerSums) findLastOrder(sn *snapshot, m *merge) error {
+func (sn *snapshot) findLastOrder(c *CustomerSums, m *merge) error {
 	var rec shard.Record
 	amountOf := int64(0) // date of the order that supplied the amount
 	for range scanMax {

@@ -25,7 +25,7 @@ func (p *projector) countCurrencyPayment(red *shard.Record, amount int64) error 
 }
 
 // readGifts adds what a customer's cards paid in each currency.
-func (c *CustomerSums) readGifts(sn *snapshot, project uint32, id coupon.ID) error {
+func (sn *snapshot) readGifts(c *CustomerSums, project uint32, id coupon.ID) error {
 	of := giftScope(project, id, 0)
 	for i := range sn.v.followers {
 		prefix := appendCounts(nil, i, of)

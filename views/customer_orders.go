@@ -24,7 +24,7 @@ type orderRequest struct {
 
 // dedupeOrders deduplicates orders among the newest orderExactMax requests, skipping the named
 // order, which the caller excludes.
-func (c *Counts) dedupeOrders(sn *snapshot, project uint32, except []byte, ids []coupon.ID) error {
+func (sn *snapshot) dedupeOrders(c *Counts, project uint32, except []byte, ids []coupon.ID) error {
 	plan := listPlan{classes: requestClasses(), sel: selectUnmarked}
 	var streams []*stream
 	for _, id := range ids {

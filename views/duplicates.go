@@ -125,12 +125,12 @@ func (o *repeatedOrder) duplicatesOf(ids ...coupon.ID) duplicates {
 
 // removeDuplicates makes a customer's sums count each order once. It skips the named order, which the
 // caller excludes.
-func (c *Counts) removeDuplicates(sn *snapshot, project uint32, except []byte, ids []coupon.ID) error {
+func (sn *snapshot) removeDuplicates(c *Counts, project uint32, except []byte, ids []coupon.ID) error {
 	if c.Orders-c.OrdersBack < 2 {
 		return nil
 	}
 	if sn.v.layout.index < indexOfDuplicates {
-		return c.dedupeOrders(sn, project, except, ids)
+		return sn.dedupeOrders(c, project, except, ids)
 	}
 
 	for shard := range sn.v.followers {

@@ -74,8 +74,8 @@ func checkDuplicates(t *testing.T, v *Views, ids []coupon.ID) {
 	for _, except := range []string{"", "order-1"} {
 		stored, scanned := Counts{Orders: 2}, Counts{Orders: 2}
 
-		must(t, v.read(func(sn *snapshot) error { return stored.removeDuplicates(sn, 1, []byte(except), ids) }))
-		must(t, v.read(func(sn *snapshot) error { return scanned.dedupeOrders(sn, 1, []byte(except), ids) }))
+		must(t, v.read(func(sn *snapshot) error { return sn.removeDuplicates(&stored, 1, []byte(except), ids) }))
+		must(t, v.read(func(sn *snapshot) error { return sn.dedupeOrders(&scanned, 1, []byte(except), ids) }))
 
 		if stored != scanned {
 			t.Fatalf("duplicates of %v except %q = %d orders of %d, want %d of %d",

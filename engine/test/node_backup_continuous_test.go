@@ -17,7 +17,7 @@ import (
 // keptWorld is a world whose backup is kept by hand: a round is a call.
 type keptWorld struct {
 	*world
-	k *backups.Keeper
+	k node.Keeper
 }
 
 func (w *world) keepIn(store blobstore.Store) *keptWorld {

@@ -21,10 +21,10 @@ var parts = []string{"engine/internal/core", "engine/internal/node",
 var forTests = map[string]string{
 	"engine/internal/core": "ErrInvalidCommand",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
-		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Listed MemberRecord MayVote MemberIn Named " +
+		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup ScanArchive WriteHistory",
 	"engine/internal/campaigns":  "AssignTierRule",
-	"engine/internal/domain":     "CustomerName FindCustomer RefByText Slot",
+	"engine/internal/domain":     "CustomerName FindCustomer ProjectCounts RefByText Slot WaitForReports",
 	"engine/internal/orders":     "Command FindPendingRollbacks FinishOrderWrite ItemReturn OrderToChange Redemption",
 	"engine/internal/orderstate": "ComposeSale OrderWrite ReadSingleSteps SlotOfOrder",
 	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Cart Command Decide InSegment NewRedemption Past Prepare Propose " +

@@ -25,7 +25,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/languages"
-	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // Config configures a data directory. See engine.Config for fields of the same name.
@@ -51,7 +50,7 @@ type Config struct {
 	QueueAge  time.Duration
 	Languages languages.Set
 	// Answer registers the features' RPC handlers before any request arrives.
-	Answer func(*raftstore.Host)
+	Answer func(core.Host)
 }
 
 // Base is an open data directory.

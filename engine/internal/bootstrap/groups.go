@@ -16,7 +16,7 @@ import (
 // openCatalog waits for the catalog to catch up, since it determines the shards.
 func (b *Base) openCatalog() error {
 	b.Core.Catalog = catalog.New()
-	g, err := raftstore.OpenGroup(b.Core.Host,
+	g, err := raftstore.OpenGroup(core.RaftHost(b.Core.Host),
 		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, SlowReplay: true, MaxCommandBytes: catalog.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
 		raftstore.Machine[catalog.Reply](&node.CatalogMachine{Catalog: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
 	if err != nil {
@@ -69,7 +69,7 @@ func (b *Base) openShards() error {
 			b.notifyViews(i)
 			b.Node.WatchPressure(g)
 		}
-		log, err := raftstore.OpenGroup(b.Core.Host,
+		log, err := raftstore.OpenGroup(core.RaftHost(b.Core.Host),
 			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: domain.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
 			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify,
 				Copy: func(ctx context.Context, node string) error { return b.Node.FetchHistory(ctx, g, node) }}))

@@ -19,8 +19,8 @@ func (b *Base) openViews() error {
 	if err != nil {
 		return err
 	}
-	b.Domain.Views = v
-	b.Domain.Follow.Store(v)
+	b.Domain.Views = domain.WrapViews(v)
+	b.Domain.Follow.Store(b.Domain.Views)
 	for i := range b.Core.Shards {
 		v.Notify(i)
 	}

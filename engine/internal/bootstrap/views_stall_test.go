@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -26,7 +27,7 @@ func TestNodeWithStalledViewsIsNotReady(t *testing.T) {
 	w.OK(err)
 
 	defer func() { w.OK(stalled.Close()) }()
-	defer w.Domain.Follow.Store(w.Domain.Follow.Swap(stalled))
+	defer w.Domain.Follow.Store(w.Domain.Follow.Swap(domain.WrapViews(stalled)))
 
 	await.Until(t, "readiness reports the archive", func() bool {
 		_, reasons := w.Node.Ready()

@@ -14,7 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/languages"
-	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // Core holds an engine's state and write paths. After New, the code that opens the data directory
@@ -28,7 +27,7 @@ type Core struct {
 	Registerer prometheus.Registerer // nil disables metrics
 	Languages  languages.Set         // added by the shop
 
-	Host      *raftstore.Host
+	Host      Host
 	Catalog   *catalog.Catalog
 	CatLog    Log[catalog.Reply]
 	Shards    []*ShardGroup

@@ -23,7 +23,7 @@ func (svc *Service) ViewsBuilt() bool {
 func (svc *Service) ViewsStalled() bool {
 	opened := svc.Follow.Load()
 
-	return opened != nil && opened.Stalled()
+	return opened != nil && opened.stalled()
 }
 
 func canceledContext() context.Context {

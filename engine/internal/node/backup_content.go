@@ -1,23 +1,44 @@
 package node
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
 	"strings"
 
 	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/raftstore"
 )
 
-func (n *Node) keeperConfig(store blobstore.Store) (cfg backups.Config, err error) {
+// Keeper is a *backups.Keeper. The concrete type leads to Pebble's generic code, which every package
+// that uses a Node would compile again (docs/adr/0032).
+type Keeper interface {
+	Round(ctx context.Context) error
+	Flush(ctx context.Context) error
+	Wait()
+	Close() error
+
+	Found() backups.Found
+	Groups() []raftstore.BackupGroup
+	Until() (from, until int64)
+	Begins() bool
+	Writes() bool
+	Mends() bool
+	Owes() error
+}
+
+// keeperConfig is not a method for the same reason: the signatures of all methods are part of a type.
+func keeperConfig(n *Node, store blobstore.Store) (cfg backups.Config, err error) {
 	secret, err := durable.ReadFile(n.FS, n.FS.PathJoin(n.Settings.Dir, SecretFile))
 	if err != nil {
 		return cfg, err
 	}
 	cfg = backups.Config{
-		Store: store, Host: n.Host, Secret: secret, Of: n.backupLabel, Folders: n.backupFolders, Erasures: n.newErasures(), Keep: n.backupRetention(), ListEvery: backupListEvery, Clock: n.Clock.UnixMilli, Log: n.Log,
+		Store: store, Host: core.RaftHost(n.Host), Secret: secret, Of: n.backupLabel, Folders: n.backupFolders, Erasures: n.newErasures(), Keep: n.backupRetention(), ListEvery: backupListEvery, Clock: n.Clock.UnixMilli, Log: n.Log,
 	}
 	if blobstore.IsBucket(store.String()) {
 		cfg.ListEvery = backupListBucketEvery

@@ -87,7 +87,7 @@ func (n *Node) RunContinuousBackup(ctx context.Context) {
 		saved.Checked, saved.CheckedAt = 0, 0
 	}
 	n.BackupState.Begin(saved, n.Clock.UnixMilli())
-	var k *backups.Keeper
+	var k Keeper
 	defer func() {
 		if k = n.FlushBackup(k); k != nil {
 			n.CloseKeeper(k)
@@ -114,7 +114,7 @@ func (n *Node) RunContinuousBackup(ctx context.Context) {
 }
 
 // BackupRound brings the backup up to date, opening it first if k is nil.
-func (n *Node) BackupRound(ctx context.Context, k *backups.Keeper) (*backups.Keeper, error) {
+func (n *Node) BackupRound(ctx context.Context, k Keeper) (Keeper, error) {
 	if k != nil && !k.Writes() && n.BackupState.needsRepair() {
 		n.CloseKeeper(k)
 		k = nil
@@ -137,8 +137,8 @@ func (n *Node) BackupRound(ctx context.Context, k *backups.Keeper) (*backups.Kee
 	return k, err
 }
 
-func (n *Node) openKeeper(ctx context.Context, stops bool) (*backups.Keeper, error) {
-	cfg, err := n.keeperConfig(n.BackupState.Store)
+func (n *Node) openKeeper(ctx context.Context, stops bool) (Keeper, error) {
+	cfg, err := keeperConfig(n, n.BackupState.Store)
 	if err != nil {
 		return nil, err
 	}
@@ -193,14 +193,14 @@ func formatUntil(t wire.Time) string {
 	return t.String()
 }
 
-func (n *Node) CloseKeeper(k *backups.Keeper) {
+func (n *Node) CloseKeeper(k Keeper) {
 	if err := k.Close(); err != nil {
 		n.Log.Warn("a backup did not end cleanly", "error", err)
 	}
 }
 
 // ReportBackup records a round's result, reporting only progress known to be stored.
-func (n *Node) ReportBackup(k *backups.Keeper, err error) {
+func (n *Node) ReportBackup(k Keeper, err error) {
 	if err != nil {
 		n.Counters.backupFailures.Inc()
 	}

@@ -19,7 +19,7 @@ const (
 
 // FlushBackup flushes the backup at shutdown, so that migrating a server through its backup loses
 // nothing. k is nil if the last round failed. The caller must close the returned Keeper, if any.
-func (n *Node) FlushBackup(k *backups.Keeper) *backups.Keeper {
+func (n *Node) FlushBackup(k Keeper) Keeper {
 	if n.Running.Err() == nil || n.Host.Failed() {
 		return k // another node leads now
 	}
@@ -55,7 +55,7 @@ func (n *Node) FlushBackup(k *backups.Keeper) *backups.Keeper {
 }
 
 // sendLast flushes the backup and checks that it is complete.
-func (n *Node) sendLast(ctx context.Context, k *backups.Keeper) (*backups.Keeper, error) {
+func (n *Node) sendLast(ctx context.Context, k Keeper) (Keeper, error) {
 	if k == nil {
 		err := n.whileResponsive(ctx, func(ctx context.Context) (err error) {
 			k, err = n.openKeeper(ctx, true)

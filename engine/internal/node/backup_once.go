@@ -39,8 +39,8 @@ func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err 
 	return info, nil
 }
 
-func (n *Node) writeOnce(ctx context.Context, store blobstore.Store) (*backups.Keeper, error) {
-	cfg, err := n.keeperConfig(store)
+func (n *Node) writeOnce(ctx context.Context, store blobstore.Store) (Keeper, error) {
+	cfg, err := keeperConfig(n, store)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,7 +26,7 @@ func TestEarlyArchiveKeepsRecentOrdersWhileViewsLag(t *testing.T) {
 	stalled, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{stalledJournal{w.Core.Shards[0].State}}, Logger: w.Core.Log})
 	w.OK(err)
 	current := w.Domain.Views
-	w.Domain.Views = stalled
+	w.Domain.Views = domain.WrapViews(stalled)
 	w.wantTotal(wire.KeyUnavailable, "TEN", cartOf("a", 10000))
 	w.Declined("DOLLARS", `,"order":{"source_id":"euros","amount":6500}`, wire.KeyCurrencyMismatch)
 	w.Domain.Views = current

@@ -31,16 +31,16 @@ type orderIndex struct {
 	// newest returns the shard's upper bound on the sequence of the newest record.
 	newest func(s *shard.Shard, project uint32, name []byte) uint64
 	// listed reports whether the views have a record.
-	listed func(v *views.Views, project uint32, name []byte) (bool, error)
+	listed func(v *domain.Views, project uint32, name []byte) (bool, error)
 }
 
 func redemptionIndex() orderIndex {
-	return orderIndex{newest: (*shard.Shard).Paid, listed: (*views.Views).HasRedemptions}
+	return orderIndex{newest: (*shard.Shard).Paid, listed: (*domain.Views).HasRedemptions}
 }
 
 // writeIndex locates order writes. Its list also includes orders that have only redemptions.
 func writeIndex() orderIndex {
-	return orderIndex{newest: (*shard.Shard).Written, listed: (*views.Views).HasOrder}
+	return orderIndex{newest: (*shard.Shard).Written, listed: (*domain.Views).HasOrder}
 }
 
 // readOrder returns an order with all of its records, or nil if index has none for it. first is the

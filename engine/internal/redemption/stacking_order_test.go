@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -137,7 +138,7 @@ func TestStackingRulesAreNotBypassedWhileViewsLag(t *testing.T) {
 	stalled, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{stalledJournal{w.Core.Shards[0].State}}, Logger: w.Core.Log})
 	w.OK(err)
 	current := w.Domain.Views
-	w.Domain.Views = stalled
+	w.Domain.Views = domain.WrapViews(stalled)
 	w.wantTotal(7000, "STAFF", cartOf("a", 10000))
 	w.wantTotal(wire.KeyUnavailable, "TEN", cartOf("a", 10000))
 	w.wantTotal(9000, "TEN", cartOf("b", 10000))

@@ -62,7 +62,7 @@ func (w *World) replaceViews(journal views.Source, paused func() bool) (restore 
 	w.OK(err)
 
 	original := w.Domain.Views
-	w.Domain.Views = replacement
+	w.Domain.Views = domain.WrapViews(replacement)
 
 	return func() {
 		w.Domain.Views = original
