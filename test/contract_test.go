@@ -34,7 +34,8 @@ const descriptionURL = "mem:///openapi.json"
 // contract holds messages against docs/openapi.yaml. Its methods may be called
 // from any goroutine.
 type contract struct {
-	routes []route
+	routes     []route
+	parameters openapi3.JSONSchema2020Cache // compiled schemas of query parameters
 
 	mu       sync.Mutex
 	compiler *jsonschema.Compiler          // guarded by mu
@@ -196,7 +197,7 @@ func (c *contract) checkRequest(r *route, x *exchange) error {
 			}
 			value = list
 		}
-		if err := p.Schema.Value.VisitJSON(value, openapi3.EnableJSONSchema2020()); err != nil {
+		if err := p.Schema.Value.VisitJSON(value, openapi3.EnableJSONSchema2020(), openapi3.WithJSONSchema2020Cache(&c.parameters)); err != nil {
 			return fmt.Errorf("parameter %s: %w", p.Name, err)
 		}
 	}

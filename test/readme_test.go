@@ -152,7 +152,7 @@ func (w *workshop) compile(t *testing.T, s snippet) string {
 	t.Helper()
 	w.write(t, s.name+"/main.go", s.text)
 	dir := filepath.Join(w.dir, s.name)
-	w.command(t, "env", "GOPROXY=off", "go", "-C", w.root, "build", "-o", filepath.Join(dir, "program"), filepath.Join(dir, "main.go"))
+	w.command(t, "env", "GOPROXY=off", "go", "-C", w.root, "build", "-ldflags=-s -w", "-o", filepath.Join(dir, "program"), filepath.Join(dir, "main.go"))
 	return "./" + s.name + "/program"
 }
 

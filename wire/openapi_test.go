@@ -176,6 +176,7 @@ func fits[T any](t *testing.T, doc *openapi3.T, fix func(*T)) {
 	t.Helper()
 	rng := suite.Rand(t)
 	schema := doc.Components.Schemas[reflect.TypeFor[T]().Name()].Value
+	compileOnce := openapi3.WithJSONSchema2020Cache(new(openapi3.JSONSchema2020Cache))
 	for range 50 {
 		v := randomValue[T](rng)
 		fix(v)
@@ -183,7 +184,7 @@ func fits[T any](t *testing.T, doc *openapi3.T, fix func(*T)) {
 		if err := json.Unmarshal(plain(t, v), &data); err != nil {
 			t.Fatal(err)
 		}
-		if err := schema.VisitJSON(data, openapi3.EnableJSONSchema2020()); err != nil {
+		if err := schema.VisitJSON(data, openapi3.EnableJSONSchema2020(), compileOnce); err != nil {
 			t.Fatalf("%s: %v", plain(t, v), err)
 		}
 	}
