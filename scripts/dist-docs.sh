@@ -7,16 +7,22 @@ mkdir -p "$2"
 target=$(realpath "$2")
 cd "$(dirname "$0")/.."
 
-# copy copies a file, and for a page also the files it links to.
+# links prints the targets of a page's links, relative to the root.
+links() {
+	local root=$PWD
+	grep -oP '\]\(\K[^)#: ]+(?=[)#])' "$1" | sort -u |
+		(cd "$(dirname "$1")" && xargs -rd '\n' realpath -m --relative-to="$root" --)
+}
+
+# copy copies a file, given relative to the root, and for a page also the files it links to.
 copy() {
-	local file link
-	file=$(realpath --relative-to=. "$1")
+	local file=$1 linked
 	[[ -f $file && ! -e $target/$file ]] || return 0
 	cp --parents "$file" "$target/"
 	[[ $file == *.md ]] || return 0
-	while read -r link; do
-		copy "$(dirname "$file")/$link"
-	done < <(grep -oP '\]\(\K[^)#: ]+(?=[)#])' "$file" | sort -u)
+	while read -r linked; do
+		copy "$linked"
+	done < <(links "$file")
 }
 
 sed "s|@VERSION@|$version|" packaging/README.md.in >"$target/README.md"

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode"
 )
 
 // Without this a page sends its readers to a file that was renamed, or names a function or
@@ -81,12 +83,16 @@ func identifiersOf(tr *tree) map[string]bool {
 	words := map[string]bool{}
 	for name, text := range tr.texts {
 		if ext := path.Ext(name); ext == ".go" || ext == ".yaml" || isConnector(name) {
-			for _, word := range regexp.MustCompile(`[A-Za-z0-9]+`).FindAllString(string(text), -1) {
+			for word := range strings.FieldsFuncSeq(string(text), isSeparator) {
 				words[word] = true
 			}
 		}
 	}
 	return words
+}
+
+func isSeparator(r rune) bool {
+	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
 }
 
 // isConnector reports whether a file is code of a connector for shops.
@@ -97,7 +103,7 @@ func isConnector(name string) bool {
 // prints reports whether a text stands in the code.
 func prints(tr *tree, text string) bool {
 	for name, content := range tr.texts {
-		if (path.Ext(name) == ".go" || isConnector(name)) && strings.Contains(string(content), text) {
+		if (path.Ext(name) == ".go" || isConnector(name)) && bytes.Contains(content, []byte(text)) {
 			return true
 		}
 	}

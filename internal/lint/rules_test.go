@@ -197,7 +197,7 @@ func TestMapRule(t *testing.T) {
 }
 
 func TestWordRule(t *testing.T) {
-	rules := []wordRule{{regexp.MustCompile(`\bcolour\b`), "say hue"}}
+	rules := []wordRule{{"colour", regexp.MustCompile(`\bcolour\b`), "say hue"}}
 	tr := sources(t, map[string]string{
 		"README.md":              "a\nthe colour\n",
 		"Makefile":               "colours\n",

@@ -12,16 +12,17 @@ import (
 
 // wordRule keeps a word out of the tree and says what to do instead.
 type wordRule struct {
+	stems   string // in lower case; every match contains one of them
 	pattern *regexp.Regexp
 	remedy  string
 }
 
 var wordRules = []wordRule{
-	{regexp.MustCompile(`\b(TODO|FIXME)\b`), "do it now, or write down as a documented limit what is not done"},
-	{regexp.MustCompile(`(?i)\bidempotency[ -](id|token)s?\b`), "one word each: the idempotency key, or key for short; a request id is for tracing"},
-	{regexp.MustCompile(`(?i)\bexactly[- ]once (delivery|semantics|processing)\b`), "a redemption happens at most once per key, an event is delivered at least once"},
-	{regexp.MustCompile(`(?i)\b(slave|blacklist|whitelist)\b`), "leader and follower; deny list and allow list"},
-	{regexp.MustCompile(`^(<<<<<<<|>>>>>>>)`), "a merge was left half done"},
+	{"todo fixme", regexp.MustCompile(`\b(TODO|FIXME)\b`), "do it now, or write down as a documented limit what is not done"},
+	{"idempotency", regexp.MustCompile(`(?i)\bidempotency[ -](id|token)s?\b`), "one word each: the idempotency key, or key for short; a request id is for tracing"},
+	{"exactly", regexp.MustCompile(`(?i)\bexactly[- ]once (delivery|semantics|processing)\b`), "a redemption happens at most once per key, an event is delivered at least once"},
+	{"slave blacklist whitelist", regexp.MustCompile(`(?i)\b(slave|blacklist|whitelist)\b`), "leader and follower; deny list and allow list"},
+	{"<<<<<<< >>>>>>>", regexp.MustCompile(`^(<<<<<<<|>>>>>>>)`), "a merge was left half done"},
 }
 
 // Without this a word comes to mean two things, and an unfinished corner is committed
@@ -37,8 +38,13 @@ func checkWords(tr *tree, rules []wordRule) (found []finding) {
 		if notOurs || path.Dir(name) == "internal/lint" {
 			continue
 		}
-		for i, line := range strings.Split(string(tr.texts[name]), "\n") {
-			for _, rule := range rules {
+		text := string(tr.texts[name])
+		candidates := rulesThatMayMatch(rules, text)
+		if len(candidates) == 0 {
+			continue
+		}
+		for i, line := range strings.Split(text, "\n") {
+			for _, rule := range rulesThatMayMatch(candidates, line) {
 				if word := rule.pattern.FindString(line); word != "" {
 					found = append(found, finding{fmt.Sprintf("%s:%d", name, i+1), fmt.Sprintf("%q: %s", word, rule.remedy)})
 				}
@@ -46,4 +52,18 @@ func checkWords(tr *tree, rules []wordRule) (found []finding) {
 		}
 	}
 	return found
+}
+
+// rulesThatMayMatch returns the rules with a stem in text, which is much faster than their patterns.
+func rulesThatMayMatch(rules []wordRule, text string) (candidates []wordRule) {
+	text = strings.ToLower(text)
+	isInText := func(stem string) bool { return strings.Contains(text, stem) }
+
+	for _, rule := range rules {
+		if slices.ContainsFunc(strings.Fields(rule.stems), isInText) {
+			candidates = append(candidates, rule)
+		}
+	}
+
+	return candidates
 }

@@ -190,6 +190,7 @@ func TestProjectList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	declared := map[string]map[string]bool{} // by package
 	for _, m := range list {
 		content, err := os.ReadFile(filepath.Join("../../..", m.file))
 		if err != nil {
@@ -199,24 +200,41 @@ func TestProjectList(t *testing.T) {
 		if _, err := m.apply(string(content)); err != nil {
 			t.Errorf("%s: %v", m.name, err)
 		}
-		files, err := filepath.Glob(filepath.Join("../../..", m.test[0], "*_test.go"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		var tests []byte
-		for _, name := range files {
-			text, err := os.ReadFile(name)
-			if err != nil {
-				t.Fatal(err)
-			}
-			tests = append(tests, text...)
+		if declared[m.test[0]] == nil {
+			declared[m.test[0]] = declaredTests(t, filepath.Join("../../..", m.test[0]))
 		}
 		for _, name := range named.FindAllString(strings.Join(m.test[1:], " "), -1) {
-			if !bytes.Contains(tests, []byte("\nfunc "+name+"(")) {
+			if !declared[m.test[0]][name] {
 				t.Errorf("%s: %s has no %s", m.name, m.test[0], name)
 			}
 		}
 	}
+}
+
+// declaredTests returns the names of the functions in a directory's test files.
+func declaredTests(t *testing.T, dir string) map[string]bool {
+	t.Helper()
+
+	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	names := map[string]bool{}
+
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, function := range strings.Split(string(text), "\nfunc ")[1:] {
+			name, _, _ := strings.Cut(function, "(")
+			names[name] = true
+		}
+	}
+
+	return names
 }
 
 func TestAffectedBy(t *testing.T) {
