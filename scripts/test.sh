@@ -16,8 +16,15 @@ cd "$(dirname "$0")/.."
 pass=${1:-}
 flags=(-vet=off "${@:2}")
 
+cpus=$(getconf _NPROCESSORS_ONLN)
+
+# On a small machine other packages always fill the CPUs, and a compiler with one thread does less work.
+if ((cpus <= 2)) && [ -n "${GOFLAGS:-}" ]; then
+	GOFLAGS=${GOFLAGS/-toolexec=env /-toolexec=env GOMAXPROCS=1 }
+fi
+
 # One package more than there are CPUs, because most packages wait part of the time.
-plain() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
+plain() { go test -p $((cpus + 1)) -tags e2e "${flags[@]}" "$@"; }
 
 # The race detector needs cgo. The tag keeps Pebble on the Go compressor that releases use.
 # All packages must be inlined alike: the linker keeps one copy of each generic function, and its callers
@@ -63,7 +70,8 @@ norace=$(pattern <<<"$marked")
 
 case $pass in
 all)
-	plain ./test ./engine/test ./... # the longest start first
+	# The longest start first, so that none runs alone at the end.
+	plain ./test ./engine/test ./internal/cli ./bench ./shard ./wire ./internal/lint ./internal/dev/mutants ./test/released ./...
 	;;
 unit)
 	whole=$(search -lE '^//go:build e2e|engine\.Open\(' . | xargs dirname | sort -u | grep -v '^./bench/measure' | xargs go list -tags e2e)
