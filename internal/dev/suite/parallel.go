@@ -25,9 +25,21 @@ func Configure(m *testing.M) {
 	if requested := debug.SetGCPercent(gcPercent); requested < gcPercent {
 		debug.SetGCPercent(requested)
 	} else {
-		runtime.AddCleanup(m, func([]byte) {}, make([]byte, ballastBytes))
+		runtime.AddCleanup(m, func([][]byte) {}, untouched(ballastBytes))
 	}
 	disableHugePages()
+}
+
+// untouched allocates memory that does not become resident. The runtime clears a whole allocation if any
+// of its pages was used before, so it is made in parts.
+func untouched(bytes int64) (parts [][]byte) {
+	const partBytes = 32 << 20
+
+	for range bytes / partBytes {
+		parts = append(parts, make([]byte, partBytes))
+	}
+
+	return parts
 }
 
 // SetParallel raises the default of -parallel to n. Tests that wait for elections, workers or other
