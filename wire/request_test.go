@@ -208,6 +208,9 @@ func TestRequestEncodingRoundTrip(t *testing.T) {
 			t.Fatalf("batch: %v", err)
 		}
 		rollback := randomValue[RollbackRequest](rng)
+		if rollback.Order != nil && rollback.Order.DiscountAmount.Value != 0 {
+			rollback.ignored = []IgnoredField{{Path: "order.discount_amount", IsKnown: true, name: "discount_amount", valid: orderFields}}
+		}
 		var rolled RollbackRequest
 		if err := rolled.Decode(rollback.AppendJSON(nil)); err != nil || !reflect.DeepEqual(&rolled, rollback) {
 			t.Fatalf("rollback: %v\n%+v\n%+v", err, rollback, rolled)
