@@ -368,39 +368,63 @@ func TestPaidOrderHasTheLinesOfTheShop(t *testing.T) {
 }
 
 func TestGiftCardOfAPageNeedsTheItemsOfTheShop(t *testing.T) {
+	const items = `"items":[` + mugLine + `,` + cardLine + `]`
+
 	s := startCardShop(t, "2027-01")
 
-	visit := func(number string, lines ...string) {
-		s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "ann", orderOf(number, "", lines...))), jsonFields{"key": ""})
+	visit := func(number string) {
+		s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "ann", orderOf(number, "", mugLine, cardLine))), jsonFields{"key": ""})
+	}
+	paying := func(code, fields string) string {
+		return redemptionOf(code, "ann", `"order":{"source_id":"NUMBER","status":"PAID"`+fields+`}`)
 	}
 
-	for number, write := range map[string]string{
-		"status": `{"status":"PAID"}`,
-		"amount": `{"status":"PAID","amount":1000}`,
-		"note":   `{"metadata":{"carrier":"post"}}`,
+	for number, c := range map[string]struct{ method, path, body, notice string }{
+		"status":        {put, "/v1/orders/NUMBER", `{"status":"PAID"}`, "notice"},
+		"amount":        {put, "/v1/orders/NUMBER", `{"status":"PAID","amount":1000}`, "notice"},
+		"note":          {put, "/v1/orders/NUMBER", `{"metadata":{"carrier":"post"}}`, "notice"},
+		"change":        {post, "/v1/orders/NUMBER/changes", `{"order":{"status":"PAID"}}`, ""},
+		"number":        {post, "/v1/redemptions", paying("ONE-OFF", ""), "order.notice"},
+		"amount-redeem": {post, "/v1/redemptions", paying("ONE-OFF", `,"amount":51000`), "order.notice"},
+		"replay":        {post, "/v1/redemptions", paying("OTHER", `,"amount":51000`), "order.notice"},
 	} {
-		visit(number, mugLine, cardLine)
+		visit(number)
 
-		written := s.admin(put, "/v1/orders/"+number, write)
-		s.has(written, jsonFields{"items.0.source_id": "mug", "items.1.source_id": ""})
+		fill := strings.NewReplacer("NUMBER", number).Replace
+		response := s.admin(c.method, fill(c.path), fill(c.body))
 
-		if !strings.Contains(written["notice"], "gift cards") {
-			t.Errorf("%s: notice = %q, want one about gift cards", number, written["notice"])
+		if c.notice != "" && !strings.Contains(response[c.notice], "gift cards") {
+			t.Errorf("%s: %s = %q, want one about gift cards", number, c.notice, response[c.notice])
 		}
 
-		s.admin(put, "/v1/orders/"+number, `{"status":"PAID"}`)
+		if got := s.admin(put, "/v1/orders/"+number, `{"status":"PAID"}`)["notice"]; !strings.Contains(got, "gift cards") {
+			t.Errorf("%s: notice of the payment = %q, want one about gift cards", number, got)
+		}
 		s.wantCards(number, 0)
 
-		s.admin(put, "/v1/orders/"+number, `{"items":[`+mugLine+`,`+cardLine+`]}`)
+		s.has(s.admin(put, "/v1/orders/"+number, `{`+items+`}`), jsonFields{"notice": "", "amount": "51000"})
 		s.wantCards(number, 1)
 	}
 
-	// The card has the price of what the shop sells, and the shop sends no lines.
-	for _, code := range []string{"OTHER", "ONE-OFF"} {
-		visit(code, cardLine, mugLine)
+	visit("listed-first")
+	s.admin(put, "/v1/orders/listed-first", `{`+items+`}`)
+	s.admin(put, "/v1/orders/listed-first", `{"status":"PAID"}`)
+	s.wantCards("listed-first", 1)
 
-		order := `"order":{"source_id":"` + code + `","status":"PAID","amount":51000}`
-		s.post("/v1/redemptions", redemptionOf(code, "ann", order), jsonFields{"paid": "true"})
-		s.wantCards(code, 0)
-	}
+	visit("listed-when-paid")
+	s.admin(post, "/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf("listed-when-paid", "PAID", mugLine, cardLine)))
+	s.wantCards("listed-when-paid", 1)
+
+	visit("listed-in-change")
+	s.admin(put, "/v1/orders/listed-in-change", `{"status":"PAID"}`)
+	s.post("/v1/orders/listed-in-change/changes", `{"order":{`+items+`}}`, jsonFields{"difference_due": "0"})
+	s.wantCards("listed-in-change", 1)
+
+	// A replay confirms the goods of the shop, not those of the page.
+	visit("other-goods")
+	s.admin(put, "/v1/orders/other-goods", `{"metadata":{"carrier":"post"}}`)
+
+	television := `{"source_id":"television","price":50000,"quantity":1}`
+	s.admin(post, "/v1/redemptions", redemptionOf("OTHER", "ann", orderOf("other-goods", "PAID", mugLine, television)))
+	s.wantCards("other-goods", 0)
 }

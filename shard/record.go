@@ -331,6 +331,8 @@ const (
 	TagCopiedTexts Tag = 111 // order, single redemption or sale: metadata encrypted with the key of another customer
 	TagShared      Tag = 112 // pending points or their activation: the entry holds the points of several orders
 	TagCreatedPaid Tag = 113 // sale: it creates the order as paid, and has an event for each
+
+	TagWithheldCards Tag = 114 // sale: only a public key has listed its gift cards, so none is issued
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

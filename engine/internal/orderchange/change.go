@@ -295,5 +295,9 @@ func (ch *change) render(ctx context.Context, rec *shard.Record, replayed bool, 
 		return domain.HistoryError(ch.call, err)
 	}
 
+	if ch.write != nil {
+		out.Order.Notice = domain.JoinSentences(out.Order.Notice, orderstate.WithheldCardsNotice(ch.write.sale.Details))
+	}
+
 	return nil
 }

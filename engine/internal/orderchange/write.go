@@ -24,6 +24,7 @@ type orderWrite struct {
 func (ch *change) composeWrite() error {
 	order := wire.Order{Status: ch.writtenStatus, Items: ch.target.Items, Amount: ch.target.Amount, Metadata: ch.target.Metadata}
 	request := &orderstate.OrderWrite{Ref: string(ch.Order.Name), Req: &wire.OrderPut{Order: order}, ID: ch.id, RedeemsAgain: true}
+	request.ListsItems = ch.Request.Order != nil && len(ch.Request.Order.Items) > 0
 
 	sale, err := ch.orderState.ComposeSale(ch.call, ch.Project, request, ch.Order)
 	if err != nil {

@@ -76,6 +76,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		return nil, domain.HistoryError(c, err)
 	}
 	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
+	requested.ListsItems = ch.Req.HasItems()
 	sale, err := svc.orderState.ComposeSale(c, p, &requested, was)
 	if err == nil {
 		err = svc.orderState.MarkImported(ctx, c, ch, was, sale)
@@ -126,9 +127,6 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
 	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
-	if err == nil {
-		out.Notice = domain.JoinSentences(out.Notice, requested.PublicCardsNotice())
-	}
 	return out, core.AfterCommit(c, err)
 }
 
@@ -209,6 +207,7 @@ func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.Shard
 		out.Notice, err = o.NotRefundedNotice()
 	default:
 		out.Notice, err = o.AmountMismatchNotice(rec)
+		out.Notice = domain.JoinSentences(out.Notice, orderstate.WithheldCardsNotice(rec.Details))
 	}
 	if err != nil {
 		return nil, core.AsWire(c, err)

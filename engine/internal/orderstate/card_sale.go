@@ -97,14 +97,8 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 	if err := s.matchExisting(); err != nil {
 		return nil, err
 	}
-	if was.Sale != nil && was.Sale.Uses > 0 {
-		s.excludeUnsold()
-	}
-	// Validate unpaid orders too, so that they fail before the customer pays.
-	if sale.Count > 0 || !sale.Over && ch.Req.HasItems() {
-		if err := s.add(); err != nil {
-			return nil, err
-		}
+	if err := s.addConfirmed(ch, was); err != nil {
+		return nil, err
 	}
 	ch.sells = 0
 	for n := range s.cards {

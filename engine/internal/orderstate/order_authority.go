@@ -18,7 +18,7 @@ import (
 //   - Only a caller that may write orders decides the status. Another's may be shown, but no write
 //     inherits it.
 //   - A public key joins only an unpaid order of the customer that it names, and keeps its lines.
-//   - A gift card that only a public key has sent is not sold, since the shop may not have charged for it.
+//   - The gift cards of a public key need confirmation; see card_sale_public.go.
 
 // StatusEffect is what the order status in a caller's redemption or change does.
 type StatusEffect uint8
@@ -217,7 +217,11 @@ func (svc *Service) basis(o *ShopOrder) (*RedeemedOn, error) {
 }
 
 // HasPublicLines reports whether the order's next write would inherit its lines from a public key.
-func (svc *Service) HasPublicLines(o *ShopOrder) (bool, error) {
+func (svc *Service) HasPublicLines(p *catalog.Project, o *ShopOrder) (bool, error) {
+	if isWithheld, err := svc.hasWithheldCards(p, o); isWithheld || err != nil {
+		return isWithheld, err
+	}
+
 	if o.Sale != nil || len(o.Redemptions) == 0 {
 		return false, nil
 	}
@@ -225,44 +229,6 @@ func (svc *Service) HasPublicLines(o *ShopOrder) (bool, error) {
 	basis, err := svc.basis(o)
 
 	return err == nil && svc.isFromPublicKey(&basis.Rec), err
-}
-
-// WithoutPublicCards returns the lines that a request without items inherits from an order.
-func (svc *Service) WithoutPublicCards(p *catalog.Project, o *ShopOrder, lines []wire.OrderItem) ([]wire.OrderItem, error) {
-	isPublic, err := svc.HasPublicLines(o)
-	if !isPublic {
-		return lines, err
-	}
-
-	view := svc.core.Catalog.View()
-
-	return slices.DeleteFunc(slices.Clone(lines), func(line wire.OrderItem) bool {
-		product := svc.domain.LineProduct(view, p.Ordinal, &line)
-
-		return product.IsCard()
-	}), nil
-}
-
-// inheritFromRequests sets the status and lines that an order's first write takes over from its requests.
-func (svc *Service) inheritFromRequests(p *catalog.Project, write *OrderWrite, o *ShopOrder, order *wire.Order) (err error) {
-	if order.Status, err = svc.decidedStatus(o); err != nil || write.Req.HasItems() {
-		return err
-	}
-
-	redeemed := order.Items
-	order.Items, err = svc.WithoutPublicCards(p, o, redeemed)
-	write.omitsPublicCards = len(order.Items) < len(redeemed)
-
-	return err
-}
-
-// PublicCardsNotice warns that a composed write has left out the gift cards of a public key.
-func (write *OrderWrite) PublicCardsNotice() string {
-	if !write.omitsPublicCards {
-		return ""
-	}
-
-	return "A web page added gift cards to this order, which were not issued. If you charged for them, send the order's items."
 }
 
 // mayReplaceLines reports whether a request since the order's write may have replaced its lines.

@@ -26,7 +26,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		return nil, core.AsWire(c, err)
 	}
 	if was.Sale == nil {
-		if err := svc.inheritFromRequests(p, ch, was, now); err != nil {
+		if now.Status, err = svc.decidedStatus(was); err != nil {
 			return nil, core.AsWire(c, err)
 		}
 	}
@@ -99,6 +99,10 @@ func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder
 	details, err := svc.appendReturnedCards(details, was)
 	if err != nil {
 		return nil, err
+	}
+
+	if ch.withholdsCards {
+		details = shard.AppendDetail(details, shard.TagWithheldCards, []byte{1})
 	}
 
 	return was.appendWrittenOverLimit(details, ch, items)
@@ -217,8 +221,11 @@ type OrderWrite struct {
 	// Memory holds the lines of the order and of the response, unless it is nil.
 	Memory *render.OrderMemory
 
-	assumesBuyer     bool // only checks a quote, whose redemption will have a customer
-	omitsPublicCards bool // set by ComposeSale
+	// ListsItems is set if the caller's own request has the lines, which confirms withheld gift cards.
+	ListsItems bool
+
+	assumesBuyer   bool // only checks a quote, whose redemption will have a customer
+	withholdsCards bool // set by ComposeSale
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.

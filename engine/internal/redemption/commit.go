@@ -78,7 +78,7 @@ func (co *checkout) encode(ctx context.Context, op operation) ([]byte, error) {
 
 // format returns the data format that the body of the command needs, or 0 for any.
 func (co *checkout) format() uint32 {
-	if co.req.Order != nil && co.orderStatus().IsProvisional {
+	if co.req.Order != nil && (co.orderStatus().IsProvisional || co.withholdsCards()) {
 		return catalog.Format8
 	}
 

@@ -91,7 +91,7 @@ func (ld *loader) addPriorRequests(o *orderstate.ShopOrder, withSteps bool) erro
 	ld.paid.subtractReturned(bought.Ledger)
 	ld.resolveIntendedOrder(o, &bought)
 
-	return ld.omitPublicCards(o)
+	return nil
 }
 
 func (p *priorPayments) subtractReturned(l *ledger.Ledger) {

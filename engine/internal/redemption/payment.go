@@ -17,7 +17,8 @@ import (
 // write is normally part of the redemption's command. Otherwise markPaid adds it, on a retry too.
 type payment struct {
 	isRequested bool
-	isRecorded  bool // the order is paid, provided that the last command succeeded
+	isRecorded  bool   // the order is paid, provided that the last command succeeded
+	notice      string // about the order's write
 
 	// These are nil unless the command includes the write.
 	order *orderstate.ShopOrder
@@ -96,12 +97,20 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 
 	co.endSpeculation()
 
+	// The order may keep other lines, so items without a card confirm none.
+	co.payment.write.ListsItems = len(co.req.Order.Items) > 0 && co.result.Cart.SellsCards()
+
 	parent, codes := co.previewRecords(q)
 	lines := render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items))
 	pending := orderstate.PendingRequest(co.Group, &parent, codes, lines, co.storedSteps)
 	q.Paid, err = co.Service.orderState.ComposeAfter(co.Call, co.Project, co.payment.write, co.payment.order, pending)
+	if err != nil {
+		return err
+	}
 
-	return err
+	co.payment.notice = orderstate.WithheldCardsNotice(q.Paid.Sale.Details)
+
+	return nil
 }
 
 // chargeCardSales charges the gift cards that the command sells to the caller's daily limit.
@@ -159,13 +168,14 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 	}
 
 	// A replay leaves no record of the lines that the shop has charged for.
-	hasPublicLines, err := orders.HasPublicLines(order)
+	hasPublicLines, err := orders.HasPublicLines(r.Project, order)
 	if err != nil {
 		return nil, domain.HistoryError(r.Call, err)
 	}
 
 	if paid := r.req.Order; hasPublicLines && len(paid.Items) > 0 {
 		write.Req.Items, write.Req.Amount, write.Req.InitialAmount = r.Service.domain.WithIDs(r.Project, paid.Items), paid.Amount, paid.InitialAmount
+		write.ListsItems = true
 	}
 
 	sale, err := r.composeAmendment(ctx, write, order)
@@ -173,7 +183,7 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 		return nil, err
 	}
 
-	r.payment.isRecorded = true
+	r.payment.isRecorded, r.payment.notice = true, orderstate.WithheldCardsNotice(sale.Details)
 
 	return sale, orders.ChargeSalesLimit(ctx, r.Call, r.Project, write, order, false)
 }
@@ -182,6 +192,9 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 func (co *checkout) renderPayment(out *wire.RedeemResponse) {
 	if out.Paid = co.payment.isRecorded; out.Paid && out.Order != nil {
 		out.Order.Status = co.req.Order.Status // a replayed record may have another
+		if co.payment.notice != "" {
+			out.Order.Notice = domain.JoinSentences(out.Order.Notice, co.payment.notice)
+		}
 		co.Service.orderState.ExposeWrite(co.Group, co.verified().LastSeq(), co.Customer.ID, co.payment.order)
 	}
 }

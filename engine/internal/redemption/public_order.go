@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
@@ -74,19 +75,6 @@ func (ld *loader) repeatsCart(o *orderstate.ShopOrder, l *ledger.Ledger) bool {
 	return o.HasWrittenLines(l) || slices.EqualFunc(cart.Items, l.Items, func(a, b wire.OrderItem) bool { return bytes.Equal(a.Metadata, b.Metadata) })
 }
 
-// omitPublicCards keeps a request that states only an amount from adopting the gift cards of a public
-// key. One that only names the order is charged the total of the response, which includes them.
-func (ld *loader) omitPublicCards(o *orderstate.ShopOrder) (err error) {
-	statesOnlyAmount := len(ld.req.Order.Items) == 0 && ld.req.Order.Amount.Set
-	if !statesOnlyAmount || ld.paid.intended == nil || ld.isPublic() {
-		return nil
-	}
-
-	ld.paid.intended.Items, err = ld.Service.orderState.WithoutPublicCards(ld.Project, o, ld.paid.intended.Items)
-
-	return err
-}
-
 // needsSeparateOrder reports whether the request must be repeated under another order number. A
 // canceled order still declines it, and a retry of a request that has joined the order is replayed.
 func (r *Redemption) needsSeparateOrder() bool {
@@ -118,6 +106,11 @@ func (r *Redemption) separateOrder(ctx context.Context) error {
 	}
 
 	return errReload
+}
+
+// withholdsCards reports whether the order's writes must record that its gift cards await confirmation.
+func (co *checkout) withholdsCards() bool {
+	return co.isPublic() && !co.quote && co.result.Cart.SellsCards() && co.Service.core.AllowsVersion(catalog.Format8)
 }
 
 // isPublic reports whether the caller is a public key.
