@@ -233,6 +233,25 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 	return c, asOf, err
 }
 
+// addLastOrder considers an order that was recorded at stamp. amountOf is the date of the order that
+// supplied LastOrder, and the result is its new value.
+func (c *CustomerSums) addLastOrder(rec *shard.Record, stamp, amountOf int64) int64 {
+	placed := stamp
+	if at, ok := rec.PastSince(); ok {
+		placed = at
+	}
+
+	c.LastOrderDate = max(c.LastOrderDate, placed)
+
+	if rec.Flags&shard.RecordForeign != 0 || placed <= amountOf {
+		return amountOf
+	}
+
+	c.LastOrder = rec.SummedOrder()
+
+	return placed
+}
+
 // findLastOrder scans active entries, newest first, for the latest order; the amount comes from the
 // latest in the project's currency. Historical orders are recorded later than they were placed.
 func (sn *snapshot) findLastOrder(c *CustomerSums, m *merge) error {
@@ -251,14 +270,7 @@ func (sn *snapshot) findLastOrder(c *CustomerSums, m *merge) error {
 			return err
 		}
 		if on && !rec.Counted().Settled || rec.Kind == shard.KindSale && rec.Uses > 0 {
-			placed := it.stamp
-			if at, ok := rec.PastSince(); ok {
-				placed = at
-			}
-			c.LastOrderDate = max(c.LastOrderDate, placed)
-			if rec.Flags&shard.RecordForeign == 0 && placed > amountOf {
-				c.LastOrder, amountOf = rec.SummedOrder(), placed
-			}
+			amountOf = c.addLastOrder(&rec, it.stamp, amountOf)
 		}
 		m.advance()
 	}
