@@ -15,7 +15,7 @@ var layers = [][]string{
 	{"internal/importer/dialect", "internal/productkeys", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/blobstore"},
 	{"coupon"},
-	{"internal/owed", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
+	{"internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"wire", "internal/indexset", "internal/importer/spreadsheet"},
 	{"internal/importer/headers", "internal/importer/planfile", "internal/eventtypes"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},

@@ -28,7 +28,9 @@ type change struct {
 
 	target *wire.Order // the order after the change
 	write  *orderWrite // nil if the order has no record of its own, and needs none
-	paid   payment     // before the change
+
+	cash           orderstate.HeldCash // before the change
+	recordsPayment bool                // see orderstate.Service.RecordsPayments
 
 	writtenStatus string // for the order's own record
 
@@ -236,7 +238,7 @@ func (ch *change) format() uint32 {
 	switch {
 	case len(ch.unlisted) > 0:
 		return catalog.Format7
-	case ch.paid.isRecorded || len(ch.originals()) > shard.ReplacedMaxOfFormat4:
+	case ch.recordsPayment || len(ch.originals()) > shard.ReplacedMaxOfFormat4:
 		return catalog.Format5
 	}
 

@@ -168,14 +168,3 @@ func (rep *replaced) priceKept(ctx context.Context, kept *pricing.HeldOrder) (ma
 func totalOf(r *pricing.Result) int64 {
 	return r.Cart.Stack.Result().TotalAmount - r.OverLimit().Total()
 }
-
-// creditsOf returns what the gift cards pay.
-func creditsOf(r *pricing.Result) (credits int64) {
-	for _, p := range r.Applied {
-		if !p.PaysWithPoints() {
-			credits += p.Use.Gift
-		}
-	}
-
-	return credits
-}

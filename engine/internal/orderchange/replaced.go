@@ -29,8 +29,7 @@ type replaced struct {
 	Group    *core.ShardGroup
 	Requests []*orderstate.OrderRequest // all on the order, oldest first
 
-	empty     []*orderstate.OrderRequest // the active empty selections
-	cardsPaid int64
+	empty []*orderstate.OrderRequest // the active empty selections
 
 	status orderstate.RequestStatus // for the change's record
 }
@@ -115,8 +114,6 @@ func (rep *replaced) addActive(g *core.ShardGroup, sold *orderstate.OrderRequest
 		}
 		if one.InPoints() {
 			one.Points, one.Discount = one.Record.Gift-one.Record.CreditsFor(one.Record.Applied-one.Remaining), nil
-		} else if one.IsCard() {
-			rep.cardsPaid += one.Remaining
 		}
 		one.WasLimited = s.Steps[k].WithholdsUnits()
 		rep.Offers = append(rep.Offers, one)

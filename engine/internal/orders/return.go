@@ -232,11 +232,11 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err != nil {
 		return nil, err
 	}
-	paymentDetails := r.refundCash(&back)
-	sum.Add(&back)
-	if err := refundRemainder(s, &sum, back.Steps); err != nil {
+	moved, err := r.settle(&back, sum)
+	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
+	sum.Add(&back)
 	q := &shard.Reversal{Parent: s.Parent.ID, Project: c.Caller.Project, Goods: true, Before: before}
 	if q.Details, err = r.requestDetails(); err != nil {
 		return nil, err
@@ -246,11 +246,11 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	q.Details = r.withheld.Append(append(q.Details, paymentDetails...))
+	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Cash))
 	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
 	}
-	if err := r.attachArchived(q, back.Steps); err != nil {
+	if err := r.attachArchived(q, moved.Uses); err != nil {
 		return nil, err
 	}
 	r.retainUnits(q, sale, &back)

@@ -258,22 +258,3 @@ func (r *ItemReturn) checkNotDissolved() error {
 
 	return nil
 }
-
-// refundRemainder refunds each code in full once all items are returned. Two requests may have deducted
-// more than the order total, and no line carries that excess.
-func refundRemainder(s *render.StoredOrder, sum *promo.Refund, amounts []int64) error {
-	if !s.IsJoined {
-		return nil
-	}
-
-	res, err := s.Replay()
-	if err != nil || !sum.IsAll(res) {
-		return err
-	}
-
-	for i := range amounts {
-		amounts[i] = render.DeductionOf(&s.Children[i]) // the shard caps this at the remainder
-	}
-
-	return nil
-}

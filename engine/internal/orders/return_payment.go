@@ -64,13 +64,13 @@ func (r *ItemReturn) orderToRefund() *promo.Order {
 	return &order
 }
 
-// refundCash limits a refund to the cash paid, and returns the details that record the remainder.
-func (r *ItemReturn) refundCash(refund *promo.Refund) []byte {
+// appendPayment records what remains of the payment after a cash refund.
+func (r *ItemReturn) appendPayment(details []byte, refund int64) []byte {
 	if !r.hasRecordedPayment() {
-		return nil
+		return details
 	}
 
-	return r.payment.Refund(refund).Append(nil)
+	return r.payment.Less(refund).Append(details)
 }
 
 // refundableAfter returns the cash that later returns can refund, given the price of the kept items.

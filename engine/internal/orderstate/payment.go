@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
 )
 
 // Payment states how an order was paid. Three records store it: the write that marks the order as
@@ -29,7 +28,7 @@ type Payment struct {
 	Settled bool
 	// Returned is the request that the order's returns refer to, or nil if it has none.
 	Returned *OrderRequest
-	// Inferred marks a payment that no record states. Its cash is unknown until Follow.
+	// Inferred marks a payment that no record states. Its cash is unknown until follow.
 	Inferred bool
 
 	amount int64 // of the order as redeemed, without added free items
@@ -72,13 +71,13 @@ func (p *Payment) SetUncaptured(amount int64) {
 	p.cash = balance - p.Uncaptured
 }
 
-// Follow brings the cash up to date for an order change, and returns the amount rolled back since
+// follow brings the cash up to date for an order change, and returns the amount rolled back since
 // payment, without returns and gifts. A rollback charges nothing, so the change must.
 //
 // A recorded payment follows the amount that the shop has stored, since a shop that alters it without
 // a change settles the difference itself. An inferred one is the order's balance, less an amount that
 // is known to be unpaid.
-func (p *Payment) Follow(l *ledger.Ledger, requests []*OrderRequest, unpaid int64) (rolledBack int64, err error) {
+func (p *Payment) follow(l *ledger.Ledger, requests []*OrderRequest, unpaid int64) (rolledBack int64, err error) {
 	amounts, err := rolledBackSince(p.Uses, requests, p.Returned)
 	if err != nil {
 		return 0, err
@@ -129,15 +128,10 @@ func (p *Payment) listedGifts(in *OrderRequest, requests []*OrderRequest) int64 
 	return listed
 }
 
-// Refund limits a return's cash refund to what is left of the payment, and returns the payment that
-// remains. The shard limits each card's and budget's refund to its own redemption.
-func (p *Payment) Refund(refund *promo.Refund) *Payment {
+// Less returns the payment that remains after a cash refund.
+func (p *Payment) Less(refund int64) *Payment {
 	remaining := *p
-
-	for i := range refund.Lines {
-		refund.Lines[i] = min(refund.Lines[i], remaining.Cash())
-		remaining.cash -= refund.Lines[i]
-	}
+	remaining.cash -= refund
 
 	return &remaining
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 )
 
-// adjust applies the redemptions that followed a settlement to its payment.
-func (h *paymentHistory) adjust(p *Payment, from settlement) (*Payment, error) {
+// adjust applies the redemptions that followed an event to its payment.
+func (h *paymentHistory) adjust(p *Payment, from paymentEvent) (*Payment, error) {
 	later := slices.DeleteFunc(slices.Clone(h.requests), func(s *OrderRequest) bool {
 		return s.At().Compare(ledger.Latest(from.at(), h.changed)) <= 0
 	})
@@ -57,9 +57,9 @@ func (h *paymentHistory) applyCancellation(p *Payment, after, until ledger.Momen
 	}
 }
 
-// stillApplies reports whether a settlement concerns the order as it is now. An order that is fully
+// stillApplies reports whether an event concerns the order as it is now. An order that is fully
 // rolled back and redeemed again starts afresh, unless it has stayed paid at the same amount.
-func (h *paymentHistory) stillApplies(p *Payment, from settlement, later []*OrderRequest) bool {
+func (h *paymentHistory) stillApplies(p *Payment, from paymentEvent, later []*OrderRequest) bool {
 	switch {
 	case from.record == nil:
 		return false

@@ -15,13 +15,13 @@ type paymentHistory struct {
 	requests []*OrderRequest // oldest first
 }
 
-// settlement is an event that fixes the payment: the status PAID, an order change or a return.
-type settlement struct {
+// paymentEvent fixes the payment: the status PAID, an order change or a return.
+type paymentEvent struct {
 	record  *shard.Record // nil if the order has had none
 	request *OrderRequest // that was changed to or returned from; nil for the status
 }
 
-func (s settlement) at() ledger.Moment {
+func (s paymentEvent) at() ledger.Moment {
 	if s.record == nil {
 		return ledger.Moment{}
 	}
@@ -40,7 +40,7 @@ func (svc *Service) readPaymentHistory(project uint32, name []byte, requests []*
 
 // payment is the only place that chooses between a recorded and an inferred payment.
 func (h *paymentHistory) payment(named *OrderRequest) (*Payment, error) {
-	latest := h.latestSettlement()
+	latest := h.latestEvent()
 
 	recorded, err := latest.payment()
 	if err != nil {
@@ -57,9 +57,9 @@ func (h *paymentHistory) payment(named *OrderRequest) (*Payment, error) {
 	return h.adjust(recorded, latest)
 }
 
-func (h *paymentHistory) latestSettlement() settlement {
-	var latest settlement
-	consider := func(s settlement) {
+func (h *paymentHistory) latestEvent() paymentEvent {
+	var latest paymentEvent
+	consider := func(s paymentEvent) {
 		if s.at().Compare(latest.at()) > 0 {
 			latest = s
 		}
@@ -67,16 +67,16 @@ func (h *paymentHistory) latestSettlement() settlement {
 
 	for _, s := range h.requests {
 		if IsChange(s.Parent) {
-			consider(settlement{s.Parent, s})
+			consider(paymentEvent{s.Parent, s})
 		}
-		consider(settlement{s.LastReturn, s})
+		consider(paymentEvent{s.LastReturn, s})
 	}
 
 	if h.lastPaid == nil || h.lastPaid.IsChanged() || h.impliesStatus(latest) {
 		return latest
 	}
 
-	status := settlement{record: h.lastPaid}
+	status := paymentEvent{record: h.lastPaid}
 	if shard.HasField(h.lastPaid.Details, shard.TagPayment) || h.wasRedeemedAt(status.at()) {
 		consider(status)
 	}
@@ -86,7 +86,7 @@ func (h *paymentHistory) latestSettlement() settlement {
 
 // impliesStatus reports whether s is a return to which the order's paid status adds nothing. Such a
 // status records no payment, so it does not count after the order is placed again either.
-func (h *paymentHistory) impliesStatus(s settlement) bool {
+func (h *paymentHistory) impliesStatus(s paymentEvent) bool {
 	if s.record == nil || s.record.Kind != shard.KindReturn {
 		return false
 	}

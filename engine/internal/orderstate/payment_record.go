@@ -182,9 +182,9 @@ func DecodePayment(rec *shard.Record) (*Payment, error) {
 	return p, nil
 }
 
-// payment returns the payment as of the settlement. It is empty if the order has had none, and nil if
+// payment returns the payment as of the event. It is empty if the order has had none, and nil if
 // the record predates format 5.
-func (s settlement) payment() (*Payment, error) {
+func (s paymentEvent) payment() (*Payment, error) {
 	if s.record == nil {
 		return new(Payment), nil
 	}

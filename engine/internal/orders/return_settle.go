@@ -1,0 +1,65 @@
+package orders
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/settlement"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// settle returns the movements for the shares of the returned goods, and limits the cash of those shares
+// to its movement. earlier is the sum of the sale's earlier returns.
+func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlement.Movements, error) {
+	order := settlement.Order{Cash: shares.Total(), Uses: make([]settlement.Use, len(r.Sold.Children))}
+	if r.hasRecordedPayment() {
+		order.Cash = r.payment.Cash()
+	}
+
+	for i := range r.Sold.Children {
+		red := &r.Sold.Children[i]
+
+		status, err := orderstate.ReadRedemption(r.Group, red)
+		if err != nil {
+			return settlement.Movements{}, err
+		}
+
+		order.Uses[i] = settlement.Use{Payer: orderstate.PayerOf(red), Held: status.Remaining()}
+	}
+
+	steps, err := r.sharesOfSteps(shares, earlier)
+	if err != nil {
+		return settlement.Movements{}, err
+	}
+
+	movements := settlement.Settle(order, order.Without(shares.Total(), steps))
+
+	left := movements.Cash
+	for line := range shares.Lines {
+		shares.Lines[line] = min(shares.Lines[line], left)
+		left -= shares.Lines[line]
+	}
+
+	return movements, nil
+}
+
+// sharesOfSteps returns each redemption's share of the returned goods, which is all of it once everything
+// is returned. Two requests may have deducted more than the order total, and no line carries that excess.
+func (r *ItemReturn) sharesOfSteps(shares *promo.Refund, returned promo.Refund) ([]int64, error) {
+	if !r.Sold.IsJoined {
+		return shares.Steps, nil
+	}
+
+	returned.Add(shares)
+
+	sold, err := r.Sold.Replay()
+	if err != nil || !returned.IsAll(sold) {
+		return shares.Steps, err
+	}
+
+	whole := make([]int64, len(r.Sold.Children))
+	for i := range whole {
+		whole[i] = render.DeductionOf(&r.Sold.Children[i])
+	}
+
+	return whole, nil
+}

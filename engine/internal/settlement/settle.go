@@ -1,0 +1,84 @@
+package settlement
+
+// Payer is the source of a redemption's amount.
+type Payer uint8
+
+const (
+	Budget Payer = iota // a discount
+	GiftCard
+	Points
+)
+
+// Use is one redemption on an order. Its amounts are money, also for points.
+type Use struct {
+	Payer Payer
+	Held  int64 // what it still covers, after returns and rollbacks
+}
+
+// Order is what the customer and each redemption have paid for an order, and not got back.
+type Order struct {
+	Cash int64
+	Uses []Use
+}
+
+// Kept is the price of the goods that the customer keeps, by payer. The zero value keeps nothing.
+type Kept struct {
+	Cash int64
+	Uses []int64 // by Order.Uses; missing entries are zero
+
+	// MayCharge lets a payer owe more than it has paid. Only an order change sets it.
+	MayCharge bool
+}
+
+// Movements are the amounts that go back to each payer. A charge is negative.
+type Movements struct {
+	Cash int64
+	Uses []int64 // by Order.Uses
+}
+
+// Settle returns the movements that bring an order to the price of the kept goods. No payer gets back
+// more than it holds.
+func Settle(order Order, kept Kept) Movements {
+	move := func(held, price int64) int64 {
+		amount := held - max(price, 0)
+		if kept.MayCharge {
+			return amount
+		}
+
+		return max(amount, 0)
+	}
+
+	movements := Movements{Cash: move(order.Cash, kept.Cash), Uses: make([]int64, len(order.Uses))}
+
+	for i, use := range order.Uses {
+		var price int64
+		if i < len(kept.Uses) {
+			price = kept.Uses[i]
+		}
+
+		movements.Uses[i] = move(use.Held, price)
+	}
+
+	return movements
+}
+
+// Without returns what the customer keeps after a return, given the shares of the returned goods.
+func (o Order) Without(cash int64, shares []int64) Kept {
+	kept := Kept{Cash: o.Cash - cash, Uses: make([]int64, len(o.Uses))}
+	for i, use := range o.Uses {
+		kept.Uses[i] = use.Held - shares[i]
+	}
+
+	return kept
+}
+
+// To returns the sum of the movements to one kind of payer.
+func (m Movements) To(payer Payer, order Order) (total int64) {
+	for i, use := range order.Uses {
+		if use.Payer == payer {
+			total += m.Uses[i]
+		}
+	}
+
+	return total
+}
