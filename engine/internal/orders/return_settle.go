@@ -23,7 +23,13 @@ func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlem
 			return settlement.Movements{}, err
 		}
 
-		order.Uses[i] = settlement.Use{Payer: orderstate.PayerOf(red), Held: status.Remaining()}
+		booked := r.Sold.Steps[i].Taken()
+		if i < len(earlier.Steps) {
+			booked -= earlier.Steps[i]
+		}
+
+		held := status.Remaining()
+		order.Uses[i] = settlement.Use{Payer: orderstate.PayerOf(red), Held: held, Advance: max(booked-held, 0)}
 	}
 
 	steps, err := r.sharesOfSteps(shares, earlier)

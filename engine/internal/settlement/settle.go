@@ -13,6 +13,9 @@ const (
 type Use struct {
 	Payer Payer
 	Held  int64 // what it still covers, after returns and rollbacks
+
+	// Advance is what rollbacks have given back since payment, and no returned goods account for yet.
+	Advance int64
 }
 
 // Order is what the customer and each redemption have paid for an order, and not got back.
@@ -63,10 +66,13 @@ func Settle(order Order, kept Kept) Movements {
 }
 
 // Without returns what the customer keeps after a return, given the shares of the returned goods.
+//
+// For example, a card pays 100.00, and support credits it 40.00. It then holds 60.00, with an advance of
+// 40.00. Returning goods for 50.00 leaves goods for 50.00, so the card gets 10.00.
 func (o Order) Without(cash int64, shares []int64) Kept {
 	kept := Kept{Cash: o.Cash - cash, Uses: make([]int64, len(o.Uses))}
 	for i, use := range o.Uses {
-		kept.Uses[i] = use.Held - shares[i]
+		kept.Uses[i] = use.Held + use.Advance - shares[i]
 	}
 
 	return kept
