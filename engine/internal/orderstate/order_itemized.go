@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Orders show per-line discounts, which invoices and taxes need. After a partial rollback or a
-// change of lines, they show only the total.
+// Orders show per-line discounts, which invoices and taxes need. After a partial rollback, or a
+// write with other lines, they show only the total.
 
 // itemize returns the sale of the active requests and replays it into result. It returns nil unless
 // that matches the ledger's lines.
@@ -27,20 +27,24 @@ func (o *ShopOrder) itemize(l *ledger.Ledger, result *promo.Result) (*render.Sto
 		return nil, err
 	}
 
-	if promo.Replay(&sale.Order, sale.Steps, result) != coupon.OK {
+	if !replaysAs(l, sale, result) {
 		return nil, nil
 	}
 
-	fits := l.IsPricedAs(&sale.Order, result)
-	if !fits && omitAddedUnits(result) {
-		fits = l.IsPricedAs(&sale.Order, result)
-	}
-
-	if followsRolledBack := sale.Before > 0 && result.TotalAmount > 0; !fits || followsRolledBack {
+	if followsRolledBack := sale.Before > 0 && result.TotalAmount > 0; followsRolledBack {
 		return nil, nil
 	}
 
 	return sale, nil
+}
+
+// replaysAs replays a sale into result, and reports whether that has the ledger's lines and deductions.
+func replaysAs(l *ledger.Ledger, sale *render.StoredOrder, result *promo.Result) bool {
+	if promo.Replay(&sale.Order, sale.Steps, result) != coupon.OK {
+		return false
+	}
+
+	return l.IsPricedAs(&sale.Order, result) || omitAddedUnits(result) && l.IsPricedAs(&sale.Order, result)
 }
 
 // omitAddedUnits removes the units that offers added, with their discounts, because the shop's own lines

@@ -128,6 +128,10 @@ func (svc *Service) renderAmounts(o *ShopOrder, l *ledger.Ledger) (*wire.OrderCa
 	defer svc.results.Put(result)
 
 	sale, err := o.itemize(l, result)
+	if sale == nil && err == nil {
+		sale = itemizeAfterReturns(l, result)
+	}
+
 	if sale != nil {
 		sale.RenderDiscounts(&out, result)
 	}
