@@ -8911,6 +8911,7 @@ components:
         difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund. *Scrip extension.*'}
         credits_due: {type: integer, description: 'The equivalent of `difference_due` for gift cards, already applied to their balances. *Scrip extension.*'}
         rolled_back_due: {type: integer, description: 'The part of `difference_due` and `credits_due` caused by rollbacks since the customer paid. *Scrip extension.*'}
+        refund_amount: {type: integer, minimum: 0, description: 'After the change of a paid order, the amount to refund through your payment provider: a negative `difference_due`, or zero. *Scrip extension.*'}
         repricing: {type: string, enum: [as_sold], description: 'Set in the preview of a change that is priced on the terms of its sale. *Scrip extension.*'}
         spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
@@ -8938,6 +8939,9 @@ components:
         items_applied_discount_amount: {type: integer, description: 'The part of `items_discount_amount` that this request deducted.'}
         total_applied_discount_amount: {type: integer, minimum: 0, description: 'Everything that this request deducted, including gift cards and points.'}
         returned_amount: {type: integer, description: 'The value of returned items, included when you retrieve the order. Subtract it from `total_amount` to get the cost of the remaining items. *Scrip extension.*'}
+        paid_amount: {type: integer, minimum: 0, description: 'What the customer has paid through your payment provider, before refunds. Included when you retrieve a paid order. *Scrip extension.*'}
+        refunded_amount: {type: integer, minimum: 0, description: 'The part of `paid_amount` that returns, changes, rollbacks and cancellations have refunded. *Scrip extension.*'}
+        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider. Included in the response to a cancellation that rolls back a paid order. *Scrip extension.*'}
         past: {type: boolean, description: 'Whether this is a pre-migration order. *Scrip extension.*'}
         items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'Your line items in order, followed by any free items.'}
         metadata: {type: object, description: 'Your own key-value data.'}
@@ -9161,6 +9165,7 @@ components:
         voucher: {$ref: '#/components/schemas/Voucher'}
         promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Set instead of the voucher for a promotion without a code.'}
         notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent. *Scrip extension.*'}
+        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider: all that remains if this undoes a paid order, otherwise zero. Omitted on the children of a parent, and if Scrip knows of no payment. *Scrip extension.*'}
         rest_discount_amount: {type: integer, description: 'The discount that remained after earlier returns. *Scrip extension.*'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean, description: 'Whether this is the stored result of an earlier request.'}
@@ -9175,8 +9180,9 @@ components:
         rollbacks: {type: array, items: {$ref: '#/components/schemas/Rollback'}, description: 'One rollback for each code or promotion.'}
         parent_rollback: {$ref: '#/components/schemas/Rollback', description: 'The rollback of the parent redemption. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
+        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider for all of these rollbacks. *Scrip extension.*'}
     ReturnRequest:
-      description: The items to return from a redeemed order.
+      description: The items to return from an order.
       type: object
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}, description: 'The line items and quantities to return.'}
@@ -9210,6 +9216,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}, description: 'The line items that this return affects.'}
         rest_amount: {type: integer, description: 'The part of `amount` outside the line items, including their `exclusive_tax_amount`.'}
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
+        refund_amount: {type: integer, minimum: 0, description: 'Equals `amount`. Rollbacks, changes and cancellations have the same field.'}
         refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
         spent_of_cards: {type: integer, description: 'The amount already spent from returned gift cards. Not deducted from `amount`. Included only when the return is created.'}
         customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
@@ -13629,7 +13636,7 @@ components:
         command: {type: string, description: 'The command in the rejected message.'}
         error: {type: string, description: 'The error key of a rejected message or over-limit sale, or the reason a gift card failed.'}
         order_source_id: {type: string, description: 'Your order number, in every event about an order that has one.'}
-        refund_amount: {type: integer, description: 'The amount to refund for returned items. Equals the return''s `amount`.'}
+        refund_amount: {type: integer, description: 'The amount to refund through your payment provider for a return, change, rollback or cancellation, as in its response.'}
         difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund.'}
         spent_amount: {type: integer, description: 'The amount already spent from a canceled gift card.'}
         card_number: {type: integer, description: 'The card''s stable sequence number within the order.'}

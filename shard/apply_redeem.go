@@ -97,7 +97,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		r.Outcome = coupon.NotFound // regardless of the customer
 		return nil
 	}
-	if !s.evaluationCurrent(h, o) || s.missedErasure(h, o.customer) {
+	if !s.evaluationCurrent(h, o) || s.missedErasure(h, o.customer) || s.opensOutdatedSale(h, o) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}

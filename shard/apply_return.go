@@ -35,6 +35,10 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	if s.planRefunds(h, q, &order, r); r.Outcome != coupon.OK {
 		return nil
 	}
+	if s.isRefundOutdated(h.Seen, &order, q.Details) {
+		r.Outcome = coupon.LookAgain
+		return nil
+	}
 	if s.reserveExhausted(len(body) + q.overhead()) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil

@@ -29,6 +29,10 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	if r.Outcome = s.refundable(h, &q, b); r.Outcome != coupon.OK {
 		return nil
 	}
+	if s.isRefundOutdated(h.Seen, &b.red, q.Details) {
+		r.Outcome = coupon.LookAgain
+		return nil
+	}
 	if s.reserveExhausted(recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil

@@ -157,7 +157,7 @@ func decodeRollback(b []byte, r *Rollback) error {
 
 // rollback decodes a Rollback. The amount may be zero in a return.
 func (c *cursor) rollback(r *Rollback, isReturn bool) {
-	*r = Rollback{Redemption: c.id(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax)}
+	*r = Rollback{Redemption: c.id(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + refundFieldsBytesMax)}
 	r.Archived, r.Back = c.Bytes(archivedBytesMax), c.Bytes(archivedBytesMax)
 	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > coupon.AmountMax {
 		c.Fail("amount of a rollback")

@@ -21,6 +21,54 @@ func (r *Record) EndsEmptySelection() bool {
 	return r.Kind == KindOrderRollback && HasField(r.Details, TagAutomatic)
 }
 
+// SaleOrigin is the origin of an empty selection that Scrip adds to a paid order without an active request,
+// before the order's first return, change or rollback.
+type SaleOrigin struct {
+	SoldAt    int64     // Unix milliseconds; starts the rollback window
+	Continues coupon.ID // the request whose codes were all rolled back, or zero
+}
+
+const saleOriginBytes = 16
+
+// AppendOpened makes details those of an opened sale. It needs format 8.
+func AppendOpened(details []byte, o SaleOrigin) []byte {
+	field := binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, uint64(o.SoldAt)), packID(o.Continues))
+
+	return AppendDetail(AppendSaleWithoutCodes(details), TagOpened, field)
+}
+
+// AppendSaleWithoutCodes makes a parent without children an empty selection, although no promotions were
+// selected for it. It needs format 8.
+func AppendSaleWithoutCodes(details []byte) []byte {
+	return AppendDetail(AppendDetail(details, TagAutomatic, []byte{0}), TagKeepsSale, []byte{1})
+}
+
+// Opened returns the origin of a sale that Scrip has opened.
+func (r *Record) Opened() (o SaleOrigin, isOpened bool) {
+	if r.Kind != KindOrder {
+		return o, false
+	}
+
+	field := DetailOf(r.Details, TagOpened)
+	if len(field) != saleOriginBytes {
+		return o, false
+	}
+
+	return SaleOrigin{SoldAt: int64(binary.LittleEndian.Uint64(field)), Continues: unpackID(binary.LittleEndian.Uint64(field[8:]))}, true
+}
+
+// opensOutdatedSale reports whether a command opens the sale of an order that was updated after it was
+// read. Unlike FlagPaid, this covers orders without a source ID.
+func (s *Shard) opensOutdatedSale(h *Header, o *redemption) bool {
+	if len(o.Parts) > 0 || !HasField(o.Details, TagOpened) {
+		return false
+	}
+
+	order := Record{Details: o.Details}
+
+	return !s.orderUnchanged(h.Seen, o.Project, order.OrderName())
+}
+
 // Members returns the records whose rollbacks determine the status of a request: the children of a
 // parent, or else the redemption or empty selection itself.
 func (r *Record) Members() []coupon.ID {

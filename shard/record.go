@@ -333,6 +333,9 @@ const (
 	TagCreatedPaid Tag = 113 // sale: it creates the order as paid, and has an event for each
 
 	TagWithheldCards Tag = 114 // sale: only a public key has listed its gift cards, so none is issued
+	TagRefund        Tag = 115 // return, rollback, order change or sale: see Record.Refund
+	TagKeepsSale     Tag = 116 // rollback of a code, or empty selection: the order remains a sale without codes
+	TagOpened        Tag = 117 // empty selection that Scrip added to a paid order: see Record.Opened
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

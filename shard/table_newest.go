@@ -47,6 +47,9 @@ func (s *Shard) indexRecent(rec *Record) {
 	if rec.Customer != (coupon.ID{}) && rec.changesOrderHistory() {
 		s.raiseNewest(customerBucket(rec.Customer), rec.Seq)
 	}
+	if rec.Kind == KindRollback || rec.Kind == KindOrderRollback || rec.Kind == KindReturn {
+		s.noteRefund(rec)
+	}
 	if rec.Kind == KindBalance || rec.Kind == KindPending {
 		if HasField(rec.Details, TagEarned) {
 			s.raiseNewest(earningsBucket(rec.ID.Slot, rec.Ordinal), rec.Seq)
@@ -103,7 +106,11 @@ func (s *Shard) orderHistoryHolds(h *Header, customer coupon.ID) bool {
 }
 
 func orderBucket(project uint32, name []byte) uint64 {
-	return (xxhash.Sum64(name) ^ seqHash(uint64(project))) % conflictBuckets
+	return orderBucketOfHash(project, xxhash.Sum64(name))
+}
+
+func orderBucketOfHash(project uint32, name uint64) uint64 {
+	return (name ^ seqHash(uint64(project))) % conflictBuckets
 }
 
 // Written returns an upper bound on the sequence of an order's last update, or 0 if none is in

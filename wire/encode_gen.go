@@ -157,6 +157,9 @@ func (v *RedeemResponse) append(w *writer) {
 	if v.RolledBackDue.Set {
 		b = appendOptInt(append(b, `,"rolled_back_due":`...), v.RolledBackDue)
 	}
+	if v.RefundAmount.Set {
+		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
 	if v.Repricing != "" {
 		b = appendString(append(b, `,"repricing":`...), v.Repricing)
 	}
@@ -243,6 +246,9 @@ func (v *Rollback) append(w *writer) {
 	if v.RestDiscount.Set {
 		b = appendOptInt(append(b, `,"rest_discount_amount":`...), v.RestDiscount)
 	}
+	if v.RefundAmount.Set {
+		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
 	if v.Notice != "" {
 		b = appendString(append(b, `,"notice":`...), v.Notice)
 	}
@@ -297,6 +303,9 @@ func (v *RollbacksResponse) append(w *writer) {
 		w.buf = append(b, `,"order":`...)
 		w.appendOrderCalculated(v.Order)
 		b = w.buf
+	}
+	if v.RefundAmount.Set {
+		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
 	}
 	w.buf = closeObject(b, start)
 }
@@ -1005,6 +1014,15 @@ func (v *OrderCalculated) append(w *writer) {
 	b = appendInt(append(b, `,"total_applied_discount_amount":`...), v.TotalAppliedDiscountAmount)
 	if v.ReturnedAmount.Set {
 		b = appendOptInt(append(b, `,"returned_amount":`...), v.ReturnedAmount)
+	}
+	if v.PaidAmount.Set {
+		b = appendOptInt(append(b, `,"paid_amount":`...), v.PaidAmount)
+	}
+	if v.RefundedAmount.Set {
+		b = appendOptInt(append(b, `,"refunded_amount":`...), v.RefundedAmount)
+	}
+	if v.RefundAmount.Set {
+		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
 	}
 	if v.Past {
 		b = appendBool(append(b, `,"past":`...), v.Past)

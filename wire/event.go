@@ -159,7 +159,7 @@ type EventData struct {
 	Percent       Opt[int64] `json:"percent,omitzero"`          // the budget threshold reached: 50, 80 or 100
 	Limit         Opt[int64] `json:"limit,omitzero"`            // the total budget
 	OrderSourceID string     `json:"order_source_id,omitempty"` // the shop's order number
-	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // the amount to refund for returned items
+	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // the cash to refund
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // the amount to charge after an order change; negative for a refund
 	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // the amount already spent from a canceled gift card
 	Measure       string     `json:"measure,omitempty"`         // the budget's measure: redemptions, discount_amount, gift_amount, order_amount, units or customers

@@ -20,6 +20,12 @@ type OrderCalculated struct {
 	// ReturnedAmount is the value of returned items, set when the order is read directly.
 	// TotalAmount less this is the net amount paid. Scrip extension.
 	ReturnedAmount Opt[int64] `json:"returned_amount,omitzero"`
+	// PaidAmount is the cash that the customer has paid, and RefundedAmount the part of it that was
+	// refunded. They are set when a paid order is read directly. Scrip extension.
+	PaidAmount     Opt[int64] `json:"paid_amount,omitzero"`
+	RefundedAmount Opt[int64] `json:"refunded_amount,omitzero"`
+	// RefundAmount is the cash to refund for a cancellation. Only its response has it. Scrip extension.
+	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// Past marks a historical order from before the migration to Scrip. Scrip extension.
 	Past       bool                  `json:"past,omitempty"`
 	Items      []OrderItemCalculated `json:"items,omitempty"`

@@ -103,6 +103,8 @@ type RedeemResponse struct {
 	CreditsDue    Opt[int64] `json:"credits_due,omitzero"`
 	// RolledBackDue is the part of both that rollbacks refunded since payment.
 	RolledBackDue Opt[int64] `json:"rolled_back_due,omitzero"`
+	// RefundAmount is the cash to refund for the change of a paid order: a negative DifferenceDue, or zero.
+	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// Repricing is RepricingAsSold in the preview of a change that is priced on the terms of its sale.
 	Repricing string `json:"repricing,omitempty"`
 	// SpentOfCards is the amount already spent from sold gift cards that the change cancels.

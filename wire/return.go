@@ -51,6 +51,8 @@ type Return struct {
 	RestAmount int64          `json:"rest_amount"`
 	// Redemptions lists the redemptions whose credits were restored or whose discount was reduced.
 	Redemptions []ReturnedUse `json:"redemptions"`
+	// RefundAmount equals Amount. Rollbacks, changes and cancellations have the same field.
+	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// RefundableAmount is the amount paid and not yet refunded.
 	RefundableAmount int64    `json:"refundable_amount"`
 	CustomerID       Nullable `json:"customer_id"`

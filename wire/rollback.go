@@ -28,6 +28,9 @@ type Rollback struct {
 	PromotionTier     *PromotionTier   `json:"promotion_tier,omitempty"`
 	// RestDiscount is the discount that remained after earlier returns. Scrip extension.
 	RestDiscount Opt[int64] `json:"rest_discount_amount,omitzero"`
+	// RefundAmount is the cash to refund: all that remains if this undoes a paid order, otherwise zero.
+	// It is absent on the children of a parent, and if Scrip knows of no payment. Scrip extension.
+	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// Notice explains why the refunded value cannot currently be spent. Scrip extension.
 	Notice string `json:"notice,omitempty"`
 	// IdempotencyKey is as in Redemption.
@@ -46,6 +49,8 @@ type RollbacksResponse struct {
 	// Parent is the rollback of a stack's parent redemption. It is nil for a single code.
 	Parent *Rollback        `json:"parent_rollback,omitempty"`
 	Order  *OrderCalculated `json:"order,omitempty"`
+	// RefundAmount is the cash to refund for all of the rollbacks. Scrip extension.
+	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 }
 
 // RollbackRequest is the body of POST /v1/redemptions/{id}/rollback and

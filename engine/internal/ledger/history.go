@@ -11,11 +11,26 @@ import (
 // Several requests may redeem on one order, each with its full amount, its balance, or only the items
 // left after a return. This file decides which of them describe the order.
 
-// IsPlacedAgain reports whether all earlier requests had ended by a moment.
+// IsPlacedAgain reports whether the sales of all earlier requests had ended by a moment.
 func (r *Records) IsPlacedAgain(at Moment) bool {
 	return !slices.ContainsFunc(r.Requests, func(request Request) bool {
+		if request.At == at {
+			return request.ContinuesSale
+		}
+
 		return request.At.Compare(at) < 0 && (request.IsActive() || request.Redemptions.EndedAt().Compare(at) > 0)
 	})
+}
+
+// PlacedBy returns the index of the request with which the order was last placed, or None without requests.
+func (r *Records) PlacedBy() int {
+	for i := range slices.Backward(r.Requests) {
+		if request := &r.Requests[i]; !request.IsChange && r.IsPlacedAgain(request.At) {
+			return i
+		}
+	}
+
+	return min(len(r.Requests)-1, 0)
 }
 
 // IsChangedSince reports whether an order change followed a moment.

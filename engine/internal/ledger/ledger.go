@@ -30,6 +30,9 @@ type Ledger struct {
 	// such as parcels, has several.
 	Returns []*Return
 
+	// ReturnedUnlisted is the cost of the returned units that Items lack, because the shop has removed them.
+	ReturnedUnlisted int64
+
 	reference *Sale // to which positions refer; may be nil
 }
 

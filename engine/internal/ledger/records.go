@@ -46,6 +46,9 @@ type Request struct {
 	At       Moment
 	IsChange bool
 
+	// ContinuesSale is set if the request takes over a sale whose codes were all rolled back.
+	ContinuesSale bool
+
 	// Unlisted are the units of a change's lines that Scrip added, because they are charged gifts.
 	Unlisted []wire.OrderItem
 

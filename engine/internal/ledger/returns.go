@@ -109,6 +109,11 @@ func (l *Ledger) applyReturn(last *Return) {
 
 	// The others belong to another parcel, or to a line that the shop has since dropped.
 	assign(returned[:len(last.Items)], l.keptLots(), func(_, line int, units int64) { l.Lines[line].markReturned(units) })
+
+	for i := range returned[:len(last.Items)] {
+		unlisted := &returned[i]
+		l.ReturnedUnlisted += prorate(CostOf(&unlisted.Item), unlisted.units, max(unlisted.Quantity, 1))
+	}
 }
 
 // takeReturned consumes the returned units at the line's own positions.

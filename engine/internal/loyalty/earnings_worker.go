@@ -111,6 +111,10 @@ func (ly *Loyalty) affectsEarnings(rec *shard.Record) bool {
 		return len(ly.identities(ly.creditedHolder(rec))) > 1
 	case shard.KindRedeem:
 		return movesPoints(rec) || !isChild(rec) && follower.HasOrder(rec)
+	case shard.KindOrder:
+		_, isOpened := rec.Opened()
+
+		return !isOpened
 	default:
 		return !rec.IsEarlierOrders() // imported cards already include their points
 	}

@@ -25,6 +25,7 @@ type change struct {
 	id         core.Identity
 	journalPos uint64 // before the order was read
 	proposed   bool   // the shard decides the result
+	lacksSale  bool   // the order's last request is pending; see orderstate.PendingSale
 
 	target *wire.Order // the order after the change
 	write  *orderWrite // nil if the order has no record of its own, and needs none
@@ -37,7 +38,7 @@ type change struct {
 	unlisted []wire.OrderItem // see ledger.Request
 }
 
-// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// ChangeOrder changes a redeemed or paid order's items, amount or codes, without releasing its usage to
 // other orders in between. ref is an ID or source ID. It fills out on success.
 func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
@@ -75,10 +76,7 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 func (svc *Service) Begin(ctx context.Context, c *core.Call, ref string, req *wire.OrderChange) (*change, error) {
 	project := domain.ProjectOf(c, svc.core.Catalog.View())
 
-	seen := make([]uint64, len(svc.core.Shards))
-	for i, g := range svc.core.Shards {
-		seen[i] = g.State.LastSeq()
-	}
+	seen := svc.orderState.JournalPositions()
 
 	order, err := svc.orderState.FindOrderBy(ctx, c, project, orderstate.ByPath, ref)
 	if err != nil {
@@ -87,6 +85,15 @@ func (svc *Service) Begin(ctx context.Context, c *core.Call, ref string, req *wi
 
 	if order.ID == (coupon.ID{}) {
 		return nil, core.Missing(c, "order", ref)
+	}
+
+	pending, err := svc.orderState.SaleToOpen(c, project, order)
+	if err != nil {
+		return nil, err
+	}
+
+	if pending != nil {
+		order = pending.Order
 	}
 
 	replaced, err := svc.loadReplaced(c, project, order, req)
@@ -100,7 +107,7 @@ func (svc *Service) Begin(ctx context.Context, c *core.Call, ref string, req *wi
 		return nil, core.Fail(c, wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}
 
-	ch := &change{Service: svc, replaced: replaced, journalPos: seen[replaced.Group.Index]}
+	ch := &change{Service: svc, replaced: replaced, journalPos: seen[replaced.Group.Index], lacksSale: pending != nil}
 
 	return ch, ch.identify()
 }
@@ -206,6 +213,10 @@ func (ch *change) accept(ctx context.Context, priced *redemption.Repricing) (due
 }
 
 func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, record redemption.ChangeRecord, out *wire.RedeemResponse) (done bool, err error) {
+	if ch.lacksSale { // the next attempt replaces it
+		return false, ch.orderState.OpenSale(ctx, ch.call, ch.Order.ID)
+	}
+
 	if record.Guard, err = ch.orderState.OrderGuard(ctx, ch.call); err != nil {
 		return true, err
 	}
@@ -236,6 +247,8 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 // format returns the data format that the change's own fields need, or 0 for any.
 func (ch *change) format() uint32 {
 	switch {
+	case ch.statesRefund() || ch.keepsSale():
+		return catalog.Format8
 	case len(ch.unlisted) > 0:
 		return catalog.Format7
 	case ch.recordsPayment || len(ch.originals()) > shard.ReplacedMaxOfFormat4:
@@ -268,7 +281,7 @@ func (ch *change) changeableUntil() (until int64, err error) {
 	}
 
 	if now := max(ch.core.Clock.UnixMilli(), ch.Group.State.Now()); now >= until {
-		return 0, core.Declined(ch.call, coupon.InvalidRollback, "The project's rollback window (rollback_window_seconds) has passed")
+		return 0, core.Declined(ch.call, coupon.InvalidRollback, orderstate.RollbackWindowPassed)
 	}
 
 	return until, nil

@@ -3,12 +3,14 @@ package orderchange
 import (
 	"encoding/binary"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/settlement"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // loadPayment determines what the customer has paid. unrecorded is the shortfall of an imported order.
@@ -33,7 +35,16 @@ func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 	due.Uncaptured = max(min(due.Difference, capturable), 0)
 	due.Difference -= due.Uncaptured
 
+	if ch.statesRefund() {
+		due.Refund = wire.Some(max(-due.Difference, 0))
+	}
+
 	return due
+}
+
+// statesRefund reports whether the change records its refund, which it does for a paid order.
+func (ch *change) statesRefund() bool {
+	return ch.cash.IsPaid && ch.core.AllowsVersion(catalog.Format8)
 }
 
 // beforeAndAfter returns the order as it was paid, and its new price. A change ends every redemption and
@@ -72,6 +83,10 @@ func (ch *change) details(priced *redemption.Repricing, due orderstate.AmountsDu
 
 	if ch.recordsPayment {
 		details = orderstate.PaymentAfterChange(priced.Result().Cart.Stack.Result(), due.Uncaptured).Append(details)
+	}
+
+	if refund, isStated := due.Refund.Get(); isStated {
+		details = shard.AppendRefund(details, ch.Order.Name, refund)
 	}
 
 	return orderstate.AppendUnlistedGifts(due.Append(details), ch.unlisted)

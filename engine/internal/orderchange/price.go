@@ -49,6 +49,7 @@ func (rep *replaced) reprice(ctx context.Context, change pricing.Change, req *wi
 		Status:       rep.status,
 		TierIDs:      rep.automaticTiers(),
 		WasAutomatic: hasPromotions || isStaged || rep.hasLosingCampaign(),
+		KeepsSale:    rep.keepsSale(),
 		IsDry:        req.Dry,
 		Settle:       rep.settle,
 	})

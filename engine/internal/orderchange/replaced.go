@@ -62,7 +62,7 @@ func (svc *Service) loadReplaced(c *core.Call, p *catalog.Project, order *orders
 func (rep *replaced) loadActive(c *core.Call) error {
 	for i := range rep.Order.Redemptions {
 		on := &rep.Order.Redemptions[i]
-		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, rep.Project.Ordinal)
+		s, err := on.ReadSale()
 		if err != nil || s == nil {
 			return domain.HistoryError(c, err)
 		}
@@ -162,6 +162,14 @@ func (rep *replaced) checkReplaceable() error {
 	}
 
 	return nil
+}
+
+// keepsSale reports whether the change is an empty selection if it leaves no code, so that a paid order can
+// be changed again.
+func (rep *replaced) keepsSale() bool {
+	isSale := rep.Order.IsPaid() || len(rep.empty) > 0
+
+	return isSale && rep.service.core.AllowsVersion(catalog.Format8)
 }
 
 // originals returns the redemptions with which the rollback windows of the order began.

@@ -69,6 +69,14 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	}
 	requested, named := *ch, *ch.Req
 	named.Items = svc.domain.WithIDs(p, named.Items)
+	isSuperseded, err := svc.orderState.RepeatsSuperseded(c, p, was, &named)
+	if err != nil {
+		return nil, err
+	}
+	requested.ListsItems = ch.Req.HasItems() && !isSuperseded
+	if isSuperseded {
+		named = *orderstate.WithoutGoods(&named)
+	}
 	if requested.Req, err = was.WithFullAmount(&named); err == nil && domain.EvaluationOf(p) >= wire.EvaluationOfGoods {
 		requested.Req, err = was.WithReturned(requested.Req)
 	}
@@ -76,13 +84,15 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		return nil, domain.HistoryError(c, err)
 	}
 	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
-	requested.ListsItems = ch.Req.HasItems()
 	sale, err := svc.orderState.ComposeSale(c, p, &requested, was)
 	if err == nil {
 		err = svc.orderState.MarkImported(ctx, c, ch, was, sale)
 	}
 	if err == nil {
 		err = svc.orderState.RecordPayment(ctx, c, was, sale)
+	}
+	if err == nil {
+		err = svc.stateRefundOfCancellation(ctx, c, p, was, sale)
 	}
 	if err != nil {
 		return nil, err
@@ -127,6 +137,9 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
 	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
+	if err == nil && isSuperseded && !reply.Replayed {
+		out.Notice = domain.JoinSentences(out.Notice, orderstate.SupersededNotice)
+	}
 	return out, core.AfterCommit(c, err)
 }
 
@@ -202,7 +215,8 @@ func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.Shard
 
 	switch {
 	case rec.GivesBack():
-		out.Notice, err = svc.orderState.CancellationNotice(o)
+		out.RefundAmount = orderstate.RefundOf(rec)
+		out.Notice, err = svc.cancellationNotice(c, o)
 	case out.Status == wire.OrderCanceled:
 		out.Notice, err = o.NotRefundedNotice()
 	default:
@@ -255,8 +269,11 @@ func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.O
 	}
 
 	out, err := svc.orderState.RenderOrder(o)
+	if err != nil {
+		return nil, domain.WireError(&c, err)
+	}
 
-	return out, domain.WireError(&c, err)
+	return out, svc.orderState.RenderCash(&c, domain.ProjectOf(&c, svc.core.Catalog.View()), o, out)
 }
 
 // ReadOrder returns the records of an order that exists and that the caller may read.

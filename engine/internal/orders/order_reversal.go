@@ -26,13 +26,27 @@ func (r namedRequest) hasReceipt() bool { return r.receipt != nil }
 
 // ReturnFromOrder is Return for an order's ID or source ID.
 func (svc *Service) ReturnFromOrder(ctx context.Context, c core.Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
-	requests, err := svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn)
+	order, requests, err := svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn)
 	if err != nil {
 		return nil, err
 	}
 
 	if i := slices.IndexFunc(requests, namedRequest.hasReceipt); i >= 0 {
 		return svc.Return(ctx, c, svc.domain.RedemptionID(requests[i].Parent.ID), req)
+	}
+
+	if preview, err := svc.openSaleForReturn(ctx, &c, order, req); preview != nil || err != nil {
+		return preview, err
+	}
+
+	if !slices.ContainsFunc(requests, namedRequest.IsActive) {
+		if _, requests, err = svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn); err != nil {
+			return nil, err
+		}
+	}
+
+	if len(requests) == 0 {
+		return nil, errNoSale(&c)
 	}
 
 	if svc.hasParcels(&c, requests) {
@@ -67,7 +81,7 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: use POST /v1/redemptions/{id}/rollbacks")
 	}
 
-	requests, err := svc.findRequests(ctx, &c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
+	requests, err := svc.requestsToRollBack(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -75,10 +89,10 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 	all := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}}
 	hasResult := false
 
-	for _, request := range slices.Backward(toRollBack(requests)) {
+	for _, request := range slices.Backward(requests) {
 		id := request.Parent.ID
 
-		switch result, err := svc.rollback(ctx, &c, svc.domain.RedemptionID(id), id, req); {
+		switch result, err := svc.rollback(ctx, &c, svc.domain.RedemptionID(id), id, req, ofRequest); {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack): // by a concurrent request
 		case err != nil && hasResult:
 			return nil, core.AfterCommit(&c, err)
@@ -87,6 +101,7 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 		default:
 			all.Rollbacks = append(all.Rollbacks, result.Rollbacks...)
 			all.Parent, all.Order, hasResult = result.Parent, result.Order, true
+			addRefund(all, result.RefundAmount)
 		}
 	}
 
@@ -95,6 +110,44 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 	}
 
 	return all, nil
+}
+
+// requestsToRollBack returns the requests that a rollback of an order covers. A paid order without an active
+// one gets its sale first.
+func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref string) ([]namedRequest, error) {
+	order, requests, err := svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
+	if err != nil {
+		return nil, err
+	}
+
+	if selected := toRollBack(requests); len(selected) > 0 {
+		return selected, nil
+	}
+
+	pending, err := svc.orderState.SaleToOpen(c, domain.ProjectOf(c, svc.core.Catalog.View()), order)
+	if err != nil {
+		return nil, err
+	}
+
+	if pending != nil {
+		if err := svc.orderState.OpenSale(ctx, c, order.ID); err != nil {
+			return nil, err
+		}
+
+		if _, requests, err = svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback); err != nil {
+			return nil, err
+		}
+	}
+
+	if len(requests) == 0 {
+		return nil, errNoSale(c)
+	}
+
+	return toRollBack(requests), nil
+}
+
+func errNoSale(c *core.Call) error {
+	return core.Fail(c, wire.KeyInvalidRollbackParams, "The order has no redemption. To record a refund, update its items or status with PUT /v1/orders/{id}")
 }
 
 // toRollBack returns the requests that were active when the call's key was first used.
@@ -114,26 +167,21 @@ func toRollBack(requests []namedRequest) []namedRequest {
 	return selected
 }
 
-// findRequests returns an order's redemption requests, oldest first, with their receipts of the given kinds.
-// An order without one is an error.
-func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, op core.Operation, kinds ...shard.Kind) ([]namedRequest, error) {
+// findRequests returns an order and its redemption requests, oldest first, with their receipts of the given kinds.
+func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, op core.Operation, kinds ...shard.Kind) (*orderstate.ShopOrder, []namedRequest, error) {
 	if err := svc.core.AdmitOrderWrite(ctx, c); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
 	order, err := svc.ReadOrder(ctx, c, ref)
 	if err != nil {
-		return nil, err
-	}
-
-	if len(order.Redemptions) == 0 {
-		return nil, core.Fail(c, wire.KeyInvalidRollbackParams, "The order has no redemption. To record a refund, update its items or status with PUT /v1/orders/{id}")
+		return nil, nil, err
 	}
 
 	// The status is read before the receipts, so that a concurrent retry is seen in at least one of them.
 	stored, err := order.ReadRequests()
 	if err != nil {
-		return nil, domain.HistoryError(c, err)
+		return nil, nil, domain.HistoryError(c, err)
 	}
 
 	key := svc.core.Identify(c, op, 0).Key
@@ -145,7 +193,7 @@ func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, 
 		for _, kind := range kinds {
 			receipt, err := reversalReceipt(order.Redemptions[i].Group, kind, request.Parent.ID, key)
 			if err != nil {
-				return nil, domain.HistoryError(c, err)
+				return nil, nil, domain.HistoryError(c, err)
 			}
 
 			if receipt != nil {
@@ -154,5 +202,5 @@ func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, 
 		}
 	}
 
-	return requests, nil
+	return order, requests, nil
 }

@@ -37,35 +37,62 @@ func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wir
 	if !ok {
 		return nil, core.Missing(&c, "redemption", id)
 	}
-	review := svc.NewReview(&c, req.IgnoredLimit)
-	if review.Err != nil {
-		return nil, review.Err
+	review, err := svc.checkReturn(&c, req)
+	if err != nil {
+		return nil, err
 	}
-	if len(req.Items) == 0 && !req.Rest {
-		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
-	}
-	g := svc.core.ShardOf(red.Slot)
 	named, err := svc.redemption.CurrentID(ctx, &c, red)
 	if err != nil {
 		return nil, err
 	}
-	rid := svc.core.Identify(&c, core.OpReturn, svc.fingerprintOfReturn(req))
+
+	out, err := svc.returnFrom(ctx, &c, id, named, req)
+	if core.IsKey(err, wire.KeyAlreadyRolledBack) {
+		out, err = svc.returnAfterRollback(ctx, &c, named, req, err)
+	}
+
+	if err != nil {
+		return nil, err
+	}
+
+	out.Notices = review.Notices
+
+	return out, nil
+}
+
+// returnFrom makes a return from the sale of a redemption. id is its public form.
+func (svc *Service) returnFrom(ctx context.Context, c *core.Call, id string, named coupon.ID, req *wire.ReturnRequest) (*wire.Return, error) {
+	g := svc.core.ShardOf(named.Slot)
+	rid := svc.core.Identify(c, core.OpReturn, svc.fingerprintOfReturn(req))
 	resolve := func() (coupon.ID, error) { return orderstate.CurrentSale(g, named) }
-	return onCurrentRedemption(ctx, &c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
+
+	return onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
 		s, err := orderstate.SaleOf(g, current, c.Caller.Project)
 		switch {
 		case err != nil:
-			return nil, domain.HistoryError(&c, err)
+			return nil, domain.HistoryError(c, err)
 		case s == nil:
-			return nil, core.Missing(&c, "redemption", id)
+			return nil, core.Missing(c, "redemption", id)
 		}
-		r := &ItemReturn{Service: svc, Call: &c, Group: g, Sold: s, named: s, Req: req, id: rid}
-		out, err := r.attempt(ctx, id, named, seen)
-		if err == nil {
-			out.Notices = review.Notices
-		}
-		return out, err
+
+		r := &ItemReturn{Service: svc, Call: c, Group: g, Sold: s, named: s, Req: req, id: rid}
+
+		return r.attempt(ctx, id, named, seen)
 	})
+}
+
+// checkReturn validates a return without its order.
+func (svc *Service) checkReturn(c *core.Call, req *wire.ReturnRequest) (*Review, error) {
+	review := svc.NewReview(c, req.IgnoredLimit)
+	if review.Err != nil {
+		return nil, review.Err
+	}
+
+	if len(req.Items) == 0 && !req.Rest {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
+	}
+
+	return review, nil
 }
 
 // attempt makes the return once. named is the redemption in the request, and id its public form.
@@ -137,6 +164,8 @@ type ItemReturn struct {
 	id     core.Identity
 	joined []*orderstate.OrderRequest // the requests on the order, if Sold is joined
 
+	pending *orderstate.PendingSale // set if named is not stored yet, which allows only a dry run
+
 	payment  *orderstate.Payment // nil if the redemption has no order
 	withheld orderstate.Withheld // set by Command
 }
@@ -168,6 +197,9 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 
 // format returns the data format that the return needs, or 0 for any.
 func (r *ItemReturn) format() uint32 {
+	if r.statesRefund() {
+		return catalog.Format8
+	}
 	if len(r.Sold.Children) > coupon.OrderRedemptionsMax {
 		return catalog.Format7
 	}
@@ -205,7 +237,7 @@ func (r *ItemReturn) coin() int64 {
 
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
-	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved()); err != nil {
+	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotRefunded()); err != nil {
 		return nil, err
 	}
 	s, c := r.Sold, r.Call
@@ -247,6 +279,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
 	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Cash))
+	q.Details = r.appendRefund(q.Details, &back)
 	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
 	}

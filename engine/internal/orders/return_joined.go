@@ -117,6 +117,9 @@ func (r *ItemReturn) checkPaidAmount(all []*orderstate.OrderRequest) error {
 
 // orderOf reads the named redemption's order, or returns nil if that redemption suffices.
 func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error) {
+	if r.pending != nil {
+		return r.pending.Order, nil
+	}
 	number, p := shard.DetailOf(r.named.Parent.Details, shard.TagOrderSource), domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
 	if known, err := r.Service.redemption.OrdersEnabled(ctx); !known {
 		return nil, domain.WireError(r.Call, err)
@@ -126,7 +129,7 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 		if err != nil {
 			return nil, domain.HistoryError(r.Call, err)
 		}
-		if !single.IsReversed() {
+		if !single.IsReversed() && !shard.HasField(single.Parent.Details, shard.TagKeepsSale) {
 			return nil, nil
 		}
 	}

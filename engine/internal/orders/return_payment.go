@@ -3,6 +3,8 @@ package orders
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
@@ -71,6 +73,31 @@ func (r *ItemReturn) appendPayment(details []byte, refund int64) []byte {
 	}
 
 	return r.payment.Less(refund).Append(details)
+}
+
+func (r *ItemReturn) statesRefund() bool {
+	return r.Sold.HasOrder && r.Service.core.AllowsVersion(catalog.Format8)
+}
+
+// appendRefund records the cash that the customer gets for the returned goods.
+func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
+	if !r.statesRefund() {
+		return details
+	}
+
+	refund := lessWithheld(*shares, r.withheld)
+
+	return shard.AppendRefund(details, r.Sold.Parent.OrderName(), refund.Total())
+}
+
+// checkNotRefunded rejects a return after a cancellation has refunded the order, even if its rollbacks are
+// still pending.
+func (r *ItemReturn) checkNotRefunded() error {
+	if r.order == nil || !r.order.IsRefunded() {
+		return nil
+	}
+
+	return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(r.Sold.Parent.ID), true)
 }
 
 // refundableAfter returns the cash that later returns can refund, given the price of the kept items.

@@ -49,7 +49,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	out := &wire.Return{
 		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
 		Redemption: svc.domain.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.Head.Currency,
-		Amount: back.Total(), RefundableAmount: max(refundable-r.Withheld.Remaining, 0),
+		Amount: back.Total(), RefundAmount: wire.Some(back.Total()), RefundableAmount: max(refundable-r.Withheld.Remaining, 0),
 		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
 		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),

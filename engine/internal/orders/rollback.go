@@ -18,7 +18,7 @@ import (
 // back a parent reverses all its children. Without an idempotency key, a retry fails with
 // already_rolled_back.
 func (svc *Service) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
-	all, err := svc.Rollbacks(ctx, c, id, req)
+	all, err := svc.rollBackByID(ctx, c, id, req, ofCode)
 	switch {
 	case err != nil:
 		return nil, err
@@ -28,8 +28,13 @@ func (svc *Service) Rollback(ctx context.Context, c core.Call, id string, req *w
 	return &all.Rollbacks[0], nil
 }
 
-// Rollbacks is Rollback with a result for each reversed redemption.
+// Rollbacks is Rollback with a result for each reversed redemption. For a redemption without a parent, it
+// undoes the purchase like the rollback of a parent.
 func (svc *Service) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	return svc.rollBackByID(ctx, c, id, req, ofRequest)
+}
+
+func (svc *Service) rollBackByID(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest, meant reach) (*wire.RollbacksResponse, error) {
 	if err := svc.core.AdmitOrderWrite(ctx, &c); err != nil {
 		return nil, err
 	}
@@ -49,7 +54,7 @@ func (svc *Service) Rollbacks(ctx context.Context, c core.Call, id string, req *
 	case len(again) == 1:
 		red = again[0].ID
 	}
-	return svc.rollback(ctx, &c, id, red, req)
+	return svc.rollback(ctx, &c, id, red, req, meant)
 }
 
 // rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
@@ -63,7 +68,7 @@ func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shar
 		if i == len(again)-1 { // only the last step completes a queue message
 			of = c
 		}
-		result, err := svc.rollback(ctx, of, svc.domain.RedemptionID(again[i].ID), again[i].ID, req)
+		result, err := svc.rollback(ctx, of, svc.domain.RedemptionID(again[i].ID), again[i].ID, req, ofRequest)
 		switch {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 			before = err
@@ -71,6 +76,7 @@ func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shar
 			return nil, err // a retry replays the finished ones and continues
 		default:
 			all.Rollbacks, all.Order = append(all.Rollbacks, result.Rollbacks...), result.Order
+			addRefund(all, result.RefundAmount)
 		}
 	}
 	if len(all.Rollbacks) == 0 {
@@ -80,7 +86,7 @@ func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shar
 }
 
 // rollback rolls back the redemption red, or its replacement. id names it in errors.
-func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest, meant reach) (*wire.RollbacksResponse, error) {
 	requested := shard.Rollback{Project: c.Caller.Project, Amount: shard.RollbackAll}
 	if err := fillRollback(c, &requested, req); err != nil {
 		return nil, err
@@ -91,14 +97,8 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 	var points []wire.Rollback
 	resolve := func() (coupon.ID, error) { return orderstate.CurrentRedemption(g, red) }
 	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
-		switch receipt, err := receiptBeforeChange(g, red, rid.Key, false); {
-		case err != nil:
-			return nil, domain.HistoryError(c, err)
-		case receipt != nil && receipt.Project == c.Caller.Project:
-			if err := domain.SameRequest(c, receipt, fingerprint); err != nil {
-				return nil, err
-			}
-			return svc.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
+		if replayed, err := svc.replayBeforeChange(ctx, c, g, red, rid); replayed != nil || err != nil {
+			return replayed, err
 		}
 		q := requested
 		q.Redemption = current
@@ -110,6 +110,9 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 			if points, err = svc.rollbackPoints(ctx, c, g, rec, req); err != nil {
 				return nil, err
 			}
+		}
+		if err := svc.stateRefund(ctx, c, g, rec, &q, meant); err != nil {
+			return nil, err
 		}
 		reply, err := svc.proposeRollback(ctx, c, g, rid, rec, &q, seen)
 		if err != nil {
@@ -129,6 +132,25 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 	}
 	out.Rollbacks = append(out.Rollbacks, points...)
 	return out, nil
+}
+
+// replayBeforeChange returns the response of a rollback that was made under the key before an order change,
+// or nil.
+func (svc *Service) replayBeforeChange(ctx context.Context, c *core.Call, g *core.ShardGroup, red coupon.ID, id core.Identity) (*wire.RollbacksResponse, error) {
+	receipt, err := receiptBeforeChange(g, red, id.Key, false)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	if receipt == nil || receipt.Project != c.Caller.Project {
+		return nil, nil
+	}
+
+	if err := domain.SameRequest(c, receipt, id.Fingerprint); err != nil {
+		return nil, err
+	}
+
+	return svc.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
 }
 
 // prepareRollback reads the redemption, validates the request against it and completes the details
@@ -222,6 +244,8 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: svc.render.Channel(c, v, rec.Actor),
+
+		RefundAmount: orderstate.RefundOf(rec),
 	}
 	if err := InheritReason(c, g, rec, &out.Reason); err != nil {
 		return nil, err

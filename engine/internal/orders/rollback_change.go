@@ -120,7 +120,7 @@ func (svc *Service) rollbackPoints(ctx context.Context, c *core.Call, g *core.Sh
 		return nil, err
 	}
 	for _, id := range spent {
-		result, err := svc.rollback(ctx, core.WithoutMessage(c), svc.domain.RedemptionID(id), id, req)
+		result, err := svc.rollback(ctx, core.WithoutMessage(c), svc.domain.RedemptionID(id), id, req, ofCode)
 		switch {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 		case err != nil:

@@ -2,7 +2,6 @@ package orders
 
 import (
 	"context"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -53,7 +52,7 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 	}
 	whole.Replayed = reply.Replayed
 	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
-	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order}
+	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order, RefundAmount: whole.RefundAmount}
 	if rec.Kind == shard.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)
 		return out, nil
@@ -90,26 +89,10 @@ func InheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *
 		return nil
 	}
 	var whole shard.Record
-	if found, err := ReversalOf(g, rec, &whole); err != nil {
+	if found, err := orderstate.ReversalOf(g, rec, &whole); err != nil {
 		return domain.HistoryError(c, err)
 	} else if found {
 		*reason = wire.Nullable(shard.DetailOf(whole.Details, shard.TagReason))
 	}
 	return nil
-}
-
-// ReversalOf finds the parent of a child rollback. Only the parent stores the reason, and the same
-// command writes it just before its children.
-func ReversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
-	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
-		return false, nil
-	}
-	for seq := rec.Seq - 1; ; seq-- {
-		if ok, err := domain.Record(g, seq, whole); !ok || whole.Stamp != rec.Stamp {
-			return false, err
-		}
-		if whole.Kind == shard.KindReturn || whole.Kind == shard.KindOrderRollback {
-			return slices.Contains(shard.Children(nil, whole), rec.ID), nil
-		}
-	}
 }

@@ -25,10 +25,13 @@ type AmountsDue struct {
 	Back                int64 // the part caused by earlier rollbacks
 	Spent               int64 // from sold gift cards that are cancelled
 	Uncaptured          int64 // left to later captures; not part of TagDue
+
+	Refund wire.Opt[int64] // of a paid order; stored as shard.TagRefund
 }
 
 func (d AmountsDue) Fill(out *wire.RedeemResponse) {
 	out.DifferenceDue, out.CreditsDue = wire.Some(d.Difference), wire.Some(d.Credits)
+	out.RefundAmount = d.Refund
 	if d.Back > 0 {
 		out.RolledBackDue = wire.Some(d.Back)
 	}
@@ -54,7 +57,7 @@ func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
 	}
 	back, k := binary.Varint(b[n+m:])
 	spent, _ := binary.Varint(b[n+m+max(k, 0):])
-	return AmountsDue{Difference: difference, Credits: credits, Back: back, Spent: spent}, true
+	return AmountsDue{Difference: difference, Credits: credits, Back: back, Spent: spent, Refund: RefundOf(rec)}, true
 }
 
 // IsChange reports whether rec was written by an order change.

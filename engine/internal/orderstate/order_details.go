@@ -23,7 +23,7 @@ func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Ord
 	}
 
 	if domain.OrderHasStrings(&order) {
-		if details, err = svc.encryptOrder(sale, details, order.Items, was); err != nil {
+		if details, err = svc.encryptFor(shard.KindSale, sale.Project, sale.Customer, details, order.Items, was); err != nil {
 			return nil, domain.HistoryError(c, err)
 		}
 	}
@@ -35,14 +35,14 @@ func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Ord
 	return details, nil
 }
 
-// encryptOrder encrypts the strings in the details of a write. lines are those that the details contain.
-func (svc *Service) encryptOrder(sale *shard.Sale, details []byte, lines []wire.OrderItem, was *ShopOrder) ([]byte, error) {
-	cipher := svc.domain.Cipher(shard.KindSale, sale.Project)
+// encryptFor encrypts the strings in the details of an order's record. lines are those that the details contain.
+func (svc *Service) encryptFor(kind shard.Kind, project uint32, customer coupon.ID, details []byte, lines []wire.OrderItem, was *ShopOrder) ([]byte, error) {
+	cipher := svc.domain.Cipher(kind, project)
 	cipher.Lines = lines
 
 	// A write raises no format. If the order's requests have copied strings, they have raised it.
 	if svc.core.CatLog.ActiveVersion() >= catalog.Format8 {
-		owner, err := svc.OtherOwner(was, sale.Customer)
+		owner, err := svc.OtherOwner(was, customer)
 		if err != nil {
 			return nil, err
 		}
@@ -52,7 +52,7 @@ func (svc *Service) encryptOrder(sale *shard.Sale, details []byte, lines []wire.
 		}
 	}
 
-	return cipher.EncryptFor(sale.Customer, details, domain.EncryptedDetailsBytesMax), nil
+	return cipher.EncryptFor(customer, details, domain.EncryptedDetailsBytesMax), nil
 }
 
 // holderOfLines returns the record that already stores an order's lines, if its write may refer to it.

@@ -59,6 +59,8 @@ func (o *ShopOrder) decodeRequests() (records ledger.Records, err error) {
 		}
 
 		*request = ledger.Request{Sale: on.request.forLedger(), At: ledger.MomentOf(&on.Rec), IsChange: IsChange(&on.Rec)}
+		request.ContinuesSale = continuedBy(&on.Rec) != coupon.ID{}
+
 		if request.Redemptions, err = o.until.readRedemptions(on.Group, sold.Members()); err != nil {
 			return records, err
 		}

@@ -51,7 +51,7 @@ func (s *OrderRequest) IsReversed() bool {
 	return false
 }
 
-// Continues reports whether the order has had an active redemption at all times since s. If not, it
+// Continues reports whether the order has been a sale at all times since s. If not, it
 // was placed again and counts as a new order.
 func (s *OrderRequest) Continues(all []*OrderRequest) bool {
 	reached := []*OrderRequest{s}
@@ -62,7 +62,8 @@ func (s *OrderRequest) Continues(all []*OrderRequest) bool {
 		}
 		end := slices.MaxFunc(from.RolledBackAt, ledger.Moment.Compare)
 		for _, next := range all {
-			if (next.Parent.ID == from.replacedBy || next.wasActiveAt(end)) && !slices.Contains(reached, next) {
+			takesOver := next.Parent.ID == from.replacedBy || continuedBy(next.Parent) == from.Parent.ID
+			if (takesOver || next.wasActiveAt(end)) && !slices.Contains(reached, next) {
 				reached = append(reached, next)
 			}
 		}

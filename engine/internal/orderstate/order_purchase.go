@@ -112,9 +112,15 @@ func (o *ShopOrder) WithReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if !same || req.Amount.Or(b.Order.Amount.Value) != b.Order.Amount.Value {
 		return req, nil
 	}
+	return WithoutGoods(req), nil
+}
+
+// WithoutGoods returns a write that leaves the order's lines and amount as they are.
+func WithoutGoods(req *wire.OrderPut) *wire.OrderPut {
 	own := wire.OrderPut{Order: req.Order, Customer: req.Customer, Copied: req.Copied, Past: req.Past}
 	own.Items, own.Amount = nil, wire.Opt[int64]{}
-	return &own, nil
+
+	return &own
 }
 
 // WithFullAmount restores the full amount of a write that sends the amount paid.

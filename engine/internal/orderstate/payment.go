@@ -99,7 +99,9 @@ func (p *Payment) follow(l *ledger.Ledger, requests []*OrderRequest, unpaid int6
 	case p.Inferred:
 		p.inferCash(l.Totals(), unpaid)
 	case l.Write != nil:
-		p.setAmount(l.Amount - listedGifts)
+		// Goods that the shop has removed and then returned are refunded once.
+		written := l.Amount - listedGifts
+		p.setAmount(written + min(l.ReturnedUnlisted, max(p.amount-written, 0)))
 	}
 
 	return rolledBack, nil

@@ -9,6 +9,9 @@ import (
 
 // HeldCash is what the shop holds for an order, other than by card.
 type HeldCash struct {
+	IsPaid     bool // otherwise Amount is the balance due
+	IsInferred bool // no record states the payment
+
 	Amount     int64
 	RolledBack int64 // of codes and cards, since payment
 	Uncaptured int64 // reserved on gift cards but not charged; not part of Amount
@@ -30,6 +33,7 @@ func (svc *Service) CashOf(project uint32, name []byte, l *ledger.Ledger, reques
 	}
 
 	payment.Reserve(held.Reserved)
+	held.IsPaid, held.IsInferred = payment.Settled, payment.Inferred
 	held.Amount, held.Uncaptured = max(payment.Cash()-l.Totals().OverLimit, 0), payment.Uncaptured
 
 	return held, nil

@@ -1,6 +1,8 @@
 package orderstate
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -48,5 +50,30 @@ func (svc *Service) RollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.I
 	if ok, err := domain.Event(g, red, &rec); !ok {
 		return shard.AlwaysUntil, err
 	}
-	return domain.HappenedAt(&rec) + window, nil
+	return soldAt(&rec) + window, nil
+}
+
+// soldAt returns when the rollback window of a request began.
+func soldAt(request *shard.Record) int64 {
+	if origin, isOpened := request.Opened(); isOpened {
+		return origin.SoldAt
+	}
+
+	return domain.HappenedAt(request)
+}
+
+// ReversalOf finds the parent of a child rollback. Only the parent stores the reason, and the same
+// command writes it just before its children.
+func ReversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
+	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
+		return false, nil
+	}
+	for seq := rec.Seq - 1; ; seq-- {
+		if ok, err := domain.Record(g, seq, whole); !ok || whole.Stamp != rec.Stamp {
+			return false, err
+		}
+		if whole.Kind == shard.KindReturn || whole.Kind == shard.KindOrderRollback {
+			return slices.Contains(shard.Children(nil, whole), rec.ID), nil
+		}
+	}
 }

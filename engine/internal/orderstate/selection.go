@@ -24,7 +24,7 @@ func (o *ShopOrder) IsPricedInStages() (bool, error) {
 func (o *ShopOrder) currentWith(tag shard.Tag) (*RedeemedOn, error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		if !shard.HasField(on.Rec.Details, tag) {
+		if !shard.HasField(on.Rec.Details, tag) || shard.HasField(on.Rec.Details, shard.TagKeepsSale) {
 			continue
 		}
 

@@ -164,11 +164,15 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 	reported := b.req.Sold && b.req.Options.AutomaticPromotions && (b.cart.Order.ByUnit || emptied)
 	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()
 
-	if !reported && (!b.automatic.enabled || addsCodes) {
-		return details
+	if reported || b.automatic.enabled && !addsCodes {
+		return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
 	}
 
-	return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
+	if b.replaces != nil && b.replaces.KeepsSale && len(b.result.Applied) == 0 {
+		return shard.AppendSaleWithoutCodes(details)
+	}
+
+	return details
 }
 
 // withAdded appends that cost to the code's details.

@@ -61,7 +61,8 @@ func (r *Redemption) keepOwnRedemption(s *render.StoredOrder, out *wire.RedeemRe
 func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *render.StoredOrder, replayed bool) error {
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.Children))[:len(s.Children)]
 	look := new(shard.Look)
-	linesOnce := s.ShowsLinesOnce || shard.HasField(s.Parent.Details, shard.TagAutomatic) || len(s.Children) > coupon.RedeemablesMax
+	isSelected := shard.HasField(s.Parent.Details, shard.TagAutomatic) && !shard.HasField(s.Parent.Details, shard.TagKeepsSale)
+	linesOnce := s.ShowsLinesOnce || isSelected || len(s.Children) > coupon.RedeemablesMax
 	renderAfter := s.RenderAfter
 	if linesOnce {
 		renderAfter = s.RenderAmountsAfter

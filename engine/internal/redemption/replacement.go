@@ -26,6 +26,7 @@ type Replacement struct {
 
 	TierIDs      []string // of the order's automatic promotions and their alternatives
 	WasAutomatic bool     // the order had automatic promotions or an empty selection
+	KeepsSale    bool     // without codes, the change is an empty selection even if WasAutomatic is not set
 	IsDry        bool
 
 	// Settle completes a result that is repriced as sold.

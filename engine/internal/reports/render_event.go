@@ -133,6 +133,8 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 // response.
 func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
 	of := rec
+	d.RefundAmount = orderstate.RefundOf(rec)
+
 	switch due, changed := orderstate.DuesOf(rec); {
 	case changed:
 		d.DifferenceDue = wire.Some(due.Difference)
@@ -210,8 +212,10 @@ func eventType(rec *shard.Record) (string, bool) {
 		if _, changed := orderstate.DuesOf(rec); changed {
 			return wire.EventOrderUpdated, true
 		}
-		// not for a code retained by an order change
-		return wire.EventRedemptionSucceeded, rec.GoesOnFrom() == coupon.ID{}
+		_, isOpened := rec.Opened()
+		isRetained := rec.GoesOnFrom() != coupon.ID{} // by an order change
+
+		return wire.EventRedemptionSucceeded, !isOpened && !isRetained
 	case shard.KindReturn:
 		return wire.EventGoodsReturned, true
 	case shard.KindRollback, shard.KindOrderRollback:

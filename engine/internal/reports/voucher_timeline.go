@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/views"
@@ -60,7 +60,7 @@ func (svc *Service) eventReason(c *core.Call, g *core.ShardGroup, rec *shard.Rec
 		reason.OtherVoucherID = d.OtherVoucher.ID
 	}
 	var whole shard.Record
-	if found, err := orders.ReversalOf(g, rec, &whole); err != nil {
+	if found, err := orderstate.ReversalOf(g, rec, &whole); err != nil {
 		return nil, err
 	} else if found {
 		reason.Reason = cmp.Or(reason.Reason, string(shard.DetailOf(whole.Details, shard.TagReason)))

@@ -1,0 +1,76 @@
+package orders
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// reach is what the rollback of a redemption without a parent means. It is both a code and a whole request.
+type reach uint8
+
+const (
+	ofCode    reach = iota // the customer keeps the goods
+	ofRequest              // the purchase is undone, unless the order has another request
+)
+
+// stateRefund adds the cash refund to the rollback q of rec. For a code, it also marks the order as still sold.
+func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record, q *shard.Rollback, meant reach) error {
+	hasOrder := rec.Project == c.Caller.Project && (rec.Kind == shard.KindOrder || rec.Kind == shard.KindRedeem && rec.Order > 0)
+	if !hasOrder || !svc.core.AllowsVersion(catalog.Format8) {
+		return nil
+	}
+
+	isPart := rec.Flags&shard.RecordChild != 0 || q.Amount != shard.RollbackAll
+	if rec.Kind == shard.KindRedeem && (meant == ofCode || isPart) {
+		q.Details = shard.AppendDetail(shard.AppendRefund(q.Details, rec.OrderName(), 0), shard.TagKeepsSale, []byte{1})
+
+		return svc.requireRefundFormat(ctx, c)
+	}
+
+	refund, err := svc.refundOfRequest(ctx, c, g, rec)
+	if !refund.Set || err != nil {
+		return err
+	}
+
+	q.Details = shard.AppendRefund(q.Details, rec.OrderName(), refund.Value)
+
+	return svc.requireRefundFormat(ctx, c)
+}
+
+func (svc *Service) refundOfRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record) (wire.Opt[int64], error) {
+	order, err := svc.orderOfRequest(ctx, c, g, request)
+	if err != nil {
+		return wire.Opt[int64]{}, err
+	}
+
+	return svc.orderState.RefundOfRollback(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, request.ID)
+}
+
+// orderOfRequest reads the order that a request belongs to.
+func (svc *Service) orderOfRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record) (*orderstate.ShopOrder, error) {
+	if err := svc.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(c, err)
+	}
+
+	known := new(orderstate.RedeemedOn)
+	if len(request.Members()) > 0 { // a change without codes is not among the order's requests
+		known = &orderstate.RedeemedOn{Group: g, Rec: *request}
+	}
+
+	order := &orderstate.ShopOrder{Name: request.OrderName()}
+
+	return order, svc.orderState.ReadRecords(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, known)
+}
+
+// addRefund adds the refund of one of a call's rollbacks to its response.
+func addRefund(all *wire.RollbacksResponse, refund wire.Opt[int64]) {
+	if refund.Set {
+		all.RefundAmount = wire.Some(all.RefundAmount.Value + refund.Value)
+	}
+}

@@ -1,0 +1,127 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/settlement"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// From format 8, each record that moves the cash of a paid order states its refund (shard.Record.Refund).
+// Responses, events and the order's sums all read that amount.
+
+// RefundOf returns the refund that a record states.
+func RefundOf(rec *shard.Record) wire.Opt[int64] {
+	amount, isStated := rec.Refund()
+
+	return wire.Opt[int64]{Value: amount, Set: isStated}
+}
+
+// IsRefunded reports whether a cancellation has refunded the order. Its rollbacks may still be pending.
+func (o *ShopOrder) IsRefunded() bool {
+	return o.Sale != nil && o.Sale.IsCancelled() && RefundOf(o.Sale).Set
+}
+
+// RefundOfCancellation returns the cash to refund for a cancellation that rolls back an order. It is unset
+// if Scrip knows of no payment.
+func (svc *Service) RefundOfCancellation(c *core.Call, p *catalog.Project, o *ShopOrder) (wire.Opt[int64], error) {
+	cash, err := svc.heldCash(c, p, o)
+	if cash.Set {
+		cash.Value = settlement.Settle(settlement.Order{Cash: cash.Value}, settlement.Kept{}).Cash
+	}
+
+	return cash, err
+}
+
+// RefundOfRollback returns the cash to refund for the rollback of a whole request. The customer keeps the
+// goods while another request is active.
+func (svc *Service) RefundOfRollback(c *core.Call, p *catalog.Project, o *ShopOrder, request coupon.ID) (wire.Opt[int64], error) {
+	cash, err := svc.heldCash(c, p, o)
+	if !cash.Set || err != nil {
+		return cash, err
+	}
+
+	requests, err := o.ReadRequests()
+	if err != nil {
+		return cash, domain.HistoryError(c, err)
+	}
+
+	var kept settlement.Kept
+	if slices.ContainsFunc(requests, func(other *OrderRequest) bool { return other.IsActive() && other.Parent.ID != request }) {
+		kept.Cash = cash.Value
+	}
+
+	return wire.Some(settlement.Settle(settlement.Order{Cash: cash.Value}, kept).Cash), nil
+}
+
+// heldCash returns the cash that the shop holds for an order. It is unset if Scrip knows of no payment.
+func (svc *Service) heldCash(c *core.Call, p *catalog.Project, o *ShopOrder) (held wire.Opt[int64], err error) {
+	if o.IsRefunded() {
+		return wire.Some[int64](0), nil
+	}
+
+	pending, err := svc.pendingSale(c, p, o)
+	if err != nil {
+		return held, err
+	}
+
+	if pending != nil {
+		o = pending.Order
+	}
+
+	l, err := o.Ledger()
+	if err != nil {
+		return held, domain.HistoryError(c, err)
+	}
+
+	// An imported redemption lacks the discounts and refunds of the previous system.
+	isImported := slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Rec.IsPast() }) && !o.WasChanged()
+	if isImported || endsWithoutCodes(l) {
+		return held, nil
+	}
+
+	if isUndone := !l.IsActive(); isUndone {
+		held.Set, err = svc.isRefundedByRollback(l)
+
+		return held, domain.WireError(c, err)
+	}
+
+	cash, err := svc.cashOfOrder(p, o)
+
+	return wire.Opt[int64]{Value: cash.Amount, Set: cash.IsPaid}, domain.WireError(c, err)
+}
+
+// isRefundedByRollback reports whether the rollback that undid an order has stated its refund.
+func (svc *Service) isRefundedByRollback(l *ledger.Ledger) (bool, error) {
+	last, _ := lastEnded(l)
+	if last == ledger.None {
+		return false, nil
+	}
+
+	rollback, err := svc.endOf(&l.Requests[last])
+	if err != nil {
+		return false, err
+	}
+
+	return RefundOf(rollback).Set && !shard.HasField(rollback.Details, shard.TagKeepsSale), nil
+}
+
+func (svc *Service) cashOfOrder(p *catalog.Project, o *ShopOrder) (HeldCash, error) {
+	l, err := o.Ledger()
+	if err != nil {
+		return HeldCash{}, err
+	}
+
+	requests, err := o.ReadRequests()
+	if err != nil {
+		return HeldCash{}, err
+	}
+
+	return svc.CashOf(p.Ordinal, o.Name, l, requests, 0)
+}
