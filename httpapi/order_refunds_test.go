@@ -277,6 +277,15 @@ func TestUndoingAnOrderStatesItsRefundOnce(t *testing.T) {
 			s.post("/v1/redemptions/"+s.pay(false, "TEN")["redemptions.0.id"]+"/rollbacks", "", jsonFields{"refund_amount": "9000"})
 			undone(s, 9000)
 		},
+		"rollback after a cancellation that keeps the codes": func(s recommendedShop) {
+			s.admin(put, "/v1/project", `{"cancel_rolls_back":false}`)
+			s.pay(true, "TEN", "CARD")
+			s.cancels(jsonFields{"refund_amount": ""})
+			s.wantSums(6500, 0)
+
+			s.post("/v1/orders/o/rollbacks", "", jsonFields{"refund_amount": "6500"})
+			s.wantSums(6500, 6500)
+		},
 		"rollback of two requests": func(s recommendedShop) {
 			s.pay(false, "TEN")
 			s.pay(false, "CARD")
@@ -364,6 +373,14 @@ func TestShopSettlesANewAmountItself(t *testing.T) {
 			s.post("/v1/orders", `{"source_id":"o","items":[`+jacketLine+`,{"product_id":"cap","price":500}]}`, jsonFields{"amount": "6500"})
 
 			s.changes(largerLine, -500)
+		},
+		"but not by resending it after its code is rolled back": func(s recommendedShop) {
+			s.pay(true, "TEN")
+			change := s.post("/v1/orders/o/changes", `{"order":{"items":[`+jacketLine+`]}}`, nil)
+			s.post("/v1/redemptions/"+change["redemptions.0.id"]+"/rollback", "", nil)
+
+			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`]}`, jsonFields{"amount": "6000"})
+			s.wantSums(9000, 3600)
 		},
 		"and records the return too": func(s recommendedShop) {
 			s.pay(true)

@@ -161,7 +161,8 @@ func TestPaidAmountIsFixedAtPayment(t *testing.T) {
 
 		// It was cancelled in between, and paid anew; or nothing of it is left.
 		{all, "P C -CARD P", "4000 4000", "4000 4000", "0 0", "4000 4000"},
-		{all, "P -CARD -FIFTH", gone + " " + gone, gone + " " + gone, wire.KeyOrderRulesViolated, gone + " " + gone},
+		{all, "P -CARD -FIFTH", "2500 2500", "4000 1000", "5000 5000", "5000 5000"},
+		{all, "-CARD -FIFTH", gone + " " + gone, gone + " " + gone, wire.KeyOrderRulesViolated, gone + " " + gone},
 
 		// The shop says with its requests that the order is paid, or wrote it down before.
 		{[]string{"!FIFTH|!CARD", "!CARD|!FIFTH"}, "-CARD", "2500 2500", "4000 1000", "3000 3000", "4000 4000"},

@@ -99,6 +99,10 @@ func TestPaidOrderEqualsItsRetryAndLaterReads(t *testing.T) {
 			if retry := w.json(w.markPaid(order)); retry != got {
 				t.Errorf("%s: retry = %s, want %s", order, retry, got)
 			}
+
+			paid.PaidAmount, paid.RefundedAmount = wire.Some(c.total), wire.Some[int64](0) // only a read has the sums
+			got = w.json(paid, nil)
+
 			if read := w.json(w.Orders.Order(t.Context(), w.Call, order)); read != got {
 				t.Errorf("%s: read = %s, want %s", order, read, got)
 			}

@@ -97,7 +97,8 @@ func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.Shar
 		return nil, err
 	}
 	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
-		if red.Currency != coupon.Points.Numeric() || red.Flags&shard.RecordChild == 0 {
+		isOfEarlierRequest := red.Flags&shard.RecordChild != 0 && red.Ref != change.ID
+		if red.Currency != coupon.Points.Numeric() || !isOfEarlierRequest {
 			return nil
 		}
 		now, err := orderstate.CurrentRedemption(g, red.Ref)

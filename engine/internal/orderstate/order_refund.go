@@ -93,8 +93,15 @@ func (svc *Service) heldCash(c *core.Call, p *catalog.Project, o *ShopOrder) (he
 	}
 
 	cash, err := svc.cashOfOrder(p, o)
+	if err != nil {
+		return held, domain.HistoryError(c, err)
+	}
 
-	return wire.Opt[int64]{Value: cash.Amount, Set: cash.IsPaid}, domain.WireError(c, err)
+	if awaitsRollback := cash.WasPaid && o.Sale.IsCancelled(); cash.IsPaid || awaitsRollback {
+		return wire.Some(cash.Amount), nil
+	}
+
+	return held, nil
 }
 
 // isRefundedByRollback reports whether the rollback that undid an order has stated its refund.

@@ -38,8 +38,11 @@ func (svc *Service) RepeatsSuperseded(c *core.Call, p *catalog.Project, o *ShopO
 		return false, domain.HistoryError(c, err)
 	}
 
-	if isUndone := !l.IsActive() && !endsWithoutCodes(l); isUndone {
-		return false, nil
+	if !l.IsActive() && !endsWithoutCodes(l) {
+		pending, err := svc.pendingSale(c, p, o)
+		if isUndone := pending == nil; isUndone {
+			return false, err
+		}
 	}
 
 	superseded, err := svc.supersededVersions(c, p, o, l)

@@ -35,6 +35,7 @@ type Payment struct {
 	cash   int64 // less refunds; negative if the codes and cards cover more than amount
 
 	ignoresReservations bool // an inferred Uncaptured already accounts for the open ones
+	wasSettled          bool // until a cancellation
 }
 
 // PaymentOf returns the payment of an order's requests, which are sorted oldest first. named is the

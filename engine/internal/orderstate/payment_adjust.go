@@ -53,7 +53,7 @@ func (h *paymentHistory) adjust(p *Payment, from paymentEvent) (*Payment, error)
 // amounts remain.
 func (h *paymentHistory) applyCancellation(p *Payment, after, until ledger.Moment) {
 	if p.Returned == nil && after.Compare(h.cancelled) < 0 && h.cancelled.Compare(until) <= 0 {
-		p.Settled = false
+		p.Settled, p.wasSettled = false, p.wasSettled || p.Settled
 	}
 }
 

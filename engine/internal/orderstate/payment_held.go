@@ -10,6 +10,7 @@ import (
 // HeldCash is what the shop holds for an order, other than by card.
 type HeldCash struct {
 	IsPaid     bool // otherwise Amount is the balance due
+	WasPaid    bool // before a cancellation
 	IsInferred bool // no record states the payment
 
 	Amount     int64
@@ -33,7 +34,7 @@ func (svc *Service) CashOf(project uint32, name []byte, l *ledger.Ledger, reques
 	}
 
 	payment.Reserve(held.Reserved)
-	held.IsPaid, held.IsInferred = payment.Settled, payment.Inferred
+	held.IsPaid, held.WasPaid, held.IsInferred = payment.Settled, payment.wasSettled, payment.Inferred
 	held.Amount, held.Uncaptured = max(payment.Cash()-l.Totals().OverLimit, 0), payment.Uncaptured
 
 	return held, nil

@@ -4,13 +4,12 @@ import (
 	"errors"
 	"math/rand/v2"
 	"reflect"
-	"slices"
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/settlement"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -41,12 +40,15 @@ func TestPaymentRecordRoundTrip(t *testing.T) {
 func TestRefundIsLimitedToCash(t *testing.T) {
 	t.Parallel()
 
-	for cash, want := range map[int64][]int64{-1: {0, 0}, 499: {300, 199}, 500: {300, 200}, 501: {300, 200}} {
-		refund := promo.Refund{Lines: []int64{300, 200}}
-		left := (&Payment{cash: cash}).Refund(&refund).Cash()
+	for cash, want := range map[int64]int64{-1: 0, 499: 499, 500: 500, 501: 500} {
+		payment := &Payment{cash: cash}
+		order := settlement.Order{Cash: payment.Cash()}
 
-		if wantLeft := max(cash-500, 0); !slices.Equal(refund.Lines, want) || left != wantLeft {
-			t.Errorf("cash %d: refund = %v and %d left, want %v and %d", cash, refund.Lines, left, want, wantLeft)
+		refund := settlement.Settle(order, order.Without(500, nil)).Cash
+		left := payment.Less(refund).Cash()
+
+		if wantLeft := max(cash-500, 0); refund != want || left != wantLeft {
+			t.Errorf("cash %d: refund = %d and %d left, want %d and %d", cash, refund, left, want, wantLeft)
 		}
 	}
 }

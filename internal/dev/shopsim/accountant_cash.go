@@ -11,7 +11,7 @@ import (
 const multiCaptureTTL = 7 * day
 
 // till tracks the cash that a shop holds for one order if it follows "What counts as paid" in
-// docs/guides/refunds.md.
+// docs/reference/refunds.md.
 type till struct {
 	cash       int
 	uncaptured int             // left to gift card reservations instead of being charged

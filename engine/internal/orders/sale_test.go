@@ -1,0 +1,156 @@
+package orders_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const twoHats = `"items":[{"source_id":"hat","price":5000,"quantity":2,"metadata":{"note":"for Bo"}}]`
+
+// recordSale writes a paid order of 100.00.
+func (w *world) recordSale(order string) {
+	w.Helper()
+	w.PutOrder(`{"source_id":"` + order + `","status":"PAID","customer":{"source_id":"ann"},` + twoHats + `}`)
+}
+
+// sellAndRollBack pays 90.00 for an order with the code TEN, and rolls that back.
+func (w *world) sellAndRollBack(order string) {
+	w.Helper()
+
+	redemption := w.Redeem("TEN", `,"order":{"source_id":"`+order+`",`+twoHats+`}`)
+	w.PutOrder(`{"source_id":"` + order + `","status":"PAID"}`)
+
+	_, err := w.Orders.Rollback(w.Context(), w.Call, redemption.ID, new(wire.RollbackRequest))
+	w.OK(err)
+}
+
+func (w *world) returnHat(order string) (*wire.Return, error) {
+	return w.Orders.ReturnFromOrder(w.Context(), w.Call, order, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "hat"}}})
+}
+
+func (w *world) wantRefund(order string, want int64) {
+	w.Helper()
+
+	refund, err := w.returnHat(order)
+	w.OK(err)
+
+	if refund.Amount != want {
+		w.Errorf("refund for %s = %d, want %d", order, refund.Amount, want)
+	}
+}
+
+func newShop(t *testing.T, w *bootstraptest.World) *world {
+	t.Helper()
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+
+	return &world{w}
+}
+
+func TestSaleWithoutCodesSurvivesArchivingAndRestarts(t *testing.T) {
+	t.Parallel()
+
+	for name, age := range map[string]func(*world){
+		"archived": func(w *world) { w.ArchiveEarly() },
+		"restored": func(w *world) {
+			_, err := w.Core.Shards[0].Log.Snapshot(w.Context())
+			w.OK(err)
+			w.Close()
+			w.Open()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newShop(t, bootstraptest.New(t, 1))
+			w.recordSale("recorded")
+			w.sellAndRollBack("rolled back")
+
+			for range 2 {
+				age(w)
+				w.wantRefund("recorded", 5000)
+				w.wantRefund("rolled back", 4500)
+			}
+
+			_, err := w.returnHat("recorded")
+			w.Wants(err, wire.KeyInvalidRollbackParams)
+		})
+	}
+}
+
+func TestSaleWithoutCodesNeedsFormat8(t *testing.T) {
+	w := newShop(t, bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7)))
+	w.recordSale("recorded")
+	w.sellAndRollBack("rolled back")
+
+	_, err := w.returnHat("recorded")
+	w.Wants(err, wire.KeyInvalidRollbackParams)
+
+	g := w.Core.Shards[0]
+	for seq := range g.State.LastSeq() {
+		var rec shard.Record
+		_, err := domain.Record(g, seq+1, &rec)
+		w.OK(err)
+
+		if _, statesRefund := rec.Refund(); statesRefund || shard.HasField(rec.Details, shard.TagKeepsSale) {
+			t.Errorf("the %v has a field of format 8", rec.Kind)
+		}
+	}
+
+	w.UpgradeTo(catalog.Format8)
+	w.wantRefund("recorded", 5000)
+
+	_, err = w.returnHat("rolled back")
+	w.Wants(err, wire.KeyAlreadyRolledBack)
+}
+
+func TestOpeningASaleDoesNotExtendTheRollbackWindow(t *testing.T) {
+	w := newShop(t, bootstraptest.New(t, 1))
+
+	update := &catalog.UpdateProject{Project: w.Call.Caller.Project, RollbackWindow: catalog.Set(time.Hour.Milliseconds())}
+	_, err := w.Core.ChangeCatalog(t.Context(), &w.Call, core.OpUpdate, nil, update)
+	w.OK(err)
+
+	w.recordSale("o")
+	w.Advance(59 * time.Minute)
+	w.wantRefund("o", 5000)
+
+	w.Advance(time.Minute)
+
+	_, err = w.returnHat("o")
+	w.Wants(err, wire.KeyInvalidRollbackParams)
+}
+
+func TestRefundIsEvaluatedAgainAfterAConcurrentOne(t *testing.T) {
+	w := newShop(t, bootstraptest.New(t, 1))
+
+	for order, other := range map[string]func(order string){
+		"return":  func(order string) { w.wantRefund(order, 4500) },
+		"write":   func(order string) { w.PutOrder(`{"source_id":"` + order + `","amount":5000}`) },
+		"nothing": func(string) {},
+	} {
+		redemption := w.Redeem("TEN", `,"order":{"source_id":"`+order+`",`+twoHats+`}`)
+		w.PutOrder(`{"source_id":"` + order + `","status":"PAID"}`)
+
+		id, _ := w.Core.Secret.ParseID(coupon.PrefixRedemption, redemption.ID)
+		g := w.Core.ShardOf(id.Slot)
+
+		header := w.Core.Header(&w.Call, shard.KindRollback, id.Slot, w.Core.Identify(&w.Call, core.OpRollback, 0), w.Core.Catalog.View().Index())
+		header.Seen = g.State.LastSeq()
+		rollback := shard.Rollback{Redemption: id, Project: w.Call.Caller.Project, Amount: shard.RollbackAll, Details: shard.AppendRefund(nil, []byte(order), 9000)}
+
+		other(order)
+
+		reply, err := w.Core.Propose(t.Context(), g, shard.AppendRollback(core.StartCommand(&header), &rollback))
+		w.OK(err)
+
+		if conflicts, want := reply.Outcome == coupon.LookAgain, order != "nothing"; conflicts != want {
+			t.Errorf("outcome after %s = %v, want a conflict: %t", order, reply.Outcome, want)
+		}
+	}
+}
