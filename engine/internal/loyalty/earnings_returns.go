@@ -135,7 +135,11 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 		}
 	}
 	earning := *o.AsRedeemed()
-	later := slices.IndexFunc(earning.Redemptions, func(r orderstate.RedeemedOn) bool { return at.IsBefore(&r.Rec) })
+	later := slices.IndexFunc(earning.Redemptions, func(r orderstate.RedeemedOn) bool {
+		_, isOpened := r.Rec.Opened() // adds no code, and has the order's returns
+
+		return at.IsBefore(&r.Rec) && !isOpened
+	})
 	if later < 0 {
 		return o.goods.total, nil
 	}
