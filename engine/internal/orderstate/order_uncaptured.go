@@ -76,7 +76,7 @@ func (h *paymentHistory) applyReservations(p *Payment, after, until ledger.Momen
 		continues := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(r.at) && h.isCurrent(s) })
 
 		if inPeriod && (precedesAll || continues) {
-			p.Reserve(r.held)
+			p.reserve(r.held)
 		}
 	}
 }

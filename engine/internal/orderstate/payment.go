@@ -53,8 +53,8 @@ func (svc *Service) PaymentOf(project uint32, name []byte, requests []*OrderRequ
 // order's over-limit amounts, which a shop may report after the payment; see ledger.OverLimit.
 func (p *Payment) Cash() int64 { return max(p.cash, 0) }
 
-// Reserve leaves as much of the balance to open multi-capture reservations as they hold.
-func (p *Payment) Reserve(held int64) {
+// reserve leaves as much of the balance to open multi-capture reservations as they hold.
+func (p *Payment) reserve(held int64) {
 	if !p.ignoresReservations {
 		p.SetUncaptured(max(p.Uncaptured, held))
 	}

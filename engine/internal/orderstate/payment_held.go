@@ -33,7 +33,7 @@ func (svc *Service) CashOf(project uint32, name []byte, l *ledger.Ledger, reques
 		return held, err
 	}
 
-	payment.Reserve(held.Reserved)
+	payment.reserve(held.Reserved)
 	held.IsPaid, held.WasPaid, held.IsInferred = payment.Settled, payment.wasSettled, payment.Inferred
 	held.Amount, held.Uncaptured = max(payment.Cash()-l.Totals().OverLimit, 0), payment.Uncaptured
 

@@ -66,7 +66,7 @@ func (svc *Service) appendPayment(c *core.Call, o *ShopOrder, sale *shard.Sale) 
 		return false, nil
 	}
 
-	p.Reserve(reserved)
+	p.reserve(reserved)
 	sale.Details = p.appendWithUses(sale.Details, p.Uses)
 
 	return true, nil
