@@ -225,6 +225,13 @@ func TestOrderStaysASaleWithoutItsCodes(t *testing.T) {
 					s.refunds(returnOfJacket, 6000)
 					s.wantSums(10000, 6000)
 				},
+				"an earlier request does not restore its goods": func(s recommendedShop) {
+					s.pay(isAutomatic, "TEN")
+					s.post("/v1/redemptions/"+s.pay(false, "CARD")["redemptions.0.id"]+"/rollbacks", "", jsonFields{"refund_amount": "0"})
+					rollBack(s, s.post("/v1/orders/o/changes", `{"order":{"items":[`+jacketLine+`]}}`, nil))
+
+					s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"amount": "5400", "refundable_amount": "0"})
+				},
 				"the rollback of the order ends it": func(s recommendedShop) {
 					rollBack(s, s.pay(isAutomatic, "TEN"))
 

@@ -96,23 +96,12 @@ func (svc *Service) pendingSale(c *core.Call, p *catalog.Project, o *ShopOrder) 
 		return nil, nil
 	}
 
-	sold, err := svc.soldOrder(p, o, l)
+	sold, err := svc.soldOrder(c, p, o, l)
 	if sold == nil || err != nil {
 		return nil, domain.WireError(c, err)
 	}
 
-	pending, err := svc.newPendingSale(c, p, o, sold)
-	if err != nil || sold.origin.Continues == (coupon.ID{}) {
-		return pending, err
-	}
-
-	// An inferred payment would miss the returns of the rolled-back request.
-	cash, err := svc.cashOfOrder(p, pending.Order)
-	if err != nil || cash.IsInferred || !cash.IsPaid {
-		return nil, domain.WireError(c, err)
-	}
-
-	return pending, nil
+	return svc.newPendingSale(c, p, o, sold)
 }
 
 // endsWithoutCodes reports whether the order's last request is a change that removed all codes and is no
@@ -132,7 +121,7 @@ type soldOrder struct {
 }
 
 // soldOrder returns the purchase of a paid order without an active request, or nil if it was undone.
-func (svc *Service) soldOrder(p *catalog.Project, o *ShopOrder, l *ledger.Ledger) (*soldOrder, error) {
+func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger) (*soldOrder, error) {
 	milestones, err := svc.MilestonesOf(p.Ordinal, o.Name)
 	if err != nil {
 		return nil, err
@@ -153,7 +142,7 @@ func (svc *Service) soldOrder(p *catalog.Project, o *ShopOrder, l *ledger.Ledger
 		return nil, err
 	}
 
-	return soldAsRedeemed(o, l, last), nil
+	return svc.soldAsRedeemed(c, p, o, l, last)
 }
 
 // lastEnded returns the request that ended last, or ledger.None.
@@ -198,26 +187,36 @@ func soldAsWritten(o *ShopOrder, l *ledger.Ledger, paidAt int64) *soldOrder {
 	return sold
 }
 
-// soldAsRedeemed returns the largest order among the requests since it was last placed or changed.
-func soldAsRedeemed(o *ShopOrder, l *ledger.Ledger, last int) *soldOrder {
-	basis := last
+// soldAsRedeemed returns the order of the request that the customer has paid for, or nil if no record states
+// a payment. last is the request that ended last.
+func (svc *Service) soldAsRedeemed(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, last int) (*soldOrder, error) {
+	sold := &soldOrder{source: o.Stored(last).Parent}
+	sold.origin = shard.SaleOrigin{SoldAt: soldAt(&o.Redemptions[l.PlacedBy()].Rec), Continues: sold.source.ID}
 
-	for i := l.PlacedBy(); i < len(l.Requests); i++ {
-		request := &l.Requests[i]
-		if !request.IsRolledBack() || request.Order == nil {
-			continue
-		}
-
-		if largest := l.Requests[basis].Order; largest == nil || ledger.CompareOrders(request.Order, largest) > 0 {
-			basis = i
-		}
+	// A payment applies only while the sale continues. A selection without goods adds nothing to it.
+	continued, err := svc.newPendingSale(c, p, o, sold)
+	if err != nil {
+		return nil, err
 	}
 
-	sold := &soldOrder{source: o.Stored(basis).Parent}
-	sold.origin = shard.SaleOrigin{SoldAt: soldAt(&o.Redemptions[l.PlacedBy()].Rec), Continues: o.Redemptions[last].Rec.ID}
-	sold.Items, sold.Amount = l.Requests[basis].Items, wire.Some(l.Requests[basis].Amount())
+	requests, err := continued.Order.ReadRequests()
+	if err != nil {
+		return nil, err
+	}
 
-	return sold
+	payment, err := svc.PaymentOf(p.Ordinal, o.Name, requests, nil)
+	if err != nil || payment.Inferred || !payment.Settled {
+		return nil, err
+	}
+
+	paid := slices.Index(requests[:len(l.Requests)], cmp.Or(payment.Returned, payment.LargestSale(requests)))
+	if paid < 0 {
+		paid = last
+	}
+
+	sold.Items, sold.Amount = l.Requests[paid].Items, wire.Some(l.Requests[paid].Amount())
+
+	return sold, nil
 }
 
 func (svc *Service) newPendingSale(c *core.Call, p *catalog.Project, o *ShopOrder, sold *soldOrder) (*PendingSale, error) {
