@@ -29,6 +29,7 @@ type redemption struct {
 	children        []coupon.ID
 	takes           []meterUsage
 	sharedUses      []sharedUse
+	excess          []Excess
 	details         []byte
 	replaces        *replacement // nil unless KindReplace
 	historical      bool
@@ -70,7 +71,12 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-added(p.Applied-p.Discount, p.Details)
 		if len(p.Takes) > 0 || p.Keeps {
 			p.Units, _ = unitsOf(p.Details)
+			p.Order = lessUnquoted(p.Order, p.Details)
 		}
+	}
+	o.excess = nil
+	if len(o.Details) > 0 {
+		o.excess = ExcessOf(o.Details)
 	}
 	if !s.ownsOrder(o) {
 		r.Outcome = coupon.Moved
@@ -90,7 +96,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 			}
 		}
 	}
-	if !s.admit(h, max(s.readCodes(o), s.softFenceFor(h, o.Project)), r) {
+	if !s.admit(h, max(s.readCodes(o), s.softFenceFor(h, o.Project), s.excessFence(o.excess)), r) {
 		return nil
 	}
 	if o.usesLiveBalance && o.codes[0].row == nil {

@@ -80,6 +80,9 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 	for i := range o.codes {
 		s.recordDuePoints(h, o.codes[i].row, &o.codes[i].view)
 	}
+	if o.excess != nil {
+		s.countExcess(o)
+	}
 	if o.replaces != nil {
 		s.rollBackReplaced(h, o)
 	}
@@ -122,6 +125,9 @@ func (s *Shard) stripesOf(h *Header, o *redemption) {
 	}
 	if o.Paid != nil {
 		o.stripes.add(o.Paid.Slot)
+	}
+	if o.excess != nil {
+		o.stripes.addExcess(o.excess, o.customer)
 	}
 	if o.replaces != nil {
 		o.stripes.add(o.replaces.SaleSlot)

@@ -140,6 +140,7 @@ func (s *Shard) planRefunds(h *Header, q *Reversal, order *Record, r *Reply) {
 func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	var stripes stripeSet
 	stripes.add(h.Slot)
+	stripes.addExcess(ExcessOf(q.Details), coupon.ID{})
 	for i := range s.refunds {
 		if !s.refunds[i].isNoop() {
 			s.refunds[i].stripesOf(&stripes)
@@ -172,7 +173,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	s.planIDs(h.Slot, ids)
 	rec.Project, rec.Ordinal, rec.Customer, rec.Ref = order.Project, order.Ordinal, order.Customer, q.Parent
 	rec.Currency, rec.Order = order.Currency, order.Order
-	rec.Details = appendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
+	rec.Details = appendChildren(slices.Clip(s.lowerExcess(q.Details)), ids)
 	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
 	s.commit(h.Slot, rec)
 	if q.Goods {

@@ -294,7 +294,7 @@ func (rf *refund) amountIn(m Measure) int64 {
 	case !rf.isFinal(), m.enrolls():
 	case m == measureSharedUse && rf.useRemains:
 	case m == MeasureOrder || m == measureShared:
-		return rf.red.SummedOrder()
+		return rf.red.limitedOrder()
 	default:
 		return 1
 	}

@@ -25,6 +25,7 @@ func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- no declines below this line ----
+	s.lowerExcessOfSale(rec)
 	s.commitRecordOnly(h, rec, r)
 	return nil
 }

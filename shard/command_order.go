@@ -170,13 +170,17 @@ func appendPart(dst []byte, p *Part) []byte {
 	dst = appendLines(dst, p.Lines)
 	dst = binary.AppendUvarint(dst, uint64(len(p.Takes)))
 	for i := range p.Takes {
-		t := &p.Takes[i]
-		dst = appendHash(dst, t.Meter)
-		dst = append(dst, byte(t.Measure), byte(t.Scope), boolByte(t.ByCustomer)*takeByCustomer|boolByte(t.PerOrder)*takePerOrder)
-		dst = binary.AppendVarint(dst, t.Limit)
-		dst = le.AppendUint64(dst, uint64(t.Until))
+		dst = appendTake(dst, &p.Takes[i])
 	}
 	return appendBytes(dst, p.Details)
+}
+
+func appendTake(dst []byte, t *Take) []byte {
+	dst = appendHash(dst, t.Meter)
+	dst = append(dst, byte(t.Measure), byte(t.Scope), boolByte(t.ByCustomer)*takeByCustomer|boolByte(t.PerOrder)*takePerOrder)
+	dst = binary.AppendVarint(dst, t.Limit)
+
+	return binary.LittleEndian.AppendUint64(dst, uint64(t.Until))
 }
 
 // decodeOrder decodes an Order, reusing customer and the slices of r.
@@ -277,13 +281,19 @@ func (t *Take) allowsFlags(flags uint8) bool {
 	return flags&^takeFlags == 0 && (flags&takePerOrder == 0 || t.Measure == MeasureUses)
 }
 
-// requestDetails reads details and rejects tags reserved for the shard.
+// requestDetails reads details, and rejects tags reserved for the shard and a malformed Excess.
 func (c *cursor) requestDetails() []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := newCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
-		if tag := Tag(f.U8()) &^ tagCompressed; tag >= TagTakes && tag <= TagChildren || tag == TagNamed || tag == TagLots {
+		switch Tag(f.U8()) &^ tagCompressed {
+		case TagTakes, TagSession, TagChildren, TagNamed, TagLots:
 			c.Fail("detail reserved for the shard")
 			return nil
+		case TagExcess:
+			if _, isValid := decodeExcess(details); !isValid {
+				c.Fail("excess of an order")
+				return nil
+			}
 		}
 	}
 	return details

@@ -7,9 +7,10 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// An empty selection is the parent record of a cart for which Scrip selected no promotion. Other
-// parents end with their last child. This one has none, so it ends with a KindOrderRollback of its
-// own, which carries TagAutomatic and is indexed like the final rollback of a code (docs/adr/0056).
+// An empty selection is the parent record of a cart for which Scrip selected no promotion, or of a report
+// that redeemed nothing. Other parents end with their last child. This one has none, so it ends with a
+// KindOrderRollback of its own, which carries TagAutomatic and is indexed like the final rollback of a code
+// (docs/adr/0056).
 
 // IsEmptySelection reports whether r is a parent record with TagAutomatic and no children.
 func (r *Record) IsEmptySelection() bool {
@@ -139,11 +140,16 @@ func (s *Shard) endEmptySelection(selection, rec *Record, details []byte) {
 
 // rollBackEmptySelection is reverseAll for the rollback of an empty selection.
 func (s *Shard) rollBackEmptySelection(h *Header, q *Reversal, selection *Record, r *Reply) {
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
+	var stripes stripeSet
+
+	stripes.add(h.Slot)
+	stripes.addExcess(ExcessOf(q.Details), coupon.ID{})
+
+	s.lockAll(&stripes)
+	defer s.unlockAll(&stripes)
 
 	rec := s.newRecord(h)
-	s.endEmptySelection(selection, rec, q.Details)
+	s.endEmptySelection(selection, rec, s.lowerExcess(q.Details))
 	r.fill(rec)
 }
 

@@ -336,6 +336,10 @@ const (
 	TagRefund        Tag = 115 // return, rollback, order change or sale: see Record.Refund
 	TagKeepsSale     Tag = 116 // rollback of a code, or empty selection: the order remains a sale without codes
 	TagOpened        Tag = 117 // empty selection that Scrip added to a paid order: see Record.Opened
+
+	TagExcess   Tag = 118 // order, its rollback, return or sale: see Excess
+	TagUnquoted Tag = 119 // redemption: see Record.Unquoted
+	TagRestated Tag = 120 // sale: its TagOverLimit replaces that of the order's first requests; their number, a uvarint
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

@@ -23,7 +23,8 @@ func AppendArchived(dst []byte, rec *Record) []byte {
 		TagChildren,
 		TagLots,
 		TagPast,
-		TagAdded, // excluded from the order amount that limits get back
+		TagAdded,    // excluded from the order amount that limits get back
+		TagUnquoted, // likewise
 		TagUnits,
 		TagAutomatic,
 	}

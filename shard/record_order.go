@@ -71,7 +71,7 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 		case MeasureDiscount:
 			see(meter, m, rec.Summed(discount))
 		case MeasureOrder, measureShared:
-			see(meter, MeasureOrder, rec.SummedOrder())
+			see(meter, MeasureOrder, rec.limitedOrder())
 		case MeasureUnits:
 			units, _ := rec.Units()
 			see(meter, m, units)

@@ -17,9 +17,9 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 		return true, p.rollback(rec)
 	case shard.KindOrder:
 		p.family.start(rec)
-		return true, p.emptySelection(rec)
+		return true, errors.Join(p.emptySelection(rec), p.excess(rec))
 	case shard.KindOrderRollback:
-		return true, p.endOfEmptySelection(rec)
+		return true, errors.Join(p.endOfEmptySelection(rec), p.excess(rec))
 	case shard.KindCreate:
 		return true, p.create(rec)
 	case shard.KindImport:
@@ -35,9 +35,9 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindCampaign:
 		return p.campaign(rec)
 	case shard.KindSale:
-		return true, p.sale(rec)
+		return true, errors.Join(p.sale(rec), p.excess(rec))
 	case shard.KindReturn:
-		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec))
+		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec), p.excess(rec))
 	case shard.KindHappening:
 		return true, p.customEvent(rec)
 	case shard.KindMessage:
