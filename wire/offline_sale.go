@@ -101,7 +101,7 @@ type BeyondLimit struct {
 	Code              string `json:"code"`
 	RelatedObjectType string `json:"related_object_type"`
 	Currency          string `json:"currency"`
-	// GivenAmount is the full discount granted. Amount is the part that was not redeemed.
+	// GivenAmount is the full discount granted. Amount is the part that its limits or balance did not cover.
 	GivenAmount int64 `json:"given_amount"`
 	Amount      int64 `json:"amount"`
 	// Key, Message and Details explain why the code was declined or skipped.

@@ -84,7 +84,7 @@ func (r *RedeemRequest) Decode(body []byte) error {
 		return err
 	}
 	if len(r.Redeemables) == 0 {
-		if r.Options.AutomaticPromotions {
+		if r.Options.AutomaticPromotions || r.Sold {
 			return nil
 		}
 		return fieldErr(KeyInvalidPayload, "redeemables", "must specify a voucher")

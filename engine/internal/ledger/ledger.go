@@ -87,7 +87,7 @@ func (l *Ledger) WithLines(items []wire.OrderItem, amount int64) *Ledger {
 	records.Write = &Write{Items: items, Amount: amount}
 
 	if l.Write != nil {
-		records.Write.OverLimit = l.Write.OverLimit.Moved(l.Write.Items, items)
+		records.Write.OverLimit, records.Write.Restates = l.Write.OverLimit.Moved(l.Write.Items, items), l.Write.Restates
 	}
 
 	return Fold(records)

@@ -3,16 +3,41 @@ package ledger
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // OverLimit is what an offline sale deducted for one code or card beyond what could be redeemed. The
-// customer never paid it, and no budget or balance was charged for it.
+// customer never paid it, and no balance was charged for it.
 type OverLimit struct {
 	Code   uint64  // a hash that identifies the code
 	Shares []int64 // by line, followed by the unitemized amount
+}
+
+// Total returns the sum of the shares.
+func (o OverLimit) Total() int64 { return sum(o.Shares) }
+
+// Units counts the units on the lines that have a share.
+func (o OverLimit) Units(items []wire.OrderItem) int64 {
+	units := make([]int64, len(items))
+	for line := range items {
+		units[line] = max(items[line].Quantity.Or(1), 1)
+	}
+
+	return o.UnitsAmong(units)
+}
+
+// UnitsAmong is Units for a number of units on each line.
+func (o OverLimit) UnitsAmong(units []int64) (count int64) {
+	for line := range units {
+		if at(o.Shares, line) > 0 {
+			count = min(count+units[line], coupon.AmountMax)
+		}
+	}
+
+	return count
 }
 
 // OverLimits are the over-limit amounts on one list of lines.
@@ -30,6 +55,17 @@ func (all OverLimits) Total() (total int64) {
 // Has reports whether a code has an amount.
 func (all OverLimits) Has(code uint64) bool {
 	return slices.ContainsFunc(all, func(one OverLimit) bool { return one.Code == code })
+}
+
+// Of returns the amount of a code, which has no shares if there is none.
+func (all OverLimits) Of(code uint64) OverLimit {
+	for _, one := range all {
+		if one.Code == code {
+			return one
+		}
+	}
+
+	return OverLimit{Code: code}
 }
 
 // Moved returns the amounts on other lines. Shares follow their units, and those without any are spread.
@@ -88,6 +124,9 @@ func (l *Ledger) OverLimitOn(items []wire.OrderItem) (all OverLimits) {
 
 	for i := range l.Requests {
 		request := &l.Requests[i]
+		if l.Write != nil && i < l.Write.Restates {
+			continue
+		}
 
 		// A change restates all amounts.
 		if request.IsChange || request.Successor != nil {
@@ -101,7 +140,12 @@ func (l *Ledger) OverLimitOn(items []wire.OrderItem) (all OverLimits) {
 		}
 	}
 
-	if l.Write != nil {
+	if l.Write == nil {
+		return all
+	}
+
+	// Restated amounts end with the last request that they belong to.
+	if restated := min(l.Write.Restates, len(l.Requests)); restated == 0 || l.isCurrent(restated-1) {
 		add(l.Write.OverLimit, l.Write.Items)
 	}
 
@@ -132,6 +176,23 @@ func (l *Ledger) OverLimitShares(amount int64, items []wire.OrderItem, kept, roo
 	}
 
 	return owed.Fit(amount, weights, room, 1)
+}
+
+// OverLimitByCode is OverLimitShares for each code on its own.
+func (l *Ledger) OverLimitByCode(amount int64, items []wire.OrderItem, kept []int64, unitemized int64) OverLimits {
+	all := l.OverLimitOn(items)
+	original, prorated := make([]int64, len(all)), make([]int64, len(all))
+
+	for i, one := range all {
+		all[i].Shares = one.onKept(items, kept, unitemized)
+		original[i], prorated[i] = one.Total(), all[i].Total()
+	}
+
+	for i, share := range owed.Fit(amount, prorated, original, 1) {
+		all[i].Shares = owed.Divide(share, all[i].Shares, 1)
+	}
+
+	return all
 }
 
 // onKept returns the shares of the kept units, and of what is kept of the unitemized amount.

@@ -25,7 +25,8 @@ type Write struct {
 	Amount   int64
 	Discount int64 // the shop's own; ignored once the order has a request
 
-	OverLimit OverLimits // of reports that redeemed nothing
+	OverLimit OverLimits // of reports without a record, or as the shop has restated them
+	Restates  int        // the number of leading requests whose over-limit amounts those replace
 
 	// IsDraft lets a later request replace the lines, since a customer may edit the cart at checkout.
 	IsDraft bool

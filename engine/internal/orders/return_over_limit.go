@@ -40,8 +40,37 @@ func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) e
 		Remaining: owed.Sum(unpaid.Shares) - owed.Sum(shares),
 		Shares:    shares,
 	}
+	r.withheld.Excess, err = r.excessAfter(order, sale, refund.Units, unpaid.Kept[len(unpaid.Kept)-1])
 
-	return nil
+	return err
+}
+
+// excessAfter restates the order's over-limit discounts for the goods that remain after the return of some units.
+func (r *ItemReturn) excessAfter(order *ledger.Ledger, sale *promo.Sale, units []int64, unitemized int64) ([]shard.Excess, error) {
+	all := r.order.Excess()
+	if len(all) == 0 {
+		return nil, nil
+	}
+
+	sold, err := r.Sold.Replay()
+	if err != nil {
+		return nil, err
+	}
+
+	kept := make([]int64, len(sold.Lines))
+	for line := range kept {
+		kept[line] = sale.Refunded.Left(sold, line) - units[line]
+	}
+
+	lines := orderstate.SaleForLedger(r.Sold)
+	remaining := order.OverLimitByCode(r.withheld.Remaining, slices.Concat(lines.Items, lines.AddedItems), kept, unitemized)
+
+	for i := range all {
+		now := remaining.Of(all[i].Code)
+		all[i] = all[i].Lowered(now.Total(), now.UnitsAmong(kept))
+	}
+
+	return all, nil
 }
 
 // unpaidOf places the remaining over-limit amounts on a sale, from which some units are being returned.

@@ -33,7 +33,16 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 		return svc.requireRefundFormat(ctx, c)
 	}
 
-	refund, err := svc.refundOfRequest(ctx, c, g, rec)
+	order, err := svc.orderOfRequest(ctx, c, g, rec)
+	if err != nil {
+		return err
+	}
+
+	if q.Details, err = order.AppendExcessOfRollback(q.Details, rec); err != nil {
+		return domain.HistoryError(c, err)
+	}
+
+	refund, err := svc.orderState.RefundOfRollback(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, rec.ID)
 	if !refund.Set || err != nil {
 		return err
 	}
@@ -41,15 +50,6 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 	q.Details = shard.AppendRefund(q.Details, rec.OrderName(), refund.Value)
 
 	return svc.requireRefundFormat(ctx, c)
-}
-
-func (svc *Service) refundOfRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record) (wire.Opt[int64], error) {
-	order, err := svc.orderOfRequest(ctx, c, g, request)
-	if err != nil {
-		return wire.Opt[int64]{}, err
-	}
-
-	return svc.orderState.RefundOfRollback(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, request.ID)
 }
 
 // orderOfRequest reads the order that a request belongs to.

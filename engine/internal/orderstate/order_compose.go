@@ -87,7 +87,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
-	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, now.Items)
+	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, sale, now.Items)
 	if err == nil {
 		err = svc.markReduced(p, sale, was)
 	}
@@ -95,7 +95,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 }
 
 // appendCarried adds the fields that a write with the given lines takes over from the order.
-func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder, items []wire.OrderItem) ([]byte, error) {
+func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder, sale *shard.Sale, items []wire.OrderItem) ([]byte, error) {
 	details, err := svc.appendReturnedCards(details, was)
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder
 		details = shard.AppendDetail(details, shard.TagWithheldCards, []byte{1})
 	}
 
-	return was.appendWrittenOverLimit(details, ch, items)
+	return was.appendWrittenOverLimit(details, ch, sale, items)
 }
 
 // newMetadata strips metadata that the order's lines already had, so that a newer schema does not

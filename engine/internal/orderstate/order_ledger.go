@@ -39,6 +39,7 @@ func (o *ShopOrder) decodeWrite() (*ledger.Write, error) {
 	write := &ledger.Write{
 		At: ledger.MomentOf(o.Sale), Items: items, Amount: o.Sale.Order, Discount: o.Sale.Discount, IsDraft: o.Sale == o.draft,
 	}
+	write.Restates = restatedBy(o.Sale)
 	write.OverLimit, err = overLimitOf(o.Sale)
 
 	return write, err

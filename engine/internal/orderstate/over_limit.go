@@ -1,15 +1,12 @@
 package orderstate
 
 import (
-	"slices"
-
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // HasOverLimit reports whether a request or the latest write has over-limit amounts, without decoding
@@ -25,24 +22,7 @@ func (o *ShopOrder) HasOverLimit() bool {
 		}
 	}
 
-	return o.Sale != nil && shard.HasField(o.Sale.Details, shard.TagOverLimit)
-}
-
-// appendWrittenOverLimit adds the over-limit amounts of the previous write and those of a new one, which
-// has the given lines. An order change restates them in its own record.
-func (o *ShopOrder) appendWrittenOverLimit(details []byte, write *OrderWrite, items []wire.OrderItem) ([]byte, error) {
-	var earlier ledger.OverLimits
-
-	if o.Sale != nil && !write.RedeemsAgain && shard.HasField(o.Sale.Details, shard.TagOverLimit) {
-		previous, err := o.decodeWrite()
-		if err != nil {
-			return nil, err
-		}
-
-		earlier = previous.OverLimit.Moved(previous.Items, items)
-	}
-
-	return AppendOverLimit(details, slices.Concat(earlier, write.OverLimit.Moved(write.ReportedItems, items))), nil
+	return isOverLimit(o.Sale)
 }
 
 // deductOverLimit appends the order's over-limit amounts to a sale's discounts, as one step.

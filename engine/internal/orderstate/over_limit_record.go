@@ -23,6 +23,9 @@ type Withheld struct {
 	Total     int64   // of all the order's returns so far
 	Remaining int64   // on the kept goods
 	Shares    []int64 // of this return, like promo.Refund.Lines; nil if the order has no such amount
+
+	// Excess restates the order's over-limit discounts. It is written as shard.TagExcess, and not read back.
+	Excess []shard.Excess
 }
 
 // AppendOverLimit adds over-limit amounts to the details of the record that has their lines.
@@ -56,7 +59,7 @@ func (w Withheld) Append(details []byte) []byte {
 
 	field := binary.AppendUvarint(binary.AppendUvarint(nil, uint64(w.Total)), uint64(w.Remaining))
 
-	return shard.AppendLong(details, shard.TagWithheld, appendShares(field, w.Shares))
+	return shard.AppendExcess(shard.AppendLong(details, shard.TagWithheld, appendShares(field, w.Shares)), w.Excess)
 }
 
 func withheldOf(rec *shard.Record) (Withheld, error) {

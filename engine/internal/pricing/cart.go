@@ -49,6 +49,8 @@ type cartState struct {
 	// deferredCards is what the cards among priorSteps paid for a reported sale. They are not replayed,
 	// because they limit the total of its discounts, but not their split by line.
 	deferredCards int64
+
+	quotedAmount int64 // what the quote that a report matches has reserved as the order amount, or 0
 }
 
 func (c *Cart) load(in *Input, ws *Workspace) {

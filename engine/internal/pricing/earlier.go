@@ -57,6 +57,7 @@ type PriorStep struct {
 type PriorOverLimit struct {
 	Amounts  ledger.OverLimits // without lines
 	Redeemed []int             // indexes of the reported codes that are active on the order
+	IsSale   bool              // the order has an active redemption or empty selection
 }
 
 // affectsResult reports whether the result depends on earlier requests.

@@ -54,6 +54,8 @@ type Input struct {
 	IsStacked    bool // the redemptions get a parent record
 	IsReconciled bool // the payments have already happened
 	AnyRedeemer  bool // the project lets any customer redeem an owned code
+
+	StoresEmptyReport bool // a report is a sale even if it redeems nothing
 }
 
 // Purpose is what a price is for.

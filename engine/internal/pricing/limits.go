@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -86,7 +87,32 @@ func countOrder(cart *Cart, p *Verdict) {
 	if p.Use.Order = result.InitialAmount; !cart.in.IsStacked {
 		p.Use.Order = result.Amount - AddedItemsCost(cart, p, result)
 	}
+
+	p.Unquoted = cart.unquotedAmount()
+	p.Use.Order -= p.Unquoted
 }
+
+// unquotedAmount returns the part of the order amount that limits do not count: the tax and gifts that a report
+// has added to its quote. A change keeps it, and lowers it with the order. If 44.00 was quoted as 40.00 and
+// becomes 22.00, that is 2.00.
+func (c *Cart) unquotedAmount() (unquoted int64) {
+	amount := c.Stack.Result().InitialAmount
+
+	if c.quotedAmount > 0 {
+		return max(amount-c.quotedAmount, 0)
+	}
+
+	for i := 0; c.in.Change != nil && i < len(c.in.Change.Offers); i++ {
+		if rec := &c.in.Change.Offers[i].Record; rec.Unquoted() > 0 {
+			unquoted = max(unquoted, owed.Prorate(rec.Unquoted(), min(amount, rec.Order), rec.Order))
+		}
+	}
+
+	return unquoted
+}
+
+// LimitedAmount returns the order amount that limits count.
+func (c *Cart) LimitedAmount() int64 { return c.Stack.Result().InitialAmount - c.unquotedAmount() }
 
 // AddedItemsCost returns the cost of the free items that a single code added. Its record includes them
 // in the order amount; totals exclude them, except for v1.1.0 discounts.

@@ -78,6 +78,9 @@ type Report struct {
 	Amount int64
 	Shares []int64 // of each line; empty if the shop reported none
 
+	// ReservedOrder is the order amount that the session has reserved in the offer's limits, or 0.
+	ReservedOrder int64
+
 	// Decline is set if the offer must stay over its limit, even if it is available now.
 	Decline coupon.Outcome
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,6 +37,10 @@ func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
 
 	r.report = match
 	r.sortCodes()
+
+	if quote == in.Quote && in.Decoded.AllowsFormat(catalog.Format8) {
+		r.Cart.quotedAmount = match.reservedOrder()
+	}
 
 	for _, offer := range match.offers {
 		offer.part.Quoted, offer.part.Discount = &offer.code, offer.code.step.Discount

@@ -39,6 +39,15 @@ func (m *reportMatch) rank(p *Verdict) int {
 	return len(m.offers)
 }
 
+// reservedOrder returns the order amount that the quote has reserved in any limit, or 0.
+func (m *reportMatch) reservedOrder() (amount int64) {
+	for i := range m.offers {
+		amount = max(amount, m.offers[i].part.Report.ReservedOrder)
+	}
+
+	return amount
+}
+
 // matchReport compares a report, to which nothing has been applied yet, with a quote. It returns nil if
 // they differ.
 func matchReport(r *Result, quote *Quote) *reportMatch {

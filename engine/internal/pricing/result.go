@@ -107,10 +107,17 @@ func (r *Result) TotalDiscount() (sum int64) {
 // (P6).
 func (r *Result) Declined() (*shard.Check, *Verdict) {
 	if r.Input.isReport() {
-		if check, p := r.OfflineSaleDecline(); check != nil || r.Input.Change != nil { // a change may leave the order without codes
+		mayRedeemNothing := r.Input.Change != nil || r.IsEmptyReport()
+		if check, p := r.OfflineSaleDecline(); check != nil || mayRedeemNothing {
 			return check, p
 		}
 	}
+
+	return r.DeclineOfOffers()
+}
+
+// DeclineOfOffers is Declined without the exceptions for a report.
+func (r *Result) DeclineOfOffers() (*shard.Check, *Verdict) {
 	if p := r.brokenQuote; p != nil {
 		return &p.Check, p
 	}
@@ -124,9 +131,28 @@ func (r *Result) Declined() (*shard.Check, *Verdict) {
 	case r.SessionLimit != nil:
 		return r.SessionLimit, r.Sequence[0]
 	case isEmpty: // the stacking rules exclude every code
-		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, r.Sequence[0]
+		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, r.first()
 	}
 	return nil, nil
+}
+
+// first returns the offer that carries a decline of the order. It is nil for a report without offers.
+func (r *Result) first() *Verdict {
+	if len(r.Sequence) == 0 {
+		return nil
+	}
+
+	return r.Sequence[0]
+}
+
+// IsEmptyReport reports whether a report is stored although it redeems nothing: its order is no sale yet, or gets
+// further over-limit amounts.
+func (r *Result) IsEmptyReport() bool {
+	if !r.Input.StoresEmptyReport || len(r.Applied) > 0 {
+		return false
+	}
+
+	return !r.Input.Earlier.OverLimit.IsSale || len(r.OverLimit()) > 0
 }
 
 // firstDeclines returns the decline that fails a request, and the first code without effect.
@@ -151,9 +177,9 @@ func firstDeclines(sequence []*Verdict) (worst, idle *Verdict) {
 func (r *Result) OfflineSaleDecline() (*shard.Check, *Verdict) {
 	switch {
 	case r.Cart.Outcome != coupon.OK:
-		return &shard.Check{Outcome: r.Cart.Outcome, Refuses: true}, r.Sequence[0]
+		return &shard.Check{Outcome: r.Cart.Outcome, Refuses: true}, r.first()
 	case r.Input.IsCancelled || r.Input.Earlier.IsLess:
-		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, r.Sequence[0]
+		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, r.first()
 	}
 	for _, stops := range [...]coupon.Outcome{coupon.InvalidAmount, coupon.LockedBySession} {
 		for _, p := range r.Sequence {

@@ -17,6 +17,7 @@ type Verdict struct {
 	maxPayment       int64             // the most that a card may pay; see balanceDue
 	stageCache       stageCache
 	Units            UnitGrant
+	Unquoted         int64       // of the order amount, if a limit counts that; see Cart.unquotedAmount
 	Quoted           *quotedCode // its result in the session's quote, if that applies
 	isQuotedDecline  bool        // that quote declined it
 	isRequired       bool        // it is redeemed even without an effect

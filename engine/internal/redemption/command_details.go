@@ -161,14 +161,19 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 	}
 
 	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0
-	reported := b.req.Sold && b.req.Options.AutomaticPromotions && (b.cart.Order.ByUnit || emptied)
+	isStaged := b.cart.Order.ByUnit || emptied
+	if b.isEmptyReport { // it must not alter how the order's other requests are priced
+		isStaged = !b.paid.OverLimit.IsSale
+	}
+
+	reported := b.req.Sold && b.req.Options.AutomaticPromotions && isStaged
 	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()
 
 	if reported || b.automatic.enabled && !addsCodes {
 		return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
 	}
 
-	if b.replaces != nil && b.replaces.KeepsSale && len(b.result.Applied) == 0 {
+	if b.isSaleWithoutCodes() {
 		return shard.AppendSaleWithoutCodes(details)
 	}
 
@@ -199,8 +204,9 @@ func (b *commandBuilder) withTerms(details []byte) []byte {
 // and its over-limit amounts. Both lower the total without being a step of the request.
 func (b *commandBuilder) withPriorDeduction(details []byte) []byte {
 	taken := b.cart.PriorDeduction()
-	if overLimit := b.result.OverLimit(); len(overLimit) > 0 {
-		details = orderstate.AppendOverLimit(details, overLimit)
+	if b.req.Sold || b.replaces != nil {
+		overLimit := b.result.OverLimit()
+		details = shard.AppendExcess(orderstate.AppendOverLimit(details, overLimit), b.excess(overLimit))
 		taken += overLimit.Total()
 	}
 	if taken == 0 {

@@ -82,6 +82,10 @@ func (co *checkout) format() uint32 {
 		return catalog.Format8
 	}
 
+	if (co.req.Sold || co.replaces != nil) && co.hasReportedFields() {
+		return catalog.Format8
+	}
+
 	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
 	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
 	hasNewFields := co.payment.isRequested || co.wantsGrowingHistory()
@@ -95,6 +99,14 @@ func (co *checkout) format() uint32 {
 		return catalog.Format4
 	}
 	return 0
+}
+
+// hasReportedFields reports whether the command of a report or change may have the fields of format 8.
+func (co *checkout) hasReportedFields() bool {
+	hasUnquoted := slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool { return p.Unquoted > 0 })
+	hasExcess := len(co.result.OverLimit()) > 0 && co.recordsEveryReport()
+
+	return hasUnquoted || hasExcess || co.isEmptyReport
 }
 
 func (co *checkout) needsFormat4() bool {
@@ -159,7 +171,7 @@ func (co *checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 
 // settleDecline records in the evaluation why the shard declined the command.
 func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
-	if co.automatic.enabled {
+	if co.automatic.enabled || co.isEmptyReport {
 		return co.settleCartDecline(reply)
 	}
 	if co.result == nil {
@@ -195,7 +207,7 @@ func isRequestOutcome(o coupon.Outcome) bool {
 	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
 }
 
-// settleCartDecline is settleDecline for a request with automatic promotions. After a lost race the
+// settleCartDecline is settleDecline for a request that need not have a code. After a lost race the
 // next attempt sees the cause, and applies the next best promotion or declines a named code.
 func (co *checkout) settleCartDecline(reply *shard.Reply) (done bool, err error) {
 	switch {

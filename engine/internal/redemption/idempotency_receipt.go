@@ -141,5 +141,8 @@ func (ld *loader) loadOlderReceipts(ctx context.Context) error {
 	if err := ld.loadReplacedReceipt(); err != nil {
 		return domain.WireError(ld.Call, err)
 	}
+	if err := ld.loadEmptyReport(); err != nil {
+		return err
+	}
 	return ld.loadPointsReceipt(ctx)
 }

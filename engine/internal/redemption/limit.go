@@ -37,7 +37,32 @@ func (ld *loader) loadLimits(p *loadedCode) {
 	p.Counters = append(p.Counters, make([]shard.MeterView, len(p.Usages)-len(p.Counters))...)
 	ld.loadReservedCounters(p)
 	ld.loadReservedUnits(p)
+	ld.loadReservedOrder(p)
 	ld.resolveDurations(p, zone)
+}
+
+// loadReservedOrder reads the order amount that the session of a report has reserved.
+func (ld *loader) loadReservedOrder(p *loadedCode) {
+	if !ld.req.Sold || ld.session.name.IsZero() {
+		return
+	}
+
+	ld.endSpeculation()
+
+	v := &p.Look.View
+	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
+
+	for i := range p.Usages {
+		if take := &p.Usages[i]; take.Measure == shard.MeasureOrder {
+			p.Report.ReservedOrder = max(p.Report.ReservedOrder, ld.Group.State.Reserved(ld.session.name, &place, take, ld.Customer.ID))
+		}
+	}
+
+	for _, earlier := range p.Reserved {
+		if earlier.Then.Usage.Measure == shard.MeasureOrder {
+			p.Report.ReservedOrder = max(p.Report.ReservedOrder, earlier.Amount)
+		}
+	}
 }
 
 // addOwnLimits adds the limits of a campaign or tier that apply to the request.

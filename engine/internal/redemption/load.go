@@ -66,7 +66,9 @@ func (ld *loader) resolve(role string) error {
 			return err
 		}
 	} else if len(ld.req.Redeemables) == 0 {
-		return core.NoRedeemablesError(ld.Call)
+		if err := ld.checkNoRedeemables(); err != nil {
+			return err
+		}
 	}
 	ld.View = ld.Service.core.Catalog.View()
 	if err := core.StillAllowed(ld.Call, ld.View); err != nil {

@@ -167,7 +167,11 @@ func (ld *loader) checkUnindexedOrder() error {
 		return core.FailWith(ld.Call, wire.KeyUnavailable, messages.DiskTooFullToIndex)
 	}
 
-	return core.Fail(ld.Call, wire.KeyUnavailable, "The order's redemption index is being built; try again")
+	return errOrderIndexBehind(ld.Call)
+}
+
+func errOrderIndexBehind(c *core.Call) error {
+	return core.Fail(c, wire.KeyUnavailable, "The order's redemption index is being built; try again")
 }
 
 // isSelfContainedDiscount reports whether the request spends no balance and states its own amounts.

@@ -71,6 +71,7 @@ func proposed(p *pricing.Verdict) shard.Part {
 	if p.Units.Counted {
 		use.Details = shard.AppendUnits(use.Details, use.Units)
 	}
+	use.Details = shard.AppendUnquoted(use.Details, p.Unquoted)
 	if more := use.Gift - p.Own.Credits; p.Own.Active {
 		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
 	}

@@ -91,6 +91,7 @@ type offlineSale struct {
 	redeemables []wire.Redeemable
 	at          wire.Time
 	isChange    bool
+	excess      []shard.Excess // of the order, after the sale
 }
 
 // recordOverLimit records the parts of a sale that were not redeemed and adds them to out. It reports
@@ -105,6 +106,7 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 		redeemable, isNew := &sale.redeemables[i], false
 		red := svc.redemptionFor(p, redeemable, out)
 		if want := sale.overLimit(p, redeemable, red, out); want != nil {
+			want.Amount = beyondLimits(sale.excess, svc.overLimitCodeOf(p, redeemable), want.Amount)
 			isNew, err = svc.putOverLimit(ctx, c, p, redeemable, want, out.Replayed())
 			if err == nil {
 				err = svc.publishOverLimit(ctx, c, p, redeemable, &want.BeyondLimit)
@@ -118,6 +120,15 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 		return added, core.Fail(c, wire.KeyOutcomeUnknown, "The over-limit sale is not fully recorded yet; send it again. "+core.AsWire(c, err).Details)
 	}
 	return added, domain.WireError(c, err)
+}
+
+func (svc *Service) overLimitCodeOf(p *catalog.Project, redeemable *wire.Redeemable) uint64 {
+	var look shard.Look
+
+	ref := svc.refOf(p, redeemable, nil)
+	ref.Lookup(&look)
+
+	return svc.overLimitCode(p, redeemable, &look.View)
 }
 
 // redemptionFor returns a code's redemption in out, or nil.

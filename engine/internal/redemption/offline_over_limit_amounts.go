@@ -3,12 +3,15 @@ package redemption
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // loadPriorOverLimit deducts the order's over-limit amounts from its balance.
@@ -19,6 +22,16 @@ func (ld *loader) loadPriorOverLimit() error {
 	}
 
 	ld.endSpeculation()
+
+	// A shop that got no redemption writes its edits of the order, and cannot be asked for a change.
+	if ld.req.Sold && ld.paid.IsLess {
+		isRedeemed, err := order.IsRedeemed()
+		if err != nil {
+			return domain.HistoryError(ld.Call, err)
+		}
+
+		ld.paid.IsLess = isRedeemed
+	}
 
 	remaining, err := ld.readPriorOverLimit(order)
 	if remaining == 0 || err != nil {
@@ -55,6 +68,10 @@ func (in *requestState) readPriorOverLimit(order *orderstate.ShopOrder) (remaini
 		})
 	}
 
+	if in.req.Sold && err == nil {
+		prior.IsSale, err = order.HasMember(ledger.Redemption.IsActive)
+	}
+
 	if err != nil || !order.HasOverLimit() {
 		return 0, err
 	}
@@ -79,10 +96,9 @@ func (ld *loader) loadOverLimitState() {
 		}
 
 		if p.IsReported() || ld.replaces != nil && len(ld.replaces.Held.OverLimit) > 0 {
-			p.OverLimitKey = ld.overLimitCode(p)
+			p.OverLimitKey = ld.Service.overLimitCode(ld.Project, p.Requested, &p.Look.View)
 		}
 	}
-
 }
 
 // standingDecline declines a code that already has an over-limit entry for this order, even if it is
@@ -108,13 +124,13 @@ func (ld *loader) standingDecline(p *loadedCode) coupon.Outcome {
 }
 
 // overLimitCode identifies a code, whether the request names it by its ID or its text.
-func (ld *loader) overLimitCode(p *loadedCode) uint64 {
+func (svc *Service) overLimitCode(p *catalog.Project, requested *wire.Redeemable, v *shard.CodeView) uint64 {
 	var name string
-	if v := &p.Look.View; v.Found && v.Ordinal != shard.NoCode {
-		name = ld.Service.domain.VoucherID(v.Slot, v.Ordinal)
+	if v.Found && v.Ordinal != shard.NoCode {
+		name = svc.domain.VoucherID(v.Slot, v.Ordinal)
 	} else {
-		name = pricing.FoldedCode(ld.Project, p.Requested.ID)
+		name = pricing.FoldedCode(p, requested.ID)
 	}
 
-	return ld.Service.core.KeyHash(ld.Project.Ordinal, core.OpBeyondLimit, name).Lo
+	return svc.core.KeyHash(p.Ordinal, core.OpBeyondLimit, name).Lo
 }

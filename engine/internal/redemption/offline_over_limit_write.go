@@ -11,9 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// writeOverLimit records the amounts of an offline sale that redeemed nothing, and so has no record of
-// its own. It repeats the stored order with them, or creates it. After an error, a retry of the sale
-// completes it.
+// writeOverLimit records the amounts of an offline sale that redeemed nothing, where it cannot have a record
+// of its own; see recordsEveryReport. It repeats the stored order with them, or creates it. After an error,
+// a retry of the sale completes it.
 func (r *Redemption) writeOverLimit(ctx context.Context) error {
 	if len(r.result.OverLimit()) == 0 {
 		return nil

@@ -7,6 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -48,12 +50,12 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 	r := svc.NewRedemption(c, req)
 	defer r.Release()
 	reply, err := r.runOffline(ctx)
+	if redeemedNothing := err == nil && !reply.Replayed && len(r.result.Applied) == 0; redeemedNothing && first {
+		r.countDecline()
+	}
 	if err != nil || reply.Outcome == coupon.OK {
 		err = r.finish(nil, &reply, err, out)
 	} else {
-		if first {
-			_ = r.failed(r.declineError(&reply, nil)) // counted, but not returned to the caller
-		}
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
 		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &shard.Record{Details: r.appendOmitted(nil)})
 	}
@@ -61,6 +63,9 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 		return false, err
 	}
 	sale := offlineSale{sourceID: req.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: req.Redeemables, at: req.CreatedAt}
+	if sale.excess, err = r.excessAfter(&reply); err != nil {
+		return false, err
+	}
 	added, err := svc.recordOverLimit(ctx, c, &sale, out)
 	if err == nil && reply.Outcome != coupon.OK {
 		if added && first {
@@ -75,7 +80,31 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 	return false, err
 }
 
-// runOffline decides the sale. A declined reply with a nil error means that no code was redeemed.
+// countDecline logs and counts why a report redeemed nothing. The caller does not get it as an error.
+func (r *Redemption) countDecline() {
+	var check *shard.Check
+
+	if check, r.blamed = r.result.DeclineOfOffers(); r.blamed != nil {
+		_ = r.failed(r.Describer().Decline(r.blamed, check))
+	}
+}
+
+// excessAfter returns the over-limit discounts of the order after a report.
+func (r *Redemption) excessAfter(reply *shard.Reply) ([]shard.Excess, error) {
+	all := r.priorOrder.order.Excess()
+	if reply.Outcome != coupon.OK {
+		return all, nil
+	}
+
+	var rec shard.Record
+	if found, err := domain.Record(r.Group, reply.Seq, &rec); !found {
+		return nil, core.AfterCommit(r.Call, domain.HistoryError(r.Call, err))
+	}
+
+	return orderstate.RestateExcess(all, &rec), nil
+}
+
+// runOffline decides the sale. A declined reply with a nil error means that it has no record.
 func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err error) {
 	if err := r.Begin(ctx); err != nil {
 		return reply, err

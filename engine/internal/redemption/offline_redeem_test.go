@@ -134,12 +134,12 @@ func TestOverLimitUseIsRecordedNotRedeemed(t *testing.T) {
 	w.OK(err)
 	w.Advance(48 * time.Hour)
 
-	const all = "USED 1 quantity_exceeded, CARD 1000 gift_amount_exceeded, OFF 2 voucher_disabled, OVER 3 voucher_expired, NONE 4 not_found, DEAR 700 budget_exceeded"
+	const all = "USED 1 quantity_exceeded, CARD 1000 gift_amount_exceeded, OFF 2 voucher_disabled, OVER 3 voucher_expired, NONE 4 not_found, DEAR 50 budget_exceeded"
 	some := []string{naming(gave("USED", 1), "CARD"+paidBy(3000), gave("OFF", 2), gave("OVER", 3), gave("NONE", 4), gave("FINE", 5), gave("DEAR", 700)), cartOf("1", 6000)}
 	alone := []string{naming(gave("USED", 600)), cartOf("2", 6000)}
 	w.shares(w.sells(all, some...).Order, "5+2000")
 	entry := w.sells("USED 600 quantity_exceeded", alone...)
-	if len(entry.Redemptions) != 0 || entry.Order != nil || entry.BeyondLimit[0].OrderSourceID != "2" || entry.BeyondLimit[0].Currency != "USD" {
+	if len(entry.Redemptions) != 0 || entry.Order.TotalAmount != 5400 || entry.BeyondLimit[0].OrderSourceID != "2" || entry.BeyondLimit[0].Currency != "USD" {
 		t.Errorf("%s", jsonOf(t, entry))
 	}
 	w.sells("CARD 5 gift_amount_exceeded", naming("CARD"+paidBy(5)), cartOf("3", 6000))

@@ -100,6 +100,7 @@ func (r *Redemption) identify() error {
 
 // Attempt loads and evaluates the request once.
 func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
+	r.setEmptyReport(false)
 	if err := r.load(ctx); err != nil {
 		return 0, err
 	}
@@ -140,6 +141,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	action, err := r.conclude(ctx)
 	if err != nil || action == actionDecline {
 		return action, err
+	}
+	if r.result.IsEmptyReport() {
+		return action, r.concludeEmptyReport()
 	}
 	return action, r.checkExpectedTotal(ctx)
 }

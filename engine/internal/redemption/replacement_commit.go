@@ -6,6 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard"
@@ -111,6 +113,15 @@ func (svc *Service) RenderChange(c *core.Call, g *core.ShardGroup, change *shard
 // RecordOverLimit records what a committed offline change has granted beyond the limits of its codes.
 func (svc *Service) RecordOverLimit(ctx context.Context, c *core.Call, order []byte, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	sale := &offlineSale{sourceID: string(order), redeemables: req.Redeemables.Value, isChange: true}
+
+	id, _ := svc.core.Secret.ParseID(coupon.PrefixRedemption, out.Parent.ID) // RenderChange has formatted it
+
+	var change shard.Record
+	if found, err := domain.Event(svc.core.ShardOf(id.Slot), id, &change); !found {
+		return core.AfterCommit(c, domain.HistoryError(c, err))
+	}
+
+	sale.excess = orderstate.RestateExcess(nil, &change)
 	_, err := svc.recordOverLimit(ctx, c, sale, out)
 
 	return err

@@ -17,7 +17,12 @@ func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err err
 		return quote
 	}
 
+	in.StoresEmptyReport = co.Group != nil && co.recordsEveryReport()
 	co.setResult(pricing.Price(in, &co.workspace))
+
+	if err == nil && len(co.Codes) == 0 {
+		return co.checkCart()
+	}
 
 	return domain.WireError(co.Call, err)
 }

@@ -48,6 +48,8 @@ type requestState struct {
 	cancelled  bool             // the stored order is cancelled
 	replaces   *Replacement     // the redemptions that an order change replaces, or nil
 
+	isEmptyReport bool // see setEmptyReport
+
 	sales []pricing.AppliedSale // precede the codes, which do not include them
 
 	speculation speculation
