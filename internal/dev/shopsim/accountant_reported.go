@@ -24,8 +24,6 @@ type twinSale struct {
 
 	addsTax    bool // the report includes tax in the amounts of its lines
 	losesQuote bool // the reservation ends before the report
-
-	limitsOrderAmount bool // one of its offers does
 }
 
 // CheckReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
@@ -60,10 +58,6 @@ func (t *twinSale) compare() {
 
 	want := t.sell(checkout, quote)
 
-	if reportsLargerOrder := t.addsTax || quote.addsUnits(); reportsLargerOrder && t.limitsOrderAmount {
-		return // the limit counts the reported amount
-	}
-
 	// A connector quotes the lines in one order, and reports them in another.
 	checkout, quote = t.reserve("-reported", sample(t.shop.dice, len(t.cart.lines), t.cart.lines))
 	if t.losesQuote && t.canPriceAgain(quote) {
@@ -71,34 +65,10 @@ func (t *twinSale) compare() {
 	}
 
 	got := t.sell(t.reportOf(checkout, quote), quote)
-	if t.exceedsOrderLimit(quote) {
-		return
-	}
 
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		t.evidence.require(reportIsRedemption, got[name] == want[name], "%s = %s, want %s", name, got[name], want[name])
 	}
-}
-
-// exceedsOrderLimit reports whether gifts and tax take a quote over a limit on the order amount, even for
-// a new customer. Summaries do not list limits per customer.
-func (t *twinSale) exceedsOrderLimit(quote *pricedOrder) bool {
-	reported := quote.Amount
-	if t.addsTax {
-		for _, l := range quote.Items {
-			reported += l.tax()
-		}
-	}
-
-	for _, offer := range quote.Offers {
-		for _, limit := range t.catalog.limits[campaignOf(cmp.Or(offer.Name, offer.ID))] {
-			if limit.OrderAmount > 0 && reported > limit.OrderAmount {
-				return true
-			}
-		}
-	}
-
-	return false
 }
 
 func (l pricedLine) tax() int { return (l.Price*l.Quantity - l.Deducted) * taxPercent / 100 }
@@ -217,16 +187,12 @@ func (t *twinSale) sell(request object, quote *pricedOrder) saleBooks {
 
 func (t *twinSale) readLimits(books saleBooks, campaign string) {
 	var summary struct {
-		Limits []struct {
-			Used, Locked int
-			OrderAmount  int `json:"order_amount"`
-		}
+		Limits []struct{ Used, Locked int }
 	}
 	t.fetch(get("/v1/campaigns/"+campaign+"/summary"), &summary)
 
 	for i, limit := range summary.Limits {
 		books[fmt.Sprint("limit ", i, " of ", campaign)] = fmt.Sprint(limit.Used, " used and ", limit.Locked, " reserved")
-		t.limitsOrderAmount = t.limitsOrderAmount || limit.OrderAmount > 0
 	}
 }
 
