@@ -8793,7 +8793,7 @@ components:
       description: 'Request body of `POST /v1/redemptions`, `POST /v1/validations` and `POST /v1/explain`, and of the legacy endpoints that take the code in the path.'
       type: object
       properties:
-        redeemables: {type: array, minItems: 1, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 628 promotion tiers and 30 codes.'}
+        redeemables: {type: array, minItems: 1, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'Up to 30. An offline sale can have 628 promotion tiers and 30 codes, or omit the field.'}
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
@@ -8914,7 +8914,7 @@ components:
         refund_amount: {type: integer, minimum: 0, description: 'After the change of a paid order, the amount to refund through your payment provider: a negative `difference_due`, or zero. *Scrip extension.*'}
         repricing: {type: string, enum: [as_sold], description: 'Set in the preview of a change that is priced on the terms of its sale. *Scrip extension.*'}
         spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
-        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
+        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
         paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
     LeftOut:
       description: Redeemables that were not applied, with the reason for each. Omitted when there are none.
@@ -12098,7 +12098,7 @@ components:
         related_object_type: {type: string, enum: [voucher, promotion_tier], description: 'The type of the redeemed object.'}
         currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
         given_amount: {type: integer, minimum: 0, description: 'The total that the shop granted.'}
-        amount: {type: integer, minimum: 0, description: 'The part that could not be redeemed.'}
+        amount: {type: integer, minimum: 0, description: 'The part that the limits or the balance did not cover. If the code was declined for another reason, it equals `given_amount`.'}
         key: {type: string, description: 'The error key, or the reason the code was skipped.'}
         message: {type: string, description: 'The reason in English.'}
         details: {type: string, description: 'More about the reason.'}
@@ -13863,7 +13863,7 @@ components:
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
         order: {$ref: '#/components/schemas/OrderCalculated', description: 'Included if `options.expand` has `order`.'}
-        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
+        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
         paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
     BatchResponseMinimal:
       type: object
