@@ -82,7 +82,7 @@ func (co *checkout) format() uint32 {
 		return catalog.Format8
 	}
 
-	if (co.req.Sold || co.replaces != nil) && co.hasReportedFields() {
+	if co.hasReportedFields() {
 		return catalog.Format8
 	}
 
@@ -103,6 +103,10 @@ func (co *checkout) format() uint32 {
 
 // hasReportedFields reports whether the command of a report or change may have the fields of format 8.
 func (co *checkout) hasReportedFields() bool {
+	if !co.req.Sold && co.replaces == nil {
+		return false
+	}
+
 	hasUnquoted := slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool { return p.Unquoted > 0 })
 	hasExcess := len(co.result.OverLimit()) > 0 && co.recordsEveryReport()
 
