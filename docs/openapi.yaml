@@ -8675,7 +8675,7 @@ components:
         reward: {$ref: '#/components/schemas/RewardUse'}
         pin: {type: string, description: 'The card''s PIN, if it has one. *Scrip extension.*'}
         scanned: {type: boolean, description: 'Whether the card was scanned. Scanned cards need no PIN unless the campaign always requires one. Not available to public keys. *Scrip extension.*'}
-        given: {$ref: '#/components/schemas/Given', description: 'With `sold`, the discount that was granted. For gift cards, use `gift.credits`. *Scrip extension.*'}
+        given: {$ref: '#/components/schemas/Given', description: 'With `sold`, the discount that was granted. For gift cards and points, use `gift.credits`. *Scrip extension.*'}
     ShownKey:
       description: 'The `Idempotency-Key` header or batch item `idempotency_key`, echoed only in the response to the `POST` that sent it, because the server stores only a hash. Omitted if the key was derived from another body field. *Scrip extension.*'
       type: string
@@ -8811,7 +8811,8 @@ components:
         created_at: {type: string, format: date-time, description: 'When the redemption occurred. Ignored without `past` or `sold`. *Scrip extension.*'}
         now: {type: string, format: date-time, description: 'The time to simulate, for requests without side effects. Defaults to now. *Scrip extension.*'}
         expected_total: {type: integer, minimum: 0, description: 'The `order.total_amount` that you have authorized. If the redemption has another total, it fails with `outdated_copy` and changes nothing. Validations ignore it. *Scrip extension.*'}
-        sold: {type: boolean, description: 'Reports a completed sale, with the amount granted for each redeemable. Declined redeemables are returned in `beyond_limit`. Requires `order.source_id` and the `sold` scope. *Scrip extension.*'}
+        sold: {type: boolean, description: 'Reports a completed sale, with its `quote` or the amount granted for each redeemable. Declined redeemables are returned in `beyond_limit`. Requires `order.source_id` and the `sold` scope. *Scrip extension.*'}
+        quote: {anyOf: [{$ref: '#/components/schemas/OrderCalculated'}, {$ref: '#/components/schemas/OrderMinimal'}], description: 'With `sold`, the unchanged `order` of the validation that the customer has paid for. Send it with that validation''s request, which needs `automatic_promotions`. A minimal response must expand the order. The sale is recorded as quoted, even if its offers have changed. *Scrip extension.*'}
     Identifiers:
       description: 'The values by which `per_identifier` limits are counted, such as `{"device": "a81f"}`. Empty values are ignored. *Scrip extension.*'
       type: object
@@ -10412,6 +10413,7 @@ components:
         sale: {type: boolean, description: 'Whether it is a sale, which applies before all other offers.'}
         level: {type: string, enum: [ITEM, ORDER, PAYMENT], description: 'What it applies to. Only `ITEM` offers appear in the `adjustments` of lines.'}
         amount: {type: integer, description: 'The amount in minor units, including the value of added free units.'}
+        points: {type: integer, description: 'The points that a loyalty card spends.'}
     Adjustment:
       description: The discount of one offer on a line.
       type: object

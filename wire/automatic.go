@@ -26,6 +26,9 @@ type AppliedOffer struct {
 	Level     string `json:"level"`
 	Amount    int64  `json:"amount"` // including the value of added free units
 
+	// Points is what a loyalty card spends.
+	Points int64 `json:"points,omitempty"`
+
 	// DisplayName is the campaign's customer-facing name in the request's language, if it has one.
 	DisplayName string `json:"display_name,omitempty"`
 }

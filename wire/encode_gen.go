@@ -883,6 +883,11 @@ func (v *RedeemRequest) append(w *writer) {
 	if v.Sold {
 		b = appendBool(append(b, `,"sold":`...), v.Sold)
 	}
+	if v.Quote != nil {
+		w.buf = append(b, `,"quote":`...)
+		w.appendOrderCalculated(v.Quote)
+		b = w.buf
+	}
 	if v.ExpectedTotal.Set {
 		b = appendOptInt(append(b, `,"expected_total":`...), v.ExpectedTotal)
 	}
@@ -2075,6 +2080,9 @@ func (v *AppliedOffer) append(w *writer) {
 	}
 	b = appendString(append(b, `,"level":`...), v.Level)
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	if v.Points != 0 {
+		b = appendInt(append(b, `,"points":`...), v.Points)
+	}
 	if v.DisplayName != "" {
 		b = appendString(append(b, `,"display_name":`...), v.DisplayName)
 	}

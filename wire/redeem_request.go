@@ -39,9 +39,12 @@ type RedeemRequest struct {
 	CreatedAt Time `json:"created_at,omitzero"`
 	// Now overrides the evaluation time of a read-only request. Scrip extension.
 	Now Time `json:"now,omitzero"`
-	// Sold reports an offline sale completed at CreatedAt. Each redeemable carries the amount
-	// granted. Scrip extension.
+	// Sold reports a sale completed at CreatedAt. The amounts granted are in Quote, or else in each
+	// redeemable. Scrip extension.
 	Sold bool `json:"sold,omitempty"`
+	// Quote is the order of the validation that priced a Sold request, which is otherwise unchanged.
+	// The sale is recorded as quoted, even if its offers have changed since. Scrip extension.
+	Quote *OrderCalculated `json:"quote,omitempty"`
 	// ExpectedTotal makes a redemption fail with outdated_copy, and change nothing, unless the order's
 	// total_amount has this value. Scrip extension.
 	ExpectedTotal Opt[int64] `json:"expected_total,omitzero"`
@@ -62,7 +65,7 @@ type (
 
 var requestFields = fieldNames{"redeemables", "order", "customer", "tracking_id", "metadata", "options",
 	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned", "sold",
-	"expected_total"}
+	"expected_total", "quote"}
 
 // Reset empties r and keeps its memory. The next Decode overwrites
 // everything that was decoded before.
@@ -243,7 +246,12 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.bool(&r.Sold))
 		case 19:
 			f.done(in.amount(&r.ExpectedTotal))
+		case 20:
+			f.done(in.quote(&r.Quote, &r.space))
 		}
+	}
+	if r.Quote != nil && !r.Sold && f.err == nil {
+		return fieldErr(KeyInvalidPayload, "quote", "is only allowed with sold")
 	}
 	if f.skippedDry && !r.Dry && f.err == nil {
 		return errMisspelledDry()

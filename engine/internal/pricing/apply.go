@@ -94,8 +94,11 @@ func (ps *pass) admit(p *Verdict, filter *selection.Filter, hasFailed bool) bool
 		return false // by an earlier pass
 	}
 
+	// A card that has paid is charged, whatever it was combined with.
+	hasPaid := p.IsReported() && p.PaymentRank() != 0
+
 	p.Skip = ""
-	if isAdmitted := filter.IsOpen() || p.IsAutomatic() || p.Quoted != nil || ps.in.isOnOrder(p); !isAdmitted {
+	if isAdmitted := filter.IsOpen() || p.IsAutomatic() || p.Quoted != nil || hasPaid || ps.in.isOnOrder(p); !isAdmitted {
 		p.Skip = filter.Admit(p.Member())
 	}
 

@@ -24,7 +24,7 @@ func (in *Input) PricesByUnit() bool {
 	}
 
 	// These features have no older results, so older discounts do not turn them off.
-	if in.Stacking.ProductsMode == wire.ProductsOnce || in.hasPromotions() || len(in.Sales) > 0 {
+	if in.Stacking.ProductsMode == wire.ProductsOnce || in.hasPromotions() || in.ReportsQuote || len(in.Sales) > 0 {
 		return true
 	}
 

@@ -53,6 +53,7 @@ type Input struct {
 	NearMisses   bool // measure what the nearest promotions lack
 	IsStacked    bool // the redemptions get a parent record
 	IsReconciled bool // the payments have already happened
+	ReportsQuote bool // the report is that of a quote with automatic promotions
 	AnyRedeemer  bool // the project lets any customer redeem an owned code
 
 	StoresEmptyReport bool // a report is a sale even if it redeems nothing

@@ -77,6 +77,7 @@ type OwnUse struct {
 type Report struct {
 	Amount int64
 	Shares []int64 // of each line; empty if the shop reported none
+	Points int64   // what a loyalty card has spent
 
 	// ReservedOrder is the order amount that the session has reserved in the offer's limits, or 0.
 	ReservedOrder int64

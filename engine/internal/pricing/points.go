@@ -29,8 +29,11 @@ func (p *Offer) PointsFit() bool {
 	return p.Reward != nil || p.Requested.Reward.ID == ""
 }
 
-// Points returns the reward's price, or else the requested points.
+// Points returns the reported points, the reward's price, or else the requested points.
 func (p *Offer) Points() int64 {
+	if p.IsReported() && p.Report.Points > 0 {
+		return p.Report.Points
+	}
 	if p.Reward != nil && !p.PaysWithPoints() {
 		return p.Reward.Points
 	}
@@ -67,7 +70,11 @@ func payWithPoints(cart *Cart, p *Verdict) coupon.Outcome {
 	}
 	money, points := rateOf(coin, cart.Home)
 	offered := p.Points()
-	if offered == 0 {
+	switch {
+	case p.IsReported(): // at the rate of the sale, up to the balance
+		money, points = p.Report.Amount, max(offered, 1)
+		offered = min(points, max(v.Balance, 1))
+	case offered == 0:
 		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
 	}
 	worth, _ := ledger.MulDiv(offered, money, points)
@@ -124,4 +131,32 @@ func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int
 	money, points := rateOf(coin, currency)
 	worth, _ := ledger.MulDiv(has, money, points)
 	return worth
+}
+
+// PointsCost returns the fewest points that buy an amount.
+func PointsCost(coin *wire.RewardCoin, currency coupon.Currency, amount int64) int64 {
+	money, points := rateOf(coin, currency)
+
+	cost, hasFraction := ledger.MulDiv(amount, points, money)
+	if hasFraction {
+		cost++
+	}
+
+	return cost
+}
+
+// PointsFor returns what a loyalty card spends in a quote for a report, or 0 unless it pays amount there.
+// q may be nil.
+func (q *Quote) PointsFor(card *Offer, amount int64) int64 {
+	if q == nil || q.outline == nil {
+		return 0
+	}
+
+	for i := range q.codes {
+		if q.outline.codes[i] == card.soldCode() && q.codes[i].step.Taken() == amount {
+			return q.codes[i].points
+		}
+	}
+
+	return 0
 }

@@ -3,6 +3,7 @@ package redemption
 import (
 	"encoding/binary"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -37,6 +38,10 @@ func (val validation) renderOffers(s *render.OrderSteps, order *wire.OrderCalcul
 		if p.Look.View.IsGift {
 			offers[i].Level = wire.LevelPayment
 		}
+
+		if p.Look.View.InPoints() {
+			offers[i].Points = p.Use.Gift
+		}
 	}
 
 	s.RenderOffers(order, offers, val.result.OmittedPromotions)
@@ -59,6 +64,10 @@ func renderRedeemedOffers(out *wire.RedeemResponse, s *render.StoredOrder) {
 
 		if s.Children[i].Flags&shard.RecordIsGift != 0 {
 			offers[i].Level = wire.LevelPayment
+		}
+
+		if s.Children[i].Currency == coupon.Points.Numeric() {
+			offers[i].Points = s.Children[i].Gift
 		}
 	}
 

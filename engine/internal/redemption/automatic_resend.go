@@ -145,7 +145,12 @@ func (ld *loader) compareWith(parent *shard.Record) (cartMatch, error) {
 		return otherGoods, domain.HistoryError(ld.Call, err)
 	}
 
-	return compareGoods(ld.req.Order.Items, ledger.WithoutAdded(redeemed)), nil
+	mark, err := readQuoteMark(parent)
+	if err != nil {
+		return otherGoods, domain.HistoryError(ld.Call, err)
+	}
+
+	return compareGoods(ld.req.Order.Items, ledger.WithoutAdded(mark.markGifts(redeemed))), nil
 }
 
 // checkSameGoods rejects the reuse of a key for other goods, which its fingerprint does not cover.

@@ -160,6 +160,10 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 		details = shard.AppendDetail(details, shard.TagStaged, []byte{1})
 	}
 
+	if b.late != nil {
+		details = appendQuoteMark(details, b.late.quote)
+	}
+
 	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0
 	isStaged := b.cart.Order.ByUnit || emptied
 	if b.isEmptyReport { // it must not alter how the order's other requests are priced

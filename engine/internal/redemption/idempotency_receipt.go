@@ -31,7 +31,7 @@ func (ld *loader) resolveAnchor() {
 		ld.anchor = ld.replaces.Key.anchor
 		return
 	}
-	if ld.automatic.enabled {
+	if ld.isKeyedByOrder() {
 		ld.anchor = ld.orderAnchor()
 		return
 	}
@@ -121,6 +121,9 @@ func (ld *loader) findReceipt() {
 
 // loadOlderReceipts extends the receipt search to archived and replaced redemptions, and to spent points.
 func (ld *loader) loadOlderReceipts(ctx context.Context) error {
+	if ld.late != nil { // its checkout has searched
+		return ld.checkLatePayment()
+	}
 	if err := ld.loadClaimedReceipt(); err != nil || ld.priorOrder.replayed {
 		return err
 	}
@@ -142,6 +145,9 @@ func (ld *loader) loadOlderReceipts(ctx context.Context) error {
 		return domain.WireError(ld.Call, err)
 	}
 	if err := ld.loadEmptyReport(); err != nil {
+		return err
+	}
+	if err := ld.loadPaidSale(); err != nil {
 		return err
 	}
 	return ld.loadPointsReceipt(ctx)

@@ -94,7 +94,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 	}
 	several := rec.Kind == shard.KindOrder
 	// first-release records are matched by amount alone
-	if _, isChange := orderstate.DuesOf(rec); several != (ld.isStacked() || isChange) {
+	if _, isChange := orderstate.DuesOf(rec); several != (ld.isStacked() || isChange || ld.automatic.replays) {
 		return true, ld.errKeyConflict(rec, "")
 	}
 	ids := rec.Members()
@@ -116,9 +116,14 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 	if back != len(ids) {
 		details = "Some of the vouchers of this request were rolled back, the others are still redeemed. Roll back the rest before you redeem all of them again"
 	}
+	return true, ld.errRolledBack(rec, details)
+}
+
+func (ld *loader) errRolledBack(rec *shard.Record, details string) error {
 	decline := core.Declined(ld.Call, coupon.AlreadyRolledBack, details)
 	decline.ResourceID, decline.ResourceType = ld.Service.domain.RedemptionID(rec.ID), "redemption"
-	return true, decline
+
+	return decline
 }
 
 // countRolledBack counts the fully rolled back redemptions, following order changes. A code removed by a

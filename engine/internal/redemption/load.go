@@ -248,6 +248,10 @@ func (ld *loader) loadOffer(p *loadedCode) {
 
 	p.Exists = p.loadFacts(ld)
 
+	if p.IsReported() {
+		ld.loadReportedPoints(p)
+	}
+
 	ld.loadRules(p)
 
 	ld.loadDiscount(p)

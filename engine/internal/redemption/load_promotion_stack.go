@@ -56,5 +56,5 @@ func (ld *loader) stackAnchor() anchor {
 
 // isStacked reports whether the response has a parent redemption.
 func (in *requestState) isStacked() bool {
-	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil || in.automatic.enabled || in.isEmptyReport
+	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil || in.isKeyedByOrder() || in.isEmptyReport
 }

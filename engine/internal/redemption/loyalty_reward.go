@@ -21,6 +21,12 @@ func (ld *loader) loadReward(p *loadedCode) *pricing.Reward {
 	if !ok {
 		return nil
 	}
+
+	return ld.assignedReward(p, d)
+}
+
+// assignedReward returns the reward of an assignment, or nil if it is unavailable.
+func (ld *loader) assignedReward(p *loadedCode, d *catalog.Document) *pricing.Reward {
 	price, ok := ld.Service.domain.Rewards.Of(d)
 	reward, known := ld.Service.domain.Rewards.Of(ld.View.Document(d.Parent))
 	if !ok || !known {

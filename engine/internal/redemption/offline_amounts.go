@@ -80,5 +80,5 @@ func reportedShares(given *wire.Given, n int) []int64 {
 
 // newReport returns what a shop has granted for an entry, on an order with a number of lines.
 func newReport(entry *wire.Redeemable, lines int) *pricing.Report {
-	return &pricing.Report{Amount: reportedAmount(entry), Shares: reportedShares(entry.Given, lines)}
+	return &pricing.Report{Amount: reportedAmount(entry), Shares: reportedShares(entry.Given, lines), Points: entry.Reward.Points.Value}
 }

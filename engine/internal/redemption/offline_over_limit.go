@@ -174,6 +174,8 @@ func (s *offlineSale) overLimit(p *catalog.Project, redeemable *wire.Redeemable,
 	switch {
 	case red.Gift != nil:
 		reason, entry.Amount = wire.NewError(wire.KeyGiftAmountExceeded, ""), given-red.Gift.Amount
+	case redeemable.Gift.Credits.Set && red.Order != nil: // points, or a minimal response
+		reason, entry.Amount = wire.NewError(wire.KeyGiftAmountExceeded, ""), given-red.Order.TotalAppliedDiscountAmount
 	case s.isChange && red.Order != nil:
 		reason = wire.NewError(wire.KeyQuantityExceeded, "The discount cannot increase: the code has expired or its budget is spent")
 		entry.Amount -= red.Order.TotalAppliedDiscountAmount

@@ -102,10 +102,10 @@ func (ld *loader) loadOverLimitState() {
 }
 
 // standingDecline declines a code that already has an over-limit entry for this order, even if it is
-// available again, since the merchant may have resolved it. It also declines a loyalty card, for which the
-// sale states no points.
+// available again, since the merchant may have resolved it. It also declines a loyalty card whose points are
+// unknown.
 func (ld *loader) standingDecline(p *loadedCode) coupon.Outcome {
-	reason, isDeclined := coupon.RedemptionRules, p.Exists && p.Look.View.InPoints()
+	reason, isDeclined := coupon.RedemptionRules, ld.lacksReportedPoints(p)
 
 	if d, ok := ld.Service.findOverLimit(ld.View, ld.Project, ld.req.Order.SourceID, p.Requested); ok && p.Held == nil {
 		entry, _ := decodeOverLimit(d) // an unreadable entry still counts

@@ -21,11 +21,11 @@ import (
 // offlineSalesVersion is the first log version that supports the over-limit list.
 const offlineSalesVersion = 3
 
-// redeemOffline is Redeem for an offline sale.
-func (svc *Service) redeemOffline(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	again, err := svc.reportOfflineSale(ctx, c, req, out, true)
+// redeemOffline records a report. late is nil unless the report is that of a quote.
+func (svc *Service) redeemOffline(ctx context.Context, c *core.Call, req *wire.RedeemRequest, late *latePayment, out *wire.RedeemResponse) error {
+	again, err := svc.reportOfflineSale(ctx, c, req, late, out, true)
 	if again {
-		_, err = svc.reportOfflineSale(ctx, c, req, out, false)
+		_, err = svc.reportOfflineSale(ctx, c, req, late, out, false)
 	}
 	if err == nil && len(out.Redemptions) == 0 {
 		err = svc.releaseOfflineSession(ctx, c, req)
@@ -46,10 +46,14 @@ func (svc *Service) releaseOfflineSession(ctx context.Context, c *core.Call, req
 // reportOfflineSale redeems what it can and records the rest. again is set if it redeemed nothing and added
 // entries: a concurrent duplicate may have redeemed without seeing them, which a second call
 // detects.
-func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, first bool) (again bool, err error) {
+func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wire.RedeemRequest, late *latePayment, out *wire.RedeemResponse, first bool) (again bool, err error) {
 	r := svc.NewRedemption(c, req)
 	defer r.Release()
+	r.late = late
 	reply, err := r.runOffline(ctx)
+	if err == errOrderRedeemed {
+		return false, err
+	}
 	if redeemedNothing := err == nil && !reply.Replayed && len(r.result.Applied) == 0; redeemedNothing && first {
 		r.countDecline()
 	}
@@ -62,11 +66,7 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 	if err != nil {
 		return false, err
 	}
-	sale := offlineSale{sourceID: req.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: req.Redeemables, at: req.CreatedAt}
-	if sale.excess, err = r.excessAfter(&reply); err != nil {
-		return false, err
-	}
-	added, err := svc.recordOverLimit(ctx, c, &sale, out)
+	added, err := r.listOverLimit(ctx, req, &reply, out)
 	if err == nil && reply.Outcome != coupon.OK {
 		if added && first {
 			return true, nil
@@ -78,6 +78,16 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 		r.renderPayment(out)
 	}
 	return false, err
+}
+
+// listOverLimit is recordOverLimit for a report that has been decided.
+func (r *Redemption) listOverLimit(ctx context.Context, report *wire.RedeemRequest, reply *shard.Reply, out *wire.RedeemResponse) (added bool, err error) {
+	sale := offlineSale{sourceID: report.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: report.Redeemables, at: report.CreatedAt}
+	if sale.excess, err = r.excessAfter(reply); err != nil {
+		return false, err
+	}
+
+	return r.Service.recordOverLimit(ctx, r.Call, &sale, out)
 }
 
 // countDecline logs and counts why a report redeemed nothing. The caller does not get it as an error.
@@ -177,10 +187,30 @@ func (ld *loader) checkOfflineSale() error {
 		return err
 	}
 	for i := range req.Redeemables {
-		if err := checkReportedAmount(c, fmt.Sprintf("redeemables[%d].", i), &req.Redeemables[i], len(req.Order.Items)); err != nil {
+		field, redeemable := fmt.Sprintf("redeemables[%d].", i), &req.Redeemables[i]
+
+		var err error
+		if redeemable.Reward == (wire.RewardUse{}) {
+			err = checkReportedAmount(c, field, redeemable, len(req.Order.Items))
+		} else {
+			err = ld.checkReportedPoints(field, redeemable)
+		}
+		if err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+// checkReportedPoints validates an entry with a reward, which only the report of a quote has.
+func (ld *loader) checkReportedPoints(field string, redeemable *wire.Redeemable) error {
+	switch {
+	case ld.late == nil:
+		return core.Field(ld.Call, wire.KeyNotSupported, field+"reward", "A completed sale states what points paid in gift.credits. To buy a reward, send the quote, or redeem it without sold")
+	case coupon.CheckAmount(redeemable.Reward.Points.Value) != nil:
+		return core.Field(ld.Call, wire.KeyInvalidPayload, "quote.offers", "is outside the allowed range for amounts")
+	}
+
 	return nil
 }
 
@@ -190,8 +220,6 @@ func checkReportedAmount(c *core.Call, field string, redeemable *wire.Redeemable
 	switch {
 	case redeemable.Object == wire.ObjectPromotionStack:
 		return core.Field(c, wire.KeyNotSupported, field+"object", "A completed sale must list each tier of a stack with its discount")
-	case redeemable.Reward != (wire.RewardUse{}):
-		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points must be spent in a separate redemption, without sold")
 	case given == nil && !redeemable.Gift.Credits.Set:
 		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must specify the discount; for a card payment, use gift.credits")
 	case coupon.CheckAmount(reportedAmount(redeemable)) != nil || redeemable.Gift.Credits == wire.Some[int64](0):

@@ -54,7 +54,8 @@ func (ld *loader) needsPIN(p *loadedCode) bool {
 		return false
 	case prompt == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
-		return !p.Requested.Scanned && !ld.req.Sold || core.AsShopper(ld.Call) != nil
+		isOffline := ld.req.Sold && ld.late == nil // the shop could not have a PIN checked
+		return !p.Requested.Scanned && !isOffline || core.AsShopper(ld.Call) != nil
 	}
 	return prompt == wire.AskPINAlways
 }

@@ -59,6 +59,7 @@ func (ld *loader) fillInput(in *pricing.Input) {
 
 	in.Partial, in.IsStacked, in.IsReconciled = ld.partial || ld.isRemainder, ld.isStacked(), ld.reconciled() != nil
 	in.NearMisses, in.UnavailableGifts = ld.req.Options.NearMisses, ld.req.Options.UnavailableGifts
+	in.ReportsQuote = ld.late != nil
 	in.AnyRedeemer = domain.DefaultsOf(ld.Project).AnyRedeemer
 
 	if ld.replaces != nil {

@@ -45,7 +45,7 @@ func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReq
 		return svc.dryRun(ctx, &c, req, out)
 	}
 	if req.Sold {
-		return svc.redeemOffline(ctx, &c, req, out)
+		return svc.redeemSold(ctx, &c, req, out)
 	}
 	r := svc.NewRedemption(&c, req)
 	defer r.Release()
@@ -86,16 +86,26 @@ func (r *Redemption) identify() error {
 		return err
 	}
 	r.encodeOrder()
-	id := r.Service.identifyRedemption(r.Call, r.Project, r.req)
-	if keepsGeneratedKey := r.id.Flags&id.Flags&shard.FlagMinted != 0; !keepsGeneratedKey { // see restart
-		r.id = id
-	}
-	r.id.Fingerprint = r.identityFingerprint(r.Customer.Mark())
+	r.setIdentity()
 	r.prepareQueries()
 	if err := r.checkSchemas(); err != nil {
 		return err
 	}
 	return r.checkStoredSize()
+}
+
+func (r *Redemption) setIdentity() {
+	if r.late != nil {
+		r.id = r.late.id
+		return
+	}
+
+	id := r.Service.identifyRedemption(r.Call, r.Project, r.req)
+	if keepsGeneratedKey := r.id.Flags&id.Flags&shard.FlagMinted != 0; !keepsGeneratedKey { // see restart
+		r.id = id
+	}
+
+	r.id.Fingerprint = r.identityFingerprint(r.Customer.Mark())
 }
 
 // Attempt loads and evaluates the request once.
@@ -116,6 +126,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if r.req.Past {
 		return ActionCommit, r.attemptImport(ctx)
 	}
+	if err := r.checkRecordedPayment(); err != nil {
+		return 0, err
+	}
 	if err := r.loadEarlierRedemptions(ctx); err != nil {
 		return 0, err
 	}
@@ -129,6 +142,9 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	if err := r.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	if err := r.checkOvertakenQuote(); err != nil {
 		return 0, err
 	}
 	r.receipt = r.result.DuplicatePayment()

@@ -43,7 +43,7 @@ func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.Rede
 		return false, svc.dryRun(ctx, &c, req, out)
 	}
 	if req.Sold {
-		return false, svc.redeemOffline(ctx, &c, req, out)
+		return false, svc.redeemSold(ctx, &c, req, out)
 	}
 	r := svc.NewRedemption(&c, req)
 	if err := r.Begin(ctx); err != nil {

@@ -47,6 +47,7 @@ type requestState struct {
 	paid       priorPayments    // earlier redemptions on the order
 	cancelled  bool             // the stored order is cancelled
 	replaces   *Replacement     // the redemptions that an order change replaces, or nil
+	late       *latePayment     // the checkout whose quote the request reports, or nil
 
 	isEmptyReport bool // see setEmptyReport
 
