@@ -44,7 +44,8 @@ func ForCode(code, customer string, order *wire.Order) *wire.RedeemRequest {
 
 // ForCart builds a request that applies automatic promotions and any codes to an order. customer, a
 // source ID, is optional. To redeem it, the order needs a SourceID; set ExpectedTotal to reject a
-// price that has changed since validation.
+// price that has changed since validation. If the customer has already paid, set Sold, and Quote to the
+// validation's Order, to record the sale at that price.
 func ForCart(customer string, order *wire.Order, codes ...string) *wire.RedeemRequest {
 	req := &wire.RedeemRequest{Order: order}
 	req.Options.AutomaticPromotions = true
