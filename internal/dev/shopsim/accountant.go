@@ -175,6 +175,7 @@ func (a *Accountant) Close() {
 	a.checkBacktest()
 	a.checkOverLimitSales()
 	a.CheckReportedSales()
+	a.CheckLatePayments()
 }
 
 // remember stores the keys and IDs of a successful operation.

@@ -27,7 +27,7 @@ type twinSale struct {
 }
 
 // CheckReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
-// promotion, so it must follow all other checks.
+// promotion, so it must follow the checks of the shop's books.
 func (a *Accountant) CheckReportedSales() {
 	s := a.shop
 

@@ -110,7 +110,7 @@ type pricedOrder struct {
 		Name            string // of a tier
 		Level           string
 		Automatic, Sale bool
-		Amount          int
+		Amount, Points  int
 	}
 
 	Redemptions map[string]struct{ Stacked []string } // by parent ID
@@ -122,6 +122,7 @@ type pricedLine struct {
 	SKU       string                `json:"sku_id"`
 	Price     int
 	Deducted  int `json:"total_applied_discount_amount"`
+	Payment   int `json:"applied_payment_amount"`
 	Metadata  struct{ Motif int }
 
 	Line            *int

@@ -35,6 +35,9 @@ const (
 
 	reportIsRedemption invariant = "reporting a quote and redeeming it leave equal books"
 
+	lateIsQuoted       invariant = "a late payment is recorded as quoted"
+	lateIsRecordedOnce invariant = "repeating a late payment changes nothing"
+
 	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
 	sizeIsFree        invariant = "as sold, another size moves nothing"
 	undoRestores      invariant = "as sold, undoing a change restores the total"
@@ -51,7 +54,7 @@ var commonInvariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
-	addedAtPagePrice, saleCountsOnce,
+	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }

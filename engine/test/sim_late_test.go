@@ -1,0 +1,45 @@
+package test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+)
+
+// TestLatePaymentsAreQuoted checks late payments on -sim.shops shops without earlier orders. Half of them
+// have the recommended defaults.
+//
+//test:norace
+func TestLatePaymentsAreQuoted(t *testing.T) {
+	t.Parallel()
+
+	for i := range *simShops {
+		seed := shopsim.FirstGrocerSeed + *simSeed + i
+
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+
+			workload := shopsim.GenerateOrders(seed, 0, shopsim.RepricingOf(seed))
+			if seed/2%2 == 0 {
+				workload = workload.WithRecommendedDefaults()
+			}
+
+			s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
+			defer s.stopMachines()
+
+			s.startTwin()
+
+			for _, op := range workload.Setup {
+				s.accountant.Perform(op)
+			}
+
+			s.accountant.CheckLatePayments()
+
+			for _, violation := range s.accountant.Findings().Violations {
+				t.Error(violation)
+			}
+		})
+	}
+}
