@@ -1,6 +1,5 @@
 // The shop's whole integration with Scrip. docs/guides/checkout.md explains each call.
 import { randomUUID } from 'node:crypto'
-import { Declined } from './scrip.mjs'
 
 /**
  * @typedef {import('./scrip.mjs').Api} Api
@@ -70,44 +69,13 @@ export async function checkOut(api, cart, shownTotal, charge) {
     return isAgreed ? 'failed' : 'changed'
   }
 
-  const paid = { ...request, order: { ...request.order, status: 'PAID' } }
-
-  try {
-    await api('/v1/redemptions', { body: { ...paid, expected_total: total }, key: `${cart.number}-payment` })
-  } catch (error) {
-    if (!(error instanceof Declined)) throw error
-
-    await reportAsQuoted(api, paid, quote.order)
-  }
+  // With its quote, the sale is recorded as charged even if an offer has changed during the payment.
+  await api('/v1/redemptions', {
+    body: { ...request, order: { ...request.order, status: 'PAID' }, sold: true, quote: quote.order },
+    key: `${cart.number}-payment`,
+  })
 
   return 'paid'
-}
-
-/**
- * Records a sale that Scrip has declined after the customer paid for it.
- *
- * @param {Api} api
- * @param {{ customer: object, order: object }} paid
- * @param {PricedOrder} quoted
- * @returns {Promise<void>}
- */
-async function reportAsQuoted(api, paid, quoted) {
-  const items = quoted.items.map((line) => ({
-    product_id: line.product_id,
-    quantity: line.quantity,
-    price: line.price,
-  }))
-  const order = { ...paid.order, items } // with any gifts; also copy tax, variants and metadata if your lines have them
-
-  const redeemables = (quoted.offers ?? []).map(({ id, object, level, amount }) =>
-    level === 'PAYMENT' ? { id, object, gift: { credits: amount } } : { id, object, given: { amount } },
-  )
-
-  if (redeemables.length > 0) {
-    await api('/v1/redemptions', { body: { ...paid, order, redeemables, sold: true } })
-  } else {
-    await api('/v1/orders', { body: { ...order, customer: paid.customer } })
-  }
 }
 
 /**

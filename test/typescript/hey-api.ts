@@ -13,7 +13,7 @@ const { data: quote } = await validate({ body: cart })
 
 const { data: sale } = await redeem({
   headers: { 'Idempotency-Key': 'web-1001-payment-1' },
-  body: { ...cart, order: { ...cart.order, status: 'PAID' }, expected_total: quote?.order?.total_amount },
+  body: { ...cart, order: { ...cart.order, status: 'PAID' }, sold: true, quote: quote?.order },
 })
 
 const { data: refund } = await returnFromOrder({

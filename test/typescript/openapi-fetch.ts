@@ -16,7 +16,7 @@ const { data: quote } = await api.POST('/v1/validations', { body: cart })
 
 const { data: sale } = await api.POST('/v1/redemptions', {
   params: { header: { 'Idempotency-Key': 'web-1001-payment-1' } },
-  body: { ...cart, order: { ...cart.order, status: 'PAID' }, expected_total: quote?.order?.total_amount },
+  body: { ...cart, order: { ...cart.order, status: 'PAID' }, sold: true, quote: quote?.order },
 })
 
 const { data: refund } = await api.POST('/v1/orders/{orderId}/returns', {

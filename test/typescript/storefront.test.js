@@ -10,7 +10,7 @@ const api = connect({
   appToken: process.env.SCRIP_APP_TOKEN,
 })
 
-test('the storefront reports a sale that is declined after its payment', async () => {
+test('the storefront records a late payment as quoted', async () => {
   await createOffers(api)
 
   const items = [
