@@ -7,6 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +52,7 @@ func (x *exchange) loadBody() error {
 	if kind.upload() {
 		return nil
 	}
-	body, err := x.readBody(x.http.Request.Header.ContentLength(), x.route.limit)
+	body, err := x.readBody(x.http.Request.Header.ContentLength(), x.bodyLimit())
 	if err != nil {
 		return err
 	}
@@ -82,6 +83,15 @@ func (x *exchange) contentType() (string, error) {
 		}
 	}
 	return "", rejectField(wire.KeyUnsupportedMediaType, "Content-Type", "Content-Type must be "+known[0])
+}
+
+// bodyLimit returns the size of the largest body that the caller may send.
+func (x *exchange) bodyLimit() int {
+	if x.route.takesQuote && x.call.Caller.May(staff.Sold, staff.Change) {
+		return quotedBodyBytesMax
+	}
+
+	return x.route.limit
 }
 
 // readBody copies the body out of the connection (H1).

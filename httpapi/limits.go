@@ -17,6 +17,10 @@ const (
 	// listBodyBytesMax fits a segment or collection of wire.MembersMax member objects.
 	listBodyBytesMax = 2 << 20
 
+	// quotedBodyBytesMax fits the largest cart with its quote, whose lines also have catalog data and
+	// discounts.
+	quotedBodyBytesMax = 2 << 20
+
 	// headerBytesMax is fasthttp's read buffer size. Half of it fits the longest code (512 bytes,
 	// tripled by escaping), key, tokens and the headers of two proxies.
 	headerBytesMax = 8 << 10

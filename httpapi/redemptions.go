@@ -13,6 +13,9 @@ import (
 func redeem(x *exchange) error {
 	x.pair = fromPool[redeemPair](&x.server.pools.redeem)
 	err := x.checkDecoded(&x.pair.req, x.pair.req.Decode(x.body))
+	if x.received > x.route.limit && x.pair.req.Quote == nil {
+		err = tooLarge(x.route.limit)
+	}
 	if err == nil {
 		err = querySimulation(x, &x.pair.req)
 	}

@@ -51,6 +51,8 @@ type route struct {
 	linked bool
 	// redeems marks the routes whose requests scrip_engine_redemptions_total counts.
 	redeems bool
+	// takesQuote allows a larger body, if it has a quote.
+	takesQuote bool
 	// changes marks public-key writes other than redemptions.
 	changes bool
 
@@ -97,7 +99,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/oauth/introspect", name: "oauth.introspect", access: accessRead, area: staff.Project, data: dataNone, dry: dryHarmless, priority: priorityNormal, body: bodyForm, handle: introspectToken},
 		{method: post, path: "/v1/oauth/token/revoke", name: "oauth.revoke", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyForm, handle: revokeToken},
 
-		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeem, decodesDry: true, redeems: true, minimal: true, fast: true},
+		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: redeem, decodesDry: true, redeems: true, takesQuote: true, minimal: true, fast: true},
 		{method: post, path: "/v1/redemptions/batch", name: "redemptions.batch", access: accessChange, area: staff.RedeemMany, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: redeemBatch, decodesDry: true, redeems: true, limit: coupon.BatchBodyBytesMax, minimal: true},
 		{method: get, path: "/v1/redemptions", name: "redemptions.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listRedemptions, stale: true},
 		{method: get, path: "/v1/redemptions/{redemptionId}", name: "redemptions.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Redemption), stale: true},
