@@ -112,6 +112,12 @@ func TestSystemConsoleCollections(t *testing.T) {
 	runPages(t, "collections.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsolePlainSale(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "plain-sale.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleStorefront(t *testing.T) {
 	t.Parallel()
 

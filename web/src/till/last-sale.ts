@@ -6,7 +6,7 @@ import type { Basket } from './basket'
 export type Return = components['schemas']['Return']
 
 /** The last sale, which can be undone for a minute. Its amounts reflect returns. */
-export type LastSale = Pick<Operation, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & {
+export type LastSale = Pick<Operation, 'place' | 'code' | 'plain' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & {
   redemption: string
   /** Absent if a code was redeemed without a total. */
   orderId?: string | undefined

@@ -16,8 +16,10 @@ export type Operation = {
   /** Fixed even if the POS switches project. Absent in operations stored by older versions. */
   place?: Place | undefined
   key: string
-  /** Empty if the sale has only automatic discounts. */
+  /** Empty if the sale has no codes. */
   code: string
+  /** The sale has neither codes nor promotions. */
+  plain?: boolean | undefined
   /** The other codes. It is set, even if empty, whenever the sale has a parent redemption. */
   also?: string[] | undefined
   off: number
@@ -176,6 +178,6 @@ export const redeemedAmount = (redemption: Redeemed | undefined, act: Operation)
   return before !== undefined && left !== undefined ? before - left : (redemption?.amount ?? off ?? act.off)
 }
 
-export function undoing(redemption: string, { place, code, also, off, reward, cards, cost, at }: Pick<Operation, 'place' | 'code' | 'also' | 'off' | 'reward' | 'cards' | 'cost' | 'at'>): Operation {
-  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(also && { also }), off, reward, ...(cards && { cards }), ...(cost !== undefined && { cost }), redemption, at }
+export function undoing(redemption: string, { place, code, plain, also, off, reward, cards, cost, at }: Pick<Operation, 'place' | 'code' | 'plain' | 'also' | 'off' | 'reward' | 'cards' | 'cost' | 'at'>): Operation {
+  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(plain && { plain }), ...(also && { also }), off, reward, ...(cards && { cards }), ...(cost !== undefined && { cost }), redemption, at }
 }

@@ -68,6 +68,11 @@ export async function validateSale(sale: SaleRequest) {
   return { results: verdicts.filter((verdict) => !isTier(verdict)), totals }
 }
 
+/** Returns a sale without codes. It asks for promotions, because only such a request may redeem nothing. */
+export function withoutCodes(order: SaleRequest['order'], customer: SaleRequest['customer']): SaleRequest {
+  return { redeemables: [], order, ...(customer && { customer }), options: selection }
+}
+
 /**
  * Returns the request that redeems a validated sale. Selection needs an order ID and runs again, so
  * the request also insists on the displayed total.

@@ -13,6 +13,7 @@ import { focusAfter } from './fields'
 import type { Entered } from './new-till'
 import { useOnline } from './online'
 import { Outcome, TapGuard } from './tap-guard'
+import { RecordSale } from './plain-sale'
 import { Result } from './result'
 import { Refunds, Returns } from './returns'
 import { useSale, type Selling } from './sale'
@@ -213,30 +214,37 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
           {online && step.lookup === 'failed' && <p className="aside" role="status">{t.automaticFailed} <button type="button" onClick={() => sale.again()}>{t.askNow}</button></p>}
           {(!online || basket.undone) && <Bill toPay={costOf(basket)} label={basket.unread?.length ? t.sumSoFar : t.toPay} format={format} />}
           {basket.undone && isBegun(basket) && <p className="hint">{t.cartStays}</p>}
-          {isBegun(basket) && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}
+          {isBegun(basket) && (
+            <div className="thumb">
+              {online && step.lookup !== 'failed' && <RecordSale sale={sale} pending={step.lookup === 'pending'} format={format} />}
+              <button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button>
+            </div>
+          )}
         </>
       )
     case 'looking':
       return <Result tone="plain" title={t.looking} code={step.code} />
     case 'answer':
       return <ScanResult sale={sale} asked={step} format={format} toField={toField} />
-    case 'acting':
+    case 'acting': {
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
+      const unconfirmed = step.act.plain ? t.maybeRecorded : step.sent ? t.maybeUsed : t.notSent
       return (
         <Outcome key="late">
-          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code} also={step.act.also}>{step.act.kind === 'undo' ? t.maybeUndone : step.sent ? t.maybeUsed : t.notSent}</Result>
+          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code} also={step.act.also}>{step.act.kind === 'undo' ? t.maybeUndone : unconfirmed}</Result>
           <div className="thumb">
             <button type="button" className="big" disabled={step.asking} onClick={sale.askNow}>{t.askNow}</button>
-            {step.act.kind === 'redeem' && <button type="button" className="big plain" onClick={sale.leave}>{t.without}</button>}
+            {step.act.kind === 'redeem' && <button type="button" className="big plain" onClick={sale.leave}>{step.act.plain ? t.withoutRecording : t.without}</button>}
           </div>
         </Outcome>
       )
+    }
     case 'done': {
       const { last } = step
       return (
         <Outcome key="done">
           <Undo last={sale.last ?? last} format={format} undo={sale.undo} alone />
-          <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.cards && <><br />{cardsLeft(last.cards, last.place?.currency)}</>}{last.discount && <><br />{t.takeItOff}</>}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
+          <Result tone="done" sign="yes" title={last.plain ? t.recorded : t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.cards && <><br />{cardsLeft(last.cards, last.place?.currency)}</>}{last.discount && <><br />{t.takeItOff}</>}{last.already && !last.plain && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
           <Bill toPay={last.toPay} label={last.asked ? t.toPayNow : t.toPay} currency={last.place?.currency} format={format} />
           {last.asked && <Refunds last={last} format={format} />}
           {last.orderId && !last.reward && <SaleNumber orderId={last.orderId} />}
@@ -246,8 +254,10 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
     }
     case 'undone':
       return <Outcome key="undone"><Undone act={step.act} format={format} />{!step.beside && isBegun(basket) && <p className="hint">{t.cartStays}</p>}<div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
-    case 'unsettled': // the notice above says what to do
-      return <Outcome key="unsettled"><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? t.undoRefused : t.unsureWhy}</Result><div className="thumb">{next}</div></Outcome>
+    case 'unsettled': { // the notice above says what to do
+      const notUndone = step.act.plain ? t.stillRecorded : t.undoRefused
+      return <Outcome key="unsettled"><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? notUndone : t.unsureWhy}</Result><div className="thumb">{next}</div></Outcome>
+    }
     default:
       return unhandled(step, null)
   }

@@ -12,7 +12,7 @@ import { saveBasket, loadBasket } from './storage'
 import { afterReturn, type LastSale, type Return } from './last-sale'
 import { useAbandoned } from './abandoned'
 import { lookUp, lookUpAutomatic, resolveCode, type Reward, type Valuation } from './lookup'
-import { toRedeem } from './pricing'
+import { toRedeem, withoutCodes } from './pricing'
 import type { Settle } from './scanner'
 import { play } from './sound'
 import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
@@ -123,7 +123,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const ofPromotion = act.body?.redeemables.some((r) => r.object === 'promotion_tier' && r.id === outcome.error?.resource_id)
       const isRepriced = outcome.error?.key === 'outdated_copy'
       const code = ofPromotion || isRepriced ? '' : act.also?.find((one) => one.toUpperCase() === outcome.error?.resource_id?.toUpperCase()) ?? act.code
-      setStep({ at: 'answer', fresh: true, answer: { is: 'refused', code, error: outcome.error } })
+      setStep({ at: 'answer', fresh: true, plain: act.plain, answer: { is: 'refused', code, error: outcome.error } })
     } else if (act.kind === 'undo') {
       play('valid')
       remember(undefined)
@@ -134,7 +134,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
       const [off, toPay] = [redeemedAmount(r, act), r?.order?.total_amount]
       const goods = { lines: basketNow.current.lines, sum: basketNow.current.sum, parts: basketNow.current.parts }
-      const done = { place: act.place, redemption: r?.id ?? '', orderId: r?.order?.id, code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
+      const done = { place: act.place, redemption: r?.id ?? '', orderId: r?.order?.id, code: act.code, plain: act.plain, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
       remember(done)
       forgetFree()
       setAside([])
@@ -321,9 +321,22 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const key = newKey()
     void run({ kind: 'redeem', place, key, code, ...(hasParent && { also }), off: off ?? 0, ...(off === undefined && { discount }), body: toRedeem(body, key, toPay), at: Date.now() })
   }
+
+  /** Records a cart for which no promotion was found. The server rejects it if one has started since. */
+  const recordPlain = () => {
+    const order = orderFor(basket, t.cart.other)
+    const isPriced = step.at === 'ready' && !step.lookup && !step.automatic
+    if (!order || !isPriced || cartLacks || scans.current.waiting > 0) return
+
+    const key = newKey()
+    const body = toRedeem(withoutCodes(order, basket.customer), key, costOf(basket))
+
+    void run({ kind: 'redeem', place, key, code: '', plain: true, also: [], off: 0, body, at: Date.now() })
+  }
+
   return {
     warning: warnings.warning, sumNow: () => basketNow.current.sum?.text ?? '',
-    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks,
+    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks, recordPlain,
     dropUnread: (text: string) => {
       const b = withoutUnread(basket, text)
       void show(isBegun(b) ? b : empty, true)

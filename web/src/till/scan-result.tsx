@@ -25,7 +25,7 @@ type ViewProps = { sale: Selling; format: Format }
 type Of<Is> = LookupResult & { is: Is }
 
 /** Previews a scan. Redeeming is possible only when the result matches the current cart. */
-export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: ViewProps & { asked: Lookup; toField: () => void }) {
+export function ScanResult({ sale, asked: { answer, fresh, plain }, format, toField }: ViewProps & { asked: Lookup; toField: () => void }) {
   const { t } = useText()
   const w = useLabels(format)
   const redeemLabel = useRedeemLabel(format)
@@ -62,12 +62,13 @@ export function ScanResult({ sale, asked: { answer, fresh }, format, toField }: 
     case 'refused': {
       const own = answer.said ?? customMessage(answer.error)
       const reason = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
+      const saleTitle = plain ? t.notRecorded : t.automaticDeclined
       return screen(
         <>
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {answer.coveredBy
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
-            : <Result tone="bad" sign="no" title={code ? t.refused : t.automaticDeclined} worth={reason} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
+            : <Result tone="bad" sign="no" title={code ? t.refused : saleTitle} worth={reason} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{!code ? t.recalculate : goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }

@@ -5,7 +5,7 @@ import type { LookupResult, Valuation } from './lookup'
 import type { Failure } from './failure'
 
 /** A validation result. Only a fresh one matches the current cart. */
-export type Lookup = { at: 'answer'; answer: LookupResult | { is: 'failed'; code: string; trouble: Failure; /** The input may be a code or an item. */ unread: boolean }; fresh: boolean }
+export type Lookup = { at: 'answer'; answer: LookupResult | { is: 'failed'; code: string; trouble: Failure; /** The input may be a code or an item. */ unread: boolean }; fresh: boolean; /** The server has declined a sale without codes or promotions. */ plain?: boolean | undefined }
 export type Step =
   | { at: 'ready'; /** The automatic discounts of a cart without codes. */ automatic?: Valuation | undefined; lookup?: 'pending' | 'failed' }
   | { at: 'looking'; code: string }

@@ -26,7 +26,7 @@ export function Undo({ last, format, undo, alone }: { last: LastSale; format: Fo
   if (seconds <= 0) return null
   return (
     <div className="last">
-      <span>{!alone && <>{format.clock(last.at)} <b>{spent(last)}</b>{last.toPay !== undefined && `, ${t.wasToPay(format.money(last.toPay, last.place?.currency))}`}<span className="small">{codesOf(last).map(tail).join(', ')}</span></>}</span>
+      <span>{!alone && <>{format.clock(last.at)} <b>{last.plain ? t.recorded : spent(last)}</b>{last.toPay !== undefined && `, ${t.wasToPay(format.money(last.toPay, last.place?.currency))}`}<span className="small">{codesOf(last).map(tail).join(', ')}</span></>}</span>
       <button type="button" className="big plain" onClick={() => undo(last)}><Sign name="back" size={18} />{t.undo(seconds)}</button>
     </div>
   )

@@ -19,6 +19,9 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
   const [said, setSaid] = useState('')
   const { redemption } = act
   const subject = act.code ? tail(act.code) : t.automatic
+  const [notUndone, unknown, unknownWhy] = act.plain
+    ? [t.saleNotUndone, t.perhapsRecorded, t.perhapsRecordedWhy]
+    : [t.notGivenBack(subject), t.perhapsUsed(subject), t.perhapsUsedWhy]
   const giveBack = async () => {
     setAsking(true)
     setSaid('')
@@ -29,9 +32,9 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
   const copy = (id: string) => void navigator.clipboard.writeText(id).then(() => setSaid(t.copied), () => undefined) // the ID remains readable if copying fails
   return (
     <section className="notice" role="alert">
-      <h2>{redemption ? t.notGivenBack(subject) : t.perhapsUsed(subject)}</h2>
+      <h2>{redemption ? notUndone : unknown}</h2>
       <p>{[spent(act), format.time(new Date(act.at).toISOString()), nameOf(act.place?.project)].filter(Boolean).join(' · ')}</p>
-      <p>{redemption ? t.notGivenBackWhy : t.perhapsUsedWhy}</p>
+      <p>{redemption ? t.notGivenBackWhy : unknownWhy}</p>
       {redemption && <p className="mono">{redemption}</p>}
       <div>
         {redemption && mayGiveBack && <button type="button" disabled={asking} onClick={() => void giveBack()}>{t.giveBack}</button>}
