@@ -118,6 +118,12 @@ func TestSystemConsolePlainSale(t *testing.T) {
 	runPages(t, "plain-sale.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleOrderRefunds(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "order-refunds.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleStorefront(t *testing.T) {
 	t.Parallel()
 

@@ -74,7 +74,7 @@ async function returnPump(page) {
   await dialog.getByText('Refund US$63.00 through').waitFor()
   await examine(page, 'a return with discounts')
 
-  // The order itself no longer has the line's discount.
+  // A returned line still shows its discount as sold.
   await page.reload()
   await pump.locator('.urgent').waitFor()
 }

@@ -17,8 +17,20 @@ export const ofOrder = (number: string) => queryOptions({
 })
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
 
+/** The cash that the shop must refund after a rollback or cancellation. */
+export type CashRefund = { amount: number | undefined; currency: string | undefined }
+
+async function sendRollback(id: string, wholeRequest: boolean, reason: string): Promise<CashRefund> {
+  const request = { ...at(id), body: { reason } }
+  const response = wholeRequest
+    ? await unwrap(api.POST('/v1/redemptions/{redemptionId}/rollbacks', request))
+    : await unwrap(api.POST('/v1/redemptions/{redemptionId}/rollback', request))
+
+  return { amount: response.refund_amount, currency: response.order?.currency }
+}
+
 /** Rolls back a redemption's usage, amounts and counters. */
-export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? unwrap(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : unwrap(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
+export const rollBack = (id: string, wholeRequest = false) => change((reason: string) => sendRollback(id, wholeRequest, reason), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
 
 type CostQuery = NonNullable<operations['getDiscountCosts']['parameters']['query']>
 

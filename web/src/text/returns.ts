@@ -21,6 +21,11 @@ export const en = {
   recorded: 'Return recorded.',
   payOut: (amount: string) => `Refund ${amount} through your payment provider.`,
   cardsCredited: 'Cards are credited automatically.',
+  lessSpent: 'First deduct anything that was spent from the gift cards sold in this order.',
+  payment: 'Payment',
+  paid: 'Paid',
+  refunded: 'Refunded',
+  withoutCards: 'Excludes gift cards and points.',
 }
 
 export const de: typeof en = {
@@ -46,4 +51,9 @@ export const de: typeof en = {
   recorded: 'Retoure gebucht.',
   payOut: (amount) => `Erstatten Sie ${amount} über Ihren Zahlungsanbieter.`,
   cardsCredited: 'Karten erhalten ihre Gutschrift automatisch.',
+  lessSpent: 'Ziehen Sie zuvor ab, was von den hier verkauften Geschenkkarten bereits ausgegeben wurde.',
+  payment: 'Zahlung',
+  paid: 'Bezahlt',
+  refunded: 'Erstattet',
+  withoutCards: 'Ohne Geschenkkarten und Punkte.',
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { extraCharges, hasUnitemizedCharges, nameOf, priceOf, returnedLine, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
+const { extraCharges, hasUnitemizedCharges, holdsPayment, nameOf, priceOf, returnedLine, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
 
 test('a line shows the price that each piece has, or none', () => {
   assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
@@ -41,4 +41,12 @@ test('the tax of a line is not a separate charge', () => {
   const items = [{ amount: 1000, exclusive_tax_amount: 80 }]
   assert.deepEqual([1080, 1580].map((amount) => hasUnitemizedCharges({ amount, items })), [false, true])
   assert.equal(hasUnitemizedCharges({ amount: 1000 }), true)
+})
+
+test('a paid order holds its payment until all of it is refunded', () => {
+  assert.equal(holdsPayment({ status: 'PAID', paid_amount: 9000, refunded_amount: 8999 }), true)
+  assert.equal(holdsPayment({ status: 'PAID', paid_amount: 9000, refunded_amount: 9000 }), false)
+  assert.equal(holdsPayment({ status: 'FULFILLED' }), true)
+  assert.equal(holdsPayment({ status: 'CREATED' }), false)
+  assert.equal(holdsPayment({ status: 'CANCELED', paid_amount: 9000, refunded_amount: 0 }), false)
 })

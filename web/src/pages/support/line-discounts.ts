@@ -20,7 +20,7 @@ function discountBy(redemption: Redemption, line: Line): number {
   return sold && identityOf(sold) === identityOf(line) ? discountOn(sold) : 0
 }
 
-/** Returns a line's discounts as sold. They come from the redemptions, since an order omits them after a return. */
+/** Returns a line's discounts as sold. They come from the redemptions, since an order shows only what a return has left. */
 export function discountsOf(line: Line, redemptions: Redemption[]): LineDiscount[] {
   const named = redemptions.map((redemption) => ({ redemption, amount: discountBy(redemption, line) }))
   const unnamed = { amount: discountOn(line) - totalOf(named) }

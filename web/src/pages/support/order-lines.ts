@@ -45,6 +45,13 @@ export function extraCharges({ amount, items = [] }: Order) {
 /** Returns the amount payable for the retained items. */
 export const toPay = (o: Order) => (o.status === 'CANCELED' ? 0 : o.total_amount - (o.returned_amount ?? 0))
 
+/** Reports whether the order is paid, and its payment is not known to be refunded in full. */
+export function holdsPayment({ status, paid_amount: paid, refunded_amount: refunded = 0 }: Order): boolean {
+  const isPaid = status === 'PAID' || status === 'FULFILLED'
+
+  return isPaid && (paid === undefined || paid > refunded)
+}
+
 /** Reports whether the order has charges that no line's return refunds. A line's own tax comes back with it. */
 export function hasUnitemizedCharges(order: Order): boolean {
   const lines = order.items ?? []

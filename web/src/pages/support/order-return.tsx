@@ -22,12 +22,10 @@ type Selection = { quantities: string[]; rest: boolean; policy: 'KEEP' | 'RECOMP
 type Props = {
   order: Order
   redemptions: components['schemas']['Redemption'][]
-  /** Any active redemption on the order. A return covers them all. */
-  redemptionId: string
 }
 
-/** Returns items after previewing their refund. */
-export function ReturnItems({ order, redemptions, redemptionId }: Props) {
+/** Returns items after previewing their refund. The dialog stays open when `offered` becomes false. */
+export function ReturnItems({ order, redemptions, offered }: Props & { offered: boolean }) {
   const { t } = useText()
   const [opened, dialog] = useDisclosure(false)
   const hasItemsLeft = order.items?.some((line) => retainedQuantity(line) > 0)
@@ -35,7 +33,7 @@ export function ReturnItems({ order, redemptions, redemptionId }: Props) {
 
   return (
     <>
-      {(hasItemsLeft || hasChargesLeft) && (
+      {offered && (hasItemsLeft || hasChargesLeft) && (
         <Button variant="default" onClick={dialog.open}>
           {t.returns.title}
         </Button>
@@ -47,7 +45,7 @@ export function ReturnItems({ order, redemptions, redemptionId }: Props) {
         title={t.returns.title}
         closeButtonProps={{ 'aria-label': t.close }}
       >
-        <ReturnForm order={order} redemptions={redemptions} redemptionId={redemptionId} close={dialog.close} />
+        <ReturnForm order={order} redemptions={redemptions} close={dialog.close} />
       </Modal>
     </>
   )
@@ -71,7 +69,7 @@ function requestOf(lines: Line[], { quantities, ...options }: Selection) {
   return { ...options, items }
 }
 
-function ReturnForm({ order: current, redemptions, redemptionId, close }: Props & { close: () => void }) {
+function ReturnForm({ order: current, redemptions, close }: Props & { close: () => void }) {
   const { t } = useText()
   const [order] = useState(current) // recording the return changes the quantities
   const lines = order.items ?? []
@@ -85,8 +83,8 @@ function ReturnForm({ order: current, redemptions, redemptionId, close }: Props 
 
   // One key per dialog: if a response is lost, not even an edited retry can refund twice.
   const [key] = useState(() => crypto.randomUUID())
-  const preview = useMutation(returns.preview(redemptionId))
-  const record = useMutation(returns.record(redemptionId))
+  const preview = useMutation(returns.preview(order.id ?? ''))
+  const record = useMutation(returns.record(order.id ?? ''))
 
   const request = requestOf(lines, selection)
   const isEmpty = request?.items.length === 0 && !request.rest

@@ -13,11 +13,12 @@ import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { OrderChanges } from './order-changes'
 import { OrderItems } from './order-items'
-import { toPay } from './order-lines'
+import { holdsPayment, toPay } from './order-lines'
 import { ReturnItems } from './order-return'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
+import { RefundDue, useRefundDue } from './refund-due'
 import { RedemptionRows } from './rows'
 
 export function Order() {
@@ -30,6 +31,7 @@ export function Order() {
   const changed = Boolean(useQuery(orders.changes(orderId)).data?.total)
   const orderName = useOrderName()
   const customerName = useNames([o?.customer_id])
+  const [refund, showRefund] = useRefundDue(orderId)
   const uses = useQueries({
     queries: Object.values(o?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).map(redemptions.one),
   })
@@ -40,15 +42,17 @@ export function Order() {
   const hasOnlyPromotions = promotions.length > 0 && promotions.length === uses.length
   const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
   const isEditable = may('roll_back', 'change') && o.status !== 'CANCELED'
+  const isOpen = standing.length > 0 || holdsPayment(o)
   return (
     <>
       <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
         lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={customerName(o.customer_id)} /></>}</>}>
-        {isEditable && standing[0] && <ReturnItems order={o} redemptions={used} redemptionId={standing[0].related_object_id} />}
-        {isEditable && <ChangeOrder order={o} offered={standing.length > 0} />}
+        {isEditable && <ReturnItems order={o} redemptions={used} offered={isOpen} />}
+        {isEditable && <ChangeOrder order={o} offered={isOpen} />}
       </PageHead>
+      <RefundDue refund={refund} />
       {o.status === 'CANCELED' && standing.length > 0 && (
-        <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} several={Boolean(standing[0].stacked)} />}>{t.desk.stillUsed}</Note>
+        <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} wholeRequest onRefund={showRefund} />}>{t.desk.stillUsed}</Note>
       )}
       <div className="cols">
         <div>
@@ -68,9 +72,29 @@ export function Order() {
           )}
           <Refunds order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
         </div>
-        <Sums order={o} used={used} changed={changed} />
+        <div>
+          <Sums order={o} used={used} changed={changed} />
+          <Payment order={o} />
+        </div>
       </div>
     </>
+  )
+}
+
+/** The cash that the shop has collected and refunded. An unpaid order has none. */
+function Payment({ order: o }: { order: components['schemas']['OrderCalculated'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  if (o.paid_amount === undefined) return null
+
+  return (
+    <Section title={t.returns.payment}>
+      <dl className="sums">
+        <div><dt>{t.returns.paid}</dt><dd>{f.money(o.paid_amount, o.currency)}</dd></div>
+        <div><dt>{t.returns.refunded}</dt><dd>{f.money(o.refunded_amount ?? 0, o.currency)}</dd></div>
+      </dl>
+      <p className="sub pad">{t.returns.withoutCards}</p>
+    </Section>
   )
 }
 
@@ -92,7 +116,7 @@ function Sums({ order: o, used, changed }: { changed: boolean; order: components
         {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
         <div className="total"><dt>{wasPaid ? t.trace.afterRollback : (t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid)}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
       </dl>
-      {wasPaid && <p className="sub pad">{t.trace.notWhatWasPaid}</p>}
+      {wasPaid && o.paid_amount === undefined && <p className="sub pad">{t.trace.notWhatWasPaid}</p>}
       {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
     </Section>
   )

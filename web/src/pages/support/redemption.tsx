@@ -14,6 +14,7 @@ import { refundedAmount, currencyOf, redeemedAmount, useOutcomeLabel } from '../
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { PromotionName } from '../promotions/promotion-name'
+import { RefundDue, useRefundDue } from './refund-due'
 import { Refunds } from './refunds'
 import { cardSuffix, useCodeDescription, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
@@ -34,6 +35,7 @@ export function Redemption() {
   const nameOf = useOrderName()
   const { id: redemptionId } = useParams({ from: '/in/redemptions/$id' })
   const query = useQuery(redemptions.one(redemptionId))
+  const [refund, showRefund] = useRefundDue(redemptionId)
   const r = query.data as RedemptionEntry | undefined
   if (query.error) return <Failed error={query.error} again={() => void query.refetch()} />
   if (!r) return null
@@ -42,8 +44,9 @@ export function Redemption() {
   return (
     <>
       <PageHead crumb={<Link to="/redemptions" search={everything}>{t.redemptions}</Link>} title={`${outcomeLabel(r)}: ${worth(redeemedAmount(r))}`} lead={f.time(r.date)}>
-        {may('roll_back', 'change') && r.object === 'redemption' && r.status === 'SUCCEEDED' && <RollBack id={r.id} />}
+        {may('roll_back', 'change') && r.object === 'redemption' && r.status === 'SUCCEEDED' && <RollBack id={r.id} onRefund={showRefund} />}
       </PageHead>
+      <RefundDue refund={refund} />
       <Section title={t.desk.redemption}>
         <dl className="sums wrap">
           <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier ? <PromotionName tier={r.promotion_tier} /> : t.desk.noCode)}{!r.voucher?.campaign_id && <span className="sub">{knownBy(r.voucher)}</span>}</dd></div>
@@ -66,12 +69,27 @@ export function Redemption() {
 
 const everything = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
+type RollBackProps = {
+  id: string
+  small?: boolean
+  /** Rolls back a request with all its codes, instead of one code. */
+  wholeRequest?: boolean
+  /** The page shows the refund, because a rollback removes this component. */
+  onRefund: (refund: redemptions.CashRefund) => void
+}
+
 /** Rolls back a redemption and records a reason. */
-export function RollBack({ id, small, several }: { id: string; small?: boolean; /** The redemption is the parent of several codes. */ several?: boolean }) {
+export function RollBack({ id, small, wholeRequest, onRefund }: RollBackProps) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const [reason, setReason] = useState('')
-  const act = useMutation({ ...redemptions.rollBack(id, several), onSuccess: box.close })
+  const act = useMutation({
+    ...redemptions.rollBack(id, wholeRequest),
+    onSuccess: (refund) => {
+      box.close()
+      onRefund(refund)
+    },
+  })
   const begin = () => {
     act.reset()
     box.open()

@@ -23,6 +23,7 @@ import { nameOf } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
+import { RefundDue, useRefundDue } from './refund-due'
 import { useCause, useOrderLink } from './statement'
 
 type Schemas = components['schemas']
@@ -46,7 +47,8 @@ export function Timeline({ code }: { code: Voucher }) {
   const customerName = useNames([...events.map((e) => e.data.customer_id), ...(refused.data?.data ?? []).map((r) => r.customer_id)])
   const customer = (id: string | undefined) => id && <CustomerLink customer={customerName(id)} />
   const order = useOrderLink()
-  const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
+  const [refund, showRefund] = useRefundDue(code.id)
+  const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer, showRefund)
   const declineReason = useDeclineReason()
   const placeOf = useLocationName()
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
@@ -64,6 +66,7 @@ export function Timeline({ code }: { code: Voucher }) {
   return (
     <Section title={t.life} aside={t.closing.newestFirst(cityOf(f.zone))}>
       {[life, uses, refused].map((q, i) => q.error && <Failed key={i} error={q.error} again={() => void q.refetch()} />)}
+      <RefundDue refund={refund} />
       <ol className="steps-of-life">{steps.map((s) => <TimelineEntry key={s.key} step={s} />)}</ol>
       <CursorPager cursor={cursor} page={life.data} go={setCursor} />
       {refused.data && refused.data.since > code.created_at && <p className="sub">{t.desk.refusalsSince(f.time(refused.data.since))}</p>}
@@ -72,7 +75,7 @@ export function Timeline({ code }: { code: Voucher }) {
 }
 
 /** Describes an event. uses supply the orders and rollback status. */
-function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemptions'], customer: (id: string | undefined) => ReactNode) {
+function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemptions'], customer: (id: string | undefined) => ReactNode, onRefund: (refund: redemptions.CashRefund) => void) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
@@ -111,7 +114,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
         data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
         data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,
       ],
-      action: stands && may('roll_back', 'change') && <RollBack id={use.id} small />,
+      action: stands && may('roll_back', 'change') && <RollBack id={use.id} small onRefund={onRefund} />,
     }
   }
 }
