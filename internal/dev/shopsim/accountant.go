@@ -172,6 +172,7 @@ func (a *Accountant) Close() {
 	a.reverseOrders()
 	a.checkReports(fullReversal)
 	a.checkNothingHeld()
+	a.CheckPaidOrders()
 	a.checkBacktest()
 	a.checkOverLimitSales()
 	a.CheckReportedSales()

@@ -33,6 +33,8 @@ type orderBook struct {
 	amount    int // before discounts and returns; zero if a change left only gifts
 	hasAmount bool
 
+	superseded []int // the amount before each order change
+
 	uses    []*use
 	units   []int // not yet returned, per line; nil if no response lists all lines
 	till    till
@@ -45,7 +47,7 @@ type orderBook struct {
 
 	lines         []pricedLine // as sold or last changed
 	isRearranged  bool         // the shop has since written them in another layout
-	isOverwritten bool         // a delayed request has sent the checkout's lines after an amendment
+	isOverwritten bool         // a delayed redemption has sent the checkout's lines after an amendment
 }
 
 // isOpen reports whether the order can be returned and changed, and the books know its goods.
@@ -148,15 +150,19 @@ func (b *orderBook) paidByCards() int {
 // paid returns what the kept goods have cost, in cash and cards.
 func (b *orderBook) paid() int { return b.till.cash + b.paidByCards() }
 
-// recordWrite books the lines of an order that the shop stores, if it sends any.
+// recordWrite books the lines of an order that the shop stores, if it sends any. A version that a
+// change has superseded alters nothing.
 func (b *orderBook) recordWrite(x *exchange) {
 	if len(x.sent.Items) == 0 {
 		return
 	}
 
+	if isResent := x.sent.Amount != b.amount && slices.Contains(b.superseded, x.sent.Amount); isResent {
+		return
+	}
+
 	b.recordAmount(x.sent.Amount)
 	b.isRearranged = x.Kind == kindPay
-	b.isOverwritten = b.amended
 }
 
 // recordAmount notes the amount that a request states. If it differs from the known one, the shop has
@@ -275,6 +281,7 @@ func (b *orderBook) recordChange(x *exchange) {
 	b.endUses()
 	b.addUses(x)
 	b.recordLines(x.reply.Order)
+	b.superseded = append(b.superseded, b.amount)
 	b.amount, b.hasAmount = x.reply.Order.Initial, true
 
 	if len(x.sent.Order.Items) > 0 {

@@ -21,6 +21,7 @@ const (
 	seasonStream     = 105
 	connectorStream  = 110
 	scenarioStream   = 140
+	paidOrderStream  = 160
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream)), seed} }

@@ -38,6 +38,12 @@ const (
 	lateIsQuoted       invariant = "a late payment is recorded as quoted"
 	lateIsRecordedOnce invariant = "repeating a late payment changes nothing"
 
+	paidIsRefundable      invariant = "every paid order can be returned, changed and rolled back"
+	refundsWithinPayments invariant = "a paid order refunds no more than cash and each card paid"
+	refundsAgree          invariant = "responses, events and the stored order state the same refunds"
+	resentOrderIsInert    invariant = "writing an order again alters no refund"
+	advanceCountsOnce     invariant = "a card's rollback by amount is an advance on its returns"
+
 	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
 	sizeIsFree        invariant = "as sold, another size moves nothing"
 	undoRestores      invariant = "as sold, undoing a change restores the total"
@@ -55,6 +61,7 @@ var commonInvariants = []invariant{
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
+	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
