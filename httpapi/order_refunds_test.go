@@ -389,6 +389,14 @@ func TestShopSettlesANewAmountItself(t *testing.T) {
 			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`]}`, jsonFields{"amount": "6000"})
 			s.wantSums(9000, 3600)
 		},
+		"after a change that overstates it to keep a card's payment": func(s recommendedShop) {
+			s.admin(post, "/v1/vouchers/FULL", `{"gift":{"amount":10000}}`)
+			s.pay(false, "FULL")
+			s.post("/v1/orders/o/changes", `{"sold":true,"order":{"amount":11000},"redeemables":[{"object":"voucher","id":"TEN","given":{"amount":1000}},
+				{"object":"voucher","id":"FULL","gift":{"credits":10000}}]}`, jsonFields{"order.amount": "11000"})
+
+			s.post("/v1/orders", `{"source_id":"o","amount":10000,"items":[`+wholeCart+`]}`, jsonFields{"amount": "10000"})
+		},
 		"and records the return too": func(s recommendedShop) {
 			s.pay(true)
 			s.post("/v1/orders", `{"source_id":"o","items":[`+jacketLine+`]}`, jsonFields{"amount": "6000"})

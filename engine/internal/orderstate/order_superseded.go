@@ -50,19 +50,28 @@ func (svc *Service) RepeatsSuperseded(c *core.Call, p *catalog.Project, o *ShopO
 		return false, err
 	}
 
-	return repeats(ledger.AsOrdered(&req.Order), l.Versions(), superseded), nil
+	return repeats(ledger.AsOrdered(&req.Order), l, superseded), nil
 }
 
 // repeats reports whether an order is one of the superseded versions. Its goods decide that, and else its amount.
-func repeats(order *wire.Order, current, superseded []ledger.Version) bool {
+func repeats(order *wire.Order, l *ledger.Ledger, superseded []ledger.Version) bool {
+	current := l.Versions()
+
 	hasGoods := func(v ledger.Version) bool { return len(order.Items) == 0 || v.HasGoods(order.Items) }
 	if !slices.ContainsFunc(current, hasGoods) {
 		return slices.ContainsFunc(superseded, hasGoods)
 	}
 
 	hasAmount := func(v ledger.Version) bool { return v.HasAmount(order.Amount.Value) && hasGoods(v) }
+	if !order.Amount.Set || slices.ContainsFunc(current, hasAmount) {
+		return false
+	}
 
-	return order.Amount.Set && !slices.ContainsFunc(current, hasAmount) && slices.ContainsFunc(superseded, hasAmount)
+	// So that a card is not refunded yet, a shop reports a change with a higher amount, and then writes the actual one.
+	mayCorrect := l.Totals().Paid > 0 && order.Amount.Value < l.Amount
+	isCorrection := func(v ledger.Version) bool { return mayCorrect && hasAmount(v) && v.HasGoods(l.Items) }
+
+	return slices.ContainsFunc(superseded, hasAmount) && !slices.ContainsFunc(superseded, isCorrection)
 }
 
 // supersededVersions returns the order as it was before each change since it was last placed.
