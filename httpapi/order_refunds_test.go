@@ -256,6 +256,11 @@ func TestUndoingAnOrderStatesItsRefundOnce(t *testing.T) {
 	undone := func(s recommendedShop, paid int) {
 		s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"outcome": "not_done"})
 		s.cancels(jsonFields{"refund_amount": "0"})
+
+		s.record("") // a delayed order sync
+		s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"outcome": "not_done"})
+		s.cancels(jsonFields{"refund_amount": "0"})
+
 		s.get("/v1/vouchers/CARD", jsonFields{"gift.balance": "2500"})
 		s.wantSums(paid, paid)
 	}
@@ -266,6 +271,18 @@ func TestUndoingAnOrderStatesItsRefundOnce(t *testing.T) {
 			s.refunds(returnOfShirt, 1300)
 			s.cancels(jsonFields{"refund_amount": "5200"})
 			undone(s, 6500)
+		},
+		"cancellation after the only code is rolled back": func(s recommendedShop) {
+			s.post("/v1/redemptions/"+s.pay(true, "TEN")["redemptions.0.id"]+"/rollback", "", nil)
+			s.cancels(jsonFields{"refund_amount": "9000"})
+			undone(s, 9000)
+		},
+		"cancellation after a return and a write of the charged total": func(s recommendedShop) {
+			s.pay(true, "TEN")
+			s.refunds(returnOfShirt, 1800)
+			s.post("/v1/orders", `{"source_id":"o","amount":9000}`, jsonFields{"amount": "10000"})
+			s.cancels(jsonFields{"refund_amount": "7200"})
+			undone(s, 9000)
 		},
 		"cancellation of a recorded order": func(s recommendedShop) {
 			s.record(`,"discount_amount":1000`)

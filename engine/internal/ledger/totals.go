@@ -63,6 +63,16 @@ func (l *Ledger) Totals() Totals {
 	return t
 }
 
+// NetBeforeReturns returns the total that the customer was charged, before returns reversed any deduction.
+func (l *Ledger) NetBeforeReturns() int64 {
+	net := l.Totals().Net() - l.Withheld()
+	for _, last := range l.Returns {
+		net -= sum(last.Refunded.Steps)
+	}
+
+	return net
+}
+
 // Deductions returns the cumulative deduction from the purchased items after each active request,
 // followed by the total of all discounts. They are repeated with any over-limit amounts.
 func (l *Ledger) Deductions() (cumulative []int64) {

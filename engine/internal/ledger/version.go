@@ -18,7 +18,7 @@ func (l *Ledger) Versions() []Version {
 	totals, kept := l.Totals(), l.Kept()
 
 	versions := []Version{
-		{Items: l.Items, Amounts: []int64{l.Amount, totals.Gross, totals.Net()}},
+		{Items: l.Items, Amounts: []int64{l.Amount, totals.Gross, totals.Net(), l.NetBeforeReturns()}},
 		{Items: kept.Items, Amounts: []int64{kept.Amount, totals.Net() - totals.Returned}},
 	}
 

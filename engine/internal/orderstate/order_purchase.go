@@ -139,7 +139,8 @@ func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
 		}
 	}
 	amount := req.Amount.Value
-	if amount >= whole || !b.isBalanceDue(amount, whole-(b.GrossAmount-b.Order.Amount.Value)) ||
+	isPaidAmount := b.isBalanceDue(amount, whole-(b.GrossAmount-b.Order.Amount.Value)) || b.hasReturns() && amount == b.Ledger.NetBeforeReturns()
+	if amount >= whole || !isPaidAmount ||
 		len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == ledger.OrderAmount(&wire.Order{Items: req.Items})) {
 		return req, nil
 	}

@@ -62,8 +62,13 @@ func (svc *Service) RefundOfRollback(c *core.Call, p *catalog.Project, o *ShopOr
 
 // heldCash returns the cash that the shop holds for an order. It is unset if Scrip knows of no payment.
 func (svc *Service) heldCash(c *core.Call, p *catalog.Project, o *ShopOrder) (held wire.Opt[int64], err error) {
-	if o.IsRefunded() {
-		return wire.Some[int64](0), nil
+	writes, err := svc.paymentWritesOf(c, o)
+	if err != nil {
+		return held, err
+	}
+
+	if writes.refunded != nil {
+		return wire.Opt[int64]{Set: RefundOf(writes.refunded).Set}, nil
 	}
 
 	pending, err := svc.pendingSale(c, p, o)

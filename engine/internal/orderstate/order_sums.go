@@ -17,7 +17,12 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 		return err
 	}
 
-	refunded, err := svc.refundedByRequests(p, o)
+	payment, err := svc.paymentWritesOf(c, o)
+	if err != nil {
+		return err
+	}
+
+	refunded, err := svc.refundedByRequests(o, payment.paidAt())
 	if err != nil {
 		return domain.HistoryError(c, err)
 	}
@@ -37,13 +42,8 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 }
 
 // refundedByRequests sums the refunds of an order's returns, changes and rollbacks.
-func (svc *Service) refundedByRequests(p *catalog.Project, o *ShopOrder) (refunded int64, err error) {
+func (svc *Service) refundedByRequests(o *ShopOrder, paid ledger.Moment) (refunded int64, err error) {
 	l, err := o.Ledger()
-	if err != nil {
-		return 0, err
-	}
-
-	milestones, err := svc.MilestonesOf(p.Ordinal, o.Name)
 	if err != nil {
 		return 0, err
 	}
@@ -56,7 +56,7 @@ func (svc *Service) refundedByRequests(p *catalog.Project, o *ShopOrder) (refund
 			return 0, err
 		}
 
-		refunded += returned + refundedByChange(&on.Rec, milestones.Paid)
+		refunded += returned + refundedByChange(&on.Rec, paid)
 
 		if request := &l.Requests[i]; request.IsRolledBack() {
 			rollback, err := svc.endOf(request)

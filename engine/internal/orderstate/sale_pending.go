@@ -122,15 +122,15 @@ type soldOrder struct {
 
 // soldOrder returns the purchase of a paid order without an active request, or nil if it was undone.
 func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger) (*soldOrder, error) {
-	milestones, err := svc.MilestonesOf(p.Ordinal, o.Name)
-	if err != nil {
+	writes, err := svc.paymentWritesOf(c, o)
+	if err != nil || writes.refunded != nil {
 		return nil, err
 	}
 
 	last, endedAt := lastEnded(l)
 
-	if o.IsPaid() && endedAt.Compare(milestones.Paid) < 0 {
-		return soldAsWritten(o, l, domain.HappenedAt(milestones.As)), nil
+	if o.IsPaid() && endedAt.Compare(writes.paidAt()) < 0 {
+		return soldAsWritten(o, l, domain.HappenedAt(writes.firstPaid)), nil
 	}
 
 	if last == ledger.None || !o.HasSourceID() && !o.IsPaid() {

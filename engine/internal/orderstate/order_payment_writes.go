@@ -1,0 +1,45 @@
+package orderstate
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// paymentWrites are the writes that began and ended an order's payment. A paid status after a cancellation
+// may be a resent write, so only a new redemption shows that the customer has paid again.
+type paymentWrites struct {
+	firstPaid *shard.Record // or nil
+	refunded  *shard.Record // a cancellation that rolled back the paid order after its last request, or nil
+}
+
+// paidAt returns when the order was first paid, or zero.
+func (w paymentWrites) paidAt() ledger.Moment {
+	if w.firstPaid == nil {
+		return ledger.Moment{}
+	}
+
+	return ledger.MomentOf(w.firstPaid)
+}
+
+func (svc *Service) paymentWritesOf(c *core.Call, o *ShopOrder) (found paymentWrites, err error) {
+	writes, err := svc.Writes(c, o)
+
+	var lastRequest ledger.Moment
+	if n := len(o.Redemptions); n > 0 {
+		lastRequest = ledger.MomentOf(&o.Redemptions[n-1].Rec)
+	}
+
+	for _, write := range writes {
+		if isPaid := write.Uses > 0; isPaid && found.firstPaid == nil {
+			found.firstPaid = write
+		}
+
+		wasPaid := found.firstPaid != nil || RefundOf(write).Set
+		if write.GivesBack() && wasPaid && lastRequest.Compare(ledger.MomentOf(write)) < 0 {
+			found.refunded = write
+		}
+	}
+
+	return found, err
+}
