@@ -25,6 +25,8 @@ func (ld *loader) loadPaidSale() error {
 		return nil
 	}
 
+	ld.endSpeculation()
+
 	listsAll, hasSameAmounts, err := ld.compareReportWith(sale)
 	if err != nil || !listsAll {
 		return domain.WireError(ld.Call, err)
@@ -122,6 +124,8 @@ func (r *Redemption) checkRecordedPayment() error {
 	if !repeatsPayment || order == nil || lastRequest(order) != nil {
 		return nil
 	}
+
+	r.endSpeculation()
 
 	wasPaid, err := r.Service.orderState.WasPaidSince(r.Call, order, 0)
 	if err != nil || !wasPaid {

@@ -229,6 +229,8 @@ func paidTotal(g *core.ShardGroup, sale *shard.Record) (int64, error) {
 // checkLatePayment returns errOrderRedeemed unless the order is as the checkout has seen it. The shard
 // verifies the time after this attempt's load.
 func (ld *loader) checkLatePayment() error {
+	ld.endSpeculation()
+
 	if seen := ld.late.seen; ld.Group.State.Paid(ld.Project.Ordinal, ld.orderSourceID()) > seen || ld.Group.Evicted() > seen {
 		return errOrderRedeemed
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,10 +24,10 @@ type paidCart struct {
 	quote         *wire.OrderCalculated
 }
 
-func newPayingShop(t *testing.T, change ...func(*bootstrap.Config)) storefront {
+func newPayingShop(t *testing.T) storefront {
 	t.Helper()
 
-	return storefront{&world{bootstraptest.New(t, 1, append(change, bootstraptest.RecommendedDefaults)...)}}
+	return storefront{&world{bootstraptest.New(t, 1, bootstraptest.RecommendedDefaults)}}
 }
 
 func (s storefront) quoteCart(total int64, number, lines string, fields ...string) *paidCart {
@@ -478,7 +477,7 @@ func TestQuoteNeedsTheScopeAndTheOption(t *testing.T) {
 }
 
 func TestQuoteWaitsForFormat8(t *testing.T) {
-	s := newPayingShop(t, bootstraptest.Older(catalog.Format7))
+	s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7), bootstraptest.RecommendedDefaults)}}
 	cart := s.quoteCart(9000, "o", jacketAndShirts, withCodes(s.offer(percentOffOrder(10))))
 
 	s.wantError(wire.KeyNotSupported)(cart.sendQuote("payment"))
