@@ -26,7 +26,7 @@ func checkKeys(x *exchange) error {
 	case x.method != http.MethodPost:
 	case strings.HasSuffix(x.path, "/batch"):
 		return checkBatchKeys(x)
-	case strings.HasPrefix(string(x.resBody), `{"redemptions":[],`): // a sale of which all went beyond the limits has no redemption to show it
+	case strings.HasPrefix(string(x.resBody), `{"redemptions":[],`) && !strings.Contains(string(x.resBody), `"parent_redemption"`): // a report without a record cannot show it
 	case key != "":
 		want = []string{key}
 	}

@@ -76,7 +76,7 @@ var table = []Type{
 	{Name: wire.EventRedemptionSucceeded, When: "a redemption succeeded. Sent once per code and, if there are several codes, once for the order without voucher_id",
 		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("", 1000)},
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("example", 1000)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount"}), Example: redemptionExample("example", 1000)},
 	{Name: wire.EventGoodsReturned, When: "items were returned. Sent once for the order and once per affected code",
 		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount"}), Example: redemptionExample("example", 500)},
 
@@ -112,9 +112,9 @@ var table = []Type{
 		Example: wire.EventData{CustomerID: exampleCustomer, Event: "newsletter.subscribed", Metadata: wire.Raw(`{"page":"/example"}`)}},
 
 	{Name: wire.EventOrderCreated, When: "an order was created", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
-	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"redemption_id", "difference_due"}), Example: order},
+	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"redemption_id", "difference_due", "refund_amount"}), Example: order},
 	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
-	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: orderFields, Example: order},
+	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: slices.Concat(orderFields, []string{"refund_amount"}), Example: order},
 	{Name: wire.EventSoldBeyondLimit, When: "a shop reported a sale that a code or gift card did not cover; amount is the excess and error is the reason",
 		Always: []string{"order_source_id", "amount", "currency", "error"}, Sometimes: []string{"voucher_id", "code", "campaign_id"},
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, OrderSourceID: "17", Amount: wire.Some[int64](600), Currency: exampleCurrency, Error: wire.KeyQuantityExceeded}},
