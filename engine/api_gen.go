@@ -3203,7 +3203,7 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 	return node.RepairArchive(ctx, cfg)
 }
 
-// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// ChangeOrder changes a redeemed or paid order's items, amount or codes, without releasing its usage to
 // other orders in between. ref is an ID or source ID. It fills out on success.
 func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
@@ -3315,7 +3315,8 @@ func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.Roll
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// Rollbacks is Rollback with a result for each reversed redemption.
+// Rollbacks is Rollback with a result for each reversed redemption. For a redemption without a parent, it
+// undoes the purchase like the rollback of a parent.
 func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
