@@ -237,7 +237,7 @@ func (r *ItemReturn) coin() int64 {
 
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
-	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotRefunded()); err != nil {
+	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotCancelled(ctx)); err != nil {
 		return nil, err
 	}
 	s, c := r.Sold, r.Call

@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -90,10 +91,26 @@ func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
 	return shard.AppendRefund(details, r.Sold.Parent.OrderName(), refund.Total())
 }
 
-// checkNotRefunded rejects a return after a cancellation has refunded the order, even if its rollbacks are
-// still pending.
-func (r *ItemReturn) checkNotRefunded() error {
-	if r.order == nil || !r.order.IsRefunded() {
+// checkNotCancelled rejects a return between a cancellation and its rollbacks, because the cancellation has
+// already stated the refund.
+func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
+	if !r.statesRefund() {
+		return nil
+	}
+
+	request, order := r.named.Parent, r.order
+
+	if order == nil {
+		if _, mayBeCancelled := r.Group.State.MaybeCancelled(request.Project, request.OrderName()); !mayBeCancelled {
+			return nil
+		}
+
+		if order, err = r.Service.orderOfRequest(ctx, r.Call, r.Group, request); err != nil {
+			return err
+		}
+	}
+
+	if !order.IsCancelledAfter(request) {
 		return nil
 	}
 

@@ -154,3 +154,37 @@ func TestRefundIsEvaluatedAgainAfterAConcurrentOne(t *testing.T) {
 		}
 	}
 }
+
+func TestReturnFailsBetweenACancellationAndItsRollbacks(t *testing.T) {
+	t.Parallel()
+
+	for name, order := range map[string]struct{ sourceID, status string }{
+		"paid":                     {`"source_id":"o",`, "PAID"},
+		"unpaid":                   {`"source_id":"o",`, "CREATED"},
+		"paid without a source ID": {"", "PAID"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newShop(t, bootstraptest.New(t, 1))
+
+			setWindow := func(window time.Duration) {
+				update := &catalog.UpdateProject{
+					Project: w.Call.Caller.Project, CancelRollsBack: catalog.Set(true), RollbackWindow: catalog.Set(window.Milliseconds()),
+				}
+				_, err := w.Core.ChangeCatalog(t.Context(), &w.Call, core.OpUpdate, nil, update)
+				w.OK(err)
+			}
+
+			sale := w.Redeem("TEN", `,"order":{`+order.sourceID+twoHats+`}`)
+			w.PutOrder(`{"id":"` + sale.Order.ID + `","status":"` + order.status + `"}`)
+
+			// The window holds the rollback back.
+			setWindow(time.Minute)
+			w.Advance(time.Hour)
+			w.PutOrder(`{"id":"` + sale.Order.ID + `","status":"CANCELED"}`)
+			setWindow(0)
+
+			_, err := w.Orders.Return(w.Context(), w.Call, sale.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "hat"}}})
+			w.Wants(err, wire.KeyAlreadyRolledBack)
+		})
+	}
+}

@@ -23,9 +23,9 @@ func RefundOf(rec *shard.Record) wire.Opt[int64] {
 	return wire.Opt[int64]{Value: amount, Set: isStated}
 }
 
-// IsRefunded reports whether a cancellation has refunded the order. Its rollbacks may still be pending.
-func (o *ShopOrder) IsRefunded() bool {
-	return o.Sale != nil && o.Sale.IsCancelled() && RefundOf(o.Sale).Set
+// IsCancelledAfter reports whether a cancellation rolls back a request. That may still be pending.
+func (o *ShopOrder) IsCancelledAfter(request *shard.Record) bool {
+	return o.Sale != nil && o.Sale.GivesBack() && ledger.MomentOf(request).IsBefore(o.Sale)
 }
 
 // RefundOfCancellation returns the cash to refund for a cancellation that rolls back an order. It is unset

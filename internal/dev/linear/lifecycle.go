@@ -5,8 +5,8 @@ import "github.com/anishathalye/porcupine"
 // Action is an operation on a redeemed order.
 type Action string
 
-// A cancellation takes effect in two steps: Cancel records it, and CancelRefund then rolls back
-// the order's redemptions.
+// A cancellation takes effect in two steps: Cancel records it, which ends changes and returns, and
+// CancelRefund then rolls back the order's redemptions.
 const (
 	Checkout      Action = "checkout"
 	Change        Action = "change"
@@ -57,7 +57,7 @@ func (s lifecycle) apply(in LifecycleInput) (lifecycle, LifecycleOutput) {
 		return lifecycle{cancelled: true}, LifecycleOutput{}
 	case in.Action == Checkout, in.Action == Change && s.redeemed && !s.cancelled:
 		next.units, next.redeemed = in.Units, true
-	case in.Action == ReturnUnit && s.units > 0:
+	case in.Action == ReturnUnit && s.units > 0 && !s.cancelled:
 		next.units--
 	case in.Action == RollbackOrder && s.redeemed:
 		next.units, next.redeemed = 0, false
