@@ -6,7 +6,10 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,10 +60,32 @@ func (in *requestState) reportAsCheckout() *wire.RedeemRequest {
 	for i := range in.Codes {
 		if code := &in.Codes[i]; !code.IsPromotion && code.PaymentRank() == 0 {
 			req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: code.Requested.Object, ID: code.Requested.ID})
+
+			if isFreeShipping(code.Discount) {
+				req.Order = withoutAddedShipping(req.Order)
+			}
 		}
 	}
 
 	return &req
+}
+
+func isFreeShipping(d *promo.Discount) bool {
+	return d != nil && d.Kind == promo.Unit && d.Stage() == promo.StageShipping
+}
+
+// withoutAddedShipping removes the line that a free-shipping code adds to an order without shipping. With that
+// line, a promotion for free shipping would displace the code.
+func withoutAddedShipping(reported *wire.Order) *wire.Order {
+	order := *reported
+
+	order.Items = slices.DeleteFunc(slices.Clone(order.Items), func(line wire.OrderItem) bool {
+		item := orderlines.ToItem(&line)
+
+		return item.IsShipping() && (item.HasPrice || item.HasAmount) && ledger.CostOf(&item) == 0
+	})
+
+	return &order
 }
 
 // trialCheckout evaluates a redemption with its terms, and never commits it.

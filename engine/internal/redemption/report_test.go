@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -141,6 +142,20 @@ func TestReportKeepsTheSecondBestOffer(t *testing.T) {
 		s.report("3*shoe@10000", tierGiving(multibuy, 10000))
 		s.wantDue(-6000, orderOf("o", "2*shoe@10000"))
 	})
+}
+
+func TestReportedShippingLineOfACodeKeepsTheSecondBestOffer(t *testing.T) {
+	t.Parallel()
+
+	s := newTermsShop(t, wire.RepricingAsSold)
+	multibuy := s.promotion("multibuy", oneFreeOfThree)
+	s.promotion("markdown", percentOffItems(30, "shoe"))
+	s.promotion("shipping", waiveShipping)
+
+	code := fmt.Sprintf(`{"object":"voucher","id":%q,"given":{"amount":0}}`, s.offer(waiveShipping))
+
+	s.report("3*shoe@10000 1*"+promo.ShippingUnit+"@0", tierGiving(multibuy, 10000, 0), code)
+	s.wantDue(-6000, orderOf("o", "2*shoe@10000"))
 }
 
 func TestReportedPromotionsShareALine(t *testing.T) {
