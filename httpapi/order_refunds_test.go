@@ -368,6 +368,7 @@ func TestResentOrderChangesNeitherGoodsNorMoney(t *testing.T) {
 	for name, fields := range map[string]string{
 		"the same lines":  `"items":[` + wholeCart + `]`,
 		"another layout":  `"items":[{"product_id":"shirt","price":2000},` + jacketLine + `,{"product_id":"shirt","amount":2000}]`,
+		"other IDs":       `"items":[{"product_id":"jacket","price":6000},{"product_id":"shirt","sku_id":"s","source_id":"line-2","price":2000,"quantity":2}]`,
 		"only the amount": `"amount":10000`,
 		"the amount paid": `"amount":9000`,
 	} {

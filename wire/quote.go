@@ -82,6 +82,22 @@ func (r *reader) quote(dst **OrderCalculated, space *[]byte) *FieldError {
 	return (*dst).decodeDiscounts(readerOf(value))
 }
 
+// quoteField is the index of the quote in requestFields.
+const quoteField = 20
+
+// checkQuote rejects a quote outside a completed sale. It also rejects a checkout whose quote was lost, which
+// would be recorded at full price.
+func (r *RedeemRequest) checkQuote(isNull bool) *FieldError {
+	switch {
+	case r.Quote != nil && !r.Sold:
+		return fieldErr(KeyInvalidPayload, "quote", "is only allowed with sold")
+	case isNull && r.Sold && r.Options.AutomaticPromotions:
+		return fieldErr(KeyInvalidPayload, "quote", "is null; send the order of the validation's response")
+	}
+
+	return nil
+}
+
 func withoutDiscounts(cart *Order) *OrderCalculated {
 	order := &OrderCalculated{SourceID: cart.SourceID, Currency: cart.Currency, Amount: cart.Amount.Value, Object: "order"}
 	for _, item := range cart.Items {

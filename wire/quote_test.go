@@ -41,3 +41,22 @@ func TestQuoteEncodingRoundTrip(t *testing.T) {
 		t.Errorf("ignored fields = %v, want none", ignored)
 	}
 }
+
+func TestLostQuoteIsRejected(t *testing.T) {
+	t.Parallel()
+
+	for body, wantField := range map[string]string{
+		`{"sold":true,"quote":null,"options":{"automatic_promotions":true}}`: "quote",
+		`{"sold":true,"quote":null}`:                                         "",
+		`{"quote":null,"options":{"automatic_promotions":true}}`:             "",
+	} {
+		var field string
+		if err := new(RedeemRequest).Decode([]byte(body)); err != nil {
+			field = err.(*FieldError).Field
+		}
+
+		if field != wantField {
+			t.Errorf("rejected field of %s = %q, want %q", body, field, wantField)
+		}
+	}
+}

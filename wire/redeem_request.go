@@ -246,12 +246,12 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.bool(&r.Sold))
 		case 19:
 			f.done(in.amount(&r.ExpectedTotal))
-		case 20:
+		case quoteField:
 			f.done(in.quote(&r.Quote, &r.space))
 		}
 	}
-	if r.Quote != nil && !r.Sold && f.err == nil {
-		return fieldErr(KeyInvalidPayload, "quote", "is only allowed with sold")
+	if f.err == nil {
+		f.err = r.checkQuote(f.null&(1<<quoteField) != 0)
 	}
 	if f.skippedDry && !r.Dry && f.err == nil {
 		return errMisspelledDry()

@@ -26,6 +26,13 @@ func AddsNothing(s *promo.Step) bool {
 
 // Shops send the order of a response back. These functions reduce such a request to the purchase.
 
+// HasAddedUnits reports whether a line is echoed from a response that added free units to it.
+func HasAddedUnits(it *wire.OrderItem) bool {
+	initial, ok := it.InitialQuantity.Get()
+
+	return ok && initial >= 0 && initial < it.Quantity.Or(1)
+}
+
 // WithoutAdded removes added free units from response lines.
 func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
 	requested := make([]wire.OrderItem, 0, len(items))

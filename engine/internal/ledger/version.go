@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +31,8 @@ func (l *Ledger) Versions() []Version {
 	return versions
 }
 
-// HasGoods reports whether lines list the version's goods at its prices, in any layout. Lines may omit prices.
+// HasGoods reports whether lines list the version's goods at its prices, in any layout. Lines may omit prices,
+// and have more or fewer IDs.
 func (v Version) HasGoods(items []wire.OrderItem) bool {
 	lacksPrice := func(line wire.OrderItem) bool {
 		item := orderlines.ToItem(&line)
@@ -45,9 +47,38 @@ func (v Version) HasGoods(items []wire.OrderItem) bool {
 	listed, own := lotsOf(items), lotsOf(v.Items)
 	assign(listed, own, func(int, int, int64) {})
 
+	for i := range listed {
+		for k := range own {
+			if units := min(listed[i].units, own[k].units); units > 0 && mayBeSame(&listed[i].Item, &own[k].Item) {
+				listed[i].units -= units
+				own[k].units -= units
+			}
+		}
+	}
+
 	isUnpaired := func(one lot) bool { return one.units > 0 }
 
 	return !slices.ContainsFunc(listed, isUnpaired) && !slices.ContainsFunc(own, isUnpaired)
+}
+
+// mayBeSame reports whether two lines share an ID, and differ in none that both have. A shop's order sync and its
+// checkout do not always send the same IDs.
+func mayBeSame(a, b *promo.Item) bool {
+	sharesID := false
+
+	for _, ids := range [...][2]string{{a.SourceID, b.SourceID}, {a.ProductID, b.ProductID}, {a.SKUID, b.SKUID}} {
+		if ids[0] == "" || ids[1] == "" {
+			continue
+		}
+
+		if ids[0] != ids[1] {
+			return false
+		}
+
+		sharesID = true
+	}
+
+	return sharesID
 }
 
 // HasAmount reports whether an amount states the version.

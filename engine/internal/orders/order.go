@@ -77,10 +77,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if isSuperseded {
 		named = *orderstate.WithoutGoods(&named)
 	}
-	if requested.Req, err = was.WithFullAmount(&named); err == nil && domain.EvaluationOf(p) >= wire.EvaluationOfGoods {
-		requested.Req, err = was.WithReturned(requested.Req)
-	}
-	if err != nil {
+	if requested.Req, err = intendedWrite(p, was, &named); err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
 	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
@@ -141,6 +138,21 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		out.Notice = domain.JoinSentences(out.Notice, orderstate.SupersededNotice)
 	}
 	return out, core.AfterCommit(c, err)
+}
+
+// intendedWrite states a write as the order's records do: with gifts, in full, and before returns.
+func intendedWrite(p *catalog.Project, was *orderstate.ShopOrder, req *wire.OrderPut) (*wire.OrderPut, error) {
+	req, err := was.WithQuotedGifts(req)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err = was.WithFullAmount(req)
+	if err != nil || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+		return req, err
+	}
+
+	return was.WithReturned(req)
 }
 
 // FinishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.

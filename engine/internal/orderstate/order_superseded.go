@@ -80,6 +80,13 @@ func (svc *Service) supersededVersions(c *core.Call, p *catalog.Project, o *Shop
 		request := &l.Requests[i]
 		if request.Redemptions.AreReplaced() {
 			versions = append(versions, ledger.Version{Items: request.Items, Amounts: []int64{request.Amount()}})
+
+			switch cart, err := o.quotedCart(l, i); {
+			case err != nil:
+				return nil, domain.HistoryError(c, err)
+			case cart != nil:
+				versions = append(versions, cart.Version)
+			}
 		}
 
 		change, err := o.changeAt(l, i)

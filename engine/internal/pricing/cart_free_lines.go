@@ -66,7 +66,7 @@ func (c *Cart) purchasedQuantity(line int) (bought int64, isEchoed, hasFree bool
 	}
 
 	// The promotion that added the units may have ended, and is then not among the candidates.
-	isEchoed = HasAddedUnits(&requested[line]) && (c.in.hasPromotions() || c.isFreeItemLine(line, true))
+	isEchoed = ledger.HasAddedUnits(&requested[line]) && (c.in.hasPromotions() || c.isFreeItemLine(line, true))
 
 	return requested[line].InitialQuantity.Value, isEchoed, isEchoed
 }
@@ -91,13 +91,6 @@ func (c *Cart) setPurchasedLines(items []wire.OrderItem, given int64) {
 	if hadNoLines && c.in.PricesByUnit() {
 		order.Items, c.Order.Items, c.lines = nil, c.Order.Items[:0], c.lines[:0]
 	}
-}
-
-// HasAddedUnits reports whether a line is echoed from a response that added free units to it.
-func HasAddedUnits(it *wire.OrderItem) bool {
-	initial, ok := it.InitialQuantity.Get()
-
-	return ok && initial >= 0 && initial < it.Quantity.Or(1)
 }
 
 // amountWithoutFreeUnits returns the order amount excluding free units, which o.Amount may or may not

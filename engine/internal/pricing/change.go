@@ -27,6 +27,9 @@ type Change struct {
 	AsSold        bool // the change selects among the terms of the sale
 	ListsCodes    bool // the request names the order's codes anew
 	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
+
+	// ItemOffers has the codes in Held.OverLimit that are known to discount certain products.
+	ItemOffers []uint64
 }
 
 // OrderRequest is an earlier request on a changed order.

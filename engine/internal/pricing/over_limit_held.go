@@ -6,10 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
 )
 
 // An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
-// replacements up to the same price, and otherwise leaves the order with them.
+// replacements up to the same price, and otherwise leaves the order with them. A discount that was quoted on
+// items passes only to another variant of their product.
 
 // retainedOverLimit returns the amounts that a change takes over, on its own lines. A reported change
 // lists all of its amounts, so it takes over none.
@@ -24,7 +26,14 @@ func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
 	chargedGifts := make([]int64, len(held.items)-len(held.Items))
 
 	for _, one := range held.OverLimit {
-		shares := exchange.carry(slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...))
+		before := slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...)
+
+		replacements := exchange.added
+		if slices.Contains(cart.in.Change.ItemOffers, one.Code) {
+			replacements = exchange.addedVariants(held.items, before, cart.Order.Items)
+		}
+
+		shares := exchange.carry(before, replacements)
 		amount := max(owed.Sum(shares)-growthOfCode(applied, one.Code), 0)
 
 		all = append(all, ledger.OverLimit{Code: one.Code, Shares: owed.Divide(amount, shares, 1)})
@@ -104,9 +113,25 @@ func exchangeSince(cart *Cart, held *HeldOrder) exchange {
 	return x
 }
 
-// carry moves shares to the new lines. If an item of 60.00 with 30.00 off is exchanged for one of 40.00,
-// that gets 20.00 off.
-func (x exchange) carry(shares []int64) []int64 {
+// addedVariants returns x.added for only the products that had a share before the change.
+func (x exchange) addedVariants(before []promo.Item, shares []int64, after []promo.Item) []int64 {
+	costs := make([]int64, len(x.added))
+
+	for to := range after {
+		for from := range before {
+			isSameProduct := before[from].IsSame(&after[to]) || isVariantOf(&after[to], &before[from])
+			if shares[from] > 0 && isSameProduct {
+				costs[to] = x.added[to]
+			}
+		}
+	}
+
+	return costs
+}
+
+// carry moves shares to the new lines. replacements has the cost of the added units that may take them over. If
+// an item of 60.00 with 30.00 off is exchanged for one of 40.00, that gets 20.00 off.
+func (x exchange) carry(shares, replacements []int64) []int64 {
 	carried := x.Carry(shares)
 
 	rest := &carried[len(carried)-1]
@@ -120,9 +145,9 @@ func (x exchange) carry(shares []int64) []int64 {
 		}
 	}
 
-	inherited := owed.Prorate(owed.Sum(shares)-owed.Sum(carried), min(owed.Sum(x.added), removed), removed)
+	inherited := owed.Prorate(owed.Sum(shares)-owed.Sum(carried), min(owed.Sum(replacements), removed), removed)
 
-	for line, amount := range owed.Divide(inherited, x.added, 1) {
+	for line, amount := range owed.Divide(inherited, replacements, 1) {
 		carried[line] += amount
 	}
 

@@ -145,12 +145,12 @@ func (ld *loader) compareWith(parent *shard.Record) (cartMatch, error) {
 		return otherGoods, domain.HistoryError(ld.Call, err)
 	}
 
-	mark, err := readQuoteMark(parent)
+	mark, err := orderstate.ReadQuoteMark(parent)
 	if err != nil {
 		return otherGoods, domain.HistoryError(ld.Call, err)
 	}
 
-	return compareGoods(ld.req.Order.Items, ledger.WithoutAdded(mark.markGifts(redeemed))), nil
+	return compareGoods(ld.req.Order.Items, ledger.WithoutAdded(mark.MarkGifts(redeemed))), nil
 }
 
 // checkSameGoods rejects the reuse of a key for other goods, which its fingerprint does not cover.

@@ -161,7 +161,7 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 	}
 
 	if b.late != nil {
-		details = appendQuoteMark(details, b.late.quote)
+		details = orderstate.AppendQuoteMark(details, b.late.quote, b.quotedItemOffers())
 	}
 
 	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0

@@ -64,16 +64,17 @@ func (ld *loader) lastPaidRequest() *shard.Record {
 	}
 
 	last := lastRequest(order)
-	if last == nil {
-		return nil
-	}
-
-	status := string(shard.DetailOf(last.Rec.Details, shard.TagOrderStatus))
-	if last.Group != ld.Group || status != wire.OrderPaid && status != wire.OrderFulfilled {
+	if last == nil || last.Group != ld.Group || !hasPaidStatus(&last.Rec) {
 		return nil
 	}
 
 	return &last.Rec
+}
+
+func hasPaidStatus(request *shard.Record) bool {
+	status := string(shard.DetailOf(request.Details, shard.TagOrderStatus))
+
+	return status == wire.OrderPaid || status == wire.OrderFulfilled
 }
 
 // lastRequest returns the order's last request, or nil. A sale that Scrip has opened is none.

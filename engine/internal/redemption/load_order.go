@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -182,7 +181,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	}
 
 	// The free units of earlier requests were not bought, even if the shop sends them back.
-	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return pricing.HasAddedUnits(&it) })
+	isEcho := slices.ContainsFunc(ld.req.Order.Items, func(it wire.OrderItem) bool { return ledger.HasAddedUnits(&it) })
 	if isEcho && b.HasFreeUnits() && !ld.req.Sold {
 		ld.paid.intended = ledger.AsOrdered(ld.effectiveOrder())
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -74,11 +75,38 @@ func checkQuotedOrder(c *core.Call, req *wire.RedeemRequest, lines []wire.OrderI
 		field = "currency"
 	case len(lines) == 0 && len(order.Items) > 0, compareGoods(order.Items, ledger.WithoutAdded(lines)) != sameGoods:
 		field = "items"
+	case hasOtherPrices(order, lines):
+		field = "items"
+	case hasOtherAmount(order, quote, lines):
+		field = "amount"
 	default:
 		return nil
 	}
 
 	return core.Field(c, wire.KeyInvalidPayload, "quote."+field, "does not match the order; send the quote of this cart")
+}
+
+// hasOtherPrices reports whether an order prices all of its lines, and their sum is not that of a quote's lines.
+func hasOtherPrices(order *wire.Order, quoted []wire.OrderItem) bool {
+	mayBeFree := func(line wire.OrderItem) bool { return pricing.OnlyPriced(&line) && pricing.HasQuantities(order.Items) }
+
+	if len(order.Items) == 0 || orderstate.LacksPrice(order.Items) || slices.ContainsFunc(order.Items, mayBeFree) {
+		return false
+	}
+
+	return costWithoutGifts(order.Items) != costWithoutGifts(quoted)
+}
+
+// hasOtherAmount reports whether an order states more than its quote covers. It may state less, such as the
+// balance due.
+func hasOtherAmount(order *wire.Order, quote *wire.OrderCalculated, quoted []wire.OrderItem) bool {
+	gifts := ledger.OrderAmount(&wire.Order{Items: quoted}) - costWithoutGifts(quoted)
+
+	return order.Amount.Set && ledger.AmountWithoutAdded(order) > quote.Amount-gifts
+}
+
+func costWithoutGifts(lines []wire.OrderItem) int64 {
+	return ledger.OrderAmount(&wire.Order{Items: ledger.WithoutAdded(lines)})
 }
 
 // checkQuotedTotals rejects a quote whose offers do not lead to the total that the customer paid.

@@ -1,6 +1,7 @@
 package redemption
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,7 +21,7 @@ import (
 // Otherwise the payment is late, and the quote is reported under the checkout's identity
 // (docs/adr/0082).
 
-// latePayment is what a report inherits from the checkout that it stands in for.
+// latePayment is what a report inherits from the checkout that it replaces.
 type latePayment struct {
 	id    core.Identity
 	quote *wire.OrderCalculated
@@ -136,6 +138,9 @@ func (r *quotedCheckout) Attempt(ctx context.Context) (Action, error) {
 	r.setResult(nil)
 
 	action, err := r.Redemption.Attempt(ctx)
+	if err == nil && action != actionReplay {
+		err = r.checkFirstPayment()
+	}
 
 	switch lacksPrices := r.result != nil && r.result.Cart.Outcome == coupon.MissingAmount; {
 	case lacksPrices: // a product has left the catalog
@@ -150,6 +155,29 @@ func (r *quotedCheckout) Attempt(ctx context.Context) (Action, error) {
 	r.isLate = true
 
 	return actionReport, nil
+}
+
+// checkFirstPayment rejects a request that repeats nothing, although another one has paid the order. The
+// customer has then paid twice. Each parcel has a payment of its own.
+func (r *quotedCheckout) checkFirstPayment() error {
+	order := cmp.Or(r.priorOrder.order, r.paid.order)
+	if order == nil || !r.payment.isRequested || r.isCapture() {
+		return nil
+	}
+
+	last := lastRequest(order)
+	if last == nil || !hasPaidStatus(&last.Rec) {
+		return nil
+	}
+
+	r.endSpeculation()
+
+	isActive, err := allActive(last.Group, last.Rec.ID)
+	if err != nil || !isActive {
+		return domain.WireError(r.Call, err)
+	}
+
+	return r.errKeyConflict(&last.Rec, "That sale has paid the order, so refund any surplus payment")
 }
 
 // isAsQuoted reports whether the evaluation has the offers, lines and amounts of the quote.
@@ -209,8 +237,8 @@ func (r *quotedCheckout) checkRepeatedPayment(reply *shard.Reply) (wasLate bool,
 // paidTotal returns the total of a parent redemption's order.
 func paidTotal(g *core.ShardGroup, sale *shard.Record) (int64, error) {
 	if shard.HasField(sale.Details, shard.TagQuoted) {
-		mark, err := readQuoteMark(sale)
-		return mark.total, err
+		mark, err := orderstate.ReadQuoteMark(sale)
+		return mark.Total, err
 	}
 
 	stored, err := render.ReadStoredOrder(nil, g, sale)
@@ -250,6 +278,22 @@ func (r *Redemption) checkOvertakenQuote() error {
 	}
 
 	return core.Declined(r.Call, coupon.KeyConflict, "The order has been redeemed since this quote, so refund any surplus payment")
+}
+
+// quotedItemOffers identifies the over-limit discounts of a late payment that were quoted on items.
+func (b *commandBuilder) quotedItemOffers() (codes []uint64) {
+	overLimit := b.result.OverLimit()
+
+	for i := range b.named() {
+		p := &b.result.Verdicts[i]
+		isOnItems := func(offer wire.AppliedOffer) bool { return offer.ID == p.Requested.ID && offer.Level == wire.LevelItem }
+
+		if overLimit.Has(p.OverLimitKey) && slices.ContainsFunc(b.late.quote.Offers, isOnItems) {
+			codes = append(codes, p.OverLimitKey)
+		}
+	}
+
+	return codes
 }
 
 // isKeyedByOrder reports whether the order, and not a code, anchors the request's idempotency key.

@@ -270,6 +270,34 @@ func TestSecondPaymentConflicts(t *testing.T) {
 	}
 }
 
+func TestQuoteConflictsWithAPaymentWithoutOffers(t *testing.T) {
+	s := newPayingShop(t)
+	code := s.offer(percentOffOrder(10))
+
+	withCode := s.quoteCart(9000, "o", jacketAndShirts, withCodes(code))
+	s.quoteCart(10000, "o", jacketAndShirts).pay("first", "")
+
+	s.wantError(wire.KeyIdempotencyKeyConflict)(withCode.sendQuote("second"))
+	s.uses(code, 0)
+}
+
+func TestQuoteOfAnotherPriceIsRejected(t *testing.T) {
+	s := newPayingShop(t)
+	cart := s.quoteCart(9000, "o", jacketAndShirts, withCodes(s.offer(percentOffOrder(10))))
+
+	for field, order := range map[string]string{
+		"quote.items":  orderOf("o", "1*jacket@9000 2*shirt@2000"),
+		"quote.amount": strings.Replace(orderOf("o", jacketAndShirts), "{", `{"amount":10001,`, 1),
+	} {
+		req := s.request(append(slices.Clone(cart.fields), order, isSold, `"quote":`+jsonOf(t, cart.quote))...)
+
+		err := s.Redemption.Redeem(t.Context(), s.Call, req, new(wire.RedeemResponse))
+		if got := rejectedField(err); got != field {
+			t.Errorf("rejected field = %q, want %q: %v", got, field, err)
+		}
+	}
+}
+
 func TestOvertakenQuoteConflicts(t *testing.T) {
 	s := newPayingShop(t)
 	code := s.offer(percentOffOrder(10))

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
@@ -82,10 +83,13 @@ func (r *Repricing) Result() *pricing.Result { return r.checkout.result }
 // Release invalidates r.
 func (r *Repricing) Release() { r.checkout.Release() }
 
-func (ch changeCheckout) begin() error {
+func (ch changeCheckout) begin() (err error) {
 	ch.UseView(ch.Service.core.Catalog.View())
 	if err := ch.checkOfflineSale(); err != nil {
 		return err
+	}
+	if ch.replaces.ItemOffers, err = ch.replaces.Order.QuotedItemOffers(); err != nil {
+		return domain.HistoryError(ch.Call, err)
 	}
 	if err := ch.enableAutomatic(); err != nil {
 		return err

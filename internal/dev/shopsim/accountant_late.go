@@ -42,6 +42,7 @@ func (a *Accountant) CheckLatePayments() {
 
 		sale := p.pay()
 		p.repeat(sale)
+		p.resend()
 
 		p.returnEverything(sale)
 		p.repeat(sale)
@@ -227,6 +228,20 @@ func (p *latePayment) repeat(sale *exchange) {
 
 	after := status()
 	p.evidence.require(lateIsRecordedOnce, after == before, "order = %s, want %s", after, before)
+}
+
+// resend sometimes writes the shop's own cart, which lacks the gifts, as an order sync does.
+func (p *latePayment) resend() {
+	if p.shop.chance(50) {
+		p.send(kindPay, put(p.cart.path(), p.cart.cart()))
+	}
+
+	var order struct {
+		Paid int `json:"paid_amount"`
+	}
+
+	p.fetch(get(p.cart.path()), &order)
+	p.evidence.equal(lateIsQuoted, "paid_amount", order.Paid, p.quote.Total)
 }
 
 func (p *latePayment) returnEverything(sale *exchange) {
