@@ -119,15 +119,7 @@ func (rep *replaced) customer(e *Service) (who coupon.ID) {
 	for _, s := range rep.empty {
 		who = cmp.Or(who, s.Parent.Customer)
 	}
-	if who == (coupon.ID{}) {
-		return who
-	}
-	if who = e.domain.CanonicalCustomerID(who); who != (coupon.ID{}) {
-		if _, exists := e.core.ShardOf(who.Slot).State.CustomerProject(who); !exists {
-			return coupon.ID{}
-		}
-	}
-	return who
+	return e.orderState.ExistingCustomer(who)
 }
 
 // settle gives an order that is repriced as sold what its customer is owed.

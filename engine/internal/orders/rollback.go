@@ -223,8 +223,8 @@ func rollbackError(c *core.Call, o coupon.Outcome, id string, isReturn bool) *wi
 	}
 	details := ""
 	if o == coupon.AlreadyRolledBack && isReturn {
-		details = "This redemption was rolled back, so Scrip calculates no refund for it. If the order was redeemed again, use " +
-			"POST /v1/orders/{id}/returns. Otherwise refund the customer's payment in your own system"
+		details = "This redemption was rolled back or its order canceled, so Scrip calculates no further refund for it. If the order was " +
+			"redeemed again, use POST /v1/orders/{id}/returns. Otherwise refund only what you have not refunded for that rollback or cancellation"
 	}
 	if o == coupon.InvalidRollback {
 		details = "The amount exceeds the refundable amount or is part of a discount, or the project's rollback_window_seconds has passed"

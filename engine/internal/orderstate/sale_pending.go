@@ -235,7 +235,7 @@ func (svc *Service) newPendingSale(c *core.Call, p *catalog.Project, o *ShopOrde
 
 	pending := &PendingSale{origin: sold.origin, slot: sold.source.ID.Slot, group: svc.core.ShardOf(sold.source.ID.Slot), lines: sold.Items}
 	pending.body = shard.Order{
-		Project: p.Ordinal, Customer: svc.existingCustomer(o), Currency: currency.Numeric(), Amount: sold.Amount.Value, Details: details,
+		Project: p.Ordinal, Customer: svc.ExistingCustomer(o.Customer()), Currency: currency.Numeric(), Amount: sold.Amount.Value, Details: details,
 		Anchor: shard.NoCode, Name: shard.NameOf(svc.core.Secret.Hash(p.ID, coupon.DomainOrder, o.Name)),
 	}
 
@@ -275,9 +275,8 @@ func (svc *Service) detailsOfPendingSale(c *core.Call, p *catalog.Project, o *Sh
 	return shard.AppendOpened(details, sold.origin), nil
 }
 
-// existingCustomer returns the order's customer, or zero if they were erased.
-func (svc *Service) existingCustomer(o *ShopOrder) coupon.ID {
-	customer := o.Customer()
+// ExistingCustomer returns a customer's current ID, or zero if they were erased.
+func (svc *Service) ExistingCustomer(customer coupon.ID) coupon.ID {
 	if customer == (coupon.ID{}) {
 		return customer
 	}

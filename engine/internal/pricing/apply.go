@@ -96,9 +96,10 @@ func (ps *pass) admit(p *Verdict, filter *selection.Filter, hasFailed bool) bool
 
 	// A card that has paid is charged, whatever it was combined with.
 	hasPaid := p.IsReported() && p.PaymentRank() != 0
+	isDecided := p.IsAutomatic() || p.Quoted != nil || hasPaid
 
 	p.Skip = ""
-	if isAdmitted := filter.IsOpen() || p.IsAutomatic() || p.Quoted != nil || hasPaid || ps.in.isOnOrder(p); !isAdmitted {
+	if !filter.IsOpen() && !isDecided && !ps.in.isOnOrder(p) {
 		p.Skip = filter.Admit(p.Member())
 	}
 

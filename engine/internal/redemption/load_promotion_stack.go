@@ -56,5 +56,8 @@ func (ld *loader) stackAnchor() anchor {
 
 // isStacked reports whether the response has a parent redemption.
 func (in *requestState) isStacked() bool {
-	return len(in.Codes) > 1 || !in.stackID.IsZero() || in.replaces != nil || in.isKeyedByOrder() || in.isEmptyReport
+	namesSeveral := len(in.Codes) > 1 || !in.stackID.IsZero()
+	describesOrder := in.replaces != nil || in.isKeyedByOrder() || in.isEmptyReport
+
+	return namesSeveral || describesOrder
 }
