@@ -371,6 +371,7 @@ func TestResentOrderChangesNeitherGoodsNorMoney(t *testing.T) {
 		"other IDs":       `"items":[{"product_id":"jacket","price":6000},{"product_id":"shirt","sku_id":"s","source_id":"line-2","price":2000,"quantity":2}]`,
 		"only the amount": `"amount":10000`,
 		"the amount paid": `"amount":9000`,
+		"the kept lines":  `"amount":10000,"items":[` + jacketLine + `]`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := startRecommendedShop(t)
@@ -388,6 +389,69 @@ func TestResentOrderChangesNeitherGoodsNorMoney(t *testing.T) {
 			s.wantSums(9000, 9000)
 		})
 	}
+}
+
+func TestWriteOfTheKeptItemsChangesNoCash(t *testing.T) {
+	for _, amount := range []string{"8000", "7200", "9000", "10000"} {
+		t.Run(amount, func(t *testing.T) {
+			s := startRecommendedShop(t)
+			s.pay(true, "TEN")
+			s.refunds(returnOfShirt, 1800)
+
+			s.post("/v1/orders", `{"source_id":"o","amount":`+amount+`,"items":[`+jacketLine+`,{"product_id":"shirt","price":2000}]}`, nil)
+			s.cancels(jsonFields{"refund_amount": "7200"})
+		})
+	}
+}
+
+func TestWrittenGiftIsNoPayment(t *testing.T) {
+	for _, field := range []string{"source_id", "product_id"} {
+		t.Run(field, func(t *testing.T) {
+			s := startRecommendedShop(t)
+			s.admin(post, "/v1/products", `{"source_id":"cap","price":1500}`)
+			s.admin(post, "/v1/vouchers/GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}}`)
+			s.pay(true, "GIFT")
+
+			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"`+field+`":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
+			s.refunds(`{"items":[{"line":2}]}`, 0)
+			s.cancels(jsonFields{"refund_amount": "10000"})
+		})
+	}
+}
+
+func TestPaidWriteAfterAReturnIsNoNewPayment(t *testing.T) {
+	returnUnpaid := func(s recommendedShop) (redemption string) {
+		sale := s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"TEN"}],"order":{"source_id":"o","items":[`+wholeCart+`]}}`, nil)
+		s.refunds(returnOfShirt, 1800)
+
+		return "/v1/redemptions/" + sale["redemptions.0.id"]
+	}
+
+	eachShop(t, map[string]func(recommendedShop){
+		"rollback of the code": func(s recommendedShop) {
+			s.post(returnUnpaid(s)+"/rollback", "", nil)
+			s.record("")
+
+			s.refunds(returnOfJacket, 5400)
+			s.wantSums(9000, 7200)
+		},
+		"rollback of the request": func(s recommendedShop) {
+			s.post(returnUnpaid(s)+"/rollbacks", "", jsonFields{"refund_amount": "7200"})
+			s.record("")
+
+			s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"key": wire.KeyAlreadyRolledBack})
+			s.wantSums(9000, 9000)
+		},
+	})
+}
+
+func TestRecordedOrderKeepsItsRepricingThroughAChange(t *testing.T) {
+	s := startRecommendedShop(t)
+	s.post("/v1/orders", `{"source_id":"o","status":"PAID","items":[{"product_id":"sneaker","sku_id":"s","price":10000}]}`, nil)
+
+	s.changes(`{"product_id":"sneaker","sku_id":"m","price":10000}`, 0)
+	s.post("/v1/orders/o/changes", `{"options":{"automatic_promotions":true},"order":{"items":[{"product_id":"sneaker","sku_id":"l","price":10000}]}}`,
+		jsonFields{"difference_due": "0"})
 }
 
 func TestShopSettlesANewAmountItself(t *testing.T) {

@@ -108,11 +108,20 @@ func (o *ShopOrder) WithReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if err != nil || !b.hasReturns() {
 		return req, err
 	}
-	same := len(req.Items) == 0 || areSameItems(req.Items, b.Order.Items)
-	if !same || req.Amount.Or(b.Order.Amount.Value) != b.Order.Amount.Value {
-		return req, nil
+
+	kept, amount := b.Order.Amount.Value, req.Amount.Or(b.Order.Amount.Value)
+
+	if len(req.Items) == 0 && amount == kept {
+		return WithoutGoods(req), nil
 	}
-	return WithoutGoods(req), nil
+
+	// Beside the kept items, a shop may state their price, their balance, or a total from before the return.
+	isKnownAmount := amount == kept || b.isBalanceDue(amount, kept) || amount == b.GrossAmount || amount == b.Ledger.NetBeforeReturns()
+	if len(req.Items) > 0 && areSameItems(req.Items, b.Order.Items) && isKnownAmount {
+		return WithoutGoods(req), nil
+	}
+
+	return req, nil
 }
 
 // WithoutGoods returns a write that leaves the order's lines and amount as they are.

@@ -62,7 +62,7 @@ func repeats(order *wire.Order, l *ledger.Ledger, superseded []ledger.Version) b
 		return slices.ContainsFunc(superseded, hasGoods)
 	}
 
-	hasAmount := func(v ledger.Version) bool { return v.HasAmount(order.Amount.Value) && hasGoods(v) }
+	hasAmount := func(v ledger.Version) bool { return v.HasAmount(order.Amount.Value) }
 	if !order.Amount.Set || slices.ContainsFunc(current, hasAmount) {
 		return false
 	}

@@ -129,17 +129,24 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 
 	last, endedAt := lastEnded(l)
 
-	if o.IsPaid() && endedAt.Compare(writes.paidAt()) < 0 {
+	var rollback *shard.Record
+	if last != ledger.None {
+		if rollback, err = svc.endOf(&l.Requests[last]); err != nil {
+			return nil, err
+		}
+	}
+
+	// A paid write after a failed attempt is a new payment. After a return or refund, it reports the old one.
+	hasReturn := func(r ledger.Request) bool { return r.Return != nil }
+	wasPaid := rollback != nil && (RefundOf(rollback).Set || slices.ContainsFunc(l.Requests[l.PlacedBy():], hasReturn))
+
+	if o.IsPaid() && !wasPaid && endedAt.Compare(writes.paidAt()) < 0 {
 		return soldAsWritten(o, l, domain.HappenedAt(writes.firstPaid)), nil
 	}
 
-	if last == ledger.None || !o.HasSourceID() && !o.IsPaid() {
+	keepsSale := rollback != nil && shard.HasField(rollback.Details, shard.TagKeepsSale)
+	if !keepsSale || !o.HasSourceID() && !o.IsPaid() {
 		return nil, nil
-	}
-
-	rollback, err := svc.endOf(&l.Requests[last])
-	if err != nil || !shard.HasField(rollback.Details, shard.TagKeepsSale) {
-		return nil, err
 	}
 
 	return svc.soldAsRedeemed(c, p, o, l, last)

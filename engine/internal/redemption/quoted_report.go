@@ -52,6 +52,24 @@ func reportOfQuote(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) (*
 	return &report, nil
 }
 
+// withFreeLinesMarked returns a request whose quote shows all gifts. If no line has a discount, a response
+// omits the initial quantity of a line at no cost to which a gift was added.
+func withFreeLinesMarked(req *wire.RedeemRequest) *wire.RedeemRequest {
+	marked, quote := *req, *req.Quote
+	marked.Quote, quote.Items = &quote, slices.Clone(quote.Items)
+
+	for i := range min(len(quote.Items), len(req.Order.Items)) {
+		line, ordered := &quote.Items[i], req.Order.Items[i].Quantity.Or(1)
+
+		isFree := line.Amount.Value == 0 && len(line.Adjustments) > 0
+		if isFree && !line.InitialQuantity.Set && line.Quantity.Value > ordered {
+			line.InitialQuantity = wire.Some(ordered)
+		}
+	}
+
+	return &marked
+}
+
 // clearCalculated turns a line of a response into one at full price, in which gifts are ordered units.
 func clearCalculated(line *wire.OrderItem) {
 	var none wire.Opt[int64]

@@ -42,6 +42,8 @@ func (svc *Service) redeemSold(ctx context.Context, c *core.Call, req *wire.Rede
 		return err
 	}
 
+	req = withFreeLinesMarked(req)
+
 	report, err := reportOfQuote(c, domain.ProjectOf(c, svc.core.Catalog.View()), req)
 	if err != nil {
 		return err

@@ -145,6 +145,25 @@ func TestTimelyQuoteIsAnOrdinaryRedemption(t *testing.T) {
 	s.wantReplay(sale)(cart.redeem("payment"))
 }
 
+func TestQuoteMayAddAGiftToAFreeLine(t *testing.T) {
+	for _, isLate := range []bool{false, true} {
+		t.Run(fmt.Sprint("late=", isLate), func(t *testing.T) {
+			s := newPayingShop(t)
+			s.Product(`{"source_id":"socks","price":500}`)
+			s.promotion("gift", giftOfSocks)
+
+			cart := s.quoteCart(6000, "o", "1*jacket@6000 1*socks@0")
+			if isLate {
+				cart.expire().disable("gift")
+			}
+
+			sale, err := cart.sendQuote("payment")
+			s.OK(err)
+			s.wantReplay(sale)(cart.sendQuote("payment"))
+		})
+	}
+}
+
 func TestLatePaymentKeepsItsSplit(t *testing.T) {
 	requests := map[string]func(*paidCart) (*wire.RedeemResponse, error){
 		"quote":  func(c *paidCart) (*wire.RedeemResponse, error) { return c.sendQuote("payment") },

@@ -125,6 +125,9 @@ func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
 		if outcome := ch.result.Cart.Start(); outcome != coupon.OK {
 			return core.Declined(ch.Call, outcome, "")
 		}
+		if terms := ch.replaces.Terms; terms.AsSold && ch.replaces.KeepsSale {
+			ch.result.SaleTerms = terms.WithoutOffers().Append(nil, ch.result.Cart.Completed.Items)
+		}
 		return nil
 	}
 	reply, _, err := ch.decide(ctx, ch)

@@ -122,6 +122,11 @@ func (t *Terms) Continue(r *Record) {
 	r.mentionAll(&t.mentions)
 }
 
+// WithoutOffers returns the record of an order change that has no offer, and so keeps only the settings.
+func (t *Terms) WithoutOffers() *Record {
+	return &Record{AsSold: t.AsSold, At: t.At, Settings: t.settings}
+}
+
 func (r *Record) mentionAll(other *Record) {
 	for _, m := range other.Collections {
 		r.Mention(m.Name, m.AsPurchased, m.IsText)
