@@ -11996,6 +11996,7 @@ components:
         means: {type: string, description: 'The meaning in effect or, in an open row, a suggestion.'}
         state: {type: string, enum: [detected, mapped, saved, open]}
         options: {type: array, items: {type: string}, description: 'The available meanings. Omitted for columns of a known export format.'}
+        last: {type: string, description: 'The most recent choice for `@in_store` in the project, in a file with any headers. It has no effect unless the request repeats it.'}
     ImportRow:
       description: A row that may need correction.
       type: object
@@ -12286,6 +12287,7 @@ components:
         overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file, or of an undo that needs approval.'}
         never_wins: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The rows that checkout selects for none of their products, at catalog prices.'}
         notes: {type: array, items: {type: string}, description: 'Warnings that do not stop the plan.'}
+        file_notes: {type: array, items: {type: string}, description: 'How the file was read, and what was not imported. Absent from plans that were stored before format 8.'}
         file: {$ref: '#/components/schemas/ImportReport', description: 'How the file of a preview was read.'}
     PlanCounts:
       description: The summary of a plan.

@@ -31,7 +31,7 @@ var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
 	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/declines/details.go", nil},
 	{"../internal/importer/planfile/*.go", []string{"Invalid", "check"}}, {"../engine/internal/plans/*.go", []string{"Invalid", "add", "append"}},
-	{"../internal/importer/mapping/plan.go", nil}, {"../wire/cell.go", nil},
+	{"../internal/importer/mapping/plan.go", nil}, {"../internal/importer/mapping/plan_unused.go", nil}, {"../wire/cell.go", nil},
 	{"../engine/internal/campaigns/campaign_limits.go", []string{"bad"}},
 	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Declined", "OperatorRequired", "NewError", "rateLimitError", "errKeyConflict", "abandonMail", "notReady"}},
 	{"../httpapi/*.go", []string{"reject", "rejectField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../internal/demo/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},

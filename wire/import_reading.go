@@ -155,6 +155,9 @@ type ImportMapping struct {
 	State string `json:"state" enum:"detected,mapped,saved,open"`
 	// Options is empty for a column that belongs to a known export format.
 	Options []string `json:"options,omitempty"`
+	// Last is the project's most recent choice for @in_store, in a file with any headers. It has no
+	// effect unless the request repeats it.
+	Last string `json:"last,omitempty"`
 }
 
 // ImportLost describes data that cannot be imported with a code.

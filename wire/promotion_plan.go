@@ -48,6 +48,9 @@ type PromotionPlan struct {
 	NeverWins []PlanPromotion `json:"never_wins"`
 	// Notes are warnings that do not stop the plan.
 	Notes []string `json:"notes"`
+	// FileNotes describe how the file was read, and name what was not imported. They are absent from
+	// plans that were stored before format 8.
+	FileNotes []string `json:"file_notes,omitempty"`
 
 	// File describes how the file of a preview was read.
 	File *ImportReport `json:"file,omitempty"`

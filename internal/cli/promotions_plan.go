@@ -46,12 +46,7 @@ func showPlan(a *app, plan *wire.PromotionPlan) error {
 		showFirst(t, plan.NeverWins, func(p wire.PlanPromotion) { t.row("never wins", p.ID, p.Name) })
 		showFirst(t, plan.Skipped, func(p wire.PlanProblem) { t.row("skipped", p.ID, p.Details) })
 
-		notes := plan.Notes
-		if plan.File != nil {
-			notes = append(notes, plan.File.Notes...)
-		}
-
-		showFirst(t, notes, func(note string) { t.row(note) })
+		showPlanNotes(t, plan)
 
 		t.field("Plan", plan.Name)
 
@@ -72,6 +67,41 @@ func showPlan(a *app, plan *wire.PromotionPlan) error {
 
 		t.field("Job", plan.AsyncActionID)
 	})
+}
+
+// showPlanNotes prints all notes, and the flags that change the defaults of a file.
+func showPlanNotes(t *table, plan *wire.PromotionPlan) {
+	notes := slices.Concat(plan.Notes, plan.FileNotes)
+
+	if plan.File != nil { // v1.6.0 has the file's notes only there
+		notes = slices.Concat(plan.Notes, plan.File.Notes, mappingAdvice(plan.File.Mapping))
+	}
+
+	for _, note := range notes {
+		t.row(note)
+	}
+
+	if len(notes) > 0 {
+		t.blank()
+	}
+}
+
+// mappingAdvice names the flag for each setting of a plan that has its default.
+func mappingAdvice(mapping []wire.ImportMapping) (advice []string) {
+	bySetting := map[string]string{
+		"@sheet":      "To read another sheet, pass --map '@sheet=NAME'",
+		"@in_store":   "To charge these prices at the point of sale too, pass --map @in_store=yes",
+		"@sale":       "To show these prices on product pages, pass --map @sale=yes",
+		"@zero_price": "To read a price of 0 as the regular price, pass --map @zero_price=regular",
+	}
+
+	for _, row := range mapping {
+		if text, isKnown := bySetting[row.Key]; isKnown && row.Kind == "setting" && row.State == "detected" {
+			advice = append(advice, text)
+		}
+	}
+
+	return advice
 }
 
 // showStartingOffers prints all terms of the existing promotions that a plan starts. The columns of a new one

@@ -55,13 +55,13 @@ func (b *Bulk) dryRunRows(ctx context.Context, c core.Call, req *ImportRequest, 
 
 func (b *Bulk) dryRunEach(ctx context.Context, c core.Call, name, kind string, opts *jobs.ImportParams, report *wire.ImportReport) (*wire.ImportReport, error) {
 	k := rowKindOf(kind)
-	entrants := b.newEntrantCounter(&c, &k)
+	effects := b.newProductEffects(&c, &k)
 	err := b.Jobs.Runner.TryRows(ctx, name, kind, opts, report, func(row *jobs.Row) (string, *wire.Error) {
 		object, text, err := b.dryRunRow(ctx, c, &k, row)
 		if err != nil {
 			return object, core.AsWire(&c, err)
 		}
-		entrants.add(text)
+		effects.add(text)
 		if len(report.Objects) < previewRowsMax {
 			report.Objects = append(report.Objects, slices.Clone(text))
 			report.Preview = append(report.Preview, b.previewObject(&c, object, text)...)
@@ -71,7 +71,11 @@ func (b *Bulk) dryRunEach(ctx context.Context, c core.Call, name, kind string, o
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	report.Notes = append(report.Notes, entrants.notes()...)
+	notes, err := effects.notes(ctx)
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	report.Notes = append(report.Notes, notes...)
 	return report, nil
 }
 

@@ -8,10 +8,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/jobs"
 )
 
 // namedPromotionsMax bounds the promotions that a note lists.
@@ -21,41 +19,26 @@ const namedPromotionsMax = 5
 type entrantCounter struct {
 	bulk *Bulk
 	call *core.Call
-	kind *rowKind
 
-	pending    []*jobs.Row
 	entrants   map[string]bool // source IDs
 	byCampaign map[string]int  // by name
 }
 
-func (b *Bulk) newEntrantCounter(c *core.Call, k *rowKind) *entrantCounter {
-	return &entrantCounter{bulk: b, call: c, kind: k, entrants: map[string]bool{}, byCampaign: map[string]int{}}
+func (b *Bulk) newEntrantCounter(c *core.Call) *entrantCounter {
+	return &entrantCounter{bulk: b, call: c, entrants: map[string]bool{}, byCampaign: map[string]int{}}
 }
 
-// add takes the JSON request of a valid row.
-func (e *entrantCounter) add(request []byte) {
-	if !e.kind.isProduct() {
-		return
-	}
-
-	e.pending = append(e.pending, &jobs.Row{Object: slices.Clone(request)})
-	if len(e.pending) == coupon.OrderItemsMax {
-		e.flush()
-	}
-}
-
-func (e *entrantCounter) flush() {
+// add takes at most coupon.OrderItemsMax valid plans.
+func (e *entrantCounter) add(plans []rowPlan) {
 	v, now := e.bulk.core.Catalog.View(), e.bulk.core.Clock.UnixMilli()
 
 	var edited []*catalog.Document
 
-	for _, plan := range e.bulk.planRows(e.call, e.kind, e.pending) {
-		if plan.isValid && !plan.IsUnchanged() {
+	for _, plan := range plans {
+		if !plan.IsUnchanged() {
 			edited = append(edited, plan.documentAt(now))
 		}
 	}
-
-	e.pending = e.pending[:0]
 
 	for i, campaigns := range e.bulk.qualification.EnteredPromotions(v, domain.ProjectOf(e.call, v), edited, now) {
 		if len(campaigns) == 0 || e.entrants[edited[i].Key] {
@@ -83,12 +66,8 @@ func (p *rowPlan) documentAt(now int64) *catalog.Document {
 	return &d
 }
 
-// notes completes the count, and names the promotions that gain the most products.
+// notes names the promotions that gain the most products.
 func (e *entrantCounter) notes() []string {
-	if len(e.pending) > 0 {
-		e.flush()
-	}
-
 	if len(e.entrants) == 0 {
 		return nil
 	}

@@ -30,8 +30,10 @@ type draft struct {
 	basis     string          // see campaigns.PlanReview
 	undoes    string          // a job ID, if any
 
-	notes   fileNotes
+	notes   rowNotes
 	learned map[string]wire.ImportAnswer // see Upload
+
+	needsFormat8 bool // see mapping.Plan
 
 	earlierJobs []string // see header.EarlierJobs
 }
@@ -66,7 +68,7 @@ func (svc *Service) buildDraft(ctx context.Context, c *core.Call, origin string,
 		err = d.complete(ctx, applied)
 	}
 
-	d.preview.Notes = d.notes.appendTo(d.preview.Notes)
+	d.preview.Notes = append(d.preview.Notes, d.notes.list()...)
 
 	return d, err
 }
@@ -110,7 +112,13 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
-	return d.price(ctx, applied, trial)
+	if err := d.price(ctx, applied, trial); err != nil {
+		return err
+	}
+
+	d.preview.Notes = append(d.preview.Notes, comparePrices(d.comparedPromotions(trial), d.view.Time()).notes()...)
+
+	return nil
 }
 
 // price adds the overlaps and prices that result from a trial.

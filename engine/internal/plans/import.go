@@ -88,13 +88,25 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	report.Format = jobs.FormatCSV
 
 	plan := mapping.ReadPlan(file, mapping.PlanOptions{Map: u.Map, Saved: u.Saved, Currency: d.currency}, report)
-	d.preview.File, d.learned = report, plan.Learned
+	d.preview.File, d.preview.FileNotes = report, report.Notes
+	d.learned, d.needsFormat8 = plan.Learned, plan.NeedsFormat8
 	u.Notes, u.Learned = report.Notes, plan.Learned
+
+	if plan.NeedsFormat8 {
+		if err := d.core.CheckWrite(d.call, catalog.Format8); err != nil {
+			return err
+		}
+	}
 
 	if len(report.Refused) > 0 {
 		return nil
 	}
 
+	return d.addRows(ctx, plan)
+}
+
+// addRows adds the edits of a file that was read, or else the problems of its rows.
+func (d *draft) addRows(ctx context.Context, plan *mapping.Plan) error {
 	items, err := d.lists.ItemResolver(ctx, d.view, d.project.Ordinal)
 	if err != nil {
 		return domain.ViewError(d.call, err)
@@ -125,7 +137,7 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 
 	slices.SortStableFunc(problems, func(a, b wire.PlanProblem) int { return cmp.Compare(a.Line, b.Line) })
 
-	d.preview.Errors, report.Rejected = problems, int64(len(problems))
+	d.preview.Errors, d.preview.File.Rejected = problems, int64(len(problems))
 
 	return nil
 }

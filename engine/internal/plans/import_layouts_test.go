@@ -46,6 +46,26 @@ func TestLayoutsOfShops(t *testing.T) {
 	}
 }
 
+func TestPriceListIsReadHoweverItWasSaved(t *testing.T) {
+	const plain = "SKU,Was,Now,To,Notes\nTEA,5.00,3.99,2027-01-31,Café\nMUG,9.00,-,2027-01-31,"
+
+	s := newTeaShop(t)
+	want := s.preview(plain)
+
+	for name, file := range map[string]string{
+		"Windows":    "Week 2;;;;\r\n\r\nSKU;Was;Now;To;Notes\r\nTEA;5,00;3,99;31.01.2027;Caf\xe9\r\nMUG;9,00;\x96;-;\r\n;;;;\r\n",
+		"accounting": "\ufeffSKU,WAS ,NOW ,To,Notes\nTEA, $5.00 , $3.99 ,1/31/2027,Café\nMUG, $9.00 , $-   ,,\n",
+		"tabs":       strings.ReplaceAll(plain, ",", "\t"),
+		"total":      plain + "\nTotal,14.00,3.99,,",
+		"workbook":   xlsxtest.Workbook(t, "Week 2\n"+plain),
+	} {
+		plan := s.preview(file)
+		if plan.Selection != want.Selection || len(plan.Changes) != 1 || len(plan.Notes) > 0 || !strings.Contains(notesOf(plan), `"Café"`) {
+			t.Errorf("%s: changes = %v, want %v; refused %q, errors %v, notes %q", name, plan.Changes, want.Changes, plan.File.Refused, plan.Errors, notesOf(plan))
+		}
+	}
+}
+
 func TestAmbiguousLayoutsNameTheirCause(t *testing.T) {
 	s := newBarcodeShop(t)
 
@@ -59,6 +79,11 @@ func TestAmbiguousLayoutsNameTheirCause(t *testing.T) {
 		"SKU,Sale price (GBP)\nTEA,4":                         `"4 GBP"`,
 		"SKU,Sale price\nTEA,3.992":                           `"3.992"`,
 		"SKU,Sale price\nTEA,":                                "no sale price",
+		"SKU,Sale price\nTEA,-":                               "no sale price",
+		"SKU,Amount off\nTEA,0":                               "no sale price",
+		"ID,SKU,Amount off\nP,TEA,0":                          "must be more than 0",
+		"Name,Discount %\nWinter,20":                          "no column for IDs or products",
+		"SKU,Sale price,Now\nTEA,4,3":                         `"Now" and "Sale price"`,
 		"SKU,Sale price\nTEA,4\n012345678905,3":               "line 2, where the column value differs",
 		"EAN,Sale price\n96385074,1":                          `both "MUG" and "BISCUIT"`,
 		"SKU,Type,Discount\nTEA,Fixed,2":                      `"Fixed"`,

@@ -199,8 +199,6 @@ func (r *rowReader) replacePrice(p *promotion, list *priceList) error {
 		return nil
 	}
 
-	r.notes.replaced = append(r.notes.replaced, idOf(p.campaign))
-
 	e := &edit{promotion: p, after: p.terms, endsNow: rest.isEmpty()}
 	if !e.endsNow && rest.start != before.start {
 		e.after.Start = rest.start

@@ -40,6 +40,7 @@ func (r *rowReader) promotionRows(written []planfile.Row) (rows []planfile.Row, 
 			continue
 		}
 
+		r.checkRegularPrice(row.Cells)
 		rows = append(rows, row)
 	}
 

@@ -220,7 +220,7 @@ func TestPreviewShowsWhatColumnsOmit(t *testing.T) {
 	s.promote("Short", `,"source_id":"S"`, `{"type":"PERCENT","percent_off":5}},"expiration_date":"2027-01-20T00:00:00Z","metadata":{`)
 	s.apply("id,active\nL,no\n")
 
-	plan := s.preview("id,active,expiration_date\nL,yes,\nS,yes,2027-03-01\n")
+	plan := s.preview("id,active,expiration_date\nL,yes,2027-03-01\nS,yes,2027-03-01\n")
 
 	if shown := fmt.Sprintf("%s", plan.Changes[0].Offer); !strings.Contains(shown, `"percent_off":95`) {
 		t.Errorf("offer = %s, want the discount of each tier", shown)

@@ -29,7 +29,6 @@ func (d *draft) addPrices(s *priceSearch, trial catalog.PlanTrial) {
 
 		price := s.priceOf(m)
 		hasPrice[price.ID] = price.Product != nil
-		d.notes.addPrice(&price)
 		d.preview.Prices = append(d.preview.Prices, price)
 	}
 

@@ -31,7 +31,7 @@ func (svc *Service) refreshPrices(ctx context.Context, c *core.Call, v catalog.V
 		return
 	}
 
-	plan.Notes = append(notesOnDeeperCuts(plan.Prices, current), plan.Notes...)
+	plan.Notes = append(notesOnDeeperCuts(plan.Prices, current, v.Time()), plan.Notes...)
 	plan.Prices = current
 }
 
@@ -61,28 +61,16 @@ func (svc *Service) priceAgain(ctx context.Context, c *core.Call, applied catalo
 }
 
 // notesOnDeeperCuts names the rows that reduce a price further than they did.
-func notesOnDeeperCuts(earlier, current []wire.PlanPrice) []string {
-	shareOf := func(p *wire.PlanProduct) float64 {
-		if p == nil {
-			return 0
-		}
+func notesOnDeeperCuts(earlier, current []wire.PlanPrice, now int64) []string {
+	before, after := reductionsOf(earlier), reductionsOf(current)
 
-		return 1 - float64(p.FinalAmount)/float64(p.RegularAmount)
+	prices := make([]comparedPrice, len(current))
+	for i, price := range current {
+		prices[i] = comparedPrice{id: price.ID, before: priceState{reduction: before[price.ID]}, after: priceState{reduction: after[price.ID]}}
 	}
 
-	shares := map[string]float64{}
-	for _, price := range earlier {
-		shares[price.ID] = shareOf(price.Product)
-	}
+	warnings, notes := comparePrices(prices, now), noteList{}
+	notes.add(warnings.deeper, "Rows that reduce a price further than when approval was requested: %s")
 
-	var notes fileNotes
-
-	for _, price := range current {
-		if shareOf(price.Product) > shares[price.ID] {
-			notes.deepened = append(notes.deepened, price.ID)
-			notes.addPrice(&price)
-		}
-	}
-
-	return notes.appendTo([]string{})
+	return append(notes, warnings.notes()...)
 }

@@ -53,7 +53,7 @@ func TestPrices(t *testing.T) {
 		"free":            {"A,amount_off,10,,MUG,,,,", "A MUG 900>0", "free: 1 (A)"},
 		"free by terms":   {"A,percent_off,100,,MUG,,,,\nB,percent_off,100,,UNPRICED,,,,", "A MUG 900>0; B", "free: 2 (A, B)"},
 		"stacked":         {"A,percent_off,50,,TEA,,yes,,\nB,amount_off,2.50,,TEA,,,,", "A TEA 500>0 +B; B TEA 500>0 +A", "free: 2 (A, B)"},
-		"on other days":   {"A,percent_off,50,,TEA,,yes,,2027-01-31\nB,amount_off,2.50,,TEA,,,2027-02-01,", "A TEA 500>250; B TEA 500>250", ""},
+		"on other days":   {"A,percent_off,50,,TEA,,yes,2027-01-14,2027-01-31\nB,amount_off,2.50,,TEA,,,2027-02-01,2027-02-28", "A TEA 500>250; B TEA 500>250", ""},
 		"steep":           {"A,unit_price,0.90,,MUG,,,,", "A MUG 900>90", "or more: 1 (A)"},
 		"nearly steep":    {"A,unit_price,0.91,,MUG,,,,", "A MUG 900>91", ""},
 		"multibuy":        {"A,free_units,1,3,TEA,,,,", "A TEA 1500>1000", ""},

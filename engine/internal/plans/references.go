@@ -18,9 +18,6 @@ import (
 
 // A file names products, collections and stores as the shop does, so that it loads into another project.
 
-// allProducts is the cell of a discount on everything. An empty cell is more likely a mistake.
-const allProducts = "*"
-
 const objectCollection = "products_collection"
 
 // nameOf returns the source ID or name of a document, or ref if it has none.
@@ -62,7 +59,7 @@ func (s *shop) nameOfSKU(ref string) string {
 
 func (s *shop) formatTargets(targets []wire.DiscountTarget) (products, collections string) {
 	if len(targets) == 0 {
-		return allProducts, ""
+		return planfile.AllProducts, ""
 	}
 
 	names := map[string][]string{}
@@ -78,7 +75,7 @@ func (s *shop) formatTargets(targets []wire.DiscountTarget) (products, collectio
 // parseTargets returns the targets that a row names. Current ones keep their order and form, even if
 // the catalog lacks them.
 func (r *rowReader) parseTargets(cells planfile.Cells, current []wire.DiscountTarget) ([]wire.DiscountTarget, error) {
-	if cells[planfile.Products] == allProducts && cells[planfile.Collections] == "" {
+	if cells[planfile.Products] == planfile.AllProducts && cells[planfile.Collections] == "" {
 		return nil, nil
 	}
 
@@ -129,15 +126,20 @@ func (r *rowReader) findTarget(n targetName) (wire.DiscountTarget, error) {
 	return wire.DiscountTarget{Object: objectCollection, ID: d.ID}, nil
 }
 
-func (r *rowReader) findItem(identifier string) (wire.DiscountTarget, error) {
-	var items []*catalog.Document
-
+// resolveItem returns the first products and SKUs that a cell can mean.
+func (r *rowReader) resolveItem(identifier string) (items []*catalog.Document) {
 	// Programs append .0 to numbers, and differ in how they encode accents.
 	for _, form := range slices.Compact([]string{identifier, norm.NFC.String(identifier), norm.NFD.String(identifier), spelling.Whole(identifier)}) {
 		if len(items) == 0 {
 			items = r.items.Resolve(form)
 		}
 	}
+
+	return items
+}
+
+func (r *rowReader) findItem(identifier string) (wire.DiscountTarget, error) {
+	items := r.resolveItem(identifier)
 
 	switch {
 	case len(items) == 0:

@@ -39,6 +39,10 @@ func (r *rowParser) parse() (*terms, error) {
 		return nil, planfile.Invalid(planfile.OtherTerms, "is "+planfile.Quote(other)+", which a file cannot create: skip the row, or clear the cell to create the promotion without them")
 	}
 
+	if given[planfile.OtherTerms] != "" && r.differs(planfile.OtherTerms) {
+		r.notes.otherTerms = append(r.notes.otherTerms, idOf(p.campaign))
+	}
+
 	r.cells = maps.Clone(r.exported)
 	maps.Copy(r.cells, given)
 

@@ -31,8 +31,9 @@ const pagesPerCommand = 8
 const (
 	partPreview   catalog.PlanPart = "preview"
 	partReversals catalog.PlanPart = "reversals"
-	partMapping   catalog.PlanPart = "mapping" // optional
-	partPrices    catalog.PlanPart = "prices"  // optional
+	partMapping   catalog.PlanPart = "mapping"    // optional
+	partPrices    catalog.PlanPart = "prices"     // optional
+	partFileNotes catalog.PlanPart = "file_notes" // optional
 )
 
 // header is the body of a plan's document.
@@ -74,7 +75,12 @@ func readPreview(v catalog.View, plan *catalog.Document) (*wire.PromotionPlan, e
 		return nil, err
 	}
 
-	preview := &wire.PromotionPlan{Name: h.Job.File.Name, Prices: prices}
+	fileNotes, err := readFileNotes(v, plan)
+	if err != nil {
+		return nil, err
+	}
+
+	preview := &wire.PromotionPlan{Name: h.Job.File.Name, Prices: prices, FileNotes: fileNotes}
 
 	return preview, v.ReadPlan(plan, partPreview, preview)
 }
@@ -140,7 +146,7 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 		return plan.ID, nil
 	}
 
-	pages, err := d.pages()
+	pages, err := d.pages(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -178,10 +184,21 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 	return created.ID, err
 }
 
-func (d *draft) pages() ([]catalog.DocumentEntry, error) {
+func (d *draft) pages(ctx context.Context) ([]catalog.DocumentEntry, error) {
+	if d.needsFormat8 {
+		if err := d.core.VersionFor(ctx, catalog.Format8); err != nil {
+			return nil, core.Replication(d.call, err)
+		}
+	}
+
+	fileNotes, err := d.fileNotePages(ctx)
+	if err != nil {
+		return nil, core.AsWire(d.call, err)
+	}
+
 	// v1.5.0 rejects a preview with fields that it lacks, so those are stored elsewhere.
 	preview := d.preview
-	preview.File, preview.Name, preview.Prices = nil, "", nil
+	preview.File, preview.FileNotes, preview.Name, preview.Prices = nil, nil, "", nil
 
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)
@@ -189,12 +206,12 @@ func (d *draft) pages() ([]catalog.DocumentEntry, error) {
 	mapping, mappingErr := d.mappingPages()
 	prices, pricesErr := d.pricePages()
 
-	err := errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr)
+	err = errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr)
 	if errors.Is(err, catalog.ErrPlanTooLarge) {
 		return nil, core.Fail(d.call, wire.KeyPayloadTooLarge, "The plan is too large: split it, or use collections instead of long lists of products")
 	}
 
-	return slices.Concat(changes, reversals, shown, mapping, prices), domain.WireError(d.call, err)
+	return slices.Concat(changes, reversals, shown, mapping, prices, fileNotes), domain.WireError(d.call, err)
 }
 
 // write proposes a command that has no effect on promotions, and so does not use the caller's key.

@@ -25,7 +25,7 @@ type Talk struct {
 	entries    []entry  // the mapping
 	edited     bool     // the request has mapping entries
 	invalid    []string // errors in those entries
-	unsaved    []string // those entries that apply only to this upload
+	unsaved    []entry  // those entries that apply only to this upload
 	detected   []string // by column: the field without a mapping
 	fields     []string // by column: the mapped or detected field
 	overridden []string // columns whose field comes from the mapping

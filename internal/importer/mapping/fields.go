@@ -60,7 +60,7 @@ var settings = [...]setting{
 	{wire.QuestionLimit, codeFile, "once unlimited once_each"},
 	{wire.QuestionZero, codeFile, "used_up unlimited"},
 	{wire.QuestionTwice, codeFile, "first last skip"},
-	{planfile.InStore, planFile, "yes no"},
+	{zeroPrice, planFile, zeroIsFree + " " + zeroIsRegular},
 	{"total", orderFile, "lines zero"},
 	{"ids", "customers products skus orders", "text integer"},
 }

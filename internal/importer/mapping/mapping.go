@@ -62,6 +62,9 @@ func parseEntry(header []string, text string) (e entry, ok bool) {
 			return e, true
 		}
 	}
+	if constant, isConstant := parseConstant(text); isConstant {
+		return constant, true
+	}
 	e.setting, ok = strings.CutPrefix(key, "@")
 	return e, ok && e.setting != ""
 }
@@ -108,6 +111,8 @@ func (t *Talk) Map(entries []string) {
 			options = t.settingOptions(e.setting)
 		}
 		switch {
+		case t.isConstant(e):
+			t.setConstant(e)
 		case !ok || options == nil || len(t.names) == 0:
 			t.invalid = append(t.invalid, fmt.Sprintf("the mapping entry %q matches no column or setting: use COLUMN=FIELD, COLUMN[VALUE]=MEANING or @SETTING=VALUE, as listed by a dry run", text))
 		case e.isValue || e.means == auto || t.allows(e, options):

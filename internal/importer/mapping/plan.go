@@ -2,9 +2,7 @@ package mapping
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
@@ -25,6 +23,9 @@ type Plan struct {
 	// HasItemNumbers reports whether the products are under a header such as SKU, which is not mapped.
 	HasItemNumbers bool
 
+	// NeedsFormat8 reports whether the mapping has an entry that v1.6.0 would disregard.
+	NeedsFormat8 bool
+
 	// Learned holds the mapping to save once the plan is applied.
 	Learned map[string]wire.ImportAnswer
 }
@@ -42,7 +43,9 @@ type planReader struct {
 	layout   planLayout
 	currency coupon.Currency
 
+	unused       unusedCells
 	roundedLines []int // one for each cell
+	hasZeroPrice bool
 }
 
 // ReadPlan reads a text file or workbook, and describes it in r. The plan is valid only if r.Refused is
@@ -58,7 +61,7 @@ func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
 		table.Key(key)
 	}
 
-	p := &planReader{talk: t, currency: o.Currency}
+	p := &planReader{talk: t, currency: o.Currency, unused: make(unusedCells, len(t.names))}
 
 	rows, err := p.readRows(table)
 	if err != nil {
@@ -80,37 +83,21 @@ func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
 
 	p.IsPriceList = p.layout.isPriceList()
 	p.skipTotal(r)
+	p.fillConstants()
+	p.clearNonValues(r)
 	p.separateBlank(r)
 	r.Rows, r.Notes = int64(len(p.Rows)+len(p.Unreadable)), append(r.Notes, table.Notes()...)
 	noteLines(r, "numbers rounded to the precision of their field: %d, the first in line %d", p.roundedLines)
 
 	p.settleDates(&reading, r)
-	p.settleInStore(r)
 	p.describe(r)
 
 	r.Mapping = append(sheetRows(table, o.Map), r.Mapping...)
-	p.Learned = t.Learned()
+
+	t.learnInStore()
+	p.Learned, p.NeedsFormat8 = t.Learned(), slices.ContainsFunc(t.entries, t.needsFormat8)
 
 	return &p.Plan
-}
-
-// omitsInStore reports whether a price list leaves open where it applies.
-func (p *planReader) omitsInStore() bool {
-	return p.layout.isPriceList() && p.layout.with(planfile.InStore) == nil && p.layout.with(planfile.Stores) == nil
-}
-
-// settleInStore applies the setting @in_store to the rows that have no such cell.
-func (p *planReader) settleInStore(r *wire.ImportReport) {
-	setting := p.talk.Setting(planfile.InStore)
-
-	switch {
-	case setting != "":
-		for _, row := range p.Rows {
-			row.Cells[planfile.InStore] = cmp.Or(row.Cells[planfile.InStore], setting)
-		}
-	case p.omitsInStore():
-		r.Notes = append(r.Notes, "new prices apply only online. To charge them at the point of sale too, change the mapping (@in_store=yes)")
-	}
 }
 
 // settleDates determines the order of day and month from both date columns, unless it is mapped.
@@ -126,7 +113,7 @@ func (p *planReader) settleDates(reading *wire.ImportReading, r *wire.ImportRepo
 
 	if p.DateOrder == "" && doubt != nil {
 		p.talk.Doubts([]wire.Doubt{*doubt}, reading)
-		r.Refused = append(r.Refused, "The order of day and month is unclear: set @dates in the mapping")
+		r.Refused = append(r.Refused, "The order of day and month is unclear: select it in the mapping")
 	}
 }
 
@@ -157,6 +144,8 @@ func (p *planReader) checkColumns(r *wire.ImportReport) (open map[string]string)
 	return open
 }
 
+const noValues = "The file has no sale price or discount. To withdraw a price, end its promotion"
+
 // checkPriceList rejects a file that has neither IDs nor the columns to create promotions without them.
 func (p *planReader) checkPriceList(r *wire.ImportReport) {
 	l := p.layout
@@ -166,10 +155,12 @@ func (p *planReader) checkPriceList(r *wire.ImportReport) {
 
 	switch {
 	case !l.isPriceList(), hasOtherCause:
+	case l.omitsProducts():
+		r.Refused = append(r.Refused, "The file has no column for IDs or products: map one, or apply every row to all products in the mapping")
 	case l.with(planfile.Products) == nil && l.with(planfile.Collections) == nil:
 		r.Refused = append(r.Refused, "The file has no column id, which identifies each promotion")
 	case len(r.Refused) == 0 && !slices.ContainsFunc(l, (*planColumn).holdsValue):
-		r.Refused = append(r.Refused, "The file has no sale price or discount. To withdraw a price, end its promotion")
+		r.Refused = append(r.Refused, noValues)
 	}
 }
 
@@ -178,8 +169,10 @@ func (p *planReader) describe(r *wire.ImportReport) {
 	t, open := p.talk, p.checkColumns(r)
 	p.checkPriceList(r)
 
-	if ignored := p.layout.ignored(); ignored != nil {
-		r.Notes = append(r.Notes, fmt.Sprintf("columns ignored because they only describe the product: %s", strings.Join(ignored, ", ")))
+	r.Notes = append(r.Notes, p.unused.notes(t, open)...)
+
+	if p.layout.omitsInStore() {
+		r.Notes = append(r.Notes, "new prices apply only online, and not at the point of sale")
 	}
 
 	d := Detection{Settings: map[string]string{}, Unconfirmed: open, Value: func(_, cell string) string { return planfile.GuessType(cell) }}
@@ -187,15 +180,15 @@ func (p *planReader) describe(r *wire.ImportReport) {
 		d.Settings[wire.QuestionDates] = p.DateOrder
 	}
 
-	if p.omitsInStore() {
-		d.Settings[planfile.InStore] = planfile.FormatFlag(false)
+	if p.hasZeroPrice {
+		d.Settings[zeroPrice] = zeroIsFree
 	}
 
 	// Open rows have been reported above, or will be with their lines.
 	var table wire.ImportReport
 	t.Report(&table, d)
 
-	r.Mapping, r.MappingErrors = table.Mapping, table.MappingErrors
+	r.Mapping, r.MappingErrors = append(table.Mapping, p.constantRows()...), table.MappingErrors
 	r.Notes, r.Refused = append(r.Notes, table.Notes...), slices.Insert(r.Refused, 0, table.MappingErrors...)
 }
 

@@ -20,6 +20,7 @@ const (
 	itemClass   = "item class" // such as its brand
 	anyPrice    = "any price"
 	formerPrice = "former price"
+	remark      = "remark"
 )
 
 // shopHeaders lists the words for each field or subject. The first match wins.
@@ -40,8 +41,16 @@ var shopHeaders = []vocabulary.Column{
 	{Name: itemList, Names: vocabulary.ProductListNames},
 	{Name: itemTitle, Names: vocabulary.ItemTitleNames + productNames("name")},
 	{Name: itemClass, Names: "description" + vocabulary.ProductClassNames},
+	{Name: planfile.RegularPrice, Names: vocabulary.RegularPriceNames},
 	{Name: formerPrice, Names: vocabulary.FormerPriceNames},
 	{Name: anyPrice, Names: vocabulary.ItemPriceNames + productNames("price")},
+}
+
+// furtherHeaders lists the words that v1.6.0 lacks. See openPlan.
+var furtherHeaders = []vocabulary.Column{
+	{Name: planfile.SalePrice, Names: vocabulary.FurtherSalePriceNames},
+	{Name: itemNumber, Names: vocabulary.FurtherItemNumberNames},
+	{Name: remark, Names: vocabulary.PlanRemarkNames},
 }
 
 func codeNames(field string) string { return vocabulary.NamesOf(vocabulary.Codes, field) }
@@ -50,6 +59,21 @@ func productNames(field string) string { return vocabulary.NamesOf(vocabulary.Pr
 
 // subjectOf returns the field or subject that a shop's header names, or "".
 func subjectOf(header string) string {
+	return cmp.Or(commonSubjectOf(header), subjectIn(furtherHeaders, header))
+}
+
+// commonSubjectOf is subjectOf without furtherHeaders.
+func commonSubjectOf(header string) string {
+	subject := subjectIn(shopHeaders, header)
+
+	if _, _, isInCents := wire.ColumnUnit(header); subject == "" && !isInCents && planfile.GuessType(header) == planfile.PercentOff {
+		return planfile.Value
+	}
+
+	return subject
+}
+
+func subjectIn(table []vocabulary.Column, header string) string {
 	name, _, isInCents := wire.ColumnUnit(header)
 	if isInCents {
 		return ""
@@ -57,14 +81,10 @@ func subjectOf(header string) string {
 
 	folded := spelling.Fold(name)
 
-	for _, words := range shopHeaders {
+	for _, words := range table {
 		if vocabulary.IsName(words.Names, folded) {
 			return words.Name
 		}
-	}
-
-	if planfile.GuessType(header) == planfile.PercentOff {
-		return planfile.Value
 	}
 
 	return ""
@@ -102,8 +122,12 @@ func isPlanHeader(cells []string) bool {
 	return len(known) > 1 && slices.Contains(known, planfile.ID)
 }
 
-// isShopHeader requires a discount, which sets a price list apart from a sheet with the catalog.
-func isShopHeader(cells []string) bool {
+func isCommonShopHeader(cells []string) bool { return namesPrices(cells, commonSubjectOf) }
+
+func isShopHeader(cells []string) bool { return namesPrices(cells, subjectOf) }
+
+// namesPrices requires a discount, which sets a price list apart from a sheet with the catalog.
+func namesPrices(cells []string, subjectOf func(header string) string) bool {
 	var hasKey, hasValue bool
 
 	for _, cell := range cells {

@@ -1,6 +1,7 @@
 package mapping
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -31,8 +32,10 @@ func (c *planColumn) ask(format, suggestion string, args ...any) {
 
 func (c *planColumn) isOpen() bool { return c.field == "" && c.question == "" }
 
-func (c *planColumn) holdsValue() bool {
-	return c.field == planfile.Value || c.field == fraction || slices.Contains(planfile.TypedColumns(), c.field)
+func (c *planColumn) holdsValue() bool { return isValueField(c.field) }
+
+func isValueField(field string) bool {
+	return field == fraction || slices.Contains(planfile.ValueColumns(), field)
 }
 
 func (c *planColumn) hasContent() bool {
@@ -40,8 +43,8 @@ func (c *planColumn) hasContent() bool {
 }
 
 func (c *planColumn) sharesRowWith(other *planColumn) bool {
-	for i, cell := range c.cells {
-		if wire.CellValue(cell) != "" && wire.CellValue(other.cells[i]) != "" {
+	for i := range c.cells {
+		if c.hasValueIn(i) && other.hasValueIn(i) {
 			return true
 		}
 	}
@@ -49,8 +52,17 @@ func (c *planColumn) sharesRowWith(other *planColumn) bool {
 	return false
 }
 
+// hasValueIn reports whether the cell of a row may reduce a price. A 0 does so only as a price.
+func (c *planColumn) hasValueIn(row int) bool {
+	cell := c.cells[row]
+	isReduction := c.field == fraction || isReductionField(cmp.Or(c.field, typeOfHeader(c.header)))
+
+	return wire.CellValue(cell) != "" && !isDash(cell) && !(isReduction && isZero(cell))
+}
+
 // planLayout assigns fields to the columns that a shop has named in its own words. It leaves alone any
-// file whose filled columns all have a stated field, including the ID.
+// file whose filled columns all have a stated field, including the ID. The file's columns are followed by
+// one for each constant that they lack.
 type planLayout []*planColumn
 
 func newPlanLayout(t *Talk, rows []writtenRow) (l planLayout) {
@@ -74,9 +86,26 @@ func newPlanLayout(t *Talk, rows []writtenRow) (l planLayout) {
 
 	l.assignPlainFields()
 	l.assignProducts()
+
+	// The other constants affect how values are read.
+	values, others := t.constants()
+	l = l.withConstants(others)
 	l.assignValues()
+	l = l.withConstants(values)
+
+	l.assignRegularPrice()
 	l.assignDescriptions()
 	l.checkQuantity()
+
+	return l
+}
+
+func (l planLayout) withConstants(constants []entry) planLayout {
+	for _, e := range constants {
+		if l.with(e.setting) == nil {
+			l = append(l, &planColumn{header: e.target.String(), field: e.setting, isMapped: true})
+		}
+	}
 
 	return l
 }
@@ -85,7 +114,7 @@ func newPlanLayout(t *Talk, rows []writtenRow) (l planLayout) {
 func (l planLayout) detected(header []string) []string {
 	fields := detectPlanColumns(header)
 
-	for i, c := range l {
+	for i, c := range l[:len(header)] {
 		if !c.isMapped {
 			fields[i] = c.field
 		}
@@ -186,7 +215,7 @@ func (l planLayout) assignValues() {
 // valueField returns "" if the file does not state the type of a column's values.
 func (l planLayout) valueField(c *planColumn) string {
 	stated := typeOfHeader(c.header)
-	lacksPercentSign := func(cell string) bool { return cell != "" && !strings.Contains(cell, "%") }
+	lacksPercentSign := func(cell string) bool { return cell != "" && !isDash(cell) && !strings.Contains(cell, "%") }
 
 	switch {
 	case c.subject == planfile.SalePrice:
@@ -209,19 +238,29 @@ func mayBeFractions(cells []string) bool {
 	return !slices.ContainsFunc(cells, func(cell string) bool { return !atMostOne.MatchString(wire.CellValue(cell)) })
 }
 
-// assignDescriptions ignores the columns that only describe a row's product.
-func (l planLayout) assignDescriptions() {
-	for _, c := range l.open(formerPrice, anyPrice) {
-		c.field = ignore
-
-		if c.subject == anyPrice && !slices.ContainsFunc(l, (*planColumn).holdsValue) {
+// assignRegularPrice selects the column that most likely has the catalog's prices, and ignores the others.
+func (l planLayout) assignRegularPrice() {
+	for _, c := range l.open(planfile.RegularPrice, anyPrice, formerPrice) {
+		switch {
+		case c.subject == anyPrice && !slices.ContainsFunc(l, (*planColumn).holdsValue):
 			c.ask("The column %s may hold regular or reduced prices: map it to sale_price, or to ignore", "")
+		case l.with(planfile.RegularPrice) == nil:
+			c.field = planfile.RegularPrice
+		default:
+			c.field = ignore
 		}
+	}
+}
+
+// assignDescriptions ignores remarks, and the columns that only describe a row's product.
+func (l planLayout) assignDescriptions() {
+	for _, c := range l.open(remark) {
+		c.field = ignore
 	}
 
 	// Beside all products or a collection, a brand would be a restriction.
 	products := l.with(planfile.Products)
-	if products == nil || slices.Contains(products.cells, "*") || products.subject == "" || l.with(planfile.Collections) != nil {
+	if products == nil || slices.Contains(products.cells, planfile.AllProducts) || products.subject == "" || l.with(planfile.Collections) != nil {
 		return
 	}
 
@@ -236,15 +275,4 @@ func (l planLayout) checkQuantity() {
 	if c != nil && c.subject != "" && l.isPriceList() && l.with(planfile.Type) == nil {
 		c.ask("The column %s may hold the stock or the size of a set: map it to ignore, or to quantity", "")
 	}
-}
-
-// ignored returns the headers of the columns that were recognized as descriptions.
-func (l planLayout) ignored() (headers []string) {
-	for _, c := range l {
-		if c.field == ignore && c.subject != "" {
-			headers = append(headers, c.header)
-		}
-	}
-
-	return headers
 }

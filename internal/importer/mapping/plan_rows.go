@@ -71,7 +71,7 @@ func (p *planReader) reject(line int, id, details string) {
 func (p *planReader) typeOf(cells []string) string {
 	at := slices.Index(p.talk.fields, planfile.Type)
 	if at < 0 {
-		return ""
+		return p.talk.Setting(planfile.Type)
 	}
 
 	cell := cellAt(cells, at)
@@ -86,6 +86,8 @@ func (p *planReader) addRow(written writtenRow) {
 	if cells == nil {
 		return
 	}
+
+	p.unused.add(written, t.fields)
 
 	rowType, hasUnnamedCell := p.typeOf(cells), len(cells) > len(t.names)
 
@@ -104,7 +106,7 @@ func (p *planReader) addRow(written writtenRow) {
 			hasUnnamedCell = hasUnnamedCell || t.names[i] == "" && cell != ""
 		case planfile.Type:
 			row[field] = rowType
-		case planfile.SalePrice, planfile.AmountOff:
+		case planfile.SalePrice, planfile.AmountOff, planfile.RegularPrice:
 			row[field] = withUnit(cell, t.names[i])
 		default:
 			row[field] = cell
@@ -173,10 +175,8 @@ func (p *planReader) separateBlank(r *wire.ImportReport) {
 
 	var lines []int
 
-	benefit := append(planfile.TypedColumns(), planfile.Type, planfile.Value)
-
 	p.Rows = slices.DeleteFunc(p.Rows, func(row planfile.Row) bool {
-		isReduced := slices.ContainsFunc(benefit, func(column string) bool { return row.Cells[column] != "" })
+		isReduced := row.Cells.HasValue() || row.Cells[planfile.Type] != ""
 		if !isReduced {
 			lines = append(lines, int(row.Line))
 			p.Blank = append(p.Blank, row)

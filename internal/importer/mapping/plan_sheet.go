@@ -2,6 +2,7 @@ package mapping
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,27 +32,49 @@ func cutSheet(entries []string) (sheet string, rest []string) {
 	return sheet, rest
 }
 
-// openPlan prefers a table with a column for the ID, so that a price list on an earlier sheet does not
-// displace it.
+// openPlan selects the sheet and its header row. It prefers a table with a column for the ID, so that a
+// price list on an earlier sheet does not displace it. For the same reason, furtherHeaders come last.
 func openPlan(file []byte, o PlanOptions) (table *spreadsheet.Table, t *Talk, err error) {
 	sheet, entries := cutSheet(o.Map)
 
-	for _, isHeader := range [...]func([]string) bool{isPlanHeader, isShopHeader} {
-		table, err = spreadsheet.Open(bytes.NewReader(file), int64(len(file)), spreadsheet.Options{IsHeader: isHeader, Sheet: sheet, OffersSheets: true})
+	searches := [...]struct {
+		isHeader func([]string) bool
+		suffices func(*Talk) bool
+	}{
+		{isPlanHeader, (*Talk).statesID},
+		{isCommonShopHeader, (*Talk).mayBePlan},
+		{isShopHeader, (*Talk).mayBePlan},
+	}
+
+	for _, search := range searches {
+		table, err = spreadsheet.Open(bytes.NewReader(file), int64(len(file)), spreadsheet.Options{IsHeader: search.isHeader, Sheet: sheet, OffersSheets: true})
 		if err != nil {
 			return nil, nil, err
 		}
 
 		t = NewTalk(planFile, table.Header(), "", o.Saved)
-		t.columnOptions = slices.Concat(planfile.Columns(), planfile.TypedColumns(), []string{fraction, ignore})
+		t.columnOptions = slices.Concat(planfile.Columns(), planfile.TypedColumns(), []string{fraction, planfile.RegularPrice, ignore})
 		t.Map(entries)
 
-		if slices.Contains(t.statedFields(), planfile.ID) {
+		if search.suffices(t) {
 			break
 		}
 	}
 
 	return table, t, nil
+}
+
+func (t *Talk) statesID() bool { return slices.Contains(t.statedFields(), planfile.ID) }
+
+// mayBePlan reports whether a table has IDs or values, without which it cannot be imported.
+func (t *Talk) mayBePlan() bool {
+	for i, field := range t.statedFields() {
+		if field = cmp.Or(field, subjectOf(t.names[i])); field == planfile.ID || isValueField(field) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // sheetRows returns the row of the mapping table that selects a sheet, if there are several.

@@ -33,7 +33,7 @@ func (t *Talk) learnMapping() {
 		previous := entryOf(earlier, e.target)
 
 		if t.isForOneUpload(e, previous) {
-			t.unsaved = append(t.unsaved, e.String())
+			t.unsaved = append(t.unsaved, e)
 			e = previous
 		}
 
@@ -52,6 +52,10 @@ func (t *Talk) learnMapping() {
 func (t *Talk) isForOneUpload(e, saved entry) bool {
 	if t.list != planFile || e.means == saved.means {
 		return false
+	}
+
+	if t.isConstant(e) {
+		return !describesLayout(e.setting)
 	}
 
 	ignoresTranslatedColumn := e.means == ignore && saved.means != ""
@@ -97,21 +101,28 @@ func (t *Talk) savedNotes() (notes []string) {
 		notes = append(notes, "applied the mapping saved by an earlier import")
 	}
 
-	var overrides []string
+	overrides := slices.DeleteFunc(slices.Clone(t.entries), func(e entry) bool { return !e.saved || !t.overridesFile(e) })
 
-	for _, e := range t.entries {
-		if e.saved && t.overridesFile(e) {
-			overrides = append(overrides, e.String())
-		}
+	if columns := columnsOf(overrides); columns != "" {
+		notes = append(notes, fmt.Sprintf("the saved mapping overrides these columns: %s. To remove that, select automatic detection", columns))
 	}
 
-	if len(overrides) > 0 {
-		notes = append(notes, fmt.Sprintf("the saved mapping overrides this file with %s: map an entry to auto to remove it", strings.Join(overrides, ", ")))
-	}
-
-	if len(t.unsaved) > 0 {
-		notes = append(notes, fmt.Sprintf("these mapping entries apply only to this upload: %s", strings.Join(t.unsaved, ", ")))
+	if columns := columnsOf(t.unsaved); columns != "" {
+		notes = append(notes, fmt.Sprintf("the mapping of these columns applies only to this upload: %s", columns))
 	}
 
 	return notes
+}
+
+// columnsOf lists the columns that some entries refer to.
+func columnsOf(entries []entry) string {
+	var names []string
+
+	for _, e := range entries {
+		if name := planfile.Quote(e.column); e.column != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+
+	return strings.Join(names, ", ")
 }

@@ -33,6 +33,8 @@ func TestPlanSavesOnlyTranslations(t *testing.T) {
 		"rows skipped":           {"", "type[custom]=skip id[a]=skip", ""},
 		"translation ignored":    {"Ab=start_date", "Ab=ignore", "Ab=start_date"},
 		"translation skipped":    {"type[prozent]=percent_off", "type[prozent]=skip", "type[prozent]=percent_off"},
+		"constant of the layout": {"", "Ab=ignore @sale=yes @in_store=yes", "Ab=ignore @sale=yes @in_store=yes"},
+		"constant of one list":   {"", "Ab=ignore @start_date=2080-01-01 @stores=north @products=*", "Ab=ignore"},
 		"saved override removed": {"expiration_date=ignore", "expiration_date=auto", ""},
 		"saved override undone":  {"expiration_date=ignore", "expiration_date=expiration_date", "expiration_date=expiration_date"},
 	} {
@@ -62,7 +64,7 @@ func TestSavedOverridesAreNamed(t *testing.T) {
 		var report wire.ImportReport
 		talk.Report(&report, Detection{})
 
-		namesBoth := func(note string) bool { return strings.Contains(note, " End=ignore, Region[north]=skip:") }
+		namesBoth := func(note string) bool { return strings.Contains(note, `: "End", "Region".`) }
 		if !slices.ContainsFunc(report.Notes, namesBoth) {
 			t.Errorf("%s: notes = %q, want the two overrides", list, report.Notes)
 		}

@@ -32,6 +32,12 @@ const (
 	OtherTerms = "other_terms"
 )
 
+// RegularPrice is a column that an import compares with the catalog. It sets nothing.
+const RegularPrice = "regular_price"
+
+// AllProducts is the cell of a discount on everything. An empty cell is more likely a mistake.
+const AllProducts = "*"
+
 // The limits of a file.
 const (
 	BytesMax = 16 << 20

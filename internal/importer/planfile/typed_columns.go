@@ -13,12 +13,21 @@ import (
 // A typed column holds Value, and its header states the Type.
 const (
 	SalePrice  = "sale_price" // also sets Sale
+	UnitPrice  = unitPrice
 	PercentOff = percentOff
 	AmountOff  = amountOff
 )
 
 // TypedColumns returns the columns that Cells.Expand replaces.
 func TypedColumns() []string { return []string{SalePrice, unitPrice, percentOff, amountOff} }
+
+// ValueColumns returns the columns that can hold the price or discount of a row.
+func ValueColumns() []string { return append(TypedColumns(), Value) }
+
+// HasValue reports whether a row has a price or discount.
+func (c Cells) HasValue() bool {
+	return slices.ContainsFunc(ValueColumns(), func(column string) bool { return c[column] != "" })
+}
 
 // Expand replaces a row's typed columns with Type, Value and Sale.
 func (c Cells) Expand() error {
@@ -104,7 +113,7 @@ func Places(column, rowType string, currency coupon.Currency) (int, bool) {
 		return percentPlaces, true
 	case Value:
 		return max(percentPlaces, currency.Exponent()), true
-	case SalePrice, unitPrice, bundlePrice, amountOff, Budget:
+	case SalePrice, unitPrice, bundlePrice, amountOff, Budget, RegularPrice:
 		return currency.Exponent(), true
 	}
 

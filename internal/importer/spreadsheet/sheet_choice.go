@@ -49,7 +49,7 @@ func (w *workbook) noteSheet(t *Table, similar []string, o *Options) {
 
 	switch {
 	case o.OffersSheets:
-		note = fmt.Sprintf("only the sheet %q was read: select another with @sheet in the mapping", name)
+		note = fmt.Sprintf("only the sheet %q was read: select another in the mapping", name)
 	case len(similar) > 0:
 		note += ". Similar tables are in " + listSheets(similar) + ": save and import each as a separate file"
 	}

@@ -524,6 +524,15 @@ const CollectionNames = " collection collections collectionname collectionid kol
 // StoreNames: Headers for stores.
 const StoreNames = " storeid storeids storenumber storecode branch branches branchid filiale filialen filialnummer magasin magasins tienda tiendas negozio negozi winkel filiaal sklep loja mağaza prodejna butik üzlet "
 
+// FurtherSalePriceNames: Further headers for a reduced price. Like the next two sections, they select a sheet only if the others find none.
+const FurtherSalePriceNames = " newprice now discountprice neuerpreis nouveauprix preciopromo preciopromoción nuevoprecio precionuevo prezzopromo nuovoprezzo nieuweprijs preçopromo novopreço "
+
+// FurtherItemNumberNames: Further headers for a product's ID in a price list.
+const FurtherItemNumberNames = " código "
+
+// PlanRemarkNames: Headers for free text beside a promotion.
+const PlanRemarkNames = " notes remarks comments remarques commentaires notas comentarios " + Remarks
+
 // Codes are the sections whose names begin with "codes".
 var Codes = []Column{
 	{"code", " vouchercode couponcode promocode discountcode giftcardcode cardcode gutscheincode kuponkodu indirimkodu promosyonkodu hediyekartıkodu hediyeçekikodu códigodocupom códigodocupão códigodedesconto kódkupónu slevovýkód rabattkod presentkortskod rabatkode gavekortkode rabattkode kuponkód kedvezménykód promócióskód ajándékkártyakód ajándékutalványkód utalványkód "},

@@ -32,13 +32,37 @@ export const files: Record<string, string> = {
     'Die Datei enthält weder Aktionspreise noch Rabatte. Um einen Preis zurückzunehmen, beenden Sie seine Aktion',
   'columns ignored because they only describe the product: {}':
     'Ignorierte Spalten, die nur das Produkt beschreiben: {1}',
+  'cells ignored in the column {}: {}, the first in line {}':
+    'Ignorierte Zellen in der Spalte {1}: {2}, die erste in Zeile {3}',
+  'cells ignored in the column {}: {}, the first in line {}, such as {}':
+    'Ignorierte Zellen in der Spalte {1}: {2}, die erste in Zeile {3}, zum Beispiel {4}',
+  'columns ignored because they hold the results of an export: {}':
+    'Ignorierte Spalten mit den Ergebnissen eines Exports: {1}',
+  'prices of 0, which a workbook may display as a dash: {}, the first in line {}. If they mean the regular price, select that in the mapping':
+    'Preise von 0, die eine Arbeitsmappe als Strich anzeigen kann: {1}, der erste in Zeile {2}. Falls der reguläre Preis gemeint ist, wählen Sie das in der Zuordnung',
+  'the mapping entry {} needs a value, written as in a cell':
+    'Der Eintrag {1} braucht einen Wert, geschrieben wie in einer Zelle',
+  'The file has no column for IDs or products: map one, or apply every row to all products in the mapping':
+    'Der Datei fehlt eine Spalte für IDs oder Produkte: Ordnen Sie eine zu, oder wählen Sie in der Zuordnung „Alle Produkte“',
+  'Rows that never end, while others have an end date: {}':
+    'Zeilen, die nie enden, während andere ein Enddatum haben: {1}',
+  'Rows that start now, while others start later: {}':
+    'Zeilen, die sofort beginnen, während andere später beginnen: {1}',
+  'Discounts that stop early or start later, for at least one product or store: {}':
+    'Rabatte, die für mindestens ein Produkt oder eine Filiale früher enden oder später beginnen: {1}',
+  'Products whose regular price in the file differs from that in the catalog: {}':
+    'Produkte, deren regulärer Preis in der Datei von dem im Katalog abweicht: {1}',
+  'Rows whose regular price could not be compared with the catalog: {}':
+    'Zeilen, deren regulärer Preis nicht mit dem Katalog verglichen werden konnte: {1}',
+  'Rows whose other terms differ from the promotion: {}. A file cannot change those':
+    'Zeilen, deren weitere Konditionen von der Aktion abweichen: {1}. Eine Datei kann diese nicht ändern',
   'numbers rounded to the precision of their field: {}, the first in line {}':
     'Auf die Genauigkeit ihres Feldes gerundete Zahlen: {1}, die erste in Zeile {2}',
   'rows without a price or discount: {}, the first in line {}':
     'Zeilen ohne Preis oder Rabatt: {1}, die erste in Zeile {2}',
-  'new prices apply only online. To charge them at the point of sale too, change the mapping (@in_store=yes)':
-    'Neue Preise gelten an der Kasse nur, wenn Sie in der Zuordnung „Auch an der Kasse“ wählen',
-  'only the sheet {} was read: select another with @sheet in the mapping':
+  'new prices apply only online, and not at the point of sale':
+    'Neue Preise gelten nur online, nicht an der Kasse',
+  'only the sheet {} was read: select another in the mapping':
     'Nur das Tabellenblatt {1} wurde gelesen: Ein anderes wählen Sie in der Zuordnung',
   'the workbook has no sheet {}: use one of {}':
     'Die Arbeitsmappe hat kein Tabellenblatt {1}: Wählen Sie eines von {2}',
@@ -63,9 +87,9 @@ export const files: Record<string, string> = {
   'products that enter running promotions: {}, in {}':
     'Produkte, die in laufende Aktionen aufgenommen werden: {1}, in {2}',
   'rows skipped by the mapping: {}': 'Durch die Zuordnung übersprungene Zeilen: {1}',
-  'the saved mapping overrides this file with {}: map an entry to auto to remove it':
-    'Die gespeicherte Zuordnung übersteuert diese Datei mit {1}: Setzen Sie einen Eintrag auf auto, um ihn zu entfernen',
-  'these mapping entries apply only to this upload: {}': 'Diese Einträge der Zuordnung gelten nur für diesen Upload: {1}',
+  'the saved mapping overrides these columns: {}. To remove that, select automatic detection':
+    'Die gespeicherte Zuordnung übersteuert diese Spalten: {1}. Wählen Sie „Automatisch erkennen“, um das aufzuheben',
+  'the mapping of these columns applies only to this upload: {}': 'Die Zuordnung dieser Spalten gilt nur für diesen Upload: {1}',
   'applied the mapping saved by an earlier import': 'Die Zuordnung eines früheren Imports wurde übernommen',
   'stored as metadata: {}. This import creates no cards. To transfer points or credit, also import the file as codes': 'Als Metadaten gespeichert: {1}. Dieser Import legt keine Karten an. Um Punkte oder Guthaben zu übernehmen, importieren Sie die Datei zusätzlich als Codes',
   'credit notes, which are not imported: {}': 'Nicht importierte Gutschriften: {1}',

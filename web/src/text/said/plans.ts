@@ -8,8 +8,8 @@ export const plans: Record<string, string> = {
     'Die Änderung wurde nach {1} von {2} Aktionen unterbrochen ({3}). Wiederholen Sie sie für die übrigen',
   'The plan is too large: split it, or use collections instead of long lists of products':
     'Der Plan ist zu groß: Teilen Sie ihn auf, oder verwenden Sie Kollektionen statt langer Produktlisten',
-  'The order of day and month is unclear: set @dates in the mapping':
-    'Die Reihenfolge von Tag und Monat ist unklar: Legen Sie @dates in der Zuordnung fest',
+  'The order of day and month is unclear: select it in the mapping':
+    'Die Reihenfolge von Tag und Monat ist unklar: Wählen Sie sie in der Zuordnung',
   'The column {} is unknown: map it to a field, or to ignore':
     'Die Spalte {1} ist unbekannt: Ordnen Sie sie einem Feld zu, oder ignorieren Sie sie',
   'The file has no column id, which identifies each promotion':
