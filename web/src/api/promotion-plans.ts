@@ -25,15 +25,32 @@ function bodyOf(file: File) {
   return form as unknown as { file: string } // OpenAPI types binary content as a string
 }
 
-/** Dates depend on the project's time zone, so it is part of the query key. */
+export const inStoreKey = '@in_store'
+
+/** The row of the mapping that states where a price list applies, if its columns leave that open. */
+export const inStoreRow = (plan: Plan) => plan.file?.mapping?.find((row) => row.key === inStoreKey)
+
+async function dryRun(file: File, map: string[], signal: AbortSignal) {
+  const params = { query: { dry: true, map } }
+  const response = await unwrap(api.POST('/v1/promotion-plans/importCSV', { signal, params, body: bodyOf(file) }))
+
+  return { ...previewOf(response as Plan), map }
+}
+
+/**
+ * Returns the preview with its mapping, which repeats the project's last choice of places unless the user
+ * has made one. Dates depend on the project's time zone, so it is part of the query key.
+ */
 export const previewFile = ({ id, file, map }: PlanFile, zone: string) =>
   queryOptions({
     queryKey: ['imports', 'plan', id, map, zone] as Key,
     queryFn: async ({ signal }) => {
-      const params = { query: { dry: true, map } }
-      const response = await unwrap(api.POST('/v1/promotion-plans/importCSV', { signal, params, body: bodyOf(file) }))
+      const preview = await dryRun(file, map, signal)
 
-      return previewOf(response as Plan)
+      const row = inStoreRow(preview.plan)
+      const isSettled = !row?.last || row.state === 'mapped' || row.means === row.last
+
+      return isSettled ? preview : dryRun(file, [...map, `${inStoreKey}=${row.last}`], signal)
     },
     staleTime: Infinity,
     gcTime: 0,

@@ -21,6 +21,7 @@ export const en = {
     '@format': 'File format', '@amounts': 'Amount unit', '@dates': 'Date order', '@gives': 'Values without a type', '@limited': 'Amounts with a usage limit', '@balance': 'Blank balance',
     '@minus': 'Negative balance', '@limit': 'Missing usage limit', '@zero': 'Usage limit of 0', '@twice': 'Duplicate codes', '@total': 'Order total', '@ids': 'IDs ending in .0',
     '@decimal': 'Decimal separator', '@sheet': 'Sheet', '@in_store': 'Also at the point of sale',
+    '@sale': 'Shown on product pages', '@zero_price': 'A price of 0',
   } as Record<string, string>,
   meanings: {
     auto: 'Detect automatically', metadata: 'Metadata', ignore: 'Don’t import', percent_fraction: 'Percentage as a fraction (0.2 is 20%)', values: 'Active for selected values', pin: 'PIN',
@@ -29,10 +30,15 @@ export const en = {
     active: 'Active', disabled: 'Disabled', used: 'Used up', keep: 'Import these rows', paid: 'Paid', fulfilled: 'Fulfilled', pending: 'Unpaid', cancelled: 'Canceled', refunded: 'Refunded',
     none: 'Custom: map all columns', lines: 'Sum of the lines', zero: 'Zero', text: 'Keep as written', integer: 'Remove .0',
     sale_price: 'Sale price', barcode: 'Barcode', variant_of: 'Parent product', yes: 'Yes', no: 'No',
+    regular_price: 'Regular price (compare with the catalog)', free: 'Makes the product free', regular: 'Keeps the regular price',
     created_time: 'Time of day', fee_amount: 'Fees charged to the customer',
     goods_amount: 'Goods before discounts', shipping_amount: 'Shipping', tax_amount: 'Tax added to prices', point: 'Point (1,234.56)', comma: 'Comma (1.234,56)',
   } as Record<string, string>,
   skipRows: 'Skip these rows',
+  allProducts: 'All products',
+  fileNotes: 'About the file',
+  places: { question: 'Where do these prices apply?', online: 'Online only', everywhere: 'Online and in stores' },
+  constant: { column: 'Missing column', value: 'Value for rows without one', add: 'Fill in' },
 }
 
 export const de: typeof en = {
@@ -55,6 +61,7 @@ export const de: typeof en = {
     '@format': 'Dateiformat', '@amounts': 'Einheit der Beträge', '@dates': 'Datumsformat', '@gives': 'Werte ohne Art', '@limited': 'Beträge mit Einlöselimit', '@balance': 'Leeres Guthaben',
     '@minus': 'Negatives Guthaben', '@limit': 'Fehlendes Einlöselimit', '@zero': 'Einlöselimit 0', '@twice': 'Doppelte Codes', '@total': 'Bestellsumme', '@ids': 'IDs mit der Endung .0',
     '@decimal': 'Dezimaltrennzeichen', '@sheet': 'Tabellenblatt', '@in_store': 'Auch an der Kasse',
+    '@sale': 'Auf Produktseiten anzeigen', '@zero_price': 'Ein Preis von 0',
   },
   meanings: {
     auto: 'Automatisch erkennen', metadata: 'Metadaten', ignore: 'Nicht importieren', percent_fraction: 'Prozent als Anteil (0,2 sind 20 %)', values: 'Aktiv bei bestimmten Werten', pin: 'PIN',
@@ -63,8 +70,13 @@ export const de: typeof en = {
     active: 'Aktiv', disabled: 'Deaktiviert', used: 'Aufgebraucht', keep: 'Diese Zeilen importieren', paid: 'Bezahlt', fulfilled: 'Ausgeführt', pending: 'Unbezahlt', cancelled: 'Storniert', refunded: 'Erstattet',
     none: 'Eigenes Format: alle Spalten zuordnen', lines: 'Summe der Positionen', zero: 'Null', text: 'Unverändert übernehmen', integer: '.0 entfernen',
     sale_price: 'Aktionspreis', barcode: 'Strichcode', variant_of: 'Übergeordnetes Produkt', yes: 'Ja', no: 'Nein',
+    regular_price: 'Regulärer Preis (mit dem Katalog vergleichen)', free: 'Macht das Produkt kostenlos', regular: 'Behält den regulären Preis',
     created_time: 'Uhrzeit', fee_amount: 'Dem Kunden berechnete Gebühren',
     goods_amount: 'Warenwert vor Rabatten', shipping_amount: 'Versand', tax_amount: 'Steuer zusätzlich zum Preis', point: 'Punkt (1,234.56)', comma: 'Komma (1.234,56)',
   },
   skipRows: 'Diese Zeilen überspringen',
+  allProducts: 'Alle Produkte',
+  fileNotes: 'Hinweise zur Datei',
+  places: { question: 'Wo gelten diese Preise?', online: 'Nur online', everywhere: 'Online und in Filialen' },
+  constant: { column: 'Fehlende Spalte', value: 'Wert für Zeilen ohne Angabe', add: 'Eintragen' },
 }

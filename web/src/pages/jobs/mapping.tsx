@@ -14,6 +14,8 @@ type Row = components['schemas']['ImportMapping']
 type Labels = Record<string, string>
 
 const sheetKey = '@sheet'
+/** The constants of a plan whose values are the user's own text. */
+const textKeys = ['@name', '@products', '@collections', '@stores']
 
 const keyOf = (entry: string) => entry.slice(0, entry.lastIndexOf('='))
 const entryOf = (row: Row) => `${row.key}=${row.means}`
@@ -28,8 +30,8 @@ export function Mapping({ report, hints, say, busy }: ReportProps & { busy: bool
   return <Section title={t.j.mapping.title} aside={t.j.mapping.help}><MappingTable report={report} map={hints.map} busy={busy} onMap={(map) => say({ map })} /></Section>
 }
 
-/** `map` has the user's entries. While `busy`, the report does not reflect them yet. */
-export function MappingTable({ report, map, busy, labels = {}, onMap }: { report: Report; labels?: Labels; map: string[]; busy: boolean; onMap: (map: string[]) => void }) {
+/** `map` has the user's entries. While `busy`, the report does not reflect them yet. `hidden` has the keys that the page edits itself. */
+export function MappingTable({ report, map, busy, labels = {}, hidden = [], onMap }: { report: Report; labels?: Labels; hidden?: string[]; map: string[]; busy: boolean; onMap: (map: string[]) => void }) {
   const { t } = useText()
   const w = t.j.mapping
   if (!report.mapping) return null
@@ -44,7 +46,7 @@ export function MappingTable({ report, map, busy, labels = {}, onMap }: { report
       <table className="mapping">
         <thead><tr><th>{t.j.inFile}</th><th>{t.j.example}</th><th>{t.j.becomes}</th><th>{t.j.l.fields['status']}</th></tr></thead>
         <tbody>
-          {report.mapping.filter((row, i, all) => all.findIndex((other) => other.key === row.key) === i).map((row) => (
+          {report.mapping.filter((row, i, all) => !hidden.includes(row.key) && all.findIndex((other) => other.key === row.key) === i).map((row) => (
             <MappingRow key={row.key} row={row} report={report} labels={labels} pending={pending(row)} onChange={(means) => select(row, means)} />
           ))}
         </tbody>
@@ -64,6 +66,8 @@ function useMeaningLabel({ kind, key }: Row, labels: Labels) {
   const w = t.j.mapping
   return (means: string) => {
     if (key === sheetKey && means !== 'auto') return means
+    if (key === '@products' && means === '*') return w.allProducts
+    if (textKeys.includes(key) && means !== 'auto') return means
 
     const specific = { column: undefined, value: means === 'skip' ? w.skipRows : t.j.l.kinds[means], setting: t.j.l.gaps[means]?.[0] }[kind]
     return labels[means] ?? specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? serverMessage(means)
@@ -76,7 +80,7 @@ function MappingRow({ row, report, labels, pending, onChange }: { row: Row; labe
   const label = useMeaningLabel(row, labels)
   const hint = useHint()
   const open = row.state === 'open'
-  const name = { column: row.key, value: row.example ?? t.j.q.empty, setting: w.settings[row.key] ?? row.key }[row.kind]
+  const name = { column: row.key, value: row.example ?? t.j.q.empty, setting: w.settings[row.key] ?? labels[row.key.slice(1)] ?? w.meanings[row.key.slice(1)] ?? row.key }[row.kind]
   const options = [...(row.options ?? []), ...(open || row.state === 'detected' ? [] : ['auto'])]
   const current = open ? '' : (row.means ?? '')
   const placeholder = { value: current, disabled: true, label: !row.means ? w.choose : open ? w.suggested(label(row.means)) : label(row.means) }

@@ -6,11 +6,9 @@ import { RequestError } from '../../api/client'
 import * as plans from '../../api/promotion-plans'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
-import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { DropZone } from '../jobs/drop-zone'
-import { MappingTable } from '../jobs/mapping'
-import { openRows } from '../jobs/questions'
+import { FileMapping, PlacesQuestion } from './plan-mapping'
 import { PlanPreview } from './plan-preview'
 import { PlanErrors } from './plan-problems'
 import { PlanTemplate } from './plan-template'
@@ -70,6 +68,7 @@ function Review({
   })
 
   const { plan, key = '' } = preview.data ?? {}
+  const map = preview.data && !preview.isPlaceholderData ? preview.data.map : chosen.map
   const selection = plan?.selection
   const isStale = apply.error instanceof RequestError && apply.error.answer?.key === 'outdated_copy'
 
@@ -84,9 +83,9 @@ function Review({
     setName(next)
   }
 
-  const remap = (map: string[]) => {
+  const remap = (entries: string[]) => {
     apply.reset()
-    onChange({ ...chosen, map })
+    onChange({ ...chosen, map: entries })
   }
 
   return (
@@ -99,7 +98,7 @@ function Review({
           <Button
             disabled={preview.isFetching || isStale}
             loading={apply.isPending}
-            onClick={() => apply.mutate({ ...chosen, name, selection, key })}
+            onClick={() => apply.mutate({ ...chosen, map, name, selection, key })}
           >
             {text.apply}
           </Button>
@@ -121,16 +120,18 @@ function Review({
       {plan && (
         <div className="plan" aria-busy={preview.isFetching}>
           {selection && (
-            <TextInput
-              label={text.name}
-              placeholder={chosen.file.name}
-              value={name}
-              maxLength={100}
-              maw={360}
-              onChange={(e) => rename(e.currentTarget.value)}
-            />
+            <div className="plan-options">
+              <TextInput
+                label={text.name}
+                placeholder={chosen.file.name}
+                value={name}
+                maxLength={100}
+                onChange={(e) => rename(e.currentTarget.value)}
+              />
+              <PlacesQuestion plan={plan} map={map} busy={preview.isFetching} onMap={remap} />
+            </div>
           )}
-          {plan.file && <FileMapping report={plan.file} map={chosen.map} busy={preview.isFetching} onMap={remap} />}
+          <FileMapping plan={plan} map={map} busy={preview.isFetching} onMap={remap} />
           {selection ? (
             <PlanPreview key={key} plan={plan} />
           ) : (
@@ -139,34 +140,5 @@ function Review({
         </div>
       )}
     </>
-  )
-}
-
-function FileMapping(props: Parameters<typeof MappingTable>[0]) {
-  const { report } = props
-  const { t } = useText()
-  const translate = useServerMessage()
-
-  const openCount = openRows(report).length
-  const [startsOpen] = useState(openCount > 0 || report.refused.length > 0)
-
-  return (
-    <div>
-      {openCount > 0 && <Note tone="warn">{t.promotionPlan.unmapped(openCount)}</Note>}
-      {report.refused.map((reason) => (
-        <Note key={reason} tone={openCount > 0 ? 'warn' : 'bad'}>
-          {translate(reason)}
-        </Note>
-      ))}
-      {report.notes.map((note) => (
-        <Note key={note}>{translate(note)}</Note>
-      ))}
-      {report.mapping && (
-        <details open={startsOpen}>
-          <summary>{t.j.mapping.title}</summary>
-          <MappingTable {...props} labels={{ ...t.promotionPlan.fields, ...t.promotionPlan.types }} />
-        </details>
-      )}
-    </div>
   )
 }
