@@ -10,6 +10,7 @@ import { BeforeAfter } from '../approvals/before-after'
 import { OfferParts } from '../approvals/offer-parts'
 import { useDates } from '../offers/terms'
 import { PagedTable } from './paged-table'
+import { FileNotes } from './plan-file-notes'
 import { PlanPrices } from './plan-prices'
 import { Skipped } from './plan-problems'
 import { labelOf, Name } from './plan-promotion'
@@ -56,6 +57,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
           {translate(note)}
         </Note>
       ))}
+      <FileNotes notes={plan.file_notes} />
       <Skipped rows={plan.skipped} />
       <PlanPrices plan={plan} />
       <PagedTable title={text.neverWins} aside={text.neverWinsHelp} rows={plan.never_wins} columns={[promotion]} />
