@@ -17,6 +17,9 @@ const upload = (page, file) => page.getByLabel('Drop a file here or browse').set
 const rowAt = (page, table, index, text) =>
   page.getByRole('table', { name: table }).getByRole('row').nth(index).filter({ hasText: text }).waitFor()
 
+const place = (page, name) =>
+  page.getByRole('radiogroup', { name: 'Where do these prices apply?' }).getByRole('radio', { name })
+
 async function join(admin, role) {
   const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
   const page = await person()
@@ -35,8 +38,8 @@ async function importCatalog(page) {
 async function submitPriceList(page) {
   await page.goto(`${address}/console/promotions/import`)
   await upload(page, workbook)
-  await page.getByText('Mapping', { exact: true }).click()
-  await page.getByLabel('Meaning of Also at the point of sale').selectOption('yes')
+  await page.getByText(/^new prices apply only online/).waitFor()
+  await place(page, 'Online and in stores').check()
   await rowAt(page, 'Prices', 1, 'Online and in stores')
 
   await page.getByLabel('Plan name').fill('Opening week')
@@ -48,6 +51,7 @@ async function submitPriceList(page) {
 async function approve(page) {
   await page.goto(`${address}/console/requests`)
   await page.getByText(/^Rows that make their products free: 1 /).waitFor()
+  await page.getByText(/^cells ignored in the column "Product name": 2, .* "Shirt", "Kettle"/).waitFor()
   await rowAt(page, 'Prices', 1, /Kettle.*US\$49\.00Free/)
   await rowAt(page, 'Prices', 2, /Shirt.*US\$10\.00US\$8\.00/)
   await examine(page, 'a request with a free item')
@@ -96,6 +100,31 @@ async function readResults(page) {
   await examine(page, 'the results of a price list')
 }
 
+/** A list with other headers and no products starts from the last choice of places. */
+async function submitStorewideSale(page) {
+  await page.goto(`${address}/console/promotions/import`)
+  const buffer = Buffer.from('Name,Discount %,Notes\nWinter,10,Members only\n')
+  await upload(page, { name: 'winter.csv', mimeType: 'text/csv', buffer })
+  await page.getByLabel('Meaning of Products').selectOption({ label: 'All products' })
+
+  await page.getByLabel('Plan name').waitFor()
+  assert.ok(await place(page, 'Online and in stores').isChecked())
+
+  await page.getByLabel('Meaning of Shown on product pages').selectOption('yes')
+  await page.getByText('Shown as a sale price').waitFor()
+
+  await page.getByLabel('Missing column').selectOption({ label: 'Budget' })
+  await page.getByLabel('Value for rows without one').fill('500')
+  await press(page, 'Fill in')
+  await page.getByText(/^Rows with a percentage and a budget/).waitFor()
+  await page.getByText(/such as "Members only"/).waitFor()
+  await examine(page, 'a storewide price list')
+
+  await press(page, 'Apply plan')
+  await press(page, 'Request approval')
+  await page.getByText('Approval requested.').waitFor()
+}
+
 await test(async () => {
   const admin = await owner()
   const marketer = await join(admin, 'marketer')
@@ -110,4 +139,5 @@ await test(async () => {
   const saleNumber = await sell(await join(admin, 'till'))
   await returnShirt(await join(admin, 'support'), saleNumber)
   await readResults(marketer)
+  await submitStorewideSale(marketer)
 })
