@@ -61,6 +61,9 @@ type UpdateProject struct {
 
 	PricingCompatibility Patch[string] `json:"pricing_compatibility,omitzero" since:"8"`
 	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero" since:"8"`
+
+	// Currency is rejected with Reevaluate if View.HasData. The proposer checks the shards.
+	Currency Patch[string] `json:"currency,omitzero" since:"8"`
 }
 
 // sinceDefaults returns the version that a command's defaults need. Older nodes could store any name, but
@@ -132,6 +135,10 @@ func (b *UpdateProject) check() error {
 	c.require(!b.Name.IsClear(), "name", "cannot be cleared")
 	c.require(!b.IdempotencySource.IsClear(), "idempotency_source", "cannot be cleared")
 	c.require(!b.Active.IsClear(), "active", "cannot be cleared")
+	if currency, ok := b.Currency.Get(); ok {
+		c.word("currency", currency)
+	}
+	c.require(!b.Currency.IsClear(), "currency", "cannot be cleared")
 	c.wordOrNone("time_zone", b.TimeZone.value)
 	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.wordOrNone("defaults", b.Defaults.value)
@@ -190,6 +197,9 @@ func (b *UpdateProject) apply(x *txn) Reply {
 			return reject(coupon.DuplicateFound)
 		}
 	}
+	if _, setsCurrency := b.Currency.Get(); setsCurrency && (View{&x.next}).HasData(old) {
+		return reject(coupon.Reevaluate)
+	}
 	p := *old
 	var changed []string
 	b.Name.applyTo(&p.Name, "name", &changed)
@@ -212,6 +222,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.SessionSeconds.applyTo(&p.SessionSeconds, "session_ttl_max", &changed)
 	b.PricingCompatibility.applyTo(&p.PricingCompatibility, "pricing_compatibility", &changed)
 	b.ImportCompatibility.applyTo(&p.ImportCompatibility, "import_compatibility", &changed)
+	b.Currency.applyTo(&p.Currency, "currency", &changed)
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
 	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)

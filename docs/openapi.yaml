@@ -1959,7 +1959,7 @@ paths:
       operationId: find
       tags: [Search]
       summary: Search across resources
-      description: 'Searches codes, customers, orders, redemptions, campaigns, products and declined requests. Returns up to 8 of each type, best match first. Users see only what their role can read. *Scrip extension.*'
+      description: 'Searches codes, customers, orders, redemptions, campaigns, products and declined requests. Returns up to 8 of each type, best match first. Users see only what their role can read, except that a cashier finds an order by its exact `id`. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -11572,6 +11572,22 @@ components:
         total_amount: {type: integer, description: 'The order''s total after the campaign and the automatic promotions. Omitted if that checkout would be declined.'}
         reason: {type: string, enum: [ineligible, exhausted, better_tier, outbid, excluded, limit, no_effect], description: 'Why checkout gives no discount, if the campaign would apply without the automatic promotions.'}
         lost_to: {type: array, items: {type: string}, description: 'The names of the campaigns that apply in its place.'}
+        breakdown: {$ref: '#/components/schemas/PreflightBreakdown'}
+    PreflightBreakdown:
+      description: 'Explains a `total_amount`, which is `amount` less the `discounts`.'
+      type: object
+      required: [amount, discounts]
+      properties:
+        amount: {type: integer, description: 'Includes the items that offers add.'}
+        discounts: {type: array, items: {$ref: '#/components/schemas/PreflightDiscount'}, description: 'Largest first.'}
+    PreflightDiscount:
+      description: The discount of one campaign in a previewed checkout.
+      type: object
+      required: [amount, campaign_id, name]
+      properties:
+        campaign_id: {type: string}
+        name: {type: string}
+        amount: {type: integer}
     PreflightLine:
       description: A line item in a cart.
       type: object
@@ -11589,6 +11605,7 @@ components:
         discount_amount: {type: integer, description: 'The other offer''s discount on its own.'}
         together_amount: {type: integer, description: 'The combined discount. Omitted unless checkout applies both offers.'}
         total_amount: {type: integer, description: 'The order''s total in a checkout with both offers and the automatic promotions, whichever of them apply. Omitted if that checkout would be declined.'}
+        breakdown: {$ref: '#/components/schemas/PreflightBreakdown'}
     CampaignVoucherCounts:
       description: Code counts for a campaign.
       type: object
@@ -12286,6 +12303,7 @@ components:
         skipped: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The promotions that an undo leaves alone.'}
         overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file, or of an undo that needs approval.'}
         never_wins: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The rows that checkout selects for none of their products, at catalog prices.'}
+        no_effect: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'Those of `never_wins` that would save nothing even without other promotions, such as a price above the regular one.'}
         notes: {type: array, items: {type: string}, description: 'Warnings that do not stop the plan.'}
         file_notes: {type: array, items: {type: string}, description: 'How the file was read, and what was not imported. Absent from plans that were stored before format 8.'}
         file: {$ref: '#/components/schemas/ImportReport', description: 'How the file of a preview was read.'}
@@ -12382,6 +12400,8 @@ components:
         campaign_id: {type: string, description: 'Absent if the plan creates the promotion.'}
         wins_at: {type: integer, description: 'The smallest quantity of the product for which checkout selects the promotion, or 0.'}
         conditional: {type: boolean, description: 'Whether it has rules, hours or stores. Its `wins_at` assumes that it is available, and that of the others that it is not.'}
+        channel: {type: string, enum: [online, stores], description: 'Set if it wins only online, or only in stores.'}
+        exhausted: {type: boolean, description: 'Whether its budget, or another limit that never resets, had no room for the product when the plan was checked. It then does not compete.'}
     MatchingPreview:
       description: The projected effect of a bulk change.
       type: object
@@ -12713,7 +12733,8 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
+        currency: {type: string, description: 'An ISO 4217 code. Can be changed only while the project is `empty`.'}
+        empty: {type: boolean, description: 'Present if the project has no data yet, such as products, campaigns, codes, customers, orders or settings with an amount.'}
         case_sensitive: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
         defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'The set of defaults for values that a request omits.'}
         email_identity: {type: string, enum: [address, mailbox], description: 'How email addresses are matched to customers: ignoring case only, or by mailbox, which also ignores `+tag` suffixes and periods in Gmail addresses.'}
@@ -12757,7 +12778,7 @@ components:
       description: 'The project settings to update. `null` resets a setting to its default.'
       type: object
       properties:
-        currency: {type: string, description: 'Immutable. A different value is rejected.'}
+        currency: {type: string, description: 'A different value is rejected unless the project is `empty`. Changing it needs format 8.'}
         case_sensitive: {type: boolean, description: 'Immutable. A different value is rejected.'}
         defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: '`2027-01` is recommended, and also sets `repricing` and `cancel_rolls_back`. A change to or from `voucherify` sets `redeemables_no_effect_rule`. Settings in the same request take precedence.'}
         email_identity: {type: string, enum: [address, mailbox]}

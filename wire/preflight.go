@@ -85,6 +85,23 @@ type PreflightCart struct {
 	// has the values of ExplainedPromotion.Reason. LostTo names the campaigns that apply in its place.
 	Reason string   `json:"reason,omitempty"`
 	LostTo []string `json:"lost_to,omitempty"`
+	// Breakdown is set together with TotalAmount.
+	Breakdown *PreflightBreakdown `json:"breakdown,omitempty"`
+}
+
+// PreflightBreakdown explains the total of a previewed checkout, which is Amount less the Discounts.
+type PreflightBreakdown struct {
+	// Amount includes the items that offers add.
+	Amount int64 `json:"amount"`
+	// Discounts has the largest first.
+	Discounts []PreflightDiscount `json:"discounts"`
+}
+
+// PreflightDiscount is the discount of one campaign in a previewed checkout.
+type PreflightDiscount struct {
+	CampaignID string `json:"campaign_id"`
+	Name       string `json:"name"`
+	Amount     int64  `json:"amount"`
 }
 
 // PreflightLine is a cart line.
@@ -103,4 +120,6 @@ type PreflightMeeting struct {
 	// TotalAmount is the order's total in a checkout with both offers and the automatic promotions,
 	// whichever of them apply. It is absent if that checkout would be declined.
 	TotalAmount Opt[int64] `json:"total_amount,omitzero"`
+	// Breakdown is set together with TotalAmount.
+	Breakdown *PreflightBreakdown `json:"breakdown,omitempty"`
 }

@@ -66,6 +66,8 @@ type Project struct {
 	Repricing string `json:"repricing,omitempty"`
 	// SessionTTLMax is the longest reservation in seconds, unless a campaign has its own maximum.
 	SessionTTLMax int64 `json:"session_ttl_max,omitempty"`
+	// Empty reports that the project has no data, so that its currency can still be changed.
+	Empty bool `json:"empty,omitempty"`
 }
 
 // Values of Project.Repricing.
@@ -98,7 +100,7 @@ type ProjectUpdate struct {
 	Compatibility         string                   `json:"compatibility,omitempty" enum:"v1.1.0,v1.2.0"`
 	PricingCompatibility  string                   `json:"pricing_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
 	ImportCompatibility   string                   `json:"import_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
-	// Currency and CaseSensitive are immutable but may be echoed back.
+	// Currency can change while the project is empty, and CaseSensitive never. Both may be echoed back.
 	Currency      string      `json:"currency,omitempty"`
 	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`
 	Repricing     Opt[string] `json:"repricing,omitzero" null:"keep"`

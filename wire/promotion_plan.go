@@ -46,6 +46,9 @@ type PromotionPlan struct {
 	// Overlaps holds the first of Counts.Overlaps.
 	Overlaps  []PlanOverlap   `json:"overlaps"`
 	NeverWins []PlanPromotion `json:"never_wins"`
+	// NoEffect holds those of NeverWins that would save nothing even without other promotions, such as
+	// a price above the regular one.
+	NoEffect []PlanPromotion `json:"no_effect,omitempty"`
 	// Notes are warnings that do not stop the plan.
 	Notes []string `json:"notes"`
 	// FileNotes describe how the file was read, and name what was not imported. They are absent from
@@ -159,7 +162,18 @@ type PlanContender struct {
 	// Conditional marks a promotion with rules, hours or stores. WinsAt assumes that it is available.
 	// For the other promotions, WinsAt assumes that it is not.
 	Conditional bool `json:"conditional,omitempty"`
+	// Channel is set if it wins only online, or only in stores.
+	Channel string `json:"channel,omitempty" enum:"online,stores"`
+	// Exhausted marks a promotion whose budget, or another limit that never resets, had no room for the
+	// product when the plan was checked. It does not compete.
+	Exhausted bool `json:"exhausted,omitempty"`
 }
+
+// Values of PlanContender.Channel.
+const (
+	PlanOnline   = "online"
+	PlanInStores = "stores"
+)
 
 // PlanImport holds the options of a plan file.
 type PlanImport struct {

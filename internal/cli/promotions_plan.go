@@ -245,6 +245,15 @@ func formatContenders(contenders []wire.PlanContender) string {
 			parts[i] = fmt.Sprintf("%s wins at %d units", c.ID, c.WinsAt)
 		}
 
+		switch {
+		case c.Exhausted:
+			parts[i] = c.ID + " is used up"
+		case c.Channel == wire.PlanOnline:
+			parts[i] += " online"
+		case c.Channel == wire.PlanInStores:
+			parts[i] += " in stores"
+		}
+
 		if c.Conditional && c.WinsAt > 0 {
 			parts[i] += " if eligible"
 		}

@@ -36,6 +36,9 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 		return nil, err
 	}
 	body := &catalog.UpdateProject{Project: c.Caller.Project}
+	if err := p.patchCurrency(ctx, &c, req.Currency, body); err != nil {
+		return nil, err
+	}
 	if req.IdempotencySource == core.SourceOrder {
 		if err := p.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
 			return nil, core.Replication(&c, err)
@@ -84,10 +87,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 // checkFixed rejects changes to settings that are fixed at creation.
 func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
 	const fixed = "is fixed when a project is created: create a new one with scrip projects create"
-	switch {
-	case req.Currency != "" && !strings.EqualFold(req.Currency, p.Currency):
-		return core.Field(c, wire.KeyNotSupported, "currency", "is "+p.Currency+", and "+fixed)
-	case req.CaseSensitive.Or(p.CaseSensitive) != p.CaseSensitive:
+	if req.CaseSensitive.Or(p.CaseSensitive) != p.CaseSensitive {
 		return core.Field(c, wire.KeyNotSupported, "case_sensitive", fixed)
 	}
 	return nil
@@ -161,6 +161,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
+	out.Empty = e.isKnownEmpty(p)
 	out.Compatibility = e.core.CompatibilityOf(p)
 	out.PricingCompatibility, out.ImportCompatibility = e.core.PricingCompatibilityOf(p), e.core.ImportCompatibilityOf(p)
 	if p.GoodwillADay != 0 {

@@ -222,6 +222,7 @@ func TestUnassignedCodeQualification(t *testing.T) {
 // Without this a shop believes that its project counts in euros now, and its amounts are taken for dollars.
 func TestProjectCreationSettingsAreFixed(t *testing.T) {
 	w := newWorld(t, 1)
+	w.Product(`{"source_id":"TEA","price":500}`)
 	was := w.setProject(`{}`)
 	w.setProject(`{"currency":"` + was.Currency + `","case_sensitive":false}`)
 	for _, body := range []string{`{"currency":"HUF"}`, `{"case_sensitive":true}`} {

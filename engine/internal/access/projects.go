@@ -91,7 +91,7 @@ func (p *Service) CreateProject(ctx context.Context, c core.Call, req *wire.Mana
 		return nil, err
 	}
 	v := p.core.Catalog.View()
-	name, currency := strings.TrimSpace(req.Name), cmp.Or(req.Currency, v.Cluster().Currency)
+	name, currency := strings.TrimSpace(req.Name), cmp.Or(req.Currency, v.Projects()[0].Currency)
 	if err := checkProjectName(&c, name); err != nil {
 		return nil, err
 	}

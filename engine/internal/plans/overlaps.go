@@ -40,12 +40,14 @@ type overlapSearch struct {
 	visited map[*catalog.Document]bool
 	groups  map[string]*wire.PlanOverlap // nil for one that is only counted
 	listed  []*wire.PlanOverlap
+	usage   map[*catalog.Limit]int64 // see usageOf
 	work    int
 }
 
 // rowRecord holds the results so far of one of the plan's promotions.
 type rowRecord struct {
 	hasLost, mayWin bool
+	savesAlone      bool // on a product on which it lost
 
 	// lostOnPrice holds the products on which it might win at another price.
 	lostOnPrice []*catalog.Document
@@ -56,6 +58,8 @@ func (d *draft) findOverlaps(ctx context.Context, prices *priceSearch, planned [
 	contest := prices.contest
 
 	s := &overlapSearch{draft: d, contest: contest, prices: prices, rows: map[uint32]*rowRecord{}, visited: map[*catalog.Document]bool{}, groups: map[string]*wire.PlanOverlap{}}
+	s.usage = map[*catalog.Limit]int64{}
+
 	for _, ordinal := range planned {
 		s.rows[ordinal] = new(rowRecord)
 	}
@@ -83,15 +87,29 @@ func (d *draft) findOverlaps(ctx context.Context, prices *priceSearch, planned [
 		return nil
 	}
 
-	for _, c := range contest.All() {
-		if row := s.rows[c.Campaign.Ordinal]; row != nil && row.hasLost {
-			d.preview.NeverWins = append(d.preview.NeverWins, d.identify(c.Campaign))
+	s.listLosers()
+
+	return nil
+}
+
+// listLosers adds the rows that never win to the preview.
+func (s *overlapSearch) listLosers() {
+	preview := &s.preview
+
+	for _, c := range s.contest.All() {
+		row := s.rows[c.Campaign.Ordinal]
+		if row == nil || !row.hasLost {
+			continue
+		}
+
+		preview.NeverWins = append(preview.NeverWins, s.identify(c.Campaign))
+		if !row.savesAlone {
+			preview.NoEffect = append(preview.NoEffect, s.identify(c.Campaign))
 		}
 	}
 
-	d.preview.NeverWins = slices.Compact(d.preview.NeverWins) // a campaign may have several tiers
-
-	return nil
+	// A campaign may have several tiers.
+	preview.NeverWins, preview.NoEffect = slices.Compact(preview.NeverWins), slices.Compact(preview.NoEffect)
 }
 
 func (s *overlapSearch) isSpent() bool { return s.work > overlapWorkMax }
@@ -175,11 +193,11 @@ func (s *overlapSearch) visit(item *catalog.Document, isReported func([]*qualifi
 			continue
 		}
 
-		winsAt := s.compete(item, running)
-		s.score(item, running, winsAt, hasPrice)
+		standings := s.standings(item, running)
+		s.score(item, running, standings, hasPrice)
 
 		if isReported(running) {
-			s.record(item, p, running, winsAt)
+			s.record(item, p, running, standings)
 		}
 	}
 }
@@ -197,7 +215,7 @@ func (s *overlapSearch) recheckSKUs(row *rowRecord) {
 	}
 }
 
-func (s *overlapSearch) score(item *catalog.Document, running []*qualification.Contender, winsAt map[uint32]int64, hasPrice bool) {
+func (s *overlapSearch) score(item *catalog.Document, running []*qualification.Contender, standings map[uint32]standing, hasPrice bool) {
 	dependsOnPrice := slices.ContainsFunc(running, func(c *qualification.Contender) bool { return c.HasAmounts })
 
 	for _, c := range running {
@@ -211,8 +229,9 @@ func (s *overlapSearch) score(item *catalog.Document, running []*qualification.C
 		}
 
 		isUnknown := dependsOnPrice && !hasPrice || len(row.lostOnPrice) > recheckedMax
-		row.mayWin = isUnknown || winsAt[c.Campaign.Ordinal] > 0
+		row.mayWin = isUnknown || standings[c.Campaign.Ordinal].winsAt() > 0
 		row.hasLost = !row.mayWin
+		row.savesAlone = row.savesAlone || row.hasLost && s.savingAlone(c, item) > 0
 	}
 }
 
@@ -247,19 +266,19 @@ func (s *overlapSearch) compete(item *catalog.Document, running []*qualification
 }
 
 // record adds an item to the overlap with the same period, promotions and winners.
-func (s *overlapSearch) record(item *catalog.Document, p period, running []*qualification.Contender, winsAt map[uint32]int64) {
-	if s.isSpent() { // winsAt may be incomplete
+func (s *overlapSearch) record(item *catalog.Document, p period, running []*qualification.Contender, standings map[uint32]standing) {
+	if s.isSpent() { // standings may be incomplete
 		return
 	}
 
 	key := fmt.Append(nil, p)
 	for _, c := range running {
-		key = fmt.Appendf(key, " %d:%d", c.Campaign.Ordinal, winsAt[c.Campaign.Ordinal])
+		key = fmt.Appendf(key, " %d:%v", c.Campaign.Ordinal, standings[c.Campaign.Ordinal])
 	}
 
 	overlap, isKnown := s.groups[string(key)]
 	if !isKnown && len(s.listed) < overlapsMax {
-		overlap = s.newOverlap(p, running, winsAt)
+		overlap = s.newOverlap(p, running, standings)
 		s.listed = append(s.listed, overlap)
 	}
 
@@ -275,7 +294,7 @@ func (s *overlapSearch) record(item *catalog.Document, p period, running []*qual
 }
 
 // newOverlap lists the winners first.
-func (s *overlapSearch) newOverlap(p period, running []*qualification.Contender, winsAt map[uint32]int64) *wire.PlanOverlap {
+func (s *overlapSearch) newOverlap(p period, running []*qualification.Contender, standings map[uint32]standing) *wire.PlanOverlap {
 	overlap := &wire.PlanOverlap{ExpirationDate: wire.Time(p.end)}
 	if p.start > s.view.Time() {
 		overlap.StartDate = wire.Time(p.start)
@@ -283,7 +302,15 @@ func (s *overlapSearch) newOverlap(p period, running []*qualification.Contender,
 
 	var all []wire.PlanContender
 	for _, c := range running {
-		all = append(all, wire.PlanContender{PlanPromotion: s.identify(c.Campaign), WinsAt: winsAt[c.Campaign.Ordinal], Conditional: c.IsConditional})
+		result := standings[c.Campaign.Ordinal]
+
+		all = append(all, wire.PlanContender{
+			PlanPromotion: s.identify(c.Campaign),
+			WinsAt:        result.winsAt(),
+			Conditional:   c.IsConditional,
+			Channel:       result.channel(),
+			Exhausted:     result.isExhausted,
+		})
 	}
 
 	all = slices.CompactFunc(all, func(a, b wire.PlanContender) bool { return a.ID == b.ID })

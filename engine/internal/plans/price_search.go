@@ -173,7 +173,7 @@ func (s *priceSearch) deepenAgainst(c *qualification.Contender, found cut, rival
 
 		// Sales apply first, so they compete only with each other.
 		lasting := without(rivals, func(other *qualification.Contender) bool {
-			return other.HasLimits && other.Campaign.Sale == c.Campaign.Sale && slices.Contains(found.Selected, other)
+			return len(other.Limits) > 0 && other.Campaign.Sale == c.Campaign.Sale && slices.Contains(found.Selected, other)
 		})
 		if len(lasting) == len(rivals) || !s.spend(len(lasting)) {
 			return

@@ -33,7 +33,9 @@ func (d *draft) addPrices(s *priceSearch, trial catalog.PlanTrial) {
 	}
 
 	// Such a row wins once its rivals have reached their limits.
-	d.preview.NeverWins = slices.DeleteFunc(d.preview.NeverWins, func(p wire.PlanPromotion) bool { return hasPrice[p.ID] })
+	isPriced := func(p wire.PlanPromotion) bool { return hasPrice[p.ID] }
+	d.preview.NeverWins = slices.DeleteFunc(d.preview.NeverWins, isPriced)
+	d.preview.NoEffect = slices.DeleteFunc(d.preview.NoEffect, isPriced)
 
 	if s.isPartial {
 		d.preview.Notes = append(d.preview.Notes, fmt.Sprintf("Prices were checked for only %d products, so others may be reduced further", len(s.visited)))

@@ -34,6 +34,7 @@ const (
 	partMapping   catalog.PlanPart = "mapping"    // optional
 	partPrices    catalog.PlanPart = "prices"     // optional
 	partFileNotes catalog.PlanPart = "file_notes" // optional
+	partStandings catalog.PlanPart = "standings"  // optional
 )
 
 // header is the body of a plan's document.
@@ -82,7 +83,11 @@ func readPreview(v catalog.View, plan *catalog.Document) (*wire.PromotionPlan, e
 
 	preview := &wire.PromotionPlan{Name: h.Job.File.Name, Prices: prices, FileNotes: fileNotes}
 
-	return preview, v.ReadPlan(plan, partPreview, preview)
+	if err := v.ReadPlan(plan, partPreview, preview); err != nil {
+		return nil, err
+	}
+
+	return preview, readStandings(v, plan, preview)
 }
 
 // PromotionPlan returns a stored plan by its ID or its job's.
@@ -199,19 +204,21 @@ func (d *draft) pages(ctx context.Context) ([]catalog.DocumentEntry, error) {
 	// v1.5.0 rejects a preview with fields that it lacks, so those are stored elsewhere.
 	preview := d.preview
 	preview.File, preview.FileNotes, preview.Name, preview.Prices = nil, nil, "", nil
+	removeStandings(&preview)
 
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)
 	shown, shownErr := catalog.PlanPages(partPreview, &preview)
 	mapping, mappingErr := d.mappingPages()
 	prices, pricesErr := d.pricePages()
+	standings, standingsErr := d.standingPages()
 
-	err = errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr)
+	err = errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr, standingsErr)
 	if errors.Is(err, catalog.ErrPlanTooLarge) {
 		return nil, core.Fail(d.call, wire.KeyPayloadTooLarge, "The plan is too large: split it, or use collections instead of long lists of products")
 	}
 
-	return slices.Concat(changes, reversals, shown, mapping, prices, fileNotes), domain.WireError(d.call, err)
+	return slices.Concat(changes, reversals, shown, mapping, prices, fileNotes, standings), domain.WireError(d.call, err)
 }
 
 // write proposes a command that has no effect on promotions, and so does not use the caller's key.

@@ -58,8 +58,8 @@ type Contender struct {
 	IsConditional bool
 	// HasRules reports whether it depends on a rule or the time of day.
 	HasRules bool
-	// HasLimits reports whether it can run out.
-	HasLimits bool
+	// Limits are those of the campaign and the tier.
+	Limits []catalog.Limit
 
 	code     *pricing.Offer
 	position uint32 // in Contest.All
@@ -130,7 +130,7 @@ func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
 		MixesProducts: mixesProducts(discount),
 		IsConditional: hasRules || len(m.Branches) > 0,
 		HasRules:      hasRules,
-		HasLimits:     len(m.Limits)+len(tier.Limits) > 0,
+		Limits:        slices.Concat(m.Limits, tier.Limits),
 
 		code: offer,
 	}

@@ -67,6 +67,7 @@ func (p cartPreview) price(ctx context.Context, out *wire.PreflightCart) (*previ
 	out.DiscountAmount = sale.discounts[p.own.Campaign]
 	if !sale.declined {
 		out.Amount, out.TotalAmount = sale.amount, wire.Some(sale.total)
+		out.Breakdown = p.renderBreakdown(sale)
 	}
 
 	return sale, nil
@@ -137,6 +138,22 @@ func (p cartPreview) addOverlaps(ctx context.Context, sale *previewSale, others 
 	return nil
 }
 
+func (p cartPreview) renderBreakdown(sale *previewSale) *wire.PreflightBreakdown {
+	discounts := []wire.PreflightDiscount{}
+
+	for ordinal, amount := range sale.discounts { // order: sorted below
+		if c := p.View.Campaign(ordinal); c != nil && amount > 0 {
+			discounts = append(discounts, wire.PreflightDiscount{CampaignID: c.ID, Name: c.Name, Amount: amount})
+		}
+	}
+
+	slices.SortFunc(discounts, func(a, b wire.PreflightDiscount) int {
+		return cmp.Or(cmp.Compare(b.Amount, a.Amount), cmp.Compare(a.Name, b.Name))
+	})
+
+	return &wire.PreflightBreakdown{Amount: sale.amount, Discounts: discounts}
+}
+
 func (p cartPreview) renderOverlap(other overlap, sale *previewSale) wire.PreflightMeeting {
 	out := wire.PreflightMeeting{DiscountAmount: other.discount}
 	if c := p.View.Campaign(other.offer.Campaign); c != nil {
@@ -144,7 +161,7 @@ func (p cartPreview) renderOverlap(other overlap, sale *previewSale) wire.Prefli
 	}
 
 	if !sale.declined {
-		out.TotalAmount = wire.Some(sale.total)
+		out.TotalAmount, out.Breakdown = wire.Some(sale.total), p.renderBreakdown(sale)
 	}
 
 	if sale.includes(p.own) && sale.includes(other.offer) {

@@ -41,7 +41,7 @@ func (svc *Service) Find(ctx context.Context, c core.Call, text string) (*wire.L
 		find func(context.Context) error
 	}{
 		{staff.Code, f.code}, {staff.Codes, f.spellings}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
-		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines}, {staff.Products, f.products},
+		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines}, {staff.Products, f.products}, {staff.RollBack, f.sale},
 	} {
 		if !f.canRead(kind.area) {
 			continue
@@ -160,21 +160,49 @@ func (f *finder) customer(context.Context) error {
 }
 
 func (f *finder) order(ctx context.Context) error {
+	found, err := f.findOrder(ctx)
+	if found != nil {
+		f.out = append(f.out, *found)
+	}
+
+	return err
+}
+
+// findOrder returns nil if no order has the text as its ID or source ID.
+func (f *finder) findOrder(ctx context.Context) (*wire.Found, error) {
 	o, err := f.e.orderState.FindOrder(ctx, f.c, f.p, f.text)
 	if err != nil || o.ID == (coupon.ID{}) {
-		return err
+		return nil, err
 	}
+
 	shown, err := f.e.orderState.RenderOrder(o)
 	if err != nil {
-		return err
+		return nil, err
 	}
+
 	by := wire.FoundBySourceID
 	if shown.SourceID != f.text {
 		by = wire.FoundByID
 	}
-	f.out = append(f.out, wire.Found{Object: shown.Object, ID: shown.ID, By: by, SourceID: shown.SourceID, Status: shown.Status,
-		Amount: wire.Some(shown.TotalAmount), Currency: shown.Currency, CreatedAt: shown.CreatedAt})
-	return nil
+
+	return &wire.Found{Object: shown.Object, ID: shown.ID, By: by, SourceID: shown.SourceID, Status: shown.Status,
+		Amount: wire.Some(shown.TotalAmount), Currency: shown.Currency, CreatedAt: shown.CreatedAt}, nil
+}
+
+// sale finds an order for a cashier, who cannot list orders. It takes only the ID that a receipt
+// shows, because a source ID can be guessed.
+func (f *finder) sale(ctx context.Context) error {
+	if f.c.Caller.Staff != staff.Till || !strings.HasPrefix(f.text, coupon.PrefixOrder) {
+		return nil
+	}
+
+	found, err := f.findOrder(ctx)
+	if found != nil && found.ID == f.text {
+		found.SourceID = ""
+		f.out = append(f.out, *found)
+	}
+
+	return err
 }
 
 func (f *finder) redemption(ctx context.Context) error {

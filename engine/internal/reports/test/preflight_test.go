@@ -147,3 +147,39 @@ func TestPreflightTotalFollowsTheBestDeal(t *testing.T) {
 		t.Errorf("overlap = %s, want a total of 7500 without a combination", jsonOf(t, other))
 	}
 }
+
+func TestPreflightListsEveryDiscountOfItsTotal(t *testing.T) {
+	const (
+		automatic = `{"name":%[1]q,"campaign_type":"PROMOTION","automatic":true,"promotion":{"tiers":[{"name":%[1]q,"action":{"discount":` +
+			`{"type":"PERCENT","percent_off":%d,"effect":"APPLY_TO_ITEMS","applicable_to":[{"object":"product","source_id":%[1]q}]}}}]}}`
+		order = `{"orders":[{"items":[{"source_id":"TEA","quantity":1},{"source_id":"MUG","quantity":1}]}]}`
+	)
+
+	w := newWorld(t, 1)
+	w.Product(`{"source_id":"TEA","price":5000}`)
+	w.Product(`{"source_id":"MUG","price":4000}`)
+	w.Campaign(fmt.Sprintf(automatic, "TEA", 20))
+	w.Campaign(fmt.Sprintf(automatic, "MUG", 10))
+	w.sharedOffer("NINE", `{"type":"AMOUNT","amount_off":900}`, "")
+
+	check := func(breakdown *wire.PreflightBreakdown, total int64) {
+		t.Helper()
+
+		got := map[string]int64{}
+		for _, d := range breakdown.Discounts {
+			got[d.Name] = d.Amount
+		}
+
+		if len(got) != 3 || got["NINE"] != 900 || got["TEA"] != 1000 || got["MUG"] != 400 {
+			t.Errorf("discounts = %v, want NINE 900, TEA 1000 and MUG 400", got)
+		}
+
+		if breakdown.Amount != 9000 || total != 6700 {
+			t.Errorf("amount = %d, total = %d; want 9000 and 6700", breakdown.Amount, total)
+		}
+	}
+
+	cart := w.preview("NINE", order).Carts[0]
+	check(cart.Breakdown, cart.TotalAmount.Value)
+	check(cart.Meets[0].Breakdown, cart.Meets[0].TotalAmount.Value)
+}

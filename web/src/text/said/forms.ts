@@ -107,6 +107,7 @@ export const forms: Record<string, string> = {
   'has host bits set: use {} or {}': 'ist eine Adresse innerhalb eines Netzes: Verwenden Sie {1} oder {2}',
   'must be written as IPv4': 'muss als IPv4-Adresse angegeben werden',
   'is already used by another project': 'wird bereits von einem anderen Projekt verwendet',
+  'cannot be changed once the project has data': 'kann nicht mehr geändert werden, sobald das Projekt Daten enthält',
   'is fixed when the project is created': 'steht fest, sobald es das Projekt gibt',
   'has more than {} origins': 'hat mehr als {1} Adressen',
   'must be an origin without a path, such as https://shop.example': 'muss eine Adresse ohne Pfad sein, wie https://shop.example',
